@@ -3,14 +3,15 @@ patterns:
   - id: reasons-about-applications.tomcat-native
     says: {en: 'Tomcat runs without its optional native library', zh: 'Tomcat 未使用可选的本地库'}
     harmless: true
-    reason: '^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library failed to load)'
+    reason: '^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library (?:failed to load|is installed, while Tomcat requires))'
     trouble:
       severity: notice
       title: {en: 'Tomcat runs without its optional native library', zh: 'Tomcat 未使用可选的本地库'}
-      cause: {en: 'The library is missing, or is built for another processor. Tomcat then uses plain Java.', zh: '该库不存在，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。'}
+      cause: {en: 'The library is missing, too old, or built for another processor. Tomcat then uses plain Java.', zh: '该库不存在、版本过旧，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。'}
       remedy: {en: 'There is nothing to do. If something does not work, look for another error.', zh: '无需处理。若有功能异常，请查找其它错误。'}
     source: {class: 'Tomcat', versions: 'all'}
     samples:
+      - line: 'An incompatible version [1.1.0] of the APR based Apache Tomcat Native library is installed, while Tomcat requires version [1.2.0]'
       - line: 'The Apache Tomcat Native library failed to load. The error reported was [none]'
       - line: 'java.lang.UnsatisfiedLinkError: C:\jdk\bin\tcnative-1.dll: Can''t load IA 32-bit .dll on a AMD 64-bit platform'
       - line: 'no libtcnative-1.so in java.library.path'

@@ -35,6 +35,20 @@ patterns:
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (Not a directory)'
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (不是目录)'
+  - id: reasons-config-errors.member-unhealthy
+    says: {en: 'a member does not answer the health check', zh: '某个成员未响应健康检查'}
+    reason: '^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:'
+    trouble:
+      severity: warning
+      about: peer
+      unless: [starting, disturbed]
+      title: {en: '{peer} does not answer the health check of the members', zh: '{peer} 未响应成员健康检查'}
+      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.', zh: '1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。'}
+      remedy: {en: 'On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.', zh: '单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。'}
+    source: {class: 'ServerListService', versions: 'all'}
+    samples:
+      - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
+        fields: {peer: '10.0.0.7:8848'}
   - id: reasons-config-errors.node-not-told
     says: {en: 'another node was not notified of a changed configuration', zh: '配置变更没有通知到另一个节点'}
     reason: '^.*\[notify-(?:error|exception|retry)\] ?(?:target:)?(?<peer>[\w.-]{1,128}:\d{2,5})(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'

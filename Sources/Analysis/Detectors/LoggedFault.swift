@@ -176,7 +176,7 @@ package struct LoggedFault: Sendable {
   /// The port of its peer where that is none of them; from 32768 on it is one that a client calls from.
   private var unusualPort: Int? {
     peer.split(separator: ":").dropFirst().last.flatMap { Int($0) }
-      .flatMap { $0 < 32_768 && !Self.usualPorts.contains($0) ? $0 : nil }
+      .flatMap { 1..<32_768 ~= $0 && !Self.usualPorts.contains($0) ? $0 : nil }
   }
 
   /// What to do about an error that no pattern explains: where it failed, and the first step for its family.

@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-0d558486fff655285517ca871de5b940d078267607749f6851f36cba89f0af54
-5 3040 
+e0ec15ca403bcd8767a354d327611ec05c4167da7472c206f54e517198bc2c74
+5 3041 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -8738,13 +8738,13 @@ Tomcat runs without its optional native library
 Tomcat 未使用可选的本地库
 patterns/reasons-about-applications.yml
 
-^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library failed to load)
+^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library (?:failed to load|is installed, while Tomcat requires))
 
 0 1 0 1 1 1 1 0 0 0 0 
 Tomcat runs without its optional native library
 Tomcat 未使用可选的本地库
-The library is missing, or is built for another processor. Tomcat then uses plain Java.
-该库不存在，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。
+The library is missing, too old, or built for another processor. Tomcat then uses plain Java.
+该库不存在、版本过旧，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。
 There is nothing to do. If something does not work, look for another error.
 无需处理。若有功能异常，请查找其它错误。
 
@@ -8752,8 +8752,8 @@ There is nothing to do. If something does not work, look for another error.
 
 
 
-0 0 0 0 0 0 0 53 
-tcnative-	Apache Tomcat Native library failed to load
+0 0 0 0 0 0 0 39 
+tcnative-	Apache Tomcat Native library 
 reasons-about-applications.sentinel-no-rules
 Sentinel finds no rules in Nacos, so it limits nothing
 Sentinel 在 Nacos 中没有读到规则，限流不生效
@@ -16838,6 +16838,27 @@ The line names the path. Move the file away and start the program again.
 
 0 0 0 0 0 0 0 -28 
 4e6f742061206469726563746f727909e4b88de698afe79baee5bd95
+reasons-config-errors.member-unhealthy
+a member does not answer the health check
+某个成员未响应健康检查
+patterns/reasons-config-errors.yml
+
+^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:
+peer
+1 0 0 0 1 1 2 1 0 0 0 2 0 1 
+{peer} does not answer the health check of the members
+{peer} 未响应成员健康检查
+Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.
+1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。
+On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.
+单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。
+peer
+
+
+
+
+0 0 0 0 0 0 0 16 
+, unhealthCount:
 reasons-config-errors.node-not-told
 another node was not notified of a changed configuration
 配置变更没有通知到另一个节点

@@ -8265,14 +8265,15 @@ patterns:
   - id: reasons-about-applications.tomcat-native
     says: {en: 'Tomcat runs without its optional native library', zh: 'Tomcat 未使用可选的本地库'}
     harmless: true
-    reason: '^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library failed to load)'
+    reason: '^.*(?:tcnative-\d\.(?:dll|so)|Apache Tomcat Native library (?:failed to load|is installed, while Tomcat requires))'
     trouble:
       severity: notice
       title: {en: 'Tomcat runs without its optional native library', zh: 'Tomcat 未使用可选的本地库'}
-      cause: {en: 'The library is missing, or is built for another processor. Tomcat then uses plain Java.', zh: '该库不存在，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。'}
+      cause: {en: 'The library is missing, too old, or built for another processor. Tomcat then uses plain Java.', zh: '该库不存在、版本过旧，或是为其它处理器构建的。Tomcat 会改用纯 Java 实现。'}
       remedy: {en: 'There is nothing to do. If something does not work, look for another error.', zh: '无需处理。若有功能异常，请查找其它错误。'}
     source: {class: 'Tomcat', versions: 'all'}
     samples:
+      - line: 'An incompatible version [1.1.0] of the APR based Apache Tomcat Native library is installed, while Tomcat requires version [1.2.0]'
       - line: 'The Apache Tomcat Native library failed to load. The error reported was [none]'
       - line: 'java.lang.UnsatisfiedLinkError: C:\jdk\bin\tcnative-1.dll: Can''t load IA 32-bit .dll on a AMD 64-bit platform'
       - line: 'no libtcnative-1.so in java.library.path'
@@ -13638,6 +13639,20 @@ patterns:
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (Not a directory)'
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (不是目录)'
+  - id: reasons-config-errors.member-unhealthy
+    says: {en: 'a member does not answer the health check', zh: '某个成员未响应健康检查'}
+    reason: '^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:'
+    trouble:
+      severity: warning
+      about: peer
+      unless: [starting, disturbed]
+      title: {en: '{peer} does not answer the health check of the members', zh: '{peer} 未响应成员健康检查'}
+      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.', zh: '1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。'}
+      remedy: {en: 'On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.', zh: '单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。'}
+    source: {class: 'ServerListService', versions: 'all'}
+    samples:
+      - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
+        fields: {peer: '10.0.0.7:8848'}
   - id: reasons-config-errors.node-not-told
     says: {en: 'another node was not notified of a changed configuration', zh: '配置变更没有通知到另一个节点'}
     reason: '^.*\[notify-(?:error|exception|retry)\] ?(?:target:)?(?<peer>[\w.-]{1,128}:\d{2,5})(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
@@ -40636,5 +40651,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "0d558486fff655285517ca871de5b940d078267607749f6851f36cba89f0af54"
+  package static let hash = "e0ec15ca403bcd8767a354d327611ec05c4167da7472c206f54e517198bc2c74"
 }
