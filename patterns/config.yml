@@ -1,6 +1,16 @@
-# config.yml: what the config-*.log files tell; no rule reads them
+# config.yml: what the config-*.log files tell
 log: config
 patterns:
+  - id: config.fetched
+    says: {en: 'a client fetched a configuration', zh: '客户端获取了一份配置'}
+    match: '^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    event: config-fetched
+    source: {class: 'RequestLogAspect', versions: '<3.0.0'}
+    samples:
+      - line: '2|200|10.1.1.5|get|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|unknown'
+        fields: {status: '200', peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
+      - line: '1|null|10.1.1.5|get|app.yml|DEFAULT_GROUP|public||unknown'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP|public|'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}
     match: '^[^|]+\|[^|]*+\|[^|]*+\|[^|]*+\|[^|]*+\|.*$'

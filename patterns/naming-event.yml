@@ -50,6 +50,7 @@ patterns:
     says: {en: 'an active check found an instance unhealthy', zh: '主动检查发现实例不健康'}
     match: '^serviceName: (?<service>[^{]+) \{POS\} \{IP-DISABLED\} invalid(?:-now)?: (?<address>[^@\s]+)@(?<cluster>[^,]+), region: \w+, msg: .*$'
     event: unhealthy
+    set: {b: 1}
     source: {class: 'HealthCheckCommon, HealthCheckCommonV2', versions: 'all'}
     samples:
       - line: 'serviceName: DEFAULT_GROUP@@order-svc {POS} {IP-DISABLED} invalid: 10.1.1.5:8080@DEFAULT, region: unknown, msg: tcp:unable2connect:refused'

@@ -156,7 +156,7 @@ patterns:
     reason: '^.*(?:Another instance of Derby|Derby may have already booted|ERROR XSDB6)'
     trouble:
       severity: critical
-      title: {en: 'another process uses the embedded database', zh: '另一个进程正在使用内嵌数据库'}
+      title: {en: 'Nacos is already running, or another process uses its embedded database', zh: 'Nacos 已在运行，或另一个进程正在使用其内嵌数据库'}
       cause: {en: 'The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.', zh: '另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。'}
       remedy: {en: 'See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.', zh: '用 jps -l 查看本 Nacos 是否已在运行。若已运行且工作正常，无需再次启动；否则结束另一个进程，再启动节点。多个容器不能共用 data/derby-data。确认没有任何进程或容器使用该目录时，可删除其中的 db.lck 和 dbex.lck。'}
     source: {class: 'Derby', versions: 'all'}

@@ -97,7 +97,7 @@ not: ("that the client is dead: it may send its heartbeats to another node", "�
 not: ("that it stays: the node tries again every 5 s", "不能证明它会一直存在：节点每 5 秒重试"))
     case .unhealthy:
       return EventMeaning(
-("this node marked the instance unhealthy: no heartbeat came in time", "心跳超时，本节点将实例标记为不健康"),
+("this node marked the instance unhealthy: no heartbeat came in time, or a probe failed", "心跳超时或探测失败，本节点将实例标记为不健康"),
 not: ("that an operator took it offline: IP-DISABLED means unhealthy, not enabled=false", "不能证明有人将其下线：IP-DISABLED 表示不健康，并非 enabled=false"))
     case .healthy:
       return EventMeaning(
@@ -279,6 +279,10 @@ not: ("that a server accepted it, or that any node shows it", "不能证明服�
       return EventMeaning(
 ("this application got a list with instances of that service", "本应用收到了该服务的非空实例列表"),
 not: ("that the list is complete, or that the instances answer", "不能证明列表完整，也不能证明实例可访问"))
+    case .configFetched:
+      return EventMeaning(
+("a client asked this node for that configuration", "客户端向本节点请求了该配置"),
+not: ("that the client uses it", "不能证明客户端使用了它"))
     case .raftLeader:
       return EventMeaning(
 ("this node sees that leader in the raft group", "在本节点看来，该 raft 组有此 leader"),

@@ -131,4 +131,14 @@ struct LogGapRuleTests {
     scene.add(1, .alive, .nacos, at: 500)
     #expect(scene.judged(to: 700).findings(.logGap).isEmpty == isAsleep)
   }
+
+  @Test("A log keeps its rhythm over a sleep, so a later gap is told")
+  func gapBehindSleep() {
+    var scene = Scene(nodes: 1)
+    scene.pauses = [(node: 1, from: 200, to: 500)]
+    Self.checks(&scene, 1, from: -170, to: 199)
+    Self.checks(&scene, 1, from: 501, to: 700)
+    Self.checks(&scene, 1, from: 900, to: 1_000)
+    #expect(scene.judged(to: 1_000).findings(.logGap).count == 1)
+  }
 }

@@ -119,6 +119,19 @@ struct PushRuleTests {
     scene.add(1, .pushFailed, .namingPush, at: second) { $0.name = $1.name(target) }
   }
 
+  @Test("A push that 2.x logs as failed in both ways is one finding")
+  func bothWays() {
+    var scene = Scene()
+    let service = scene.service("orders")
+    for second in [100.0, 140, 180] {
+      Self.givenUp(&scene, at: second, to: "10.0.9.4,50000")
+      scene.add(1, .pushFailed, .namingPush, at: second) {
+        ($0.name, $0.service) = ($1.name("10.0.9.4"), service)
+      }
+    }
+    #expect(scene.judged(to: 900).findings(.pushFailed).map(\.grade) == ["warning proved udp"])
+  }
+
   @Test("Over UDP a subscriber that answers nothing for a minute and more")
   func udp() {
     var scene = Scene()

@@ -56,6 +56,17 @@ struct SlowNodeRuleTests {
     #expect(one.evidence.count == 3)
   }
 
+  @Test("A single server is slow only where a request waited", arguments: [false, true])
+  func alone(_ hasWaited: Bool) {
+    var scene = Scene(nodes: 1)
+    scene.add(1, .memberLookup, .nacosCluster, at: 0) {
+      $0.name = $1.name("StandaloneMemberLookup")
+    }
+    Self.run(&scene, 1, from: 0, to: 290) { 20...45 ~= $0 ? 40 : 1 }
+    if hasWaited { scene.beat(1, "orders", "10.0.1.1:8080", at: 100, took: 1_200) }
+    #expect(Self.found(scene).count == (hasWaited ? 1 : 0))
+  }
+
   @Test("A busy host, a pause, a clock that drifts and a start are nothing of that kind")
   func quiet() {
     var scene = Scene()

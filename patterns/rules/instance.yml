@@ -84,6 +84,22 @@ ghost-instance:
     - https://github.com/alibaba/nacos/issues/4829
     - https://github.com/alibaba/nacos/issues/6150
 
+health-check-failing:
+  summary: {en: 'A persistent instance does not answer its health check', zh: '持久实例未通过健康检查'}
+  says:
+    main:
+      title: {en: '{subject} does not answer its health check, and stays in the list as unhealthy', zh: '{subject} 未通过健康检查，以不健康状态留在列表中'}
+      text:
+        en: '{affected} probes {subject} in vain, and no later line says that it answered or was removed. It is persistent (ephemeral=false), so Nacos never removes it. Consumers can get it when too few instances of the service are healthy.'
+        zh: '{affected} 探测 {subject} 失败，此后没有日志表明它已恢复或被移除。它是持久实例（ephemeral=false），Nacos 不会自动移除。该服务的健康实例过少时，消费者仍会拿到它。'
+      advice:
+        - en: 'If it should run, start it, and check that {affected} reaches its port. If it is gone for good, remove it: it is persistent, so the request needs ephemeral=false and its namespace and cluster.'
+          zh: '若它应当运行，请启动它，并确认 {affected} 能访问其端口。若它已不再使用，请将其删除：它是持久实例，请求须带上 ephemeral=false 及其命名空间和集群。'
+  false-positives:
+    - {en: 'In a cluster another node may have taken over the check. Its logs then have the later result.', zh: '集群中的检查可能已由其它节点接手，之后的结果记录在那个节点的日志中。'}
+  limits:
+    lasting: {en: 'time from which on it is a warning, ms', zh: '持续多久后作为告警，毫秒'}
+
 heartbeat-after-offline:
   summary: {en: 'A heartbeat brought a removed instance back', zh: '已删除的实例因心跳重新注册'}
   says:

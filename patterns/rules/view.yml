@@ -1,5 +1,49 @@
 # What the rules say that are about what nodes and subscribers showed. docs/extending.md explains the keys.
 
+config-fetched-repeatedly:
+  summary: {en: 'A client fetches the same configuration without end', zh: '客户端不停地获取同一份配置'}
+  says:
+    # It exists and does not change.
+    main:
+      title: {en: '{detail} fetches the unchanged configuration {key} {rate} times a minute', zh: '{detail} 每分钟获取未变化的配置 {key} {rate} 次'}
+      text:
+        en: '{affected} sent it {count} times in a row. A client fetches a configuration again at once when its own checksum differs from that of the node. This loads the node and fills its logs, and the application may refresh itself each time.'
+        zh: '{affected} 连续发送了 {count} 次。客户端的校验值与节点不一致时会立即重新获取。这会增加节点负载、写满日志，应用也可能每次都刷新。'
+      advice:
+        - en: 'Usually the client computes another checksum: start Nacos and the application with -Dfile.encoding=UTF-8, give the client the version of the server, and publish the configuration again. If your code calls getConfig that often, use a listener instead.'
+          zh: '通常是客户端算出的校验值不同：请用 -Dfile.encoding=UTF-8 启动 Nacos 和应用，让客户端与服务端版本一致，并重新发布该配置。若是代码频繁调用 getConfig，请改用监听器。'
+    # The client names the default namespace.
+    namespace:
+      title: {en: '{detail} fetches the configuration {key} {rate} times a minute, because it names the namespace "public"', zh: '{detail} 指定了命名空间 "public"，因此每分钟获取配置 {key} {rate} 次'}
+      text:
+        en: '{affected} sent it {count} times in a row. Before 3.0 the id of the default namespace is empty. The node answers a fetch for "public", but compares checksums under that name, so the configuration always seems to have changed.'
+        zh: '{affected} 连续发送了 {count} 次。3.0 之前默认命名空间的 ID 为空。节点会响应对 "public" 的获取，但按该名字比较校验值，因此配置看起来总在变化。'
+      advice:
+        - {en: 'Leave the namespace of that application empty (spring.cloud.nacos.config.namespace; Seata: config.nacos.namespace), and restart it.', zh: '请将该应用的命名空间留空（spring.cloud.nacos.config.namespace；Seata 为 config.nacos.namespace），然后重启应用。'}
+    # The node knows its checksum and cannot read it.
+    unreadable:
+      title: {en: '{affected} knows the configuration {key} but answers "not found", so {detail} asks {rate} times a minute', zh: '{affected} 有配置 {key} 却回答“不存在”，{detail} 因此每分钟请求 {rate} 次'}
+      text:
+        en: '{affected} answered so {count} times in a row. It serves configurations from copies under data/, and this copy is missing. A second start of Nacos in the same directory deletes these copies.'
+        zh: '{affected} 连续 {count} 次如此回答。它从 data/ 下的副本提供配置，而该副本已丢失。在同一目录再次启动 Nacos 会删除这些副本。'
+      advice:
+        - {en: 'Restart {affected}, which writes its copies of the configurations anew.', zh: '请重启 {affected}，它会重新写出配置副本。'}
+    # It does not exist.
+    missing:
+      title: {en: '{detail} keeps asking for the configuration {key}, which does not exist', zh: '{detail} 反复请求不存在的配置 {key}'}
+      text:
+        en: '{affected} was asked {count} times in a row, and has no configuration of that name in that namespace and group.'
+        zh: '{affected} 连续收到 {count} 次请求，但该命名空间和分组下没有这份配置。'
+      advice:
+        - en: 'If the application needs it, publish it under exactly that name, namespace and group, or correct these in the application. Seata finds no server without its service.vgroupMapping.*; the value is usually "default".'
+          zh: '若应用需要它，请按完全相同的名称、命名空间和分组发布，或改正应用中的这些设置。Seata 缺少 service.vgroupMapping.* 时找不到服务端，其值通常为 "default"。'
+  false-positives:
+    - {en: 'Many clients behind one address count as one.', zh: '同一地址后的多个客户端会被当作一个。'}
+    - {en: 'An application may poll for a configuration that it does not need.', zh: '应用可能轮询一份并非必需的配置。'}
+  limits:
+    loop: {en: 'fetches a minute that make a loop', zh: '每分钟获取多少次视为循环'}
+    missing: {en: 'fetches a minute of a configuration that does not exist', zh: '每分钟请求不存在的配置的次数'}
+
 empty-list-pushed:
   summary: {en: 'A node pushed an empty list although the service has instances', zh: '服务仍有实例，节点却推送了空列表'}
   says:

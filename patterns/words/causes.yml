@@ -145,8 +145,8 @@ WordingNotice:
     zh: '没有一行可识别为 Nacos 日志（{bytes} 字节，{lines} 行）；若确是，请用 --layout 说明其行格式{first}'
   crowded: {en: 'more than {most} records have the same second; {records} of them were counted and not judged', zh: '同一秒内的记录超过 {most} 条；其中 {records} 条只计数，未分析'}
   notUnderstood:
-    en: '{unknown} of its {records} records were not understood; if its lines have a layout of their own, describe it with --layout'
-    zh: '{records} 条记录中有 {unknown} 条未能识别；若使用了自定义的行格式，请用 --layout 说明'
+    en: '{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout'
+    zh: '该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明'
   firstLine: {en: '; the first line looks like: {shape}', zh: '；首行形如：{shape}'}
   noAccessLog: {en: 'no access log of this node was read', zh: '没有读取该节点的访问日志'}
   accessLog:

@@ -85,7 +85,7 @@ auto-delete-failed:
   proves: {en: 'this node could not remove an instance whose heartbeats had stopped: it is still listed', zh: '本节点未能移除心跳中断的实例：它仍在列表中'}
   not: {en: 'that it stays: the node tries again every 5 s', zh: '不能证明它会一直存在：节点每 5 秒重试'}
 unhealthy:
-  proves: {en: 'this node marked the instance unhealthy: no heartbeat came in time', zh: '心跳超时，本节点将实例标记为不健康'}
+  proves: {en: 'this node marked the instance unhealthy: no heartbeat came in time, or a probe failed', zh: '心跳超时或探测失败，本节点将实例标记为不健康'}
   not:
     en: 'that an operator took it offline: IP-DISABLED means unhealthy, not enabled=false'
     zh: '不能证明有人将其下线：IP-DISABLED 表示不健康，并非 enabled=false'
@@ -252,6 +252,11 @@ registering:
 list-received:
   proves: {en: 'this application got a list with instances of that service', zh: '本应用收到了该服务的非空实例列表'}
   not: {en: 'that the list is complete, or that the instances answer', zh: '不能证明列表完整，也不能证明实例可访问'}
+
+# Configurations
+config-fetched:
+  proves: {en: 'a client asked this node for that configuration', zh: '客户端向本节点请求了该配置'}
+  not: {en: 'that the client uses it', zh: '不能证明客户端使用了它'}
 
 # Raft
 raft-leader:

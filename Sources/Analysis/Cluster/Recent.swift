@@ -154,6 +154,11 @@ package struct Recent: Sendable {
     return found.reversed()
   }
 
+  /// Whether a node removed an instance of a service for want of heartbeats at about `moment`.
+  func hasExpired(_ service: ServiceID, around moment: Instant) -> Bool {
+    expiries.contains { $0.service == service && abs($0.at - moment) <= 15_000 }
+  }
+
   mutating func expire(before limit: Instant) {
     Recent.cut(&expiries) { $0.at < limit }
     Recent.cut(&forgotten) { $0.at < limit }

@@ -26,6 +26,11 @@ extension World {
     return stops.filter { last - $0 <= World.oneShutdown }.min()
   }
 
+  /// Whether the last stop of each node ended a start, before that came up.
+  package var gaveUpStarting: Bool {
+    allNodes.map(state(of:)).allSatisfy { $0.lastStop.map($0.givingUp.contains) == true }
+  }
+
   /// The moment for which it is said what is left to do: the end of what was read, or before the last node was shut down.
   package var closing: Instant {
     let stops = allNodes.map { lastStop(of: $0)?.at ?? .distantFuture }

@@ -68,7 +68,9 @@ package struct LogGapRules: Detector {
       return
     }
     guard event.at > rhythm.last.at else { return }
-    let pause = event.at - rhythm.last.at
+    // A sleep is no pause of this log.
+    let gone = event.at - rhythm.last.at
+    let pause = gone < Rests.least ? gone : world.rests.awake(from: rhythm.last.at, to: event.at)
     if rhythm.isOpen {
       rhythm.isOpen = false
       done.append(gap(rhythm, until: citation))

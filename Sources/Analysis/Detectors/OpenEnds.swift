@@ -187,7 +187,7 @@ package enum OpenEnds {
     }
     let isLost =
       service.last.byDisconnect
-      || world.recent.expiries.contains { $0.service == service.service }
+      || world.recent.hasExpired(service.service, around: service.last.changedAt)
     let reason: OpenEnd.Reason =
       service.hidden > 0
       ? .takenOffline

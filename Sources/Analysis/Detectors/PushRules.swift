@@ -116,8 +116,16 @@ struct PushRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    let failing =
-      failures.closed + failures.open.values.filter { $0.episode.count >= leastCount($0) }
+    let all = failures.closed + failures.open.values.filter { $0.episode.count >= leastCount($0) }
+    // 2.x logs a push over UDP that fails in both ways.
+    let overUDP = all.filter(\.note.isUDP)
+    let failing = all.filter { one in
+      one.note.isUDP
+        || !overUDP.contains {
+          $0.key.node == one.key.node && $0.note.text.hasPrefix(one.note.text + ",")
+            && $0.episode.began <= one.episode.last && one.episode.began <= $0.episode.last
+        }
+    }
     return (failing.map(failure) + delays.all().map(delay)).sorted {
       ($0.began, $0.rule.rawValue, $0.affected[0], $0.key)
         < ($1.began, $1.rule.rawValue, $1.affected[0], $1.key)

@@ -4,12 +4,14 @@
 package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
   case clusterMisconfigured = "cluster-misconfigured"
+  case configFetchedRepeatedly = "config-fetched-repeatedly"
   case connectionFlapping = "connection-flapping"
   case deleteHadNoEffect = "delete-had-no-effect"
   case emptyListPushed = "empty-list-pushed"
   case expiredWhileBeating = "expired-while-beating"
   case ghostInstance = "ghost-instance"
   case halfOpenConnection = "half-open-connection"
+  case healthCheckFailing = "health-check-failing"
   case heartbeatAfterOffline = "heartbeat-after-offline"
   case hostGone = "host-gone"
   case instanceExpired = "instance-expired"
@@ -60,12 +62,14 @@ package enum Rule: String, CaseIterable, Sendable {
     switch self {
     case .clockSkew: .clockSkew
     case .clusterMisconfigured: .clusterMisconfigured
+    case .configFetchedRepeatedly: .configFetchedRepeatedly
     case .connectionFlapping: .connectionFlapping
     case .deleteHadNoEffect: .deleteHadNoEffect
     case .emptyListPushed: .emptyListPushed
     case .expiredWhileBeating: .expiredWhileBeating
     case .ghostInstance: .ghostInstance
     case .halfOpenConnection: .halfOpenConnection
+    case .healthCheckFailing: .healthCheckFailing
     case .heartbeatAfterOffline: .heartbeatAfterOffline
     case .hostGone: .hostGone
     case .instanceExpired: .instanceExpired

@@ -18,6 +18,14 @@ extension RuleCard {
     ], variants: [.main, .loop, .deadClient],
     limits: [RuleLimit("silent", \GhostRules.silent), RuleLimit("removals", \GhostRules.removals)])
 
+  static let healthCheckFailing = RuleCard(
+    .healthCheckFailing, about: .instance, severities: [.notice, .warning],
+    detector: HealthCheckRules.self,
+    events: [
+      .unhealthy, .healthy, .datumAdded, .datumRemoved, .datumHealthy, .datumUnhealthy, .unlisted,
+      .clientChange, .clientRemove,
+    ], dependsOnIntent: true, limits: [RuleLimit("lasting", \HealthCheckRules.lasting)])
+
   static let heartbeatAfterOffline = RuleCard(
     .heartbeatAfterOffline, about: .instance, severities: [.info, .notice, .warning, .critical],
     detector: OperationRules.self,
@@ -134,6 +142,12 @@ extension RuleCard {
 
 // What nodes and subscribers showed meanwhile.
 extension RuleCard {
+  static let configFetchedRepeatedly = RuleCard(
+    .configFetchedRepeatedly, about: .view, severities: [.warning], detector: ConfigRules.self,
+    events: [.configFetched], dependsOnIntent: true,
+    variants: [.main, .namespace, .unreadable, .missing],
+    limits: [RuleLimit("loop", \ConfigRules.loop), RuleLimit("missing", \ConfigRules.missing)])
+
   static let emptyListPushed = RuleCard(
     .emptyListPushed, about: .view, severities: [.warning], detector: EmptyListRules.self,
     events: [.push], consequence: .ofNodes, limits: [RuleLimit("settled", \EmptyListRules.settled)])

@@ -101,7 +101,8 @@ package enum Variant: String, Sendable {
   case hidden = "200"
   case address, again, alone, asked, check, client, console, copy, cut, deadClient, delete, deploy
   case differing, disconnected, distro, end, ephemeral, goodbye, halfway, host, joining, late
-  case list, loop, loopback, metadata, mixed, normal, offline, old, persistent, pushEnabled, raft
+  case list, loop, loopback, metadata, missing, mixed, namespace, normal, offline, old
+  case persistent, pushEnabled, raft
   case reconnect, record, refused, register, same, set, several, silent, standalone, starting, stays
   case stranger, told, udp, unanswered, unfelt, unheard, unmoved, unnamed, unnoticed, unreadable
   case unseen, v1
@@ -146,7 +147,7 @@ package struct RuleTexts: Sendable {
 /// What a rule says: its title, its text, and what to do.
 ///
 /// Places that are filled for each finding: {subject}, {node} (asked), {executed}, {affected}, {from}, {to}, {peer} (the
-/// other node by name, else as written), {detail}, {releases} (which nodes run what), and each measured number by its key, `…Ms` as a duration; {ahead} is a
+/// other node by name, else as written), {detail}, {key}, {releases} (which nodes run what), and each measured number by its key, `…Ms` as a duration; {ahead} is a
 /// measured difference, {apart} the same without its sign, {low} and {high} its bounds in ms. `{place|one|more}` is the
 /// first word for one thing, else the second.
 package typealias RuleWords = (title: Bilingual, text: Bilingual, advice: [Bilingual])

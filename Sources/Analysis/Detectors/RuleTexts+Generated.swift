@@ -63,6 +63,37 @@ limits: [
 "settling": ("how long the lists may differ, ms", "列表允许不一致的时间，毫秒"),],
 references: [
 "https://github.com/alibaba/nacos/issues/12718",])
+    case "config-fetched-repeatedly":
+      return RuleTexts(
+summary: ("A client fetches the same configuration without end", "客户端不停地获取同一份配置"),
+words: [
+"": RuleWords(
+title: ("{detail} fetches the unchanged configuration {key} {rate} times a minute", "{detail} 每分钟获取未变化的配置 {key} {rate} 次"),
+text: ("{affected} sent it {count} times in a row. A client fetches a configuration again at once when its own checksum differs from that of the node. This loads the node and fills its logs, and the application may refresh itself each time.", "{affected} 连续发送了 {count} 次。客户端的校验值与节点不一致时会立即重新获取。这会增加节点负载、写满日志，应用也可能每次都刷新。"),
+advice: [
+("Usually the client computes another checksum: start Nacos and the application with -Dfile.encoding=UTF-8, give the client the version of the server, and publish the configuration again. If your code calls getConfig that often, use a listener instead.", "通常是客户端算出的校验值不同：请用 -Dfile.encoding=UTF-8 启动 Nacos 和应用，让客户端与服务端版本一致，并重新发布该配置。若是代码频繁调用 getConfig，请改用监听器。"),]),
+"namespace": RuleWords(
+title: ("{detail} fetches the configuration {key} {rate} times a minute, because it names the namespace \"public\"", "{detail} 指定了命名空间 \"public\"，因此每分钟获取配置 {key} {rate} 次"),
+text: ("{affected} sent it {count} times in a row. Before 3.0 the id of the default namespace is empty. The node answers a fetch for \"public\", but compares checksums under that name, so the configuration always seems to have changed.", "{affected} 连续发送了 {count} 次。3.0 之前默认命名空间的 ID 为空。节点会响应对 \"public\" 的获取，但按该名字比较校验值，因此配置看起来总在变化。"),
+advice: [
+("Leave the namespace of that application empty (spring.cloud.nacos.config.namespace; Seata: config.nacos.namespace), and restart it.", "请将该应用的命名空间留空（spring.cloud.nacos.config.namespace；Seata 为 config.nacos.namespace），然后重启应用。"),]),
+"unreadable": RuleWords(
+title: ("{affected} knows the configuration {key} but answers \"not found\", so {detail} asks {rate} times a minute", "{affected} 有配置 {key} 却回答“不存在”，{detail} 因此每分钟请求 {rate} 次"),
+text: ("{affected} answered so {count} times in a row. It serves configurations from copies under data/, and this copy is missing. A second start of Nacos in the same directory deletes these copies.", "{affected} 连续 {count} 次如此回答。它从 data/ 下的副本提供配置，而该副本已丢失。在同一目录再次启动 Nacos 会删除这些副本。"),
+advice: [
+("Restart {affected}, which writes its copies of the configurations anew.", "请重启 {affected}，它会重新写出配置副本。"),]),
+"missing": RuleWords(
+title: ("{detail} keeps asking for the configuration {key}, which does not exist", "{detail} 反复请求不存在的配置 {key}"),
+text: ("{affected} was asked {count} times in a row, and has no configuration of that name in that namespace and group.", "{affected} 连续收到 {count} 次请求，但该命名空间和分组下没有这份配置。"),
+advice: [
+("If the application needs it, publish it under exactly that name, namespace and group, or correct these in the application. Seata finds no server without its service.vgroupMapping.*; the value is usually \"default\".", "若应用需要它，请按完全相同的名称、命名空间和分组发布，或改正应用中的这些设置。Seata 缺少 service.vgroupMapping.* 时找不到服务端，其值通常为 \"default\"。"),]),],
+falsePositives: [
+("Many clients behind one address count as one.", "同一地址后的多个客户端会被当作一个。"),
+("An application may poll for a configuration that it does not need.", "应用可能轮询一份并非必需的配置。"),],
+limits: [
+"loop": ("fetches a minute that make a loop", "每分钟获取多少次视为循环"),
+"missing": ("fetches a minute of a configuration that does not exist", "每分钟请求不存在的配置的次数"),],
+references: [])
     case "connection-flapping":
       return RuleTexts(
 summary: ("A client loses its connection again and again", "客户端反复连接又断开"),
@@ -178,6 +209,20 @@ limits: [
 references: [
 "https://github.com/alibaba/nacos/issues/10773",
 "https://github.com/alibaba/nacos/issues/10693",])
+    case "health-check-failing":
+      return RuleTexts(
+summary: ("A persistent instance does not answer its health check", "持久实例未通过健康检查"),
+words: [
+"": RuleWords(
+title: ("{subject} does not answer its health check, and stays in the list as unhealthy", "{subject} 未通过健康检查，以不健康状态留在列表中"),
+text: ("{affected} probes {subject} in vain, and no later line says that it answered or was removed. It is persistent (ephemeral=false), so Nacos never removes it. Consumers can get it when too few instances of the service are healthy.", "{affected} 探测 {subject} 失败，此后没有日志表明它已恢复或被移除。它是持久实例（ephemeral=false），Nacos 不会自动移除。该服务的健康实例过少时，消费者仍会拿到它。"),
+advice: [
+("If it should run, start it, and check that {affected} reaches its port. If it is gone for good, remove it: it is persistent, so the request needs ephemeral=false and its namespace and cluster.", "若它应当运行，请启动它，并确认 {affected} 能访问其端口。若它已不再使用，请将其删除：它是持久实例，请求须带上 ephemeral=false 及其命名空间和集群。"),]),],
+falsePositives: [
+("In a cluster another node may have taken over the check. Its logs then have the later result.", "集群中的检查可能已由其它节点接手，之后的结果记录在那个节点的日志中。"),],
+limits: [
+"lasting": ("time from which on it is a warning, ms", "持续多久后作为告警，毫秒"),],
+references: [])
     case "heartbeat-after-offline":
       return RuleTexts(
 summary: ("A heartbeat brought a removed instance back", "已删除的实例因心跳重新注册"),

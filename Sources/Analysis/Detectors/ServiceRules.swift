@@ -140,11 +140,7 @@ extension ServiceRules {
       var detail = names.text(names.address(emptied.last.instance))
       if emptied.last.instance.isNone { detail = names.text(emptied.last.client) }
       var variant = emptied.last.byDisconnect ? Variant.disconnected : .main
-      if world.recent.expiries.contains(where: {
-        $0.service == service && abs($0.at - emptied.last.changedAt) <= 15_000
-      }) {
-        variant = .silent
-      }
+      if world.recent.hasExpired(service, around: emptied.last.changedAt) { variant = .silent }
       if let asked {
         variant = emptied.hidden > 0 ? .offline : .asked
         detail = names.text(asked.remote)

@@ -45,6 +45,8 @@ struct SlowNodeRules: Detector {
     var longest: Int64 = 0
     /// Up to when requests were looked at.
     var searched: Instant
+    /// Whether it is a single server: on a desktop, late tasks alone say that it saves power or is busy with other things.
+    var isAlone: Bool
   }
   private struct Rhythm: Sendable {
     /// When the tasks last ended, by their names as written.
@@ -123,7 +125,7 @@ struct SlowNodeRules: Detector {
     rhythms[index].slow = Slow(
       began: first.due, first: first.line, last: last.line,
       runs: Int64(runs.count { $0.due >= first.due }), late: Int64(lateOnes.count),
-      searched: first.due)
+      searched: first.due, isAlone: world.standalone(first.line.node) != nil)
   }
 
   /// Looks for the request that waited longest for the node.
@@ -149,14 +151,15 @@ struct SlowNodeRules: Detector {
 
   func findings(at now: Instant) -> [Finding] {
     // The log that tells it may end long before the others.
-    done.map { finding($0, until: nil) }
-      + rhythms.compactMap(\.slow).map {
+    done.compactMap { finding($0, until: nil) }
+      + rhythms.compactMap(\.slow).compactMap {
         finding($0, until: now - $0.last.at > 2 * SlowNodeRules.together ? nil : now)
       }
   }
 
-  private func finding(_ slow: Slow, until now: Instant?) -> Finding {
+  private func finding(_ slow: Slow, until now: Instant?) -> Finding? {
     let isFelt = slow.longest >= longest
+    guard isFelt || !slow.isAlone else { return nil }
     var finding = Finding(
       rule: .nodeSlow, severity: isFelt ? .warning : .notice, verdict: isFelt ? .proved : .likely,
       began: slow.began, ended: max(now ?? slow.last.at, slow.last.at), healed: now == nil,

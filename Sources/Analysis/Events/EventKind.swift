@@ -58,7 +58,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   /// `[IP-DEAD] failed to delete ip automatically`: it is still there. service, instance, b = 1 because the node's own HTTP
   /// client has stopped.
   case autoDeleteFailed = "auto-delete-failed"
-  /// {IP-DISABLED}: unhealthy. service, instance; a = last beat in epoch ms or 0.
+  /// {IP-DISABLED}: unhealthy. service, instance; a = last beat in epoch ms or 0, b = 1 where the node probed it.
   case unhealthy
   /// {IP-ENABLED}: healthy again. service, instance.
   case healthy
@@ -157,6 +157,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case registering
   /// An application got a list with instances; `name` is the service as it writes it.
   case listReceived = "list-received"
+
+  // Configurations
+  /// A client fetched one. peer = its ip, name = a `FetchedConfig`, a = the status where the line has one.
+  case configFetched = "config-fetched"
 
   // Raft. name = group.
   /// A group has a leader as this node sees it. peer = leader, a = term.

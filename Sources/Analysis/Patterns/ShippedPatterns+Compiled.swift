@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-e0ec15ca403bcd8767a354d327611ec05c4167da7472c206f54e517198bc2c74
-5 3041 
+56c4b1cf6d04d7baa2443bd064192232b7cc493f7fd8a7804b47486490731588
+5 3043 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -2955,6 +2955,16 @@ If calls work, ignore it. Otherwise start the provider, give both the same names
 46 
 No interface-apps mapping found in local cache
 1 0 0 0 46 0 0 0 0 0 0 
+config.fetched
+a client fetched a configuration
+客户端获取了一份配置
+patterns/config.yml
+config-fetched
+^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$
+status peer name
+1 2 3 0 0 1 23 0 0 5 
+|get|
+1 0 0 0 5 0 0 0 0 0 0 
 config.trace
 one line of config-trace.log or config-client-request.log: who asked for which configuration
 config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置
@@ -4559,12 +4569,22 @@ patterns/nacos-core.yml
 0 0 1 20 0 0 57 
 NotifyCenter shutdown has error : [NotifyCenter] publish 
 2 0 34 34 0 0 34 23 34 0 0 0 0 0 0 0 
+nacos-persistence.derby-asked-as-mysql
+at each start 1.3.1 asks the embedded database two questions in the SQL of MySQL; normal
+1.3.1 每次启动时都会用 MySQL 语法向内嵌数据库发出两条查询，属正常现象
+patterns/nacos-persistence.yml
+
+^\[db-error\] DataAccessException : caused: StatementCallback; bad SQL grammar \[select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1".*$
+
+0 1 4 21 20 23 12 0 0 151 
+[db-error] DataAccessException : caused: Stateme[db-error] DataAccessException : caused: StatementCallback; bad SQL grammar [select 1 from config_info_
+1 0 48 48 103 0 0 0 0 0 0 
 nacos-persistence.error
 the database, embedded or external
 数据库（内嵌或外部）
 patterns/nacos-persistence.yml
 
-^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[SELECT COUNT\(\*\) FROM config_info_beta \]).*$
+^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[(?:SELECT COUNT\(\*\) FROM config_info_beta \]|select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1")).*$
 
 0 0 4 21 20 23 12 0 1 2 1 0 0 1 1 0 
 a statement to the database of {node} failed
@@ -5678,7 +5698,9 @@ patterns/naming-event.yml
 unhealthy
 ^serviceName: (?<service>[^{]+) \{POS\} \{IP-DISABLED\} invalid(?:-now)?: (?<address>[^@\s]+)@(?<cluster>[^,]+), region: \w+, msg: .*$
 service address cluster
-1 2 3 0 0 1 4 0 0 41 
+1 2 3 1 1 
+b
+0 1 4 0 0 41 
 serviceName:  {POS} {IP-DISABLED} invalid
 1 0 13 13 28 13 0 0 0 0 0 
 naming-event.check-healthy
@@ -53151,8 +53173,8 @@ patterns/reasons.yml
 ^.*(?:Another instance of Derby|Derby may have already booted|ERROR XSDB6)
 
 0 0 0 1 1 3 1 0 0 0 0 
-another process uses the embedded database
-另一个进程正在使用内嵌数据库
+Nacos is already running, or another process uses its embedded database
+Nacos 已在运行，或另一个进程正在使用其内嵌数据库
 The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.
 另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。
 See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.

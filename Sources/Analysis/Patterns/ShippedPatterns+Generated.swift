@@ -3119,9 +3119,19 @@ patterns:
 
 """#),
 ("patterns/config.yml", #"""
-# config.yml: what the config-*.log files tell; no rule reads them
+# config.yml: what the config-*.log files tell
 log: config
 patterns:
+  - id: config.fetched
+    says: {en: 'a client fetched a configuration', zh: '客户端获取了一份配置'}
+    match: '^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    event: config-fetched
+    source: {class: 'RequestLogAspect', versions: '<3.0.0'}
+    samples:
+      - line: '2|200|10.1.1.5|get|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|unknown'
+        fields: {status: '200', peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
+      - line: '1|null|10.1.1.5|get|app.yml|DEFAULT_GROUP|public||unknown'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP|public|'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}
     match: '^[^|]+\|[^|]*+\|[^|]*+\|[^|]*+\|[^|]*+\|.*$'
@@ -4745,11 +4755,20 @@ patterns:
 # nacos-persistence.yml: the database behind configurations, users and namespaces
 log: nacos-persistence
 patterns:
+  - id: nacos-persistence.derby-asked-as-mysql
+    says: {en: 'at each start 1.3.1 asks the embedded database two questions in the SQL of MySQL; normal', zh: '1.3.1 每次启动时都会用 MySQL 语法向内嵌数据库发出两条查询，属正常现象'}
+    level: ERROR
+    log: [nacos-persistence, nacos, config, nacos-cluster]
+    match: '^\[db-error\] DataAccessException : caused: StatementCallback; bad SQL grammar \[select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1".*$'
+    harmless: true
+    source: {class: 'StandaloneDatabaseOperateImpl', versions: '1.3.1'}
+    samples:
+      - line: '[db-error] DataAccessException : caused: StatementCallback; bad SQL grammar [select 1 from config_info_tag limit 1]; nested exception is java.sql.SQLSyntaxErrorException: Syntax error: Encountered "1" at line 1, column 37.'
   - id: nacos-persistence.error
     says: {en: 'the database, embedded or external', zh: '数据库（内嵌或外部）'}
     level: WARN
     log: [nacos-persistence, nacos, config, nacos-cluster]
-    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[SELECT COUNT\(\*\) FROM config_info_beta \]).*$'
+    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[(?:SELECT COUNT\(\*\) FROM config_info_beta \]|select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1")).*$'
     trouble:
       severity: warning
       unless: [starting]
@@ -5741,6 +5760,7 @@ patterns:
     says: {en: 'an active check found an instance unhealthy', zh: '主动检查发现实例不健康'}
     match: '^serviceName: (?<service>[^{]+) \{POS\} \{IP-DISABLED\} invalid(?:-now)?: (?<address>[^@\s]+)@(?<cluster>[^,]+), region: \w+, msg: .*$'
     event: unhealthy
+    set: {b: 1}
     source: {class: 'HealthCheckCommon, HealthCheckCommonV2', versions: 'all'}
     samples:
       - line: 'serviceName: DEFAULT_GROUP@@order-svc {POS} {IP-DISABLED} invalid: 10.1.1.5:8080@DEFAULT, region: unknown, msg: tcp:unable2connect:refused'
@@ -37533,7 +37553,7 @@ patterns:
     reason: '^.*(?:Another instance of Derby|Derby may have already booted|ERROR XSDB6)'
     trouble:
       severity: critical
-      title: {en: 'another process uses the embedded database', zh: '另一个进程正在使用内嵌数据库'}
+      title: {en: 'Nacos is already running, or another process uses its embedded database', zh: 'Nacos 已在运行，或另一个进程正在使用其内嵌数据库'}
       cause: {en: 'The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.', zh: '另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。'}
       remedy: {en: 'See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.', zh: '用 jps -l 查看本 Nacos 是否已在运行。若已运行且工作正常，无需再次启动；否则结束另一个进程，再启动节点。多个容器不能共用 data/derby-data。确认没有任何进程或容器使用该目录时，可删除其中的 db.lck 和 dbex.lck。'}
     source: {class: 'Derby', versions: 'all'}
@@ -40651,5 +40671,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "e0ec15ca403bcd8767a354d327611ec05c4167da7472c206f54e517198bc2c74"
+  package static let hash = "56c4b1cf6d04d7baa2443bd064192232b7cc493f7fd8a7804b47486490731588"
 }

@@ -183,6 +183,7 @@ extension Assembly {
     }
     // The peer is known by its name as well.
     let logged = finding.logged?.places.mapValues { Report.Text($0) } ?? [:]
+    if finding.logged == nil { places["key"] = Report.Text(finding.key) }
     return places.merging(logged) { known, _ in known }
   }
 }

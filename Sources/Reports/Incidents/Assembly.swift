@@ -99,6 +99,7 @@ package struct Assembly {
     report.timelines = timelines(strips, judgements, disturbances)
     if stripsLeftOut > 0 { report.cut["timelines"] = stripsLeftOut }
     report.shutdown = world.shutdown?.milliseconds
+    report.gaveUpStarting = world.gaveUpStarting
     report.take(told)
     return report
   }

@@ -21,6 +21,8 @@ package struct Report: Sendable {
   package var disturbances: [Disturbance] = []
   /// When the whole cluster was shut down, in ms since the epoch; nil when it runs on.
   package var shutdown: Int64?
+  /// Whether that ended starts which had not come up; not part of the JSON report.
+  package var gaveUpStarting = false
   /// What is left to do or to be checked when the logs end, the most important first.
   package var open: [OpenEnd] = []
   /// What each node showed of what was taken away.

@@ -119,7 +119,7 @@ package enum WordingNotice: String, CaseIterable, WordingTopic {
     case .`binary`: return Report.Text(("the name is that of a Nacos log, but the file is not text: it is compressed, encrypted or damaged ({bytes} bytes)", "文件名像 Nacos 日志，但不是文本：可能经过压缩、加密或已损坏（{bytes} 字节）"))
     case .`unrecognised`: return Report.Text(("no line recognised as a Nacos log ({bytes} bytes, lines: {lines}); if it is a Nacos log, describe its format with --layout{first}", "没有一行可识别为 Nacos 日志（{bytes} 字节，{lines} 行）；若确是，请用 --layout 说明其行格式{first}"))
     case .`crowded`: return Report.Text(("more than {most} records have the same second; {records} of them were counted and not judged", "同一秒内的记录超过 {most} 条；其中 {records} 条只计数，未分析"))
-    case .`notUnderstood`: return Report.Text(("{unknown} of its {records} records were not understood; if its lines have a layout of their own, describe it with --layout", "{records} 条记录中有 {unknown} 条未能识别；若使用了自定义的行格式，请用 --layout 说明"))
+    case .`notUnderstood`: return Report.Text(("{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout", "该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明"))
     case .`firstLine`: return Report.Text(("; the first line looks like: {shape}", "；首行形如：{shape}"))
     case .`noAccessLog`: return Report.Text(("no access log of this node was read", "没有读取该节点的访问日志"))
     case .`accessLog`: return Report.Text(("server.tomcat.accesslog.enabled=true (in containers TOMCAT_ACCESSLOG_ENABLED=true); the file is in bin/logs/ or logs/ of the start directory", "server.tomcat.accesslog.enabled=true（容器中为 TOMCAT_ACCESSLOG_ENABLED=true）；文件位于启动目录的 bin/logs/ 或 logs/"))

@@ -1,3 +1,5 @@
+internal import Analysis
+
 /// What happened: to nodes and links, to instances, and what people did.
 extension AnswerContents {
   /// By time.
@@ -52,6 +54,7 @@ extension AnswerContents {
   private func faults() -> (entries: [Entry], operations: Set<Int>) {
     var operations: Set<Int> = []
     let over = alone.filter { $0.severity >= .warning && !$0.goesOn }
+    let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
       let (first, count) = (alike[0], alike.count)
       // What nodes or applications suffered is told with how long, and what it takes next time.
@@ -59,12 +62,13 @@ extension AnswerContents {
         // In long logs other things that happened matter more than that advice: a line of its own is cut first.
         let isApart = first.isLoggedError && !report.isExcerpt
         let all = interval(of: alike)
-        let advice = isRecent(all) && !(isApart && isMendedByStart(alike)) ? first.advice : []
-        let advised = advice.prefix(1).map { sections.ended(sections.say($0)) }
+        let isKnown = isApart && isMendedByStart(alike) || advised.contains(first.advice.first?.en)
+        let advice = isRecent(all) && !isKnown ? first.advice : []
+        let apart = advice.prefix(1).map { sections.ended(sections.say($0)) }
         let said = title(first, count)
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
-          lines: isApart ? [said] + advised : [said + self.advice(advice)] + why(first),
+          lines: isApart ? [said] + apart : [said + self.advice(advice)] + why(first),
           weight: first.severity == .critical ? .outage : .fault, evidence: first.evidence)
       }
       var lines = [title(first, count)]
@@ -97,10 +101,15 @@ extension AnswerContents {
   }
 
   /// How long they went on; when the first began where one of them still does.
+  ///
+  /// Of a service that is still empty it counts when it last ran empty.
   private func time(of alike: [Report.Finding]) -> Phrase? {
-    let all = interval(of: alike)
+    var all = interval(of: alike)
+    all.to = alike.compactMap { one in
+      one.interval.to.map { $0 - (one.isStillEmpty ? one.measured["emptyMs"] ?? 0 : 0) }
+    }.max()
     return time(all.from).map {
-      alike.contains(where: \.goesOn) ? $0 : clock.span(all, isOver: true)
+      alike.contains { $0.goesOn && !$0.isStillEmpty } ? $0 : clock.span(all, isOver: true)
     }
   }
 
@@ -146,11 +155,13 @@ extension AnswerContents {
     let remarks = report.findings.filter { isAsked && $0.severity == .info && !$0.isOfLogs }
     // Where they are all that the answer has, it keeps them.
     let weight: Entry.Weight = isAsked && isQuiet && sections.tasks.isEmpty ? .fault : .ordinary
-    // Whoever opens the log sees the frequent errors.
-    let seen = isAsked ? [] : notices.filter(\.isFrequent)
-    let rest = notices.filter { isAsked || !$0.isFrequent } + remarks
-    let told = (seen + rest).grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
-      let (first, isSeen) = (alike[0], !isAsked && alike[0].isFrequent)
+    // Whoever opens the log sees the frequent errors, and whoever opens the console an unhealthy instance.
+    func isPlain(_ one: Report.Finding) -> Bool {
+      !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
+    }
+    let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
+    let told = ordered.grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
+      let (first, isSeen) = (alike[0], isPlain(alike[0]))
       let advice = advice(isAsked || isSeen && first.goesOn ? first.advice : [])
       return Entry(
         at: first.interval.from ?? 0,

@@ -27,7 +27,7 @@ extension ReportSections {
     }.first
     // With one node there is nothing to compare, unless an instance is still wrong.
     let isOfInterest =
-      report.nodes.count > 1 || narrowedTo != nil || subjects.contains { $0.ip != nil }
+      report.nodes.count > 1 || narrowedTo != nil || ofTask != nil
     guard isOfInterest, let time = time(of: report.timelines) else { return nil }
     let worst = Drawn(report.timelines.map { weighed($0, in: time) }, most: .max).shown.first {
       $0.wrong > 0 || narrowedTo != nil

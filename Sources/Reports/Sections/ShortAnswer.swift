@@ -131,7 +131,9 @@ struct AnswerContents {
       parts.append(clock.minutes(from, to) + (clock.zone.map { " (\($0))" } ?? Phrase()))
     }
     if let end = report.shutdown {
-      parts.append(words(WordingAnswer.shutDown, ["time": clock.second(end)]))
+      let hasFailed = report.gaveUpStarting && alone.contains { $0.isLoggedError && $0.isLeftToDo }
+      let says = hasFailed ? WordingAnswer.startFailed : .shutDown
+      parts.append(words(says, ["time": clock.second(end)]))
     }
     return parts.joined(separator: " · ")
   }
@@ -253,7 +255,11 @@ struct AnswerContents {
       let isUnknown = report.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
       let isOpen =
         report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
-      return isOpen ? words(WordingAnswer.noErrorShown) : Phrase()
+      if isOpen { return words(WordingAnswer.noErrorShown) }
+      // Whoever opens the logs sees these, and wonders.
+      let harmless = report.harmless.reduce(0) { $0 + $1.count }
+      return harmless > 0 && report.meanings.isEmpty
+        ? words(WordingAnswer.harmlessLines, ["count": "\(harmless)"]) : Phrase()
     }
     guard !report.disturbances.isEmpty else {
       // A bug is worth a word only where no cause is known.
@@ -364,8 +370,9 @@ extension ReportSections {
     }
     guard !report.meanings.isEmpty else {
       // Other things may have gone wrong in these logs.
-      let says = narrowedTo == nil ? words(WordingNote.nothingWrong) : words(WordingVerdict.noTask)
-      return .init(state: .well, says: says)
+      let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
+      return .init(
+        state: .well, says: narrowedTo == nil ? words(well) : words(WordingVerdict.noTask))
     }
     let harmless = Set(report.harmless.map(\.pattern))
     let meanings = report.meanings.prefix(4).map { one in

@@ -1,0 +1,92 @@
+/// `health-check-failing`: a node probes a persistent instance in vain, and nobody removes it (docs/nacos.md, Heartbeats).
+///
+/// A node logs only that the result changed. So an instance fails until a line says that it answers, or that it was removed.
+struct HealthCheckRules: Detector {
+  /// An instance that fails for less than this may only be restarting, in ms.
+  var lasting: Int64 = 60_000
+
+  /// Of more addresses nothing is said.
+  private static let most = 4_096
+  /// From 2.0 on a node stores the result as a change of the client, within this, in ms.
+  private static let storing: Int64 = 5_000
+
+  private struct Failing: Sendable {
+    var subject: Finding.Subject
+    var episode: Episode
+    var address: String
+    /// False where a list has it anew, until that list says how it is.
+    var isUnhealthy = true
+    /// For how long it has failed while its node ran, in ms; nil behind a start that tells nothing of it.
+    var lasted: Int64? = 0
+  }
+  /// By address and name of the service: the line of a check names no namespace.
+  private var failing: [AddressID: [String: Failing]] = [:]
+
+  mutating func observe(_ event: Event, _ world: World) {
+    guard event.isFailedCheck || !failing.isEmpty, !event.service.isNone else { return }
+    let names = world.names
+    let isOfClient = !event.client.isNone && names.isPersistent(event.client)
+    guard isOfClient || !event.instance.isNone else { return }
+    let address = isOfClient ? names.address(event.client) : names.address(event.instance)
+    guard failing[address] != nil || event.isFailedCheck && failing.count < Self.most else {
+      return
+    }
+    let service = names.serviceName(event.service)
+    var one = failing[address]?[service]
+    let isStored = event.flags.contains(.persistent)
+    switch event.kind {
+    case .unhealthy where event.isFailedCheck && one == nil:
+      one = Failing(
+        subject: Finding.Subject(
+          service: event.service, instance: event.instance, persistent: true),
+        episode: Episode(Citation(event)), address: names.text(address))
+    case .unhealthy where event.isFailedCheck, .datumUnhealthy where isStored:
+      one?.episode.append(Citation(event))
+      one?.isUnhealthy = true
+    case .datumAdded where isStored: one?.isUnhealthy = false
+    case .healthy, .unlisted: one = nil
+    case .datumHealthy where isStored, .datumRemoved where isStored, .clientRemove where isOfClient:
+      one = nil
+    case .clientChange where isOfClient:
+      if event.at - (one?.episode.last ?? event.at) > Self.storing { one = nil }
+    default: break
+    }
+    failing[address, default: [:]][service] = one
+    if failing[address]?.isEmpty == true { failing[address] = nil }
+  }
+
+  mutating func advance(to second: Instant, _ world: World) {
+    if second.milliseconds % 10_000 == 0 { measure(until: second, world) }
+  }
+
+  mutating func finish(_ world: World) { measure(until: world.closing, world) }
+
+  private mutating func measure(until end: Instant, _ world: World) {
+    for (address, services) in failing {
+      for (service, one) in services {
+        let born = world.state(of: one.episode.latest.node).born
+        failing[address]?[service]?.lasted =
+          one.episode.last + NodeState.longestStart < born
+          ? nil : max(0, world.rests.awake(from: one.episode.began, to: end))
+      }
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    failing.values.flatMap(\.values).compactMap { one in
+      guard one.isUnhealthy, let lasted = one.lasted else { return nil }
+      return Finding(
+        .healthCheckFailing, lasted >= lasting ? .warning : .notice, .proved, one.episode, at: now,
+        subject: one.subject, affected: [one.episode.latest.node], key: one.address)
+    }.sorted {
+      ($0.began, $0.key, $0.subject.service.rawValue) < (
+        $1.began, $1.key, $1.subject.service.rawValue
+      )
+    }
+  }
+}
+
+extension Event {
+  /// Whether a node says that it probed an instance in vain.
+  fileprivate var isFailedCheck: Bool { kind == .unhealthy && b == 1 }
+}

@@ -1,0 +1,43 @@
+import Analysis
+import Scenes
+import Testing
+
+@Suite("config-fetched-repeatedly: a client that fetches one configuration without end")
+struct ConfigRuleTests {
+  private func found(
+    _ config: String, every pause: Double, for length: Double = 90, status: Int64 = 200,
+    to end: Double = 195
+  ) -> [Finding] {
+    var scene = Scene()
+    for second in stride(from: 100, through: 100 + length, by: pause) {
+      scene.add(1, .configFetched, .config, at: second) {
+        ($0.peer, $0.name, $0.a) = ($1.name("10.0.1.21"), $1.name(config), status)
+      }
+    }
+    return scene.judged(to: end).findings(.configFetchedRepeatedly)
+  }
+
+  @Test("A loop is told with who, what and how often, and is over when it stops")
+  func loop() throws {
+    let one = try #require(found("shop.yml|SHOP|test|5d41", every: 0.25).first)
+    #expect(one.grade == "warning proved" && one.healed == false)
+    #expect(one.detail == "10.0.1.21" && one.key == "shop.yml (test, SHOP)")
+    #expect(one.measured == ["count": 361, "rate": 240])
+    #expect(found("shop.yml|SHOP|test|5d41", every: 0.25, to: 300).map(\.healed) == [true])
+  }
+
+  @Test("The line tells why")
+  func reasons() {
+    #expect(found("shop.yml|SHOP|public|", every: 0.25).map(\.variant) == [.namespace])
+    #expect(found("shop.yml|SHOP||5d41", every: 0.25, status: 300).map(\.variant) == [.unreadable])
+    #expect(found("shop.yml|SHOP||", every: 5).map(\.variant) == [.missing])
+  }
+
+  @Test("Polling, a burst and a refusal are none")
+  func quiet() {
+    #expect(found("shop.yml|SHOP||5d41", every: 5).isEmpty)
+    #expect(found("shop.yml|SHOP|public|", every: 5).isEmpty)
+    #expect(found("shop.yml|SHOP||", every: 0.25, for: 30).isEmpty)
+    #expect(found("shop.yml|SHOP||", every: 0.25, status: 403).isEmpty)
+  }
+}
