@@ -40,13 +40,14 @@ patterns:
     says: {en: 'this node started successfully', zh: '本节点启动完成'}
     level: INFO
     log: [nacos, start-out]
-    match: '^Nacos started successfully in .*$'
+    match: '^Nacos started successfully in (?<name>stand alone)?.*$'
     event: node-started
     source: {class: 'StartingApplicationListener, NacosCoreStartUp', versions: 'all'}
     samples:
       - line: 'Nacos started successfully in cluster mode. use embedded storage'
       - line: 'Nacos started successfully in cluster mode with embedded storage in 35591 ms'
-      - line: 'Nacos started successfully in cluster mode. use embedded storage'
+      - line: 'Nacos started successfully in stand alone mode.'
+        fields: {name: 'stand alone'}
   - id: nacos.part-started
     says: {en: 'a part of this node is up', zh: '本节点的一部分启动完成'}
     level: INFO
@@ -56,6 +57,21 @@ patterns:
     samples:
       - line: 'Nacos Console started successfully in 2340 ms'
       - line: 'Nacos Server API started successfully in 8061 ms'
+  - id: nacos.port-not-opened
+    says: {en: 'the web server of this node could not open its port', zh: '本节点的 Web 服务器无法打开端口'}
+    level: ERROR
+    log: [nacos, start-out]
+    match: '^Failed to start component \[Connector\[HTTP/1\.1-(?<port>\d{1,5})\]\]$'
+    trouble:
+      severity: critical
+      wraps: true
+      title: {en: '{node} did not start, since it could not open port {port}', zh: '{node} 无法打开端口 {port}，启动失败'}
+      cause: {en: 'Another process listens there, often a Nacos that is already running.', zh: '该端口已被其它进程监听，通常是已在运行的 Nacos。'}
+      remedy: {en: 'Find the process: ss -ltnp | grep {port} (Windows: netstat -ano). Stop it, or change server.port.', zh: '查找该进程：ss -ltnp | grep {port}（Windows：netstat -ano）。停止它，或修改 server.port。'}
+    source: {class: 'LifecycleBase', versions: '<2.1.0'}
+    samples:
+      - line: 'Failed to start component [Connector[HTTP/1.1-8848]]'
+        fields: {port: '8848'}
   - id: nacos.start-failed
     says: {en: 'the process that wrote this failed to start', zh: '写下此行的进程启动失败'}
     log: [nacos, start-out]
@@ -93,6 +109,14 @@ patterns:
     samples:
       - line: '[NotifyCenter] Start destroying Publisher'
       - line: '[HttpClientBeanHolder] Start destroying common HttpClient'
+  - id: nacos.scheduler-stops
+    says: {en: 'the process that wrote this shuts down; up to 1.2 no other line says so', zh: '写日志的进程正在停止；1.2 及之前只有这一行表明停止'}
+    level: INFO
+    match: '^Shutting down ExecutorService ''taskScheduler''$'
+    event: node-stopping
+    source: {class: 'ExecutorConfigurationSupport', versions: '<2.1.0'}
+    samples:
+      - line: 'Shutting down ExecutorService ''taskScheduler'''
   - id: nacos.stopping-parts
     says: {en: 'parts of the process that wrote this shut down', zh: '写下此行的进程的各部分停机'}
     level: WARN

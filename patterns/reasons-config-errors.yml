@@ -42,9 +42,9 @@ patterns:
       severity: warning
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{peer} does not answer the health check of the members', zh: '{peer} 未响应成员健康检查'}
-      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.', zh: '1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。'}
-      remedy: {en: 'On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.', zh: '单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。'}
+      title: {en: 'Nacos does not reach {peer}, which is another member or, on a single server, itself', zh: 'Nacos 无法访问 {peer}（其它成员；单机部署时即其自身）'}
+      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.', zh: '1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。'}
+      remedy: {en: 'While this lasts, changed configurations do not reach clients. If the machine has another address now, restart Nacos. If not, try curl http://{peer}/nacos/v1/cs/health on it, and look for a proxy, firewall or VPN. nacos.inetutils.ip-address sets a fixed address.', zh: '故障期间配置变更无法送达客户端。若机器地址已变，请重启 Nacos；否则请在该机器上执行 curl http://{peer}/nacos/v1/cs/health，并排查代理、防火墙或 VPN。可用 nacos.inetutils.ip-address 固定地址。'}
     source: {class: 'ServerListService', versions: 'all'}
     samples:
       - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'

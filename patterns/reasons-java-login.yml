@@ -26,7 +26,7 @@ patterns:
       - line: 'org.springframework.security.authorization.AuthorizationDeniedException: Access Denied'
   - id: reasons-java-login.security-no-login
     says: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}
-    reason: '^.*Full authentication is required to access this resource'
+    reason: '^.*(?<!Message - )Full authentication is required to access this resource'
     trouble:
       severity: warning
       title: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}

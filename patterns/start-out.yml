@@ -56,6 +56,13 @@ patterns:
     samples:
       - line: ' :: Spring Boot ::                (v3.4.10)'
       - line: ':: Spring Boot :: (v2.6.8)'
+  - id: start-out.command-on-windows
+    says: {en: 'startup.sh runs Java for Windows, as in Git Bash; startup.cmd does not write this file', zh: 'startup.sh 在运行 Windows 版 Java（如在 Git Bash 中）；startup.cmd 不会写这个文件'}
+    match: '^[A-Za-z]:\\.{0,200}/bin/java .*$'
+    event: shell-on-windows
+    source: {class: 'startup.sh', versions: 'all'}
+    samples:
+      - line: 'C:\Program Files\Java\jdk1.8.0_301/bin/java  -server -Xms2g -Xmx2g -jar /d/nacos/target/nacos-server.jar'
   - id: start-out.command
     says: {en: 'the command line of the server process; startup.sh runs it in the background and ends, so its errors are in logs/start.out (3.x: logs/startup.log), and a container must run it in the foreground', zh: '服务进程的启动命令行；startup.sh 在后台运行它并随即退出，因此错误记录在 logs/start.out（3.x 为 logs/startup.log）中，容器内则须在前台运行'}
     match: '^(?:\+ )?(?:exec )?(?:/[^ ]*/)?java .*$'

@@ -331,6 +331,10 @@ not: ("why it had stopped before", "不能证明此前为何停止"))
       return EventMeaning(
 ("the server process is shutting down normally", "服务进程正在自行关闭"),
 not: ("who asked for it", "不能证明由谁发起"))
+    case .shellOnWindows:
+      return EventMeaning(
+("somebody ran startup.sh with Java for Windows", "有人用 Windows 版 Java 运行了 startup.sh"),
+not: ("that this was the last start", "不能证明这是最后一次启动"))
     case .selfAddress:
       return EventMeaning(
 ("the node names its own address", "节点说明了自己的地址"),

@@ -299,6 +299,9 @@ node-started:
 node-stopping:
   proves: {en: 'the server process is shutting down normally', zh: '服务进程正在自行关闭'}
   not: {en: 'who asked for it', zh: '不能证明由谁发起'}
+shell-on-windows:
+  proves: {en: 'somebody ran startup.sh with Java for Windows', zh: '有人用 Windows 版 Java 运行了 startup.sh'}
+  not: {en: 'that this was the last start', zh: '不能证明这是最后一次启动'}
 self-address:
   proves: {en: 'the node names its own address', zh: '节点说明了自己的地址'}
   not: {en: 'that other nodes know it by this address', zh: '不能证明其他节点用此地址识别它'}

@@ -41,6 +41,8 @@ package struct NodeState: Sendable {
   package private(set) var checksIdentity: Citation?
   /// The line by which it said that it runs standalone; nil for a member of a cluster, and where no line tells.
   var standalone: Citation?
+  /// Whether its start.out is of startup.sh on Windows: later starts with startup.cmd leave that file as it is.
+  private(set) var triedShellOnWindows = false
   /// The last client of its own whose copy a peer sent back.
   private var sentBack: (client: ClientID, at: Instant)?
   /// First and last record of each of its logs, by `LogKind`; the distant future and past where there is none.
@@ -187,7 +189,11 @@ package struct NodeState: Sendable {
       logs[log].seconds += 1
       if let lastStop, event.at > end(ofStop: lastStop.at) { self.lastStop = nil }
     case .nodeStarting: starting = Citation(event)
-    case .nodeStarted: comeUp(Citation(event), isSaid: true)
+    case .nodeStarted:
+      comeUp(Citation(event), isSaid: true)
+      // Up to 1.2 no other line says so.
+      if !event.name.isNone { standalone = standalone ?? Citation(event) }
+    case .shellOnWindows: triedShellOnWindows = true
     case .nodeStopping:
       starting = nil
       stopping.append(Citation(event))

@@ -97,6 +97,12 @@ struct ExpiryRules: Detector {
     if let last = told[key], event.at - last < oneRemoval { return }
     told[key] = event.at
     let silence = last == nil ? world.silence(event) : nil
+    // A single server that wakes removes all whose last heartbeat came before it slept.
+    if let silence, silence >= Rests.least, world.standalone(event.node) != nil,
+      world.rests.awake(from: event.at - silence, to: event.at) < alive
+    {
+      return
+    }
     var finding = Finding(
       rule: isAlive ? .expiredWhileBeating : .instanceExpired,
       severity: isAlive ? .critical : .notice, verdict: isAlive ? .likely : .proved,

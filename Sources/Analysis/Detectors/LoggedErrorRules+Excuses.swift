@@ -90,13 +90,20 @@ extension LoggedErrorRules {
       !node.isNone
     else { return error }
     var error = error
+    let state = world.state(of: node)
+    let last = state.lastSeen ?? .distantPast
+    // Each subscriber that ends leaves a few pushes unanswered: they are news only to whoever brings little else.
+    if logged.isBrief, !logged.isError, logged.event == .pushFailed, !logged.isPasted,
+      error.began - (state.firstSeen ?? last) > restAfterOne
+    {
+      error.healed = true
+      return error
+    }
     if logged.hasToLast, error.severity > .notice, error.began > world.closing - near {
       error.severity = .notice
       error.verdict = .likely
       return error
     }
-    let state = world.state(of: node)
-    let last = state.lastSeen ?? .distantPast
     // A line without a date says nothing of when others were written.
     let isDated = !Undated.isOrder(max(error.ended, last).milliseconds)
     // What only a restart ends is not ended by the start that it came with.
@@ -125,9 +132,14 @@ extension LoggedErrorRules {
     let hasCeased =
       isDated && logged.rhythm >= 1_000 && last - error.ended > logged.rest + restAfterOne
     // A line without a date may be of a start that failed long before the one that runs.
-    let mayBeOlder =
-      Undated.holds(error.ended.milliseconds) && state.lastStop == nil
+    let isBesideStart =
+      Undated.holds(error.ended.milliseconds)
       && state.started.last.map { !Undated.holds($0.at.milliseconds) } == true
+    if isBesideStart, state.triedShellOnWindows {
+      (error.healed, error.severity) = (true, .notice)
+      return error
+    }
+    let mayBeOlder = isBesideStart && state.lastStop == nil
     error.logged?.mayBeOlder = mayBeOlder
     if !error.isRemark, isOverdue || hasCeased || mayBeOlder || isOfLastStart || isUnwitnessed {
       error.verdict = min(error.verdict, .likely)

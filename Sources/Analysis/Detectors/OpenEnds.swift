@@ -165,8 +165,9 @@ package enum OpenEnds {
   /// Why an instance left of which no line says so: a standalone node logs each one that it removes by itself.
   private static func unexplained(at moment: Instant, _ world: World) -> OpenEnd.Reason {
     let wouldTell = world.allNodes.allSatisfy {
-      world.standalone($0) != nil
-        && world.state(of: $0).covers(.namingServer, from: moment, to: moment)
+      let state = world.state(of: $0)
+      return state.standalone != nil && state.begin(of: .namingServer) <= moment
+        && (state.end(of: .namingServer) >= moment || state.isRead(.namingServer))
     }
     return wouldTell ? .deregistered : .vanished
   }

@@ -890,8 +890,8 @@ text: ("{detail} was the last client that published {subject}, and its connectio
 advice: [
 ("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。"),]),
 "again": RuleWords(
-title: ("{subject} had no instance {count} times for longer than a restart takes", "{subject} 有 {count} 次较长时间没有任何实例"),
-text: ("{subject} had no instance {count} times, each time for longer than a restart takes. The last time it lasted {emptyMs}.", "{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。"),
+title: ("{subject} was without an instance {count} times", "{subject} 有 {count} 次较长时间没有任何实例"),
+text: ("{subject} had no instance {count} times; short gaps are not counted. The last time it lasted {emptyMs}.", "{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。"),
 advice: [
 ("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。"),]),],
 falsePositives: [

@@ -183,12 +183,14 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case raftApplyFailed = "raft-apply-failed"
 
   // Node
-  /// Its server is up: `started successfully`.
+  /// Its server is up: `started successfully`. name = `stand alone` where it says so.
   case nodeStarted = "node-started"
   /// It begins to start (banner, raft starting).
   case nodeStarting = "node-starting"
   /// It shuts down by itself.
   case nodeStopping = "node-stopping"
+  /// Somebody ran startup.sh on Windows, where the usual start does not write start.out.
+  case shellOnWindows = "shell-on-windows"
   /// It names its own address: peer.
   case selfAddress = "self-address"
   /// It names its version: name.

@@ -219,9 +219,12 @@ package struct Extractor: ~Copyable {
 
   /// Appends what waited for a stamp that never came: it gets the last one of the source.
   ///
-  /// Without any stamp only faults are left: people paste stack traces and consoles alone, and ask what is wrong.
+  /// Without any stamp only faults are left, and what says whose they are: people paste stack traces and consoles alone, and ask what is wrong.
   package mutating func finish(into events: inout EventBatch, tally: inout ExtractTally) {
-    if lastStamp == Record.noStamp { waiting.removeAll { $0.kind != .loggedError } }
+    if lastStamp == Record.noStamp {
+      let hasFault = waiting.contains { $0.kind == .loggedError }
+      waiting.removeAll { $0.kind != .loggedError && !(hasFault && $0.kind == .shellOnWindows) }
+    }
     tally.events += waiting.count
     release(at: lastStamp == Record.noStamp ? Undated.order : lastStamp, into: &events)
   }

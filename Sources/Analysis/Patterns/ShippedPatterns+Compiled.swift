@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-56c4b1cf6d04d7baa2443bd064192232b7cc493f7fd8a7804b47486490731588
-5 3043 
+e6283e5535e77d1f93918b7d030ed45f2f247cc6162d60ac4140bd18eb8043c4
+5 3046 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -3719,8 +3719,8 @@ patterns/nacos-auth.yml
 {node} 拒绝没有有效登录的请求
 The sender's username, password or token is wrong, or the token has expired. If nodes have different secret keys, each refuses the tokens of the others.
 请求方的用户名、密码或令牌有误，或令牌已过期。若各节点密钥不同，则会互相拒绝对方签发的令牌。
-Compare nacos.core.auth.plugin.nacos.token.secret.key on all nodes, then check the client's username and password.
-比较各节点的 nacos.core.auth.plugin.nacos.token.secret.key，再检查客户端的用户名和密码。
+If it is the console, log in again: its token has expired. Otherwise check the client's username and password, and compare nacos.core.auth.plugin.nacos.token.secret.key on all nodes.
+若来自控制台，请重新登录：其令牌已过期。否则请检查客户端的用户名和密码，并比对各节点的 nacos.core.auth.plugin.nacos.token.secret.key。
 
 
 
@@ -4806,13 +4806,11 @@ this node started successfully
 本节点启动完成
 patterns/nacos.yml
 node-started
-^Nacos started successfully in .*$
-
-0 0 2 20 22 0 0 30 
+^Nacos started successfully in (?<name>stand alone)?.*$
+name
+1 0 0 2 20 22 0 0 30 
 Nacos started successfully in 
-1 0 30 30 0 30 0 2 1 0 0 0 30 10 0 9 0 0 0 0 0 0 30 
-Nacos started successfully in 
-0 0 
+1 0 30 30 0 30 0 0 0 0 0 
 nacos.part-started
 a part of this node is up
 本节点的一部分启动完成
@@ -4825,6 +4823,28 @@ Nacos Console started successfully in Nacos Server API started successfully in
 2 0 38 38 0 0 38 41 38 0 0 0 3 5 0 0 17 6 0 2 1 0 0 23 25 10 0 9 0 0 0 0 0 0 48 
 Server APIConsoleNacos  started successfully in 
 0 2 0 10 10 7 
+nacos.port-not-opened
+the web server of this node could not open its port
+本节点的 Web 服务器无法打开端口
+patterns/nacos.yml
+
+^Failed to start component \[Connector\[HTTP/1\.1-(?<port>\d{1,5})\]\]$
+port
+1 0 0 2 20 22 0 1 3 1 0 0 1 0 
+{node} did not start, since it could not open port {port}
+{node} 无法打开端口 {port}，启动失败
+Another process listens there, often a Nacos that is already running.
+该端口已被其它进程监听，通常是已在运行的 Nacos。
+Find the process: ss -ltnp | grep {port} (Windows: netstat -ano). Stop it, or change server.port.
+查找该进程：ss -ltnp | grep {port}（Windows：netstat -ano）。停止它，或修改 server.port。
+
+
+
+
+
+48 
+Failed to start component [Connector[HTTP/1.1-]]
+1 0 46 46 2 46 0 0 0 0 0 
 nacos.start-failed
 the process that wrote this failed to start
 写下此行的进程启动失败
@@ -4869,6 +4889,18 @@ node-stopping
 2 0 40 40 0 0 40 32 40 0 0 0 3 5 0 0 32 1 0 2 1 0 0 33 19 10 0 9 0 0 0 0 0 0 52 
 NotifyCenterHttpClientBeanHolder[] Start destroying 
 0 2 0 12 12 20 
+nacos.scheduler-stops
+the process that wrote this shuts down; up to 1.2 no other line says so
+写日志的进程正在停止；1.2 及之前只有这一行表明停止
+patterns/nacos.yml
+node-stopping
+^Shutting down ExecutorService 'taskScheduler'$
+
+0 0 1 20 0 0 45 
+Shutting down ExecutorService 'taskScheduler'
+1 0 45 45 0 45 0 1 9 0 0 0 45 0 0 45 
+Shutting down ExecutorService 'taskScheduler'
+0 0 
 nacos.stopping-parts
 parts of the process that wrote this shut down
 写下此行的进程的各部分停机
@@ -16868,12 +16900,12 @@ patterns/reasons-config-errors.yml
 ^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:
 peer
 1 0 0 0 1 1 2 1 0 0 0 2 0 1 
-{peer} does not answer the health check of the members
-{peer} 未响应成员健康检查
-Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.
-1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。
-On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.
-单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。
+Nacos does not reach {peer}, which is another member or, on a single server, itself
+Nacos 无法访问 {peer}（其它成员；单机部署时即其自身）
+Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.
+1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。
+While this lasts, changed configurations do not reach clients. If the machine has another address now, restart Nacos. If not, try curl http://{peer}/nacos/v1/cs/health on it, and look for a proxy, firewall or VPN. nacos.inetutils.ip-address sets a fixed address.
+故障期间配置变更无法送达客户端。若机器地址已变，请重启 Nacos；否则请在该机器上执行 curl http://{peer}/nacos/v1/cs/health，并排查代理、防火墙或 VPN。可用 nacos.inetutils.ip-address 固定地址。
 peer
 
 
@@ -27677,7 +27709,7 @@ a request came without a valid login
 请求没有携带有效登录信息
 patterns/reasons-java-login.yml
 
-^.*Full authentication is required to access this resource
+^.*(?<!Message - )Full authentication is required to access this resource
 
 0 0 0 1 1 2 1 0 0 0 0 
 a request came without a valid login
@@ -56551,6 +56583,16 @@ patterns/start-out.yml
 2 0 18 18 0 0 18 17 18 0 17 0 4 6 0 0 0 1 0 2 0 0 0 1 1 0 0 1 0 0 2 17 10 0 9 0 0 0 0 0 0 19 
   :: Spring Boot ::
 0 0 
+start-out.command-on-windows
+startup.sh runs Java for Windows, as in Git Bash; startup.cmd does not write this file
+startup.sh 在运行 Windows 版 Java（如在 Git Bash 中）；startup.cmd 不会写这个文件
+patterns/start-out.yml
+shell-on-windows
+^[A-Za-z]:\\.{0,200}/bin/java .*$
+
+0 0 1 22 0 0 10 
+/bin/java 
+1 0 0 0 10 0 0 0 0 0 0 
 start-out.command
 the command line of the server process; startup.sh runs it in the background and ends, so its errors are in logs/start.out (3.x: logs/startup.log), and a container must run it in the foreground
 服务进程的启动命令行；startup.sh 在后台运行它并随即退出，因此错误记录在 logs/start.out（3.x 为 logs/startup.log）中，容器内则须在前台运行

@@ -3991,7 +3991,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} refuses requests without a valid login', zh: '{node} 拒绝没有有效登录的请求'}
       cause: {en: 'The sender''s username, password or token is wrong, or the token has expired. If nodes have different secret keys, each refuses the tokens of the others.', zh: '请求方的用户名、密码或令牌有误，或令牌已过期。若各节点密钥不同，则会互相拒绝对方签发的令牌。'}
-      remedy: {en: 'Compare nacos.core.auth.plugin.nacos.token.secret.key on all nodes, then check the client''s username and password.', zh: '比较各节点的 nacos.core.auth.plugin.nacos.token.secret.key，再检查客户端的用户名和密码。'}
+      remedy: {en: 'If it is the console, log in again: its token has expired. Otherwise check the client''s username and password, and compare nacos.core.auth.plugin.nacos.token.secret.key on all nodes.', zh: '若来自控制台，请重新登录：其令牌已过期。否则请检查客户端的用户名和密码，并比对各节点的 nacos.core.auth.plugin.nacos.token.secret.key。'}
     source: {class: 'JwtAuthenticationEntryPoint, LdapAuthenticationProvider, NacosJwtParser', versions: 'all'}
     samples:
       - line: 'Responding with unauthorized error. Message - java.net.ConnectException: Connection refused'
@@ -4971,13 +4971,14 @@ patterns:
     says: {en: 'this node started successfully', zh: '本节点启动完成'}
     level: INFO
     log: [nacos, start-out]
-    match: '^Nacos started successfully in .*$'
+    match: '^Nacos started successfully in (?<name>stand alone)?.*$'
     event: node-started
     source: {class: 'StartingApplicationListener, NacosCoreStartUp', versions: 'all'}
     samples:
       - line: 'Nacos started successfully in cluster mode. use embedded storage'
       - line: 'Nacos started successfully in cluster mode with embedded storage in 35591 ms'
-      - line: 'Nacos started successfully in cluster mode. use embedded storage'
+      - line: 'Nacos started successfully in stand alone mode.'
+        fields: {name: 'stand alone'}
   - id: nacos.part-started
     says: {en: 'a part of this node is up', zh: '本节点的一部分启动完成'}
     level: INFO
@@ -4987,6 +4988,21 @@ patterns:
     samples:
       - line: 'Nacos Console started successfully in 2340 ms'
       - line: 'Nacos Server API started successfully in 8061 ms'
+  - id: nacos.port-not-opened
+    says: {en: 'the web server of this node could not open its port', zh: '本节点的 Web 服务器无法打开端口'}
+    level: ERROR
+    log: [nacos, start-out]
+    match: '^Failed to start component \[Connector\[HTTP/1\.1-(?<port>\d{1,5})\]\]$'
+    trouble:
+      severity: critical
+      wraps: true
+      title: {en: '{node} did not start, since it could not open port {port}', zh: '{node} 无法打开端口 {port}，启动失败'}
+      cause: {en: 'Another process listens there, often a Nacos that is already running.', zh: '该端口已被其它进程监听，通常是已在运行的 Nacos。'}
+      remedy: {en: 'Find the process: ss -ltnp | grep {port} (Windows: netstat -ano). Stop it, or change server.port.', zh: '查找该进程：ss -ltnp | grep {port}（Windows：netstat -ano）。停止它，或修改 server.port。'}
+    source: {class: 'LifecycleBase', versions: '<2.1.0'}
+    samples:
+      - line: 'Failed to start component [Connector[HTTP/1.1-8848]]'
+        fields: {port: '8848'}
   - id: nacos.start-failed
     says: {en: 'the process that wrote this failed to start', zh: '写下此行的进程启动失败'}
     log: [nacos, start-out]
@@ -5024,6 +5040,14 @@ patterns:
     samples:
       - line: '[NotifyCenter] Start destroying Publisher'
       - line: '[HttpClientBeanHolder] Start destroying common HttpClient'
+  - id: nacos.scheduler-stops
+    says: {en: 'the process that wrote this shuts down; up to 1.2 no other line says so', zh: '写日志的进程正在停止；1.2 及之前只有这一行表明停止'}
+    level: INFO
+    match: '^Shutting down ExecutorService ''taskScheduler''$'
+    event: node-stopping
+    source: {class: 'ExecutorConfigurationSupport', versions: '<2.1.0'}
+    samples:
+      - line: 'Shutting down ExecutorService ''taskScheduler'''
   - id: nacos.stopping-parts
     says: {en: 'parts of the process that wrote this shut down', zh: '写下此行的进程的各部分停机'}
     level: WARN
@@ -13666,9 +13690,9 @@ patterns:
       severity: warning
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{peer} does not answer the health check of the members', zh: '{peer} 未响应成员健康检查'}
-      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started.', zh: '1.2 及更早的 Nacos 每 5 秒检查一次各成员。单机模式下它检查的是自己启动时的地址。'}
-      remedy: {en: 'On a single server the machine got a new address: restart Nacos, and set nacos.inetutils.ip-address to a fixed one. In a cluster check that {peer} runs and that this node reaches it.', zh: '单机模式下是机器地址变了：请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。集群中请确认 {peer} 在运行且本节点能访问它。'}
+      title: {en: 'Nacos does not reach {peer}, which is another member or, on a single server, itself', zh: 'Nacos 无法访问 {peer}（其它成员；单机部署时即其自身）'}
+      cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.', zh: '1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。'}
+      remedy: {en: 'While this lasts, changed configurations do not reach clients. If the machine has another address now, restart Nacos. If not, try curl http://{peer}/nacos/v1/cs/health on it, and look for a proxy, firewall or VPN. nacos.inetutils.ip-address sets a fixed address.', zh: '故障期间配置变更无法送达客户端。若机器地址已变，请重启 Nacos；否则请在该机器上执行 curl http://{peer}/nacos/v1/cs/health，并排查代理、防火墙或 VPN。可用 nacos.inetutils.ip-address 固定地址。'}
     source: {class: 'ServerListService', versions: 'all'}
     samples:
       - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
@@ -20697,7 +20721,7 @@ patterns:
       - line: 'org.springframework.security.authorization.AuthorizationDeniedException: Access Denied'
   - id: reasons-java-login.security-no-login
     says: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}
-    reason: '^.*Full authentication is required to access this resource'
+    reason: '^.*(?<!Message - )Full authentication is required to access this resource'
     trouble:
       severity: warning
       title: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}
@@ -40241,6 +40265,13 @@ patterns:
     samples:
       - line: ' :: Spring Boot ::                (v3.4.10)'
       - line: ':: Spring Boot :: (v2.6.8)'
+  - id: start-out.command-on-windows
+    says: {en: 'startup.sh runs Java for Windows, as in Git Bash; startup.cmd does not write this file', zh: 'startup.sh 在运行 Windows 版 Java（如在 Git Bash 中）；startup.cmd 不会写这个文件'}
+    match: '^[A-Za-z]:\\.{0,200}/bin/java .*$'
+    event: shell-on-windows
+    source: {class: 'startup.sh', versions: 'all'}
+    samples:
+      - line: 'C:\Program Files\Java\jdk1.8.0_301/bin/java  -server -Xms2g -Xmx2g -jar /d/nacos/target/nacos-server.jar'
   - id: start-out.command
     says: {en: 'the command line of the server process; startup.sh runs it in the background and ends, so its errors are in logs/start.out (3.x: logs/startup.log), and a container must run it in the foreground', zh: '服务进程的启动命令行；startup.sh 在后台运行它并随即退出，因此错误记录在 logs/start.out（3.x 为 logs/startup.log）中，容器内则须在前台运行'}
     match: '^(?:\+ )?(?:exec )?(?:/[^ ]*/)?java .*$'
@@ -40671,5 +40702,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "56c4b1cf6d04d7baa2443bd064192232b7cc493f7fd8a7804b47486490731588"
+  package static let hash = "e6283e5535e77d1f93918b7d030ed45f2f247cc6162d60ac4140bd18eb8043c4"
 }

@@ -195,7 +195,7 @@ extension EventKind {
     switch self {
     case .zoneSeen: 0
     case .nodeStopping, .nodeStarting, .nodeStarted, .selfAddress, .version, .upgradedToV2,
-      .upgradePending, .identityChecked:
+      .upgradePending, .identityChecked, .shellOnWindows:
       1
     case .memberReportFailed, .memberUnhealthy, .memberState, .memberList, .healthyListChanged,
       .memberLookup, .membersAwaited, .membersUnreadable, .selfUnlisted, .strangerReported,

@@ -56,7 +56,7 @@ extension AnswerContents {
     let over = alone.filter { $0.severity >= .warning && !$0.goesOn }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
-      let (first, count) = (alike[0], alike.count)
+      let first = alike[0]
       // What nodes or applications suffered is told with how long, and what it takes next time.
       if !first.isOfInstance, first.healed == true {
         // In long logs other things that happened matter more than that advice: a line of its own is cut first.
@@ -65,13 +65,13 @@ extension AnswerContents {
         let isKnown = isApart && isMendedByStart(alike) || advised.contains(first.advice.first?.en)
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let apart = advice.prefix(1).map { sections.ended(sections.say($0)) }
-        let said = title(first, count)
+        let said = title(of: alike)
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
           lines: isApart ? [said] + apart : [said + self.advice(advice)] + why(first),
           weight: first.severity == .critical ? .outage : .fault, evidence: first.evidence)
       }
-      var lines = [title(first, count)]
+      var lines = [title(of: alike)]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
         let says = sentence(report.operations[place])
@@ -85,14 +85,13 @@ extension AnswerContents {
     return (entries, operations)
   }
 
-  /// Which of these services did not come back, where the title alone does not say so.
+  /// Which of these services did not come back.
   private func stillEmpty(_ alike: [Report.Finding]) -> Phrase {
     let names = alike.filter(\.isStillEmpty).compactMap { sections.name($0.subject) }
-    guard !names.isEmpty, alike.count > 1 || alike[0].measured["count"] != 1 else {
-      return Phrase()
-    }
+    guard !names.isEmpty else { return Phrase() }
     let some = sections.some(names, AnswerContents.named, separator: words.listComma)
-    return words.gap + words(WordingAnswer.stillEmpty, ["names": some])
+    let says = names.count < alike.count ? WordingAnswer.stillEmpty : .allStillEmpty
+    return words.gap + words(says, ["names": some, "count": "\(names.count)"])
   }
 
   /// From the beginning of the first to the end of the last.
@@ -159,14 +158,15 @@ extension AnswerContents {
     func isPlain(_ one: Report.Finding) -> Bool {
       !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
     }
-    let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
+    func rank(_ one: Report.Finding) -> Int { isPlain(one) ? 0 : one.isStillEmpty ? 1 : 2 }
+    let ordered = notices.sorted { rank($0) < rank($1) } + remarks
     let told = ordered.grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
       let advice = advice(isAsked || isSeen && first.goesOn ? first.advice : [])
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.goesOn ? since(first.interval.from) : time(of: alike),
-        lines: [title(first, alike.count) + stillEmpty(alike) + advice] + why(first),
+        lines: [title(of: alike) + stillEmpty(alike) + advice] + why(first),
         weight: isSeen ? .fault : weight, evidence: first.evidence)
     }
     // Of these no line says what they were about.

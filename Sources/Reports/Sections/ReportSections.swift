@@ -1,3 +1,5 @@
+internal import Analysis
+
 /// Says what a report holds, one function a section: none knows how it will be marked.
 struct ReportSections {
   /// With what somebody knows.
@@ -104,9 +106,10 @@ struct ReportSections {
       $0.kind == first.kind && $0.id != first.id
     }
     let names = others.compactMap { other -> String? in
+      if other.rule == Rule.serviceEmpty.rawValue { return other.subject.service }
       let new = other.title.en.split(separator: " ").filter { !own.contains($0) }
-      // What stands in brackets is a figure, not a name.
-      guard new.count == 1, new[0].first != "(" else { return nil }
+      // A figure is no name.
+      guard new.count == 1, new[0].first != "(", Double(new[0]) == nil else { return nil }
       return String(new[0].reversed().drop { ":,.".contains($0) }.reversed())
     }
     guard !names.isEmpty, names.count == others.count else {
@@ -115,7 +118,8 @@ struct ReportSections {
       let names = some(nodes.sorted(), AnswerContents.named)
       return words.gap + words(WordingNote.alikeOn, ["count": "\(others.count)", "names": names])
     }
-    return words.gap + words(WordingNote.alsoOf, ["names": some(names, AnswerContents.named)])
+    let each = names.grouped { $0 }.map { $0[0] }
+    return words.gap + words(WordingNote.alsoOf, ["names": some(each, AnswerContents.named)])
   }
 
   /// " (and 2 more of that kind)"; nothing for none.

@@ -181,7 +181,7 @@ struct AnswerContents {
   /// Findings of one kind that go on when the logs end, with the first advice.
   private func entry(_ alike: [Report.Finding]) -> Entry? {
     guard let first = alike.first else { return nil }
-    let says = sections.ended(sections.say(first.title) + sections.alike(first, in: alike))
+    let says = title(of: alike)
     return Entry(
       time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
       evidence: first.evidence)
@@ -190,6 +190,11 @@ struct AnswerContents {
   /// What an error means, for whoever brought a few lines to learn that; nothing of longer logs.
   func why(_ finding: Report.Finding) -> [Phrase] {
     report.isExcerpt && finding.isLoggedError ? [sections.say(finding.text)] : []
+  }
+
+  /// What the first says, and of whom the others say it.
+  func title(of alike: [Report.Finding]) -> Phrase {
+    sections.ended(sections.say(alike[0].title) + sections.alike(alike[0], in: alike))
   }
 
   /// What it says, of how many.
@@ -272,7 +277,9 @@ struct AnswerContents {
         return version + words(WordingAnswer.tooShort)
       }
       if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
-      if !hasTasks, problems.allSatisfy({ $0.isLoggedError && $0.healed == true }),
+      // Of longer logs the answer does not list every notice.
+      let isListed = report.isExcerpt || problems.contains { $0.severity >= .warning }
+      if !hasTasks, isListed, problems.allSatisfy({ $0.isLoggedError && $0.healed == true }),
         let last = problems.compactMap(\.interval.to).max(), clock.isKnown(last)
       {
         return words(WordingAnswer.errorsOver, ["time": clock.second(last)])
@@ -287,7 +294,8 @@ struct AnswerContents {
     let isSingle =
       report.nodes.count == 1
       && report.disturbances.allSatisfy { ["down", "slow", "log-hole"].contains($0.kind) }
-    if hasTasks, isSingle { return Phrase() }
+    let isRoutine = problems.isEmpty && report.disturbances.allSatisfy { $0.kind == "down" }
+    if isSingle, hasTasks || isRoutine { return Phrase() }
     let ends = report.disturbances.flatMap { one in
       [one.interval.to]
         + sections.consequences(of: one).filter { $0.healed == true }.map(\.interval.to)
@@ -369,10 +377,10 @@ extension ReportSections {
       return unknown(words(WordingScope.nothingInRest))
     }
     guard !report.meanings.isEmpty else {
-      // Other things may have gone wrong in these logs.
+      // Other things may have gone wrong in these logs, and somebody may miss a service.
       let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
-      return .init(
-        state: .well, says: narrowedTo == nil ? words(well) : words(WordingVerdict.noTask))
+      let isAll = narrowedTo == nil && !report.findings.contains(where: \.isStillEmpty)
+      return .init(state: .well, says: isAll ? words(well) : words(WordingVerdict.noTask))
     }
     let harmless = Set(report.harmless.map(\.pattern))
     let meanings = report.meanings.prefix(4).map { one in

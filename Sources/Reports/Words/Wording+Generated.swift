@@ -78,7 +78,7 @@ package enum WordingHeading: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingAnswer: String, CaseIterable, WordingTopic {
-  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `allStillEmpty`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -90,7 +90,8 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
-    case .`stillEmpty`: return Report.Text(("Without an instance when the logs end: {names}.", "日志结束时仍没有实例：{names}。"))
+    case .`stillEmpty`: return Report.Text(("Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.", "日志结束时仍没有实例：{names}。若非有意停止，请启动。"))
+    case .`allStillEmpty`: return Report.Text(("{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.", "日志结束时仍没有实例。若非有意停止，请启动。"))
     case .`harmlessLines`: return Report.Text(("{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.", "有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。"))
     case .`startFailed`: return Report.Text(("start failed {time}", "{time} 启动失败"))
     case .`shutDown`: return Report.Text(("shut down {time}", "{time} 节点正常停止"))
