@@ -35,6 +35,18 @@ patterns:
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (Not a directory)'
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (不是目录)'
+  - id: reasons-config-errors.member-without-port
+    says: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+    reason: '^.*\bunhealthIp:[\d.]{7,15}, unhealthCount:'
+    trouble:
+      severity: warning
+      unless: [starting]
+      title: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+      cause: {en: 'Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.', zh: '其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。'}
+      remedy: {en: 'List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.', zh: '列出 Nacos 进程（jps -l），结束其中没有监听端口的那个（ss -ltnp；Windows：netstat -ano）。若另一个进程正常服务，请保留它。'}
+    source: {class: 'ServerListService', versions: 'all'}
+    samples:
+      - line: 'unhealthIp:10.0.0.7, unhealthCount:13'
   - id: reasons-config-errors.member-unhealthy
     says: {en: 'a member does not answer the health check', zh: '某个成员未响应健康检查'}
     reason: '^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:'

@@ -20,7 +20,7 @@ patterns:
       severity: critical
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image takes the address of the database from it.', zh: '镜像通过该变量获取数据库地址。'}
-      remedy: {en: 'Set MYSQL_SERVICE_HOST, MYSQL_SERVICE_PORT, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '设置 MYSQL_SERVICE_HOST、MYSQL_SERVICE_PORT、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER 和 MYSQL_SERVICE_PASSWORD。单机模式若不需要外部数据库，去掉 SPRING_DATASOURCE_PLATFORM=mysql 即可使用内嵌数据库。'}
+      remedy: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。'}
       see: https://github.com/alibaba/nacos/issues/3581
     source: {class: 'nacos-docker', versions: 'all'}
     samples:
@@ -305,7 +305,7 @@ patterns:
     reason: '^.*(?:Algorithm HmacSHA\d{3} not available|HmacSHA\d{3} KeyGenerator not available|No Such Algorithm: HmacSHA)'
     trouble:
       severity: critical
-      title: {en: 'nobody can log in: Java does not find its own library for signatures', zh: '无法登录：Java 找不到自带的签名算法库'}
+      title: {en: 'Java does not find its own library for signatures, which logins need', zh: '登录需要签名，而 Java 找不到自带的签名算法库'}
       cause: {en: 'JAVA_HOME is not the real directory of the installed Java 8, so the start script names the wrong place for its libraries.', zh: 'JAVA_HOME 不是 Java 8 的真实安装目录，启动脚本因此指定了错误的扩展库路径。'}
       remedy: {en: 'Set JAVA_HOME to the directory that holds jre/lib/ext or lib/ext (readlink -f $(which java) shows the path), then restart Nacos. If that does not help, try another JDK; in a container also check that its user and security settings let Java read those files. Users and passwords are right.', zh: '把 JAVA_HOME 设为包含 jre/lib/ext 或 lib/ext 的目录（用 readlink -f $(which java) 查看），然后重启 Nacos。若无效，换一个 JDK；容器中还要确认其用户和安全设置允许 Java 读取这些文件。用户名和密码本身没有问题。'}
       see: https://github.com/alibaba/nacos/issues/12852

@@ -86,7 +86,8 @@ final class Conclusions {
       if event.flags.contains(.routine) { return }
     }
     events &+= 1
-    if firstAt == nil { firstAt = event.at }
+    // One that is out of its place in its file may come before all others.
+    if firstAt.map({ event.at < $0 && !event.flags.contains(.late) }) ?? true { firstAt = event.at }
     if let lastDelivered, Undated.holds(event.at.milliseconds),
       !Undated.holds(lastDelivered.milliseconds)
     {

@@ -43,6 +43,16 @@ struct ClusterConfRuleTests {
     #expect(Self.found(scene, to: 200).map(\.grade) == ["warning proved"])
   }
 
+  @Test("A node that waits for the members in its list has members", arguments: [false, true])
+  func waitsForOthers(_ hasOthers: Bool) {
+    var scene = Scene()
+    let members = hasOthers ? "10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848" : "10.77.0.1:8848"
+    scene.add(1, .nodeStarting, .nacos, at: 1) { $0.name = $1.name(members) }
+    for second in 10..<100 { scene.add(1, .membersAwaited, .namingDistro, at: Double(second)) }
+    let found = scene.judged(to: 100).findings(.clusterMisconfigured)
+    #expect(found.contains { $0.variant == .alone } != hasOthers)
+  }
+
   @Test("A standalone node has no cluster.conf and no leader to follow", arguments: [false, true])
   func withoutCluster(_ isStandalone: Bool) {
     var scene = Scene(nodes: 1)

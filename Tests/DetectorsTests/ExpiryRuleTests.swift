@@ -127,6 +127,17 @@ struct ExpiryRuleTests {
     #expect(one.evidence.map(\.at) == [Scene.at(100), Scene.at(1_200)])
   }
 
+  @Test("A single server that wakes has not lost the instance", arguments: [false, true])
+  func slept(_ isAsleep: Bool) {
+    var scene = Scene(nodes: 1)
+    scene.add(1, .nodeStarted, .nacos, at: 0) { $0.name = $1.name("stand alone") }
+    scene.expire(1, "orders", Self.a, at: 2_000)
+    scene.change(1) { $0.a = Scene.at(840).milliseconds }
+    scene.zones = [1: 0]
+    if isAsleep { scene.pauses = [(node: 1, from: 842, to: 1_999)] }
+    #expect(scene.judged(to: 2_020).findings(.instanceExpired).isEmpty == isAsleep)
+  }
+
   @Test("The line says itself when the last heartbeat came", arguments: [false, true])
   func lineTells(_ isZoneKnown: Bool) throws {
     var scene = Scene()

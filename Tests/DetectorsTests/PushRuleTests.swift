@@ -119,6 +119,19 @@ struct PushRuleTests {
     scene.add(1, .pushFailed, .namingPush, at: second) { $0.name = $1.name(target) }
   }
 
+  @Test("Pushes that are no longer tried leave nothing to do")
+  func givenUpLongAgo() {
+    var scene = Scene()
+    let service = scene.service("orders")
+    for second in [100.0, 105, 110] {
+      scene.add(1, .pushFailed, .namingPush, at: second) {
+        ($0.name, $0.service) = ($1.name("10.0.9.4"), service)
+      }
+    }
+    #expect(scene.judged(to: 150).findings(.pushFailed).map(\.healed) == [false])
+    #expect(scene.judged(to: 900).findings(.pushFailed).map(\.healed) == [nil])
+  }
+
   @Test("A push that 2.x logs as failed in both ways is one finding")
   func bothWays() {
     var scene = Scene()

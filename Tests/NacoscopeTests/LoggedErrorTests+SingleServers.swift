@@ -37,7 +37,7 @@ extension LoggedErrorTests {
   func cameUp() throws {
     let lines = [(0, Self.begin), (4, Self.stop), (400, Self.stop), (600, Self.begin)]
     let report = try Self.report(["nacos.log": Self.log(lines + [(606, Self.up)])])
-    #expect(report.disturbances.map(\.title.en) == ["node1 came up after a start that failed"])
+    #expect(report.disturbances.map(\.title.en) == ["node1 came up after it had failed to start"])
   }
 
   @Test("What fails when retries are given up is told with what was tried")

@@ -120,7 +120,7 @@ restarted:
   text: {en: '{nodes} was shut down normally and was up again {time} later.', zh: '{nodes} 正常关闭，{time} 后重新启动完成。'}
   many: {en: '{count} nodes were restarted', zh: '{count} 个节点重启'}
 cameUp:
-  title: {en: '{nodes} came up after a start that failed', zh: '{nodes} 在启动失败后成功启动'}
+  title: {en: '{nodes} came up after it had failed to start', zh: '{nodes} 在启动失败后成功启动'}
   text: {en: 'An earlier start of {nodes} failed. This one worked.', zh: '{nodes} 此前有启动失败，这一次启动成功。'}
   many: {en: '{count} nodes came up after starts that failed', zh: '{count} 个节点在启动失败后成功启动'}
 startedAgain:

@@ -83,6 +83,7 @@ WordingAnswer:
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
   stillEmpty: {en: 'Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍没有实例：{names}。若非有意停止，请启动。'}
   allStillEmpty: {en: '{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍没有实例。若非有意停止，请启动。'}
+  cameAndWent: {en: 'It happened {count} times.', zh: '其间断续出现 {count} 次。'}
   harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.', zh: '有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。'}
   startFailed: {en: 'start failed {time}', zh: '{time} 启动失败'}
   shutDown: {en: 'shut down {time}', zh: '{time} 节点正常停止'}
@@ -198,6 +199,7 @@ WordingMeasure:
   delayMs: {en: 'delay', zh: '延迟'}
   differedMs: {en: 'different for', zh: '不一致时长'}
   emptyMs: {en: 'empty for', zh: '无实例时长'}
+  episodes: {en: 'separate times', zh: '发生的轮次'}
   failedBeats: {en: 'failed heartbeats', zh: '失败的心跳数'}
   firstAfterMs: {en: 'first heartbeat after', zh: '首次心跳间隔'}
   hidden: {en: 'offline instances', zh: '下线实例数'}

@@ -238,16 +238,14 @@ package struct Replay: Sendable {
       note(pending, of: client, added: false, now, &stale)
     }
     for (client, pending) in state.added { note(pending, of: client, added: true, now, &stale) }
-    if !isStory {
-      for one in stale {
-        if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }
-      }
-      return
-    }
-    for one in Replay.inOrder(stale, names) {
-      emit(one, rebuilt: nil, names)
+    for one in isStory ? Replay.inOrder(stale, names) : stale {
+      if isStory { emit(one, rebuilt: nil, names) }
       if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }
     }
+    // The next list is held against the one that would have been pushed now.
+    guard state.delivered >= 0 else { return }
+    let growth = stale.reduce(0) { $0 + ($1.pending.shown != .shown ? 0 : $1.added ? 1 : -1) }
+    state.delivered = max(0, state.delivered + Int32(growth))
   }
 
   private mutating func note(

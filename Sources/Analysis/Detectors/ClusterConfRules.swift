@@ -45,6 +45,8 @@ struct ClusterConfRules: Detector {
     case .selfUnlisted where !isStandalone: note(.main, citation, world.names.text(event.peer))
     case .membersAwaited:
       if event.isSaidAlone, !confs[index].hasLookup || isStandalone { return }
+      // 1.x waits in the same way for members that it knows, until one of them is up.
+      guard confs[index].members.count < 2 else { return }
       resume(at: citation, world)
       note(.alone, citation)
     case .nodeStarted:

@@ -122,7 +122,16 @@ extension LoggedErrorRules {
     let isAtBeginning =
       logged.isError && logged.excuses.contains(.starting)
       && error.ended <= (state.firstSeen ?? last) + settling
-    if isRestarted || silence > (isAtBeginning ? min(logged.rest, 2 * settling) : logged.rest) {
+    // What went on until midnight, where its log ends, goes on in a file that was not read.
+    let toMidnight =
+      86_400_000 - (error.ended.milliseconds + Int64(world.zoneMinutes(of: node)) * 60_000)
+      % 86_400_000
+    let isCutOff =
+      logged.isRepeated && toMidnight <= logged.rhythm
+      && state.end(of: log) < error.ended + toMidnight
+    if isRestarted
+      || !isCutOff && silence > (isAtBeginning ? min(logged.rest, 2 * settling) : logged.rest)
+    {
       error.healed = true
       return error
     }
@@ -263,6 +272,7 @@ extension Finding {
   /// Takes over a later one of the same kind.
   fileprivate mutating func join(_ later: Finding) {
     measured["count", default: 0] += later.measured["count"] ?? 0
+    measured["episodes", default: 1] += 1
     // What only a restart ends is as the last process found it.
     if logged?.isLasting == true { logged = later.logged }
     logged?.isRepeated = true

@@ -14,6 +14,7 @@ extension LoggedErrorRules {
       Dictionary(grouping: places) { errors[$0].logged.map { [$0.pattern, $0.cause, $0.shape] } }
         .values.flatMap { $0.prefix(mostAlike) }.sorted()
     }
+    var told = errors
     var explainers: [Int: Int] = [:]
     func lead(_ place: Int) -> Int { explainers[place].map(lead) ?? place }
     for (place, error) in errors.enumerated() {
@@ -24,13 +25,20 @@ extension LoggedErrorRules {
       }
       explainers[place] = explainer(from: error.began, to: error.ended)
       // Starts that fail for different reasons all end with the same line.
-      if explainers[place] == nil, error.logged?.isWrapper == true,
-        explainer(from: error.began, to: error.began) != nil
-      {
-        explainers[place] = explainer(from: error.ended, to: error.ended)
+      let (isWrapper, cameAgain) = (
+        error.logged?.isWrapper == true, error.measured["episodes"] != nil
+      )
+      guard explainers[place] == nil, isWrapper || cameAgain && error.healed != true,
+        let ofLast = explainer(from: error.ended, to: error.ended)
+      else { continue }
+      if isWrapper, explainer(from: error.began, to: error.began) != nil {
+        explainers[place] = ofLast
+      } else if cameAgain {
+        // The last time is told with its reason; what is left is the first.
+        told[place].measured["episodes"] = nil
+        (told[place].ended, told[place].healed) = (error.began, true)
       }
     }
-    var told = errors
     for (place, error) in errors.enumerated() where explainers[place] != nil {
       // What counts only as it lasts has counted when something failed of it, with each peer that it names.
       let first = errors[lead(place)]

@@ -126,13 +126,16 @@ struct PushRules: Detector {
             && $0.episode.began <= one.episode.last && one.episode.began <= $0.episode.last
         }
     }
-    return (failing.map(failure) + delays.all().map(delay)).sorted {
-      ($0.began, $0.rule.rawValue, $0.affected[0], $0.key)
-        < ($1.began, $1.rule.rawValue, $1.affected[0], $1.key)
-    }
+    return (failing.map { failure($0.key, $0.episode, $0.note, at: now) } + delays.all().map(delay))
+      .sorted {
+        ($0.began, $0.rule.rawValue, $0.affected[0], $0.key)
+          < ($1.began, $1.rule.rawValue, $1.affected[0], $1.key)
+      }
   }
 
-  private func failure(_ target: Target, _ episode: Episode, _ failing: Failing) -> Finding {
+  private func failure(_ target: Target, _ episode: Episode, _ failing: Failing, at now: Instant)
+    -> Finding
+  {
     let host = String(failing.text.prefix { $0 != "," })
     var finding = Finding(
       .pushFailed, .warning, .proved, episode, at: episode.last, affected: [target.node], key: host,
@@ -148,6 +151,8 @@ struct PushRules: Detector {
       finding.measured["services"] = Int64(failing.services.count)
       // It gets other lists, and what failed is no longer tried.
       if failing.isReached { finding.healed = true }
+      // A push is tried for as long as the subscriber is there.
+      if finding.healed == false, now - episode.last > apartUDP { finding.healed = nil }
     }
     return finding
   }

@@ -55,6 +55,7 @@ struct ServiceRules: Detector {
     gaps.look(at: world.now, after: empty, world)
     gaps.close(at: world.now, world)
     gaps.forget(from: world.closing)
+    gaps.doubtUnwitnessed(world)
   }
 
   func findings(at now: Instant) -> [Finding] {
@@ -85,6 +86,8 @@ extension ServiceRules {
       var operated: NodeID
       var nodes: [NodeID]
       var text: String
+      /// Whether a log was read in which an instance would have come back.
+      var isWitnessed = true
     }
     /// Services whose lists ran empty, and when: most have an instance again at once.
     private var suspects: [ServiceID: Instant] = [:]
@@ -165,16 +168,26 @@ extension ServiceRules {
       gaps = gaps.filter { $0.value.since < closing }
     }
 
+    /// Behind a start of which no naming log was read, nobody knows whether a service is still empty.
+    mutating func doubtUnwitnessed(_ world: World) {
+      for (service, gap) in gaps where gap.ended == nil {
+        gaps[service]?.isWitnessed = gap.nodes.map(world.state(of:)).contains {
+          $0.born < gap.since || $0.isRead(.namingServer) || $0.isRead(.namingEvent)
+        }
+      }
+    }
+
     func findings(at now: Instant) -> [Finding] {
       gaps.map { service, gap in
+        let ended = max(gap.ended ?? (gap.isWitnessed ? now : gap.since), gap.since)
         // A single instance is missing whenever somebody deploys or stops it.
-        Finding(
+        return Finding(
           rule: .serviceEmpty, severity: gap.most > 1 ? .warning : .notice, verdict: .likely,
-          began: gap.began, ended: max(gap.ended ?? now, gap.since), healed: gap.ended != nil,
+          began: gap.began, ended: ended, healed: gap.isWitnessed ? gap.ended != nil : nil,
           subject: Finding.Subject(service: service), operated: gap.operated, affected: gap.nodes,
           measured: [
             "count": gap.count, "instances": gap.most, "hidden": gap.hidden,
-            "emptyMs": max(gap.ended ?? now, gap.since) - gap.since,
+            "emptyMs": ended - gap.since,
           ], evidence: gap.count > 1 ? [gap.opener, gap.latest] : [gap.opener], opener: gap.opener,
           key: gap.text, detail: gap.detail, variant: gap.count > 1 ? .again : gap.variant,
           lastTime: gap.variant)

@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-e6283e5535e77d1f93918b7d030ed45f2f247cc6162d60ac4140bd18eb8043c4
-5 3046 
+7e40cbc7f2701c33896a47d375e3e7ceee9a0e62dc6e9aaca9d3ae103842a4f7
+5 3047 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -16892,6 +16892,27 @@ The line names the path. Move the file away and start the program again.
 
 0 0 0 0 0 0 0 -28 
 4e6f742061206469726563746f727909e4b88de698afe79baee5bd95
+reasons-config-errors.member-without-port
+a Nacos that failed to open its port is still running
+未能打开端口的 Nacos 进程仍在运行
+patterns/reasons-config-errors.yml
+
+^.*\bunhealthIp:[\d.]{7,15}, unhealthCount:
+
+0 0 0 1 1 2 1 0 0 0 1 0 
+a Nacos that failed to open its port is still running
+未能打开端口的 Nacos 进程仍在运行
+Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.
+其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。
+List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.
+列出 Nacos 进程（jps -l），结束其中没有监听端口的那个（ss -ltnp；Windows：netstat -ano）。若另一个进程正常服务，请保留它。
+
+
+
+
+
+0 0 0 0 0 0 0 16 
+, unhealthCount:
 reasons-config-errors.member-unhealthy
 a member does not answer the health check
 某个成员未响应健康检查
@@ -33659,8 +33680,8 @@ the container lacks the variable {name}
 容器缺少环境变量 {name}
 The image takes the address of the database from it.
 镜像通过该变量获取数据库地址。
-Set MYSQL_SERVICE_HOST, MYSQL_SERVICE_PORT, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.
-设置 MYSQL_SERVICE_HOST、MYSQL_SERVICE_PORT、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER 和 MYSQL_SERVICE_PASSWORD。单机模式若不需要外部数据库，去掉 SPRING_DATASOURCE_PLATFORM=mysql 即可使用内嵌数据库。
+Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.
+请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。
 
 
 
@@ -34075,8 +34096,8 @@ patterns/reasons-operating.yml
 ^.*(?:Algorithm HmacSHA\d{3} not available|HmacSHA\d{3} KeyGenerator not available|No Such Algorithm: HmacSHA)
 
 0 0 0 1 1 3 1 0 0 0 0 
-nobody can log in: Java does not find its own library for signatures
-无法登录：Java 找不到自带的签名算法库
+Java does not find its own library for signatures, which logins need
+登录需要签名，而 Java 找不到自带的签名算法库
 JAVA_HOME is not the real directory of the installed Java 8, so the start script names the wrong place for its libraries.
 JAVA_HOME 不是 Java 8 的真实安装目录，启动脚本因此指定了错误的扩展库路径。
 Set JAVA_HOME to the directory that holds jre/lib/ext or lib/ext (readlink -f $(which java) shows the path), then restart Nacos. If that does not help, try another JDK; in a container also check that its user and security settings let Java read those files. Users and passwords are right.

@@ -13683,6 +13683,18 @@ patterns:
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (Not a directory)'
       - line: 'java.io.FileNotFoundException: /home/nacos/data/tenant-config-data/dev/app.yaml (不是目录)'
+  - id: reasons-config-errors.member-without-port
+    says: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+    reason: '^.*\bunhealthIp:[\d.]{7,15}, unhealthCount:'
+    trouble:
+      severity: warning
+      unless: [starting]
+      title: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+      cause: {en: 'Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.', zh: '其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。'}
+      remedy: {en: 'List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.', zh: '列出 Nacos 进程（jps -l），结束其中没有监听端口的那个（ss -ltnp；Windows：netstat -ano）。若另一个进程正常服务，请保留它。'}
+    source: {class: 'ServerListService', versions: 'all'}
+    samples:
+      - line: 'unhealthIp:10.0.0.7, unhealthCount:13'
   - id: reasons-config-errors.member-unhealthy
     says: {en: 'a member does not answer the health check', zh: '某个成员未响应健康检查'}
     reason: '^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:'
@@ -24568,7 +24580,7 @@ patterns:
       severity: critical
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image takes the address of the database from it.', zh: '镜像通过该变量获取数据库地址。'}
-      remedy: {en: 'Set MYSQL_SERVICE_HOST, MYSQL_SERVICE_PORT, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '设置 MYSQL_SERVICE_HOST、MYSQL_SERVICE_PORT、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER 和 MYSQL_SERVICE_PASSWORD。单机模式若不需要外部数据库，去掉 SPRING_DATASOURCE_PLATFORM=mysql 即可使用内嵌数据库。'}
+      remedy: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。'}
       see: https://github.com/alibaba/nacos/issues/3581
     source: {class: 'nacos-docker', versions: 'all'}
     samples:
@@ -24853,7 +24865,7 @@ patterns:
     reason: '^.*(?:Algorithm HmacSHA\d{3} not available|HmacSHA\d{3} KeyGenerator not available|No Such Algorithm: HmacSHA)'
     trouble:
       severity: critical
-      title: {en: 'nobody can log in: Java does not find its own library for signatures', zh: '无法登录：Java 找不到自带的签名算法库'}
+      title: {en: 'Java does not find its own library for signatures, which logins need', zh: '登录需要签名，而 Java 找不到自带的签名算法库'}
       cause: {en: 'JAVA_HOME is not the real directory of the installed Java 8, so the start script names the wrong place for its libraries.', zh: 'JAVA_HOME 不是 Java 8 的真实安装目录，启动脚本因此指定了错误的扩展库路径。'}
       remedy: {en: 'Set JAVA_HOME to the directory that holds jre/lib/ext or lib/ext (readlink -f $(which java) shows the path), then restart Nacos. If that does not help, try another JDK; in a container also check that its user and security settings let Java read those files. Users and passwords are right.', zh: '把 JAVA_HOME 设为包含 jre/lib/ext 或 lib/ext 的目录（用 readlink -f $(which java) 查看），然后重启 Nacos。若无效，换一个 JDK；容器中还要确认其用户和安全设置允许 Java 读取这些文件。用户名和密码本身没有问题。'}
       see: https://github.com/alibaba/nacos/issues/12852
@@ -40702,5 +40714,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "e6283e5535e77d1f93918b7d030ed45f2f247cc6162d60ac4140bd18eb8043c4"
+  package static let hash = "7e40cbc7f2701c33896a47d375e3e7ceee9a0e62dc6e9aaca9d3ae103842a4f7"
 }

@@ -133,7 +133,7 @@ advice: [])
   }
   static var cameUp: Self {
     Self(
-title: Report.Text(("{nodes} came up after a start that failed", "{nodes} 在启动失败后成功启动")),
+title: Report.Text(("{nodes} came up after it had failed to start", "{nodes} 在启动失败后成功启动")),
 text: Report.Text(("An earlier start of {nodes} failed. This one worked.", "{nodes} 此前有启动失败，这一次启动成功。")),
 many: Report.Text(("{count} nodes came up after starts that failed", "{count} 个节点在启动失败后成功启动")),
 advice: [])

@@ -65,7 +65,12 @@ extension AnswerContents {
         let isKnown = isApart && isMendedByStart(alike) || advised.contains(first.advice.first?.en)
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let apart = advice.prefix(1).map { sections.ended(sections.say($0)) }
-        let said = title(of: alike)
+        // Its time is that from the first of them to the last.
+        let times = isApart ? first.measured["episodes"] : nil
+        let said =
+          title(of: alike)
+          + (times.map { words.gap + words(WordingAnswer.cameAndWent, ["count": "\($0)"]) }
+            ?? Phrase())
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
           lines: isApart ? [said] + apart : [said + self.advice(advice)] + why(first),

@@ -78,7 +78,7 @@ package enum WordingHeading: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingAnswer: String, CaseIterable, WordingTopic {
-  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `allStillEmpty`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `allStillEmpty`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -92,6 +92,7 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
     case .`stillEmpty`: return Report.Text(("Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.", "日志结束时仍没有实例：{names}。若非有意停止，请启动。"))
     case .`allStillEmpty`: return Report.Text(("{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.", "日志结束时仍没有实例。若非有意停止，请启动。"))
+    case .`cameAndWent`: return Report.Text(("It happened {count} times.", "其间断续出现 {count} 次。"))
     case .`harmlessLines`: return Report.Text(("{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.", "有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。"))
     case .`startFailed`: return Report.Text(("start failed {time}", "{time} 启动失败"))
     case .`shutDown`: return Report.Text(("shut down {time}", "{time} 节点正常停止"))
@@ -209,7 +210,7 @@ package enum WordingNote: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingMeasure: String, CaseIterable, WordingTopic {
-  case `backAfterMs`, `beats`, `bytes`, `changes`, `clients`, `count`, `delayAtMostMs`, `delayMs`, `differedMs`, `emptyMs`, `failedBeats`, `firstAfterMs`, `hidden`, `highMs`, `instances`, `lastBeatBeforeMs`, `lastedMs`, `late`, `leaderlessMs`, `listChanges`, `longestMs`, `lowMs`, `missingMs`, `offMs`, `offlineForMs`, `pairs`, `port`, `preVotes`, `publishers`, `runs`, `services`, `silentMs`, `status`, `tookMs`, `unansweredMs`, `withinMs`, `zoneMinutes`
+  case `backAfterMs`, `beats`, `bytes`, `changes`, `clients`, `count`, `delayAtMostMs`, `delayMs`, `differedMs`, `emptyMs`, `episodes`, `failedBeats`, `firstAfterMs`, `hidden`, `highMs`, `instances`, `lastBeatBeforeMs`, `lastedMs`, `late`, `leaderlessMs`, `listChanges`, `longestMs`, `lowMs`, `missingMs`, `offMs`, `offlineForMs`, `pairs`, `port`, `preVotes`, `publishers`, `runs`, `services`, `silentMs`, `status`, `tookMs`, `unansweredMs`, `withinMs`, `zoneMinutes`
 
   package var text: Report.Text {
     switch self {
@@ -223,6 +224,7 @@ package enum WordingMeasure: String, CaseIterable, WordingTopic {
     case .`delayMs`: return Report.Text(("delay", "延迟"))
     case .`differedMs`: return Report.Text(("different for", "不一致时长"))
     case .`emptyMs`: return Report.Text(("empty for", "无实例时长"))
+    case .`episodes`: return Report.Text(("separate times", "发生的轮次"))
     case .`failedBeats`: return Report.Text(("failed heartbeats", "失败的心跳数"))
     case .`firstAfterMs`: return Report.Text(("first heartbeat after", "首次心跳间隔"))
     case .`hidden`: return Report.Text(("offline instances", "下线实例数"))

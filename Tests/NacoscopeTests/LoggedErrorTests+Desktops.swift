@@ -1,0 +1,151 @@
+import Foundation
+import Reports
+import Testing
+
+// Single servers on the machines of developers, most of them old.
+extension LoggedErrorTests {
+  private static let begin = "INFO Starting Nacos v1.1.4 on desk with PID 7 (/a.jar)"
+  private static let up = "INFO Nacos started successfully in stand alone mode."
+  private static let stop = "INFO Shutting down ExecutorService 'taskScheduler'"
+
+  private static func log(_ lines: [(Int, String)]) -> String { lines.map(line).joined() }
+
+  /// A start, and a line every 20 s until `end`.
+  private static func run(until end: Int) -> [(Int, String)] {
+    [(0, begin), (6, up)]
+      + stride(from: 20, through: end, by: 20).map { ($0, "INFO clearConfigHistory start") }
+  }
+
+  private static func answer(_ logs: [String: String]) throws -> String {
+    ShortText.render(try report(logs)).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  @Test("A shutdown of 1.1 is told, and a start that fails is no shutdown")
+  func oldStops() throws {
+    let stopped = Self.run(until: 400) + [(410, Self.stop)]
+    #expect(try Self.answer(["nacos.log": Self.log(stopped)]).contains("shut down"))
+    let taken =
+      "ERROR Failed to start component [Connector[HTTP/1.1-8858]]\n"
+      + "Caused by: java.net.BindException: Address already in use"
+    let failed = try Self.answer([
+      "nacos.log": Self.log([(0, Self.begin), (5, taken), (6, Self.stop)])
+    ])
+    #expect(failed.contains("start failed") && failed.contains("could not open port 8858"))
+  }
+
+  @Test("startup.sh that failed on Windows is no task beside a start that worked")
+  func gitBash() throws {
+    let out =
+      #"D:\my java/bin/java -jar nacos-server.jar"# + "\n"
+      + #"nohup: failed to run command 'D:\my': No such file or directory"# + "\n"
+    #expect(try Self.report(["start.out": out]).tasks.count == 1)
+    let logs = ["start.out": out, "nacos.log": Self.log(Self.run(until: 400))]
+    #expect(try Self.report(logs).tasks.isEmpty)
+  }
+
+  @Test("A few pushes to a subscriber that ended are no task in longer logs", arguments: [0, 600])
+  func lastPushes(_ ran: Int) throws {
+    let lost = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,50000,"
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: ran)),
+      "naming-push.log": Self.log((0..<3).map { (ran + 70 + $0, "\(lost)\($0)") }),
+    ])
+    #expect(report.tasks.isEmpty == (ran > 0))
+  }
+
+  @Test("A service whose instance left is said to be empty, also where nothing went wrong")
+  func stillEmpty() throws {
+    let naming = [(40, Self.naming("change", 1)), (100, Self.naming("remove", 1))]
+    let answer = try Self.answer([
+      "nacos.log": Self.log(Self.run(until: 400)),
+      "naming-server.log": Self.log(naming + [(400, "INFO a")]),
+    ])
+    #expect(answer.contains("It still has none") && !answer.contains("Nothing went wrong"))
+  }
+
+  @Test("Errors that do no harm are counted below a quiet answer")
+  func harmlessLines() throws {
+    let error =
+      "ERROR [db-error] DataAccessException : caused: StatementCallback; bad SQL grammar "
+      + #"[select 1 from config_info_tag limit 1]; Syntax error: Encountered "1" at line 1"#
+    let answer = try Self.answer([
+      "nacos.log": Self.log(Self.run(until: 900)), "config-fatal.log": Self.line(3, error),
+    ])
+    #expect(answer.contains("Nothing went wrong") && answer.contains("1 line looks like trouble"))
+  }
+
+  @Test("A client that names the namespace public is found in config-client-request.log")
+  func fetchLoop() throws {
+    let fetch = "|1|null|10.0.0.5|get|shop.yml|DEFAULT_GROUP|public||unknown\n"
+    let log = (0..<360).map { Self.line($0 / 4, "").dropLast(3) + fetch }.joined()
+    let answer = try Self.answer(["config-client-request.log": log])
+    #expect(answer.contains("10.0.0.5 fetches the configuration shop.yml"), "\(answer)")
+    #expect(answer.contains("Leave the namespace of that application empty"))
+  }
+
+  private static func naming(_ what: String, _ port: Int) -> String {
+    "INFO Client \(what) for service \(service), 1714564800000_10.0.0.5_\(port)"
+  }
+  private static let service =
+    "Service{namespace='public', group='G', name='shop', ephemeral=true, revision=1}"
+
+  @Test("A removal that nobody was pushed does not make the next instance a hidden one")
+  func unpushedRemoval() throws {
+    let push =
+      "INFO [PUSH-SUCC] 9ms, all delay time 560ms, SLA 560ms, \(Self.service), DataSize=1, target=10.0.0.5"
+    let naming = [
+      (40, Self.naming("change", 1)), (100, Self.naming("remove", 1)),
+      (300, Self.naming("change", 2)),
+    ]
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: 600)), "naming-server.log": Self.log(naming),
+      "naming-push.log": Self.log([(41, push), (301, push)]),
+    ])
+    #expect(report.findings.filter { $0.rule == "service-empty" }.map(\.healed) == [true])
+  }
+
+  @Test("Behind a start whose naming log is missing, no service is said to be still empty")
+  func unwitnessed() throws {
+    let again = Self.run(until: 400).map { ($0.0 + 1_000, $0.1) }
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: 400) + again),
+      "naming-server.log": Self.log([
+        (40, Self.naming("change", 1)), (100, Self.naming("remove", 1)),
+      ]),
+    ])
+    #expect(report.findings.filter { $0.rule == "service-empty" }.map(\.healed) == [nil])
+  }
+
+  @Test("An error whose log ends at midnight is not over", arguments: [43_100, 43_198])
+  func midnight(_ last: Int) throws {
+    let error =
+      "ERROR Fail to refresh leader for group : naming_instance_metadata, status is : Status[UNKNOWN<-1>: Unknown leader]"
+    let nextDay = Self.line(0, "INFO clearConfigHistory start").replacing("05-01", with: "05-02")
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: 100)) + nextDay,
+      "protocol-raft.log": Self.log((0..<60).reversed().map { (last - 5 * $0, error) }),
+    ])
+    #expect(report.tasks.isEmpty == (last == 43_100))
+  }
+
+  @Test("A start that failed long ago for no known reason is no task beside the last one")
+  func earlierFailure() throws {
+    let failed = "ERROR Startup errors : \njava.lang.IllegalStateException: the context is broken"
+    let tried = "ERROR [master-db] master db not found.\nUnknown database 'a'"
+    let report = try Self.report([
+      "nacos-persistence.log": Self.line(600, tried),
+      "nacos.log": Self.log([(0, failed), (600, failed)]),
+    ])
+    #expect(report.tasks.count == 1 && Self.errors(report).count == 2)
+  }
+
+  @Test("An error that came several times is not told as one long one")
+  func cameAndWent() throws {
+    let error = "ERROR [master-db] master db not found.\nUnknown database 'a'"
+    let answer = try Self.answer([
+      "nacos.log": Self.log(Self.run(until: 5_000)),
+      "nacos-persistence.log": Self.log([300, 900, 2_500].map { ($0, error) }),
+    ])
+    #expect(answer.contains("It happened 3 times."))
+  }
+}
