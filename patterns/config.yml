@@ -1,9 +1,25 @@
 # config.yml: what the config-*.log files tell
 log: config
 patterns:
+  - id: config.refused
+    says: {en: 'a client was refused when it asked for configurations', zh: '客户端请求配置时被拒绝'}
+    match: '^(?:\d+\|403\||opType: \w+ \| rt: \d+ms \| status: 403 \| requestIp: )(?<name>[^| ]+) ?\|.*$'
+    trouble:
+      severity: warning
+      after: {count: 5, seconds: 30}
+      about: name
+      title: {en: '{node} refuses the requests of {name} for configurations (403)', zh: '{node} 拒绝 {name} 的配置请求（403）'}
+      cause: {en: 'The client does not log in, its user or password is wrong, or the user may not read that namespace. It gets no configurations and no changes.', zh: '客户端没有登录、用户名或密码有误，或该用户无权读取该命名空间。它拿不到配置，也收不到变更。'}
+      remedy: {en: 'Give the application on {name} a user that may read its namespace. Its client for configurations logs in by itself, so spring.cloud.nacos.config and each Sentinel or Seata source need their own username and password. logs/core-auth.log says why it was refused.', zh: '请为 {name} 上的应用配置有权读取其命名空间的用户。配置客户端是单独登录的：请在 spring.cloud.nacos.config 以及每个 Sentinel、Seata 数据源中设置用户名和密码。被拒原因见 logs/core-auth.log。'}
+    source: {class: 'RequestLogAspect', versions: '>=2.0.0'}
+    samples:
+      - line: '1|403|10.1.1.5|listen|1|true|||unknown'
+        fields: {name: '10.1.1.5'}
+      - line: 'opType: listen | rt: 1ms | status: 403 | requestIp: 10.1.1.5 | listenSize: 1 | listenOrCancel: true | appName: unknown'
+        fields: {name: '10.1.1.5'}
   - id: config.fetched
     says: {en: 'a client fetched a configuration', zh: '客户端获取了一份配置'}
-    match: '^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    match: '^\d+\|(?!403)(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
     event: config-fetched
     source: {class: 'RequestLogAspect', versions: '<3.0.0'}
     samples:

@@ -1,20 +1,11 @@
 # nacos-persistence.yml: the database behind configurations, users and namespaces
 log: nacos-persistence
 patterns:
-  - id: nacos-persistence.derby-asked-as-mysql
-    says: {en: 'at each start 1.3.1 asks the embedded database two questions in the SQL of MySQL; normal', zh: '1.3.1 每次启动时都会用 MySQL 语法向内嵌数据库发出两条查询，属正常现象'}
-    level: ERROR
-    log: [nacos-persistence, nacos, config, nacos-cluster]
-    match: '^\[db-error\] DataAccessException : caused: StatementCallback; bad SQL grammar \[select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1".*$'
-    harmless: true
-    source: {class: 'StandaloneDatabaseOperateImpl', versions: '1.3.1'}
-    samples:
-      - line: '[db-error] DataAccessException : caused: StatementCallback; bad SQL grammar [select 1 from config_info_tag limit 1]; nested exception is java.sql.SQLSyntaxErrorException: Syntax error: Encountered "1" at line 1, column 37.'
   - id: nacos-persistence.error
     says: {en: 'the database, embedded or external', zh: '数据库（内嵌或外部）'}
     level: WARN
     log: [nacos-persistence, nacos, config, nacos-cluster]
-    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[(?:SELECT COUNT\(\*\) FROM config_info_beta \]|select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1")).*$'
+    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[SELECT COUNT\(\*\) FROM config_info_beta \]).*$'
     trouble:
       severity: warning
       unless: [starting]

@@ -121,7 +121,7 @@ patterns:
     says: {en: 'parts of the process that wrote this shut down', zh: '写下此行的进程的各部分停机'}
     level: WARN
     log: [nacos, start-out, client]
-    match: '^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService .*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$'
+    match: '^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService (?!''taskScheduler''$).*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$'
     harmless: true
     source: {class: 'NotifyCenter, ThreadPoolManager', versions: '>=1.3.0'}
     samples:
@@ -381,7 +381,7 @@ patterns:
       - 'Using generated security password: 4a11bb5e-71d0-44b7-a38a-4a2dd56398cd'
   - id: nacos.web-error
     says: {en: 'the web server or a thread met an error, in a request or at the start', zh: 'Web 服务或线程出错：处理请求时，或启动时'}
-    match: '^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) .*|Error starting .*|Unable to start .*|Exception in thread .*)$'
+    match: '^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) (?!component \[Connector\[HTTP/1\.1-\d).*|Error starting .*|Unable to start .*|Exception in thread .*)$'
     source: {class: 'Tomcat, Spring', versions: 'all'}
     samples:
       - line: 'Servlet.service() for servlet [dispatcherServlet] in context with path [/nacos] threw exception'

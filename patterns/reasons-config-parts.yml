@@ -33,7 +33,7 @@ patterns:
     trouble:
       severity: critical
       wraps: true
-      title: {en: 'Nacos could not open its database', zh: 'Nacos 无法打开数据库'}
+      title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
       remedy: {en: 'See logs/config-fatal.log. Try from this host: mysql -h HOST -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在本机测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
     source: {class: 'Nacos', versions: 'all'}

@@ -366,7 +366,7 @@ patterns:
       - line: 'no main manifest attribute, in nacos-server.jar'
   - id: reasons-start.java-missing
     says: {en: 'there is no Java where the start script looks for it', zh: '启动脚本找不到 Java'}
-    reason: '^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)\W{0,8}$|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)'
+    reason: '^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)(?:\W{0,8}$|! jdk)|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)'
     trouble:
       severity: critical
       title: {en: 'there is no Java where the start script looks for it', zh: '启动脚本找不到 Java'}
@@ -374,6 +374,7 @@ patterns:
       remedy: {en: 'Install a 64-bit JDK (17 for Nacos 3.x, else 8) and set it for this user: export JAVA_HOME=/usr/lib/jvm/… In a container, JAVA and JAVA_HOME must match the Java in the image.', zh: '需使用 64 位 JDK。安装 Java（Nacos 3.x 为 17，其余为 8），并为当前用户设置 export JAVA_HOME=/usr/lib/jvm/…容器中 JAVA 和 JAVA_HOME 必须与镜像里的 Java 一致。'}
     source: {class: 'startup.sh', versions: 'all'}
     samples:
+      - line: 'ERROR: Please set the JAVA_HOME variable in your environment, We need java(x64)! jdk8 or later is better! !!'
       - line: 'JAVA_HOME ... java(x64)'
       - line: 'Please set the JAVA_HOME'
       - line: 'We need java(x64)'

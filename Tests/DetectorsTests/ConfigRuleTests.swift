@@ -33,11 +33,10 @@ struct ConfigRuleTests {
     #expect(found("shop.yml|SHOP||", every: 5).map(\.variant) == [.missing])
   }
 
-  @Test("Polling, a burst and a refusal are none")
+  @Test("Polling and a burst are none")
   func quiet() {
     #expect(found("shop.yml|SHOP||5d41", every: 5).isEmpty)
     #expect(found("shop.yml|SHOP|public|", every: 5).isEmpty)
     #expect(found("shop.yml|SHOP||", every: 0.25, for: 30).isEmpty)
-    #expect(found("shop.yml|SHOP||", every: 0.25, status: 403).isEmpty)
   }
 }

@@ -63,14 +63,10 @@ extension LoggedErrorTests {
     #expect(answer.contains("It still has none") && !answer.contains("Nothing went wrong"))
   }
 
-  @Test("Errors that do no harm are counted below a quiet answer")
+  @Test("Lines that do no harm are counted below a quiet answer")
   func harmlessLines() throws {
-    let error =
-      "ERROR [db-error] DataAccessException : caused: StatementCallback; bad SQL grammar "
-      + #"[select 1 from config_info_tag limit 1]; Syntax error: Encountered "1" at line 1"#
-    let answer = try Self.answer([
-      "nacos.log": Self.log(Self.run(until: 900)), "config-fatal.log": Self.line(3, error),
-    ])
+    let harmless = (910, "WARN [ThreadPoolManager] Destruction of the end")
+    let answer = try Self.answer(["nacos.log": Self.log(Self.run(until: 900) + [harmless])])
     #expect(answer.contains("Nothing went wrong") && answer.contains("1 line looks like trouble"))
   }
 
@@ -81,6 +77,15 @@ extension LoggedErrorTests {
     let answer = try Self.answer(["config-client-request.log": log])
     #expect(answer.contains("10.0.0.5 fetches the configuration shop.yml"), "\(answer)")
     #expect(answer.contains("Leave the namespace of that application empty"))
+  }
+
+  @Test("A client that is refused its configurations again and again is a task")
+  func refusedClient() throws {
+    let refused = "|1|403|10.0.0.5|get|shop.yml|DEFAULT_GROUP|||unknown\n"
+    let log = (0..<90).map { Self.line(5 * $0, "").dropLast(3) + refused }.joined()
+    let report = try Self.report(["config-client-request.log": log])
+    let titles = report.tasks.map { $0.asFinding(of: report).title.en }
+    #expect(titles == ["node1 refuses the requests of 10.0.0.5 for configurations (403)"])
   }
 
   private static func naming(_ what: String, _ port: Int) -> String {

@@ -9,6 +9,7 @@ extension LoggedErrorTests {
     "INFO Starting Nacos v2.2.2 using Java 1.8.0 on host with PID 7 (/a.jar)"
   private static let up =
     "INFO Nacos started successfully in stand alone mode. use embedded storage"
+  private static let upInCluster = "INFO Nacos started successfully in cluster mode."
   private static let stop = "WARN [WatchFileCenter] start close"
 
   private static func log(_ lines: [(Int, String)]) -> String { lines.map(line).joined() }
@@ -95,10 +96,12 @@ extension LoggedErrorTests {
       (100, "INFO Client remove for service \(service), \(client)"),
     ]
     let runs = [0, morning].flatMap { start in
-      [(start, Self.begin), (start + 6, Self.up)] + (1...20).map { (start + 20 * $0, "INFO a") }
+      [(start, Self.begin), (start + 6, Self.upInCluster)]
+        + (1...20).map { (start + 20 * $0, "INFO a") }
     }
     let report = try Self.report([
-      "nacos.log": Self.log(runs), "naming-server.log": Self.log(naming),
+      "nacos.log": Self.log(runs),
+      "naming-server.log": Self.log(naming + [(morning + 5, "INFO a")]),
     ])
     #expect(report.open.map(\.kind) == (morning == 900 ? ["empty"] : []))
   }
@@ -131,7 +134,7 @@ extension LoggedErrorTests {
     let naming = [(40, "change"), (100, "remove")].map {
       ($0, "INFO Client \($1) for service \(service), 10.0.0.5:8080#true")
     }
-    let runs = [(0, Self.begin), (6, Self.up)] + (1...20).map { (20 * $0, "INFO a") }
+    let runs = [(0, Self.begin), (6, Self.upInCluster)] + (1...20).map { (20 * $0, "INFO a") }
     let report = try Self.report([
       "nacos.log": Self.log(runs), "naming-server.log": Self.log(naming),
       "nacos-cluster.log": Self.line(1, isStandalone ? Self.alone : "INFO a"),
@@ -179,7 +182,7 @@ extension LoggedErrorTests {
   @Test("A warning that has to last is over when it does not come again", arguments: [20, 120])
   func once(_ runs: Int) throws {
     let warning = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,40000,1"
-    let lines = [(0, "INFO a"), (600, warning), (600 + runs, "INFO b")]
+    let lines = [(0, "INFO a"), (60, warning), (60 + runs, "INFO b")]
     #expect(try Self.report(["naming-push.log": Self.log(lines)]).tasks.isEmpty == (runs == 120))
   }
 
@@ -295,6 +298,6 @@ extension LoggedErrorTests {
       "nacos.log": runs + Self.line(0, "INFO b").replacing("-05-01", with: "-05-04"),
       "naming-server.log": Self.log(naming),
     ])
-    #expect(report.tasks.isEmpty && ShortText.render(report).contains("Without an instance"))
+    #expect(report.tasks.isEmpty && ShortText.render(report).contains("still have none"))
   }
 }

@@ -309,6 +309,9 @@ ErrorWords:
   otherPorts:
     en: 'Those are the default ports, but your line has {port}: count from your main port (raft -1000, clients +1000, servers +1001).'
     zh: '以上为默认端口，而日志中的端口是 {port}：请按你的主端口推算（raft 为 -1000，客户端 +1000，服务端之间 +1001）。'
+  unwitnessed:
+    en: 'The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:'
+    zh: '未读到最后一次启动后的 raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
   mayBeOlder:
     en: 'The line has no date, and the last start in the logs worked. If {node} still starts, there is nothing to do. If not:'
     zh: '该行没有日期，而日志中的最后一次启动是成功的。若 {node} 现在仍能启动，则无需处理。否则：'

@@ -81,8 +81,8 @@ WordingAnswer:
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
-  stillEmpty: {en: 'Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍没有实例：{names}。若非有意停止，请启动。'}
-  allStillEmpty: {en: '{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍没有实例。若非有意停止，请启动。'}
+  stillEmpty: {en: 'Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍有 {count} 个服务没有实例：{names}。若非有意停止，请启动。'}
+  allStillEmpty: {en: '{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.', zh: '日志结束时这 {count} 个服务仍没有实例。若非有意停止，请启动。'}
   cameAndWent: {en: 'It happened {count} times.', zh: '其间断续出现 {count} 次。'}
   harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.', zh: '有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。'}
   startFailed: {en: 'start failed {time}', zh: '{time} 启动失败'}

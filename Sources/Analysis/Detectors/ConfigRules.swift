@@ -29,8 +29,7 @@ struct ConfigRules: Detector {
   private var least: Int64 { min(loop, missing) }
 
   mutating func observe(_ event: Event, _ world: World) {
-    // A client that is refused has another trouble.
-    guard event.kind == .configFetched, event.a != 403 else { return }
+    guard event.kind == .configFetched else { return }
     let key = Key(node: event.node, client: event.peer, config: event.name)
     if fetches.append(Citation(event), to: key, apart: Self.apart, least: least) { return }
     guard fetches.open.count < Self.most else { return }

@@ -149,7 +149,8 @@ extension LoggedErrorRules {
       return error
     }
     let mayBeOlder = isBesideStart && state.lastStop == nil
-    error.logged?.mayBeOlder = mayBeOlder
+    if mayBeOlder { error.logged?.doubt = ErrorWords.mayBeOlder(node: "{node}") }
+    if isUnwitnessed, hasStarted { error.logged?.doubt = ErrorWords.unwitnessed }
     if !error.isRemark, isOverdue || hasCeased || mayBeOlder || isOfLastStart || isUnwitnessed {
       error.verdict = min(error.verdict, .likely)
     }

@@ -44,8 +44,8 @@ package struct LoggedFault: Sendable {
   var rank = Int.max
   /// Whether its lines have no time: nobody knows who wrote them, nor how often.
   var isPasted = false
-  /// Whether it has no date, beside a start that worked.
-  var mayBeOlder = false
+  /// Why it may be over, which is said before what to do.
+  var doubt: Bilingual?
   private let trouble: Fault
   private let reason: Fault?
   private let namesInstance: Bool
@@ -165,7 +165,7 @@ package struct LoggedFault: Sendable {
     {
       advice[0] = Self.joined([first, ErrorWords.otherPorts(port: "\(port)")])
     }
-    if mayBeOlder { advice[0] = Self.joined([ErrorWords.mayBeOlder(node: "{node}"), advice[0]]) }
+    if let doubt { advice[0] = Self.joined([doubt, advice[0]]) }
     let fixed = [trouble, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }
   }

@@ -149,7 +149,11 @@ struct PatternProof: ~Copyable {
   static func hasLiteral(_ source: String) -> Bool {
     let shape = PatternShape(source)
     // A program finds out as fast as literals would.
-    if SimpleExpression(shape) != nil { return true }
+    return SimpleExpression(shape) != nil || hasFixedText(shape)
+  }
+
+  /// Whether each line that it matches has some bytes in a row that the expression names.
+  static func hasFixedText(_ shape: PatternShape) -> Bool {
     if shape.prefixes.allSatisfy({ $0.count >= Dispatch.shortestKey }) { return true }
     return shape.alternativeRuns.allSatisfy { runs in
       runs.contains { $0.count >= Dispatch.shortestKey }

@@ -90,7 +90,9 @@ package struct SampleCheck: ~Copyable {
     if case .expression = pattern.shape { compare(sample, of: pattern, index, bytes) }
     for log in pattern.logs {
       // What dispatch finds has to be the pattern itself, and no other may match at all.
-      for other in ofLog[log] ?? [] where other != index && matches(other, set[other], bytes) {
+      for other in ofLog[log] ?? []
+      where other != index && matches(other, set[other], bytes) && !takesRest(other, behind: index)
+      {
         report(pattern, sample.place, PatternWords.ambiguous(other: set[other].id, log: log.name))
       }
       if case .expression = pattern.shape,
@@ -99,6 +101,15 @@ package struct SampleCheck: ~Copyable {
         report(pattern, sample.place, PatternWords.unmatched)
       }
     }
+  }
+
+  /// Whether a later pattern knows lines by their form alone and tells nothing of them: it takes what others leave.
+  private func takesRest(_ other: PatternIndex, behind index: PatternIndex) -> Bool {
+    let pattern = set[other]
+    guard other.rawValue > index.rawValue, pattern.event == nil, pattern.trouble == nil,
+      case .expression(let source) = pattern.shape
+    else { return false }
+    return !PatternProof.hasFixedText(PatternShape(source))
   }
 
   private mutating func compare(

@@ -4,7 +4,7 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-7e40cbc7f2701c33896a47d375e3e7ceee9a0e62dc6e9aaca9d3ae103842a4f7
+377765fcf20d25f002b78688a155015b6518bdfde2331a7df183fbb6957414e6
 5 3047 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
@@ -2955,12 +2955,34 @@ If calls work, ignore it. Otherwise start the provider, give both the same names
 46 
 No interface-apps mapping found in local cache
 1 0 0 0 46 0 0 0 0 0 0 
+config.refused
+a client was refused when it asked for configurations
+客户端请求配置时被拒绝
+patterns/config.yml
+
+^(?:\d+\|403\||opType: \w+ \| rt: \d+ms \| status: 403 \| requestIp: )(?<name>[^| ]+) ?\|.*$
+name
+1 0 0 1 23 0 1 2 5 30 0 0 0 
+{node} refuses the requests of {name} for configurations (403)
+{node} 拒绝 {name} 的配置请求（403）
+The client does not log in, its user or password is wrong, or the user may not read that namespace. It gets no configurations and no changes.
+客户端没有登录、用户名或密码有误，或该用户无权读取该命名空间。它拿不到配置，也收不到变更。
+Give the application on {name} a user that may read its namespace. Its client for configurations logs in by itself, so spring.cloud.nacos.config and each Sentinel or Seata source need their own username and password. logs/core-auth.log says why it was refused.
+请为 {name} 上的应用配置有权读取其命名空间的用户。配置客户端是单独登录的：请在 spring.cloud.nacos.config 以及每个 Sentinel、Seata 数据源中设置用户名和密码。被拒原因见 logs/core-auth.log。
+name
+
+
+
+
+35 
+|403|ms | status: 403 | requestIp: 
+2 0 0 0 5 0 0 0 5 30 0 0 0 0 0 0 
 config.fetched
 a client fetched a configuration
 客户端获取了一份配置
 patterns/config.yml
 config-fetched
-^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$
+^\d+\|(?!403)(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$
 status peer name
 1 2 3 0 0 1 23 0 0 5 
 |get|
@@ -4569,22 +4591,12 @@ patterns/nacos-core.yml
 0 0 1 20 0 0 57 
 NotifyCenter shutdown has error : [NotifyCenter] publish 
 2 0 34 34 0 0 34 23 34 0 0 0 0 0 0 0 
-nacos-persistence.derby-asked-as-mysql
-at each start 1.3.1 asks the embedded database two questions in the SQL of MySQL; normal
-1.3.1 每次启动时都会用 MySQL 语法向内嵌数据库发出两条查询，属正常现象
-patterns/nacos-persistence.yml
-
-^\[db-error\] DataAccessException : caused: StatementCallback; bad SQL grammar \[select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1".*$
-
-0 1 4 21 20 23 12 0 0 151 
-[db-error] DataAccessException : caused: Stateme[db-error] DataAccessException : caused: StatementCallback; bad SQL grammar [select 1 from config_info_
-1 0 48 48 103 0 0 0 0 0 0 
 nacos-persistence.error
 the database, embedded or external
 数据库（内嵌或外部）
 patterns/nacos-persistence.yml
 
-^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[(?:SELECT COUNT\(\*\) FROM config_info_beta \]|select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1")).*$
+^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[SELECT COUNT\(\*\) FROM config_info_beta \]).*$
 
 0 0 4 21 20 23 12 0 1 2 1 0 0 1 1 0 
 a statement to the database of {node} failed
@@ -4906,7 +4918,7 @@ parts of the process that wrote this shut down
 写下此行的进程的各部分停机
 patterns/nacos.yml
 
-^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService .*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$
+^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService (?!'taskScheduler'$).*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$
 
 0 1 3 20 22 25 0 0 1081 
 Destroying ProtocolHandler Graceful shutdown completeHikariPool-Pausing ProtocolHandler Shutting down ExecutorService Stopping ProtocolHandler Stopping service [ConfigServer-HttpClientManager] Completed destr[ConfigServer-HttpClientManager] Destruction of [ConfigServer-HttpClientManager] Start destroyin[ConfigServer-HttpClientManager] already closed[ConfigServer-HttpClientManager] start to shutdo[HttpClientBeanFactory] Start destroying [HttpClientBeanHolder] Completed destruction[HttpClientBeanHolder] Destruction of the end[HttpClientBeanHolder] already closed[HttpClientBeanHolder] start to shutdown [NotifyCenter] Completed destruction[NotifyCenter] Destruction of the end[NotifyCenter] already closed[NotifyCenter] start to shutdown [ThreadPoolManager] Completed destruction[ThreadPoolManager] Destruction of the end[ThreadPoolManager] Start destroying [ThreadPoolManager] already closed[ThreadPoolManager] start to shutdown [WatchFileCenter] Completed destruction[WatchFileCenter] Destruction of the end[WatchFileCenter] already closed[WatchFileCenter] start to shutdown 
@@ -5161,7 +5173,7 @@ the web server or a thread met an error, in a request or at the start
 Web 服务或线程出错：处理请求时，或启动时
 patterns/nacos.yml
 
-^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) .*|Error starting .*|Unable to start .*|Exception in thread .*)$
+^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) (?!component \[Connector\[HTTP/1\.1-\d).*|Error starting .*|Unable to start .*|Exception in thread .*)$
 
 0 0 1 20 0 0 255 
 Error parsing HTTP request headerError starting Exception in thread Failed to bind Failed to complete Failed to initialize Failed to instantiate Failed to load Failed to start Invalid cookie header: Resolved [Servlet.service() for servlet Unable to start 
@@ -19062,8 +19074,8 @@ patterns/reasons-config-parts.yml
 ^.*(?:bean with name '(?:external\w{1,60}|dynamicDataSource)'[^']{0,500}(?:Invocation of init method failed|Constructor threw exception)$|load jdbc\.properties error\W{0,8}$|master datasource not set\W{0,8}$)
 
 0 0 0 1 1 3 1 0 0 1 0 
-Nacos could not open its database
-Nacos 无法打开数据库
+the external database of Nacos could not be set up
+Nacos 的外部数据库初始化失败
 Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.
 地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。
 See logs/config-fatal.log. Try from this host: mysql -h HOST -P 3306 -u USER -p nacos -e 'SHOW TABLES'. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.
@@ -47263,12 +47275,12 @@ patterns/reasons-server.yml
 ^.*(?:Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:\d{2,3},\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)
 
 0 0 0 1 1 2 10 3600 0 0 0 
-the database or a firewall closed a connection that was idle
-数据库或防火墙关闭了空闲连接
+a connection to the database was found closed
+发现数据库连接已被关闭
 The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.
 连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。
-Set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.
-在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，应小于数据库的 wait_timeout。应用中为 spring.datasource.hikari.max-lifetime。
+Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.
+请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。
 
 
 
@@ -49108,7 +49120,7 @@ there is no Java where the start script looks for it
 启动脚本找不到 Java
 patterns/reasons-start.yml
 
-^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)\W{0,8}$|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)
+^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)(?:\W{0,8}$|! jdk)|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)
 
 0 0 0 1 1 3 1 0 0 0 0 
 there is no Java where the start script looks for it

@@ -3122,9 +3122,25 @@ patterns:
 # config.yml: what the config-*.log files tell
 log: config
 patterns:
+  - id: config.refused
+    says: {en: 'a client was refused when it asked for configurations', zh: '客户端请求配置时被拒绝'}
+    match: '^(?:\d+\|403\||opType: \w+ \| rt: \d+ms \| status: 403 \| requestIp: )(?<name>[^| ]+) ?\|.*$'
+    trouble:
+      severity: warning
+      after: {count: 5, seconds: 30}
+      about: name
+      title: {en: '{node} refuses the requests of {name} for configurations (403)', zh: '{node} 拒绝 {name} 的配置请求（403）'}
+      cause: {en: 'The client does not log in, its user or password is wrong, or the user may not read that namespace. It gets no configurations and no changes.', zh: '客户端没有登录、用户名或密码有误，或该用户无权读取该命名空间。它拿不到配置，也收不到变更。'}
+      remedy: {en: 'Give the application on {name} a user that may read its namespace. Its client for configurations logs in by itself, so spring.cloud.nacos.config and each Sentinel or Seata source need their own username and password. logs/core-auth.log says why it was refused.', zh: '请为 {name} 上的应用配置有权读取其命名空间的用户。配置客户端是单独登录的：请在 spring.cloud.nacos.config 以及每个 Sentinel、Seata 数据源中设置用户名和密码。被拒原因见 logs/core-auth.log。'}
+    source: {class: 'RequestLogAspect', versions: '>=2.0.0'}
+    samples:
+      - line: '1|403|10.1.1.5|listen|1|true|||unknown'
+        fields: {name: '10.1.1.5'}
+      - line: 'opType: listen | rt: 1ms | status: 403 | requestIp: 10.1.1.5 | listenSize: 1 | listenOrCancel: true | appName: unknown'
+        fields: {name: '10.1.1.5'}
   - id: config.fetched
     says: {en: 'a client fetched a configuration', zh: '客户端获取了一份配置'}
-    match: '^\d+\|(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    match: '^\d+\|(?!403)(?:(?<status>\d+)|null)\|(?<peer>[^|]+)\|get\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
     event: config-fetched
     source: {class: 'RequestLogAspect', versions: '<3.0.0'}
     samples:
@@ -4755,20 +4771,11 @@ patterns:
 # nacos-persistence.yml: the database behind configurations, users and namespaces
 log: nacos-persistence
 patterns:
-  - id: nacos-persistence.derby-asked-as-mysql
-    says: {en: 'at each start 1.3.1 asks the embedded database two questions in the SQL of MySQL; normal', zh: '1.3.1 每次启动时都会用 MySQL 语法向内嵌数据库发出两条查询，属正常现象'}
-    level: ERROR
-    log: [nacos-persistence, nacos, config, nacos-cluster]
-    match: '^\[db-error\] DataAccessException : caused: StatementCallback; bad SQL grammar \[select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1".*$'
-    harmless: true
-    source: {class: 'StandaloneDatabaseOperateImpl', versions: '1.3.1'}
-    samples:
-      - line: '[db-error] DataAccessException : caused: StatementCallback; bad SQL grammar [select 1 from config_info_tag limit 1]; nested exception is java.sql.SQLSyntaxErrorException: Syntax error: Encountered "1" at line 1, column 37.'
   - id: nacos-persistence.error
     says: {en: 'the database, embedded or external', zh: '数据库（内嵌或外部）'}
     level: WARN
     log: [nacos-persistence, nacos, config, nacos-cluster]
-    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[(?:SELECT COUNT\(\*\) FROM config_info_beta \]|select 1 from config_info_(?:beta|tag) limit 1\].*Encountered "1")).*$'
+    match: '^\[db-(?:other-)?error\](?! (?:master|slave) db | DataAccessException : caused: StatementCallback; bad SQL grammar \[SELECT COUNT\(\*\) FROM config_info_beta \]).*$'
     trouble:
       severity: warning
       unless: [starting]
@@ -5052,7 +5059,7 @@ patterns:
     says: {en: 'parts of the process that wrote this shut down', zh: '写下此行的进程的各部分停机'}
     level: WARN
     log: [nacos, start-out, client]
-    match: '^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService .*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$'
+    match: '^(?:\[(?:WatchFileCenter|NotifyCenter|ThreadPoolManager|HttpClientBeanHolder|ConfigServer-HttpClientManager)\] (?:already closed|start to shutdown .*|Destruction of the end|Completed destruction.*)|\[(?:ThreadPoolManager|HttpClientBeanFactory|ConfigServer-HttpClientManager)\] Start destroying .*|Graceful shutdown complete|Shutting down ExecutorService (?!''taskScheduler''$).*|Stopping service .*|(?:Stopping|Destroying|Pausing) ProtocolHandler .*|HikariPool-\d+ - Shutdown .*)$'
     harmless: true
     source: {class: 'NotifyCenter, ThreadPoolManager', versions: '>=1.3.0'}
     samples:
@@ -5312,7 +5319,7 @@ patterns:
       - 'Using generated security password: 4a11bb5e-71d0-44b7-a38a-4a2dd56398cd'
   - id: nacos.web-error
     says: {en: 'the web server or a thread met an error, in a request or at the start', zh: 'Web 服务或线程出错：处理请求时，或启动时'}
-    match: '^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) .*|Error starting .*|Unable to start .*|Exception in thread .*)$'
+    match: '^(?:Servlet\.service\(\) for servlet .*|Error parsing HTTP request header.*|Invalid cookie header: .*|Resolved \[.*|Failed to (?:start|bind|load|initialize|instantiate|complete) (?!component \[Connector\[HTTP/1\.1-\d).*|Error starting .*|Unable to start .*|Exception in thread .*)$'
     source: {class: 'Tomcat, Spring', versions: 'all'}
     samples:
       - line: 'Servlet.service() for servlet [dispatcherServlet] in context with path [/nacos] threw exception'
@@ -14998,7 +15005,7 @@ patterns:
     trouble:
       severity: critical
       wraps: true
-      title: {en: 'Nacos could not open its database', zh: 'Nacos 无法打开数据库'}
+      title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
       remedy: {en: 'See logs/config-fatal.log. Try from this host: mysql -h HOST -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在本机测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
     source: {class: 'Nacos', versions: 'all'}
@@ -33631,9 +33638,9 @@ patterns:
     trouble:
       severity: warning
       after: {count: 10, seconds: 3600}
-      title: {en: 'the database or a firewall closed a connection that was idle', zh: '数据库或防火墙关闭了空闲连接'}
+      title: {en: 'a connection to the database was found closed', zh: '发现数据库连接已被关闭'}
       cause: {en: 'The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.', zh: '连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。'}
-      remedy: {en: 'Set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，应小于数据库的 wait_timeout。应用中为 spring.datasource.hikari.max-lifetime。'}
+      remedy: {en: 'Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
       see: https://github.com/alibaba/nacos/issues/11317
     source: {class: 'HikariCP, MySQL Connector/J', versions: 'all'}
     samples:
@@ -34894,7 +34901,7 @@ patterns:
       - line: 'no main manifest attribute, in nacos-server.jar'
   - id: reasons-start.java-missing
     says: {en: 'there is no Java where the start script looks for it', zh: '启动脚本找不到 Java'}
-    reason: '^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)\W{0,8}$|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)'
+    reason: '^.*(?:(?:java|javac): (?:(?:command )?not found|未找到命令)|/java: No such file or directory|请设置 ?JAVA_HOME|Please set the JAVA_HOME\W{0,8}$|We need java\(x64\)(?:\W{0,8}$|! jdk)|JAVA_HOME\W{3}.{0,40}java\(x64\)\W{0,8}$)'
     trouble:
       severity: critical
       title: {en: 'there is no Java where the start script looks for it', zh: '启动脚本找不到 Java'}
@@ -34902,6 +34909,7 @@ patterns:
       remedy: {en: 'Install a 64-bit JDK (17 for Nacos 3.x, else 8) and set it for this user: export JAVA_HOME=/usr/lib/jvm/… In a container, JAVA and JAVA_HOME must match the Java in the image.', zh: '需使用 64 位 JDK。安装 Java（Nacos 3.x 为 17，其余为 8），并为当前用户设置 export JAVA_HOME=/usr/lib/jvm/…容器中 JAVA 和 JAVA_HOME 必须与镜像里的 Java 一致。'}
     source: {class: 'startup.sh', versions: 'all'}
     samples:
+      - line: 'ERROR: Please set the JAVA_HOME variable in your environment, We need java(x64)! jdk8 or later is better! !!'
       - line: 'JAVA_HOME ... java(x64)'
       - line: 'Please set the JAVA_HOME'
       - line: 'We need java(x64)'
@@ -40714,5 +40722,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "7e40cbc7f2701c33896a47d375e3e7ceee9a0e62dc6e9aaca9d3ae103842a4f7"
+  package static let hash = "377765fcf20d25f002b78688a155015b6518bdfde2331a7df183fbb6957414e6"
 }

@@ -259,7 +259,7 @@ extension Report.Operation {
   var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
 
   /// Whether somebody asked for it, and was not refused.
-  fileprivate var isAsked: Bool {
+  var isAsked: Bool {
     ["offline", "online", "delete", "deregister"].contains(kind) && status ?? 200 < 400
   }
 

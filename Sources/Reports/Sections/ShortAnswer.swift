@@ -377,9 +377,13 @@ extension ReportSections {
       return unknown(words(WordingScope.nothingInRest))
     }
     guard !report.meanings.isEmpty else {
-      // Other things may have gone wrong in these logs, and somebody may miss a service.
+      // Other things may have gone wrong in these logs, and somebody may miss a service that nobody was seen to take away.
       let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
-      let isAll = narrowedTo == nil && !report.findings.contains(where: \.isStillEmpty)
+      let asked = Set(report.operations.filter(\.isAsked).map(\.subject.ofService))
+      let isMissed = report.findings.contains {
+        $0.isStillEmpty && !asked.contains($0.subject.ofService)
+      }
+      let isAll = narrowedTo == nil && !isMissed
       return .init(state: .well, says: isAll ? words(well) : words(WordingVerdict.noTask))
     }
     let harmless = Set(report.harmless.map(\.pattern))
