@@ -27,6 +27,16 @@ patterns:
         fields: {status: '200', peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
       - line: '1|null|10.1.1.5|get|app.yml|DEFAULT_GROUP|public||unknown'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP|public|'}
+  - id: config.changed
+    says: {en: 'somebody published or removed a configuration', zh: '有人发布或删除了一份配置'}
+    match: '^\d+\|(?:true|200)\|(?<peer>[^|]+)\|(?:publish|remove)\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    event: config-changed
+    source: {class: 'RequestLogAspect', versions: '<3.0.0'}
+    samples:
+      - line: '21|true|10.1.1.5|publish|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|null'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
+      - line: '9|true|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||null'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}
     match: '^[^|]+\|[^|]*+\|[^|]*+\|[^|]*+\|[^|]*+\|.*$'

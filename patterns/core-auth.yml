@@ -54,6 +54,7 @@ patterns:
   - id: core-auth.load-failed
     says: {en: 'users and roles could not be read from the database', zh: '未能从数据库读取用户和角色'}
     level: WARN
+    log: [core-auth, nacos]
     match: '^\[LOAD-(?:USERS|ROLES)\] load failed$'
     trouble:
       severity: warning

@@ -166,10 +166,18 @@ patterns:
         fields: {version: '3.1.0'}
       - line: 'Starting NacosBootstrap v3.0.3 using Java 17.0.15 with PID 1 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
         fields: {version: '3.0.3'}
+  - id: nacos.starting-unversioned
+    says: {en: 'the process of this node begins; it does not name its version', zh: '本节点进程启动，未给出版本'}
+    level: INFO
+    match: '^Starting Nacos (?:on|using) .*with PID \d+ .*$'
+    event: node-starting
+    source: {class: 'StartupInfoLogger', versions: 'all'}
+    samples:
+      - line: 'Starting Nacos on 3f9c2a with PID 21 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
   - id: nacos.spring-starting
     says: {en: 'the process of this node begins', zh: '本节点进程启动'}
     level: INFO
-    match: '^Starting (?!Nacos\w* v\d)(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$'
+    match: '^Starting (?!Nacos\w* v\d|Nacos (?:on|using) )(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$'
     source: {class: 'StartupInfoLogger', versions: 'all'}
     samples:
       - line: 'Starting LabServer on vm with PID 693 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'

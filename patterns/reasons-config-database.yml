@@ -126,7 +126,7 @@ patterns:
       - line: 'org.postgresql.util.PSQLException: ERROR: invalid byte sequence for encoding "UTF8": 0x00'
   - id: reasons-config-database.database-starting
     says: {en: 'the database is starting or stopping', zh: '数据库正在启动或停止'}
-    reason: '^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033)'
+    reason: '^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033|Server shutdown in progress)'
     trouble:
       severity: notice
       title: {en: 'the database is starting or stopping', zh: '数据库正在启动或停止'}
@@ -134,6 +134,7 @@ patterns:
       remedy: {en: 'Wait a minute; Nacos tries again. If this continues, the log of the database says why.', zh: '等待一分钟，Nacos 会重试。若持续如此，请查看数据库日志。'}
     source: {class: 'PostgreSQL, Oracle', versions: 'all'}
     samples:
+      - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@1a2b (Server shutdown in progress). Possibly consider using a shorter maxLifetime value.'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is starting up'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is shutting down'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is in recovery mode'

@@ -41,7 +41,7 @@ patterns:
     trouble:
       severity: warning
       unless: [starting]
-      title: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+      title: {en: 'a process of Nacos ran without having opened its port', zh: '一个 Nacos 进程在未打开端口的情况下运行'}
       cause: {en: 'Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.', zh: '其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。'}
       remedy: {en: 'List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.', zh: '列出 Nacos 进程（jps -l），结束其中没有监听端口的那个（ss -ltnp；Windows：netstat -ano）。若另一个进程正常服务，请保留它。'}
     source: {class: 'ServerListService', versions: 'all'}

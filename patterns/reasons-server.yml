@@ -646,6 +646,7 @@ patterns:
     trouble:
       severity: warning
       after: {count: 10, seconds: 3600}
+      follows: [nacos-persistence.master-down]
       title: {en: 'a connection to the database was found closed', zh: '发现数据库连接已被关闭'}
       cause: {en: 'The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.', zh: '连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。'}
       remedy: {en: 'Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}

@@ -283,6 +283,10 @@ not: ("that the list is complete, or that the instances answer", "不能证明�
       return EventMeaning(
 ("a client asked this node for that configuration", "客户端向本节点请求了该配置"),
 not: ("that the client uses it", "不能证明客户端使用了它"))
+    case .configChanged:
+      return EventMeaning(
+("somebody published or removed that configuration through this node", "有人经本节点发布或删除了该配置"),
+not: ("that a client got the change", "不能证明客户端收到了变更"))
     case .raftLeader:
       return EventMeaning(
 ("this node sees that leader in the raft group", "在本节点看来，该 raft 组有此 leader"),

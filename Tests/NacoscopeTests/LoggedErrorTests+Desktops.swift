@@ -60,7 +60,7 @@ extension LoggedErrorTests {
       "nacos.log": Self.log(Self.run(until: 400)),
       "naming-server.log": Self.log(naming + [(400, "INFO a")]),
     ])
-    #expect(answer.contains("It still has none") && !answer.contains("Nothing went wrong"))
+    #expect(answer.contains("and still has none") && !answer.contains("Nothing went wrong"))
   }
 
   @Test("Lines that do no harm are counted below a quiet answer")
@@ -152,5 +152,95 @@ extension LoggedErrorTests {
       "nacos-persistence.log": Self.log([300, 900, 2_500].map { ($0, error) }),
     ])
     #expect(answer.contains("It happened 3 times."))
+  }
+}
+
+// Logs that hold several runs of one server.
+extension LoggedErrorTests {
+  private static let databaseDown = "ERROR [db-error] master db  down."
+
+  /// A start at `second`, and a line every 20 s until `end`.
+  private static func run(at second: Int, until end: Int) -> [(Int, String)] {
+    run(until: end - second).map { ($0.0 + second, $0.1) }
+  }
+
+  @Test(
+    "Logs that end in a start say so, also where it names no version", arguments: [" v1.1.4", ""])
+  func endsInStart(_ version: String) throws {
+    let again = (2_000, "INFO Starting Nacos\(version) on desk with PID 9 (/a.jar)")
+    let lines = Self.run(until: 900) + [again]
+    let answer = try Self.answer(["nacos.log": Self.log(lines)])
+    #expect(answer.contains("The logs end during a start") && answer.contains("12:33:20"))
+    let up = try Self.answer(["nacos.log": Self.log(lines + [(2_006, Self.up)])])
+    #expect(!up.contains("began to start"))
+  }
+
+  @Test("One failed check is no task in a shutdown, and is one from its own time on otherwise")
+  func lastCheck() throws {
+    func answer(_ end: [(Int, String)]) throws -> String {
+      try Self.answer([
+        "nacos.log": Self.log(Self.run(until: 200) + Self.run(at: 1_000, until: 2_000) + end),
+        "config-fatal.log": Self.log([100, 110, 2_003].map { ($0, Self.databaseDown) }),
+      ])
+    }
+    #expect(try answer([(2_001, Self.stop)]).contains("Nothing to do now"))
+    #expect(try answer([]).contains("since 12:33:23 The database failed a check of node1"))
+  }
+
+  @Test("An error that is over does not hide the same line when it comes again for another reason")
+  func comesAgain() throws {
+    let first = "ERROR [db-error] java.sql.SQLException: Access denied for user 'shop'@'desk'"
+    let later = (0..<30).map { (1_710 + 10 * $0, "ERROR [db-error] the shelf is upside down") }
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: 2_000)),
+      "config-fatal.log": Self.log([(100, first), (110, first)] + later),
+    ])
+    #expect(report.tasks.count == 1 && Self.errors(report).count == 2)
+  }
+
+  @Test("An error that lasts from a start to the next stop is told")
+  func wholeRun() throws {
+    let failing = stride(from: 10, through: 1_000, by: 15).map {
+      ($0, "WARN [LOAD-ROLES] load failed")
+    }
+    let first = (Self.run(until: 1_000) + failing).sorted { $0.0 < $1.0 } + [(1_001, Self.stop)]
+    let report = try Self.report(["nacos.log": Self.log(first + Self.run(at: 1_020, until: 2_000))])
+    #expect(Self.errors(report).map(\.title.en) == ["node1 cannot read users and roles"])
+  }
+
+  @Test(
+    "Advice names files and settings as the version that ran does",
+    arguments: [("1.4.1", "conf/nacos-mysql.sql"), ("2.2.3", "conf/mysql-schema.sql")])
+  func formerNames(_ version: String, _ file: String) throws {
+    let failed = "ERROR Application run failed\njava.lang.IllegalStateException: No DataSource set"
+    let begin = Self.begin.replacing("1.1.4", with: version)
+    let errors = Self.errors(try Self.report(["nacos.log": Self.log([(0, begin), (5, failed)])]))
+    #expect(errors.first?.advice.first?.en.contains(file) == true)
+  }
+
+  @Test(
+    "A configuration that was published under nearly the name that a client asks for is to check")
+  func nearName() throws {
+    func tasks(_ lines: [(Int, String)]) throws -> [String] {
+      let log = lines.map { Self.line($0.0, "").dropLast(3) + "|1|\($0.1)|unknown\n" }.joined()
+      let report = try Self.report([
+        "nacos.log": Self.log(Self.run(until: 400)), "config-client-request.log": log,
+      ])
+      return report.tasks.map { $0.asFinding(of: report).title.en }
+    }
+    let published = (50, "true|10.0.0.5|publish|shop.yml|DEFAULT_GROUP||5d41")
+    let misses = ["shop.properties", "shop"].map { (90, "null|10.0.0.5|get|\($0)|DEFAULT_GROUP||") }
+    #expect(
+      try tasks([published] + misses) == [
+        "A client asks for the configuration shop.properties and finds none; what was published is shop.yml"
+      ])
+    #expect(try tasks(misses).isEmpty)
+    for end in [
+      "null|10.0.0.5|get|shop.yml|DEFAULT_GROUP||5d41",
+      "null|10.0.0.5|get|shop-dev.properties|DEFAULT_GROUP||7a2c",
+      "true|10.0.0.5|remove|shop.yml|DEFAULT_GROUP||null",
+    ] {
+      #expect(try tasks([published] + misses + [(91, end)]).isEmpty)
+    }
   }
 }

@@ -547,7 +547,7 @@ service-empty:
       advice: main
     # Several times.
     again:
-      title: {en: '{subject} was without an instance {count} times', zh: '{subject} 有 {count} 次较长时间没有任何实例'}
+      title: {en: '{subject} was without an instance for a while, {count} times', zh: '{subject} 有 {count} 次较长时间没有任何实例'}
       text:
         en: '{subject} had no instance {count} times; short gaps are not counted. The last time it lasted {emptyMs}.'
         zh: '{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。'

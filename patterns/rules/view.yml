@@ -44,6 +44,20 @@ config-fetched-repeatedly:
     loop: {en: 'fetches a minute that make a loop', zh: '每分钟获取多少次视为循环'}
     missing: {en: 'fetches a minute of a configuration that does not exist', zh: '每分钟请求不存在的配置的次数'}
 
+config-name-differs:
+  summary: {en: 'A client asks for a configuration that was published under another name', zh: '客户端请求的配置是以另一个名字发布的'}
+  says:
+    main:
+      title: {en: 'A client asks for the configuration {key} and finds none; what was published is {detail}', zh: '客户端请求配置 {key} 但未找到；已发布的是 {detail}'}
+      text:
+        en: 'No client has fetched {detail} since it was published. Name, extension, group and namespace must all be the same.'
+        zh: '{detail} 发布后还没有客户端获取过。名称、扩展名、分组和命名空间必须完全一致。'
+      advice:
+        - en: 'If that is meant for this client, publish it as {key}, or set file-extension, group and namespace (its id) under spring.cloud.nacos.config.'
+          zh: '若它是给该客户端用的，请以 {key} 发布，或修改 spring.cloud.nacos.config 下的 file-extension、group 和 namespace（填 ID）。'
+  false-positives:
+    - {en: 'The configuration may be meant for an application that has not started yet.', zh: '该配置可能是给尚未启动的应用准备的。'}
+
 empty-list-pushed:
   summary: {en: 'A node pushed an empty list although the service has instances', zh: '服务仍有实例，节点却推送了空列表'}
   says:

@@ -257,6 +257,9 @@ list-received:
 config-fetched:
   proves: {en: 'a client asked this node for that configuration', zh: '客户端向本节点请求了该配置'}
   not: {en: 'that the client uses it', zh: '不能证明客户端使用了它'}
+config-changed:
+  proves: {en: 'somebody published or removed that configuration through this node', zh: '有人经本节点发布或删除了该配置'}
+  not: {en: 'that a client got the change', zh: '不能证明客户端收到了变更'}
 
 # Raft
 raft-leader:

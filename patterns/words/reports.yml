@@ -81,8 +81,11 @@ WordingAnswer:
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
-  stillEmpty: {en: 'Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.', zh: '日志结束时仍有 {count} 个服务没有实例：{names}。若非有意停止，请启动。'}
-  allStillEmpty: {en: '{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.', zh: '日志结束时这 {count} 个服务仍没有实例。若非有意停止，请启动。'}
+  stillEmpty: {en: '{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.', zh: '{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。'}
+  cameBack: {en: '{count|It was|The last of them was} back at {time}.', zh: '这 {count} 个服务最迟于 {time} 重新有了实例。'}
+  mayBeBack: {en: 'The logs that were read do not show whether {count|it|all} came back.', zh: '已读取的日志看不出这 {count} 个服务是否都已恢复。'}
+  endsInStart: {en: 'The logs end during a start.', zh: '日志结束时节点仍在启动。'}
+  notUp: {en: '{node} began to start at {time}, and no line says that it came up. If it does not answer, start it again and read what it prints.', zh: '{node} 于 {time} 开始启动，没有日志表明启动完成。若它没有响应，请重新启动并查看其输出。'}
   cameAndWent: {en: 'It happened {count} times.', zh: '其间断续出现 {count} 次。'}
   harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.', zh: '有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。'}
   startFailed: {en: 'start failed {time}', zh: '{time} 启动失败'}
@@ -98,7 +101,7 @@ WordingAnswer:
     en: 'If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).'
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
   over: {en: 'Over since {time}.', zh: '{time} 起已恢复。'}
-  errorsOver: {en: 'It is over: the last such error was at {time}.', zh: '已恢复：最后一次报错在 {time}。'}
+  errorsOver: {en: 'The errors are over: the last one was at {time}.', zh: '报错已停止：最后一次报错在 {time}。'}
   noTime: {en: 'no time given', zh: '时间未知'}
   moreToCheck: {en: '… and {count} to check, see the report.', zh: '……另有 {count} 项待确认，见完整报告。'}
   more: {en: '… and {count} more, see the report.', zh: '……另有 {count} 项，见完整报告。'}

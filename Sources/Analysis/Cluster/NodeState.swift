@@ -133,6 +133,14 @@ package struct NodeState: Sendable {
       && !stopping.contains { $0.at >= moment && $0.at <= up }
   }
 
+  /// When its last start began, where nacos.log tells of that start and of no end of it.
+  package var unfinishedStart: Instant? {
+    guard end(of: .nacos) >= firstOfProcess,
+      ![started.last, stopping.last].contains(where: { $0?.at ?? .distantPast >= firstOfProcess })
+    else { return nil }
+    return firstOfProcess
+  }
+
   /// Whether a process stopped behind `moment`, and a later one began and gave up.
   func failedAgain(behind moment: Instant) -> Bool {
     stopping.contains { moment < $0.at && $0.at < born } && givingUp.contains { $0.at > born }
@@ -236,7 +244,7 @@ package struct NodeState: Sendable {
         line.at - before.at > (isSaid && wasSaid ? NodeState.shortestStart : NodeState.oneStart)
           || stopping.last?.at ?? before.at > before.at
       } else {
-        line.at - (firstSeen ?? line.at) > NodeState.longestStart
+        line.at - (firstSeen ?? line.at) > NodeState.longestStart || !givingUp.isEmpty
       }
     if isAgain { restarts.append(line) }
     started.append(line)

@@ -67,24 +67,3 @@ struct ConfigRules: Detector {
     return rate < missing ? nil : .missing
   }
 }
-
-/// What `config-fetched` names: `dataId|group|namespace|md5`.
-struct FetchedConfig: Sendable {
-  let name: String
-  let group: String
-  let namespace: String
-  /// That of the node; empty where it has no such configuration.
-  let checksum: String
-
-  init(_ text: String) {
-    var parts = text.split(separator: "|", omittingEmptySubsequences: false).makeIterator()
-    func next() -> String { String(parts.next() ?? "") }
-    (name, group, namespace, checksum) = (next(), next(), next(), next())
-  }
-
-  /// Its name, with its namespace and group where they are not the usual ones.
-  var shown: String {
-    let place = [namespace, group].filter { !["", "public", "DEFAULT_GROUP"].contains($0) }
-    return place.isEmpty ? name : "\(name) (\(place.joined(separator: ", ")))"
-  }
-}

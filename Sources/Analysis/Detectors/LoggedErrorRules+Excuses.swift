@@ -33,7 +33,9 @@ extension LoggedErrorRules {
       guard let logged = error.logged else { continue }
       let isOfStart =
         logged.excuses.contains(.starting) && starts.explain(error)
-        || logged.isOfClient && error.severity < .critical && starts.isEnding(at: error)
+        || (logged.isOfClient
+          ? error.severity < .critical : logged.isBrief && starts.ran(until: error))
+          && starts.isEnding(at: error)
       let mayHang = isOfStart && logged.isError && error.severity > .info && starts.stops(at: error)
       if mayHang {
         (error.severity, error.verdict) = (.notice, .likely)
@@ -42,9 +44,12 @@ extension LoggedErrorRules {
         continue
       }
       // One that comes with each of several disturbances, and again when the cluster stops, follows from all of them.
+      // One that lasts from a start to the next stop follows from neither.
+      let half = (error.ended - error.began) / 2
+      let moments = [error.began, error.ended] + (half > restAfterOne ? [error.began + half] : [])
       let isCaused =
         !mayHang && logged.excuses.contains(.disturbed)
-        && [error.began, error.ended].allSatisfy { moment in
+        && moments.allSatisfy { moment in
           disturbances.contains { causes($0, error, at: moment) }
             || (error.affected + [error.to]).contains {
               starts.explain(of: $0, from: moment, to: moment)
@@ -61,7 +66,8 @@ extension LoggedErrorRules {
       let kind = Kind(
         title: logged.title.en + logged.shape, node: error.affected, key: error.key,
         subject: error.subject)
-      if let place = places[kind] {
+      // A few lines of today do not go on with what an earlier process suffered.
+      if let place = places[kind], !logged.isBrief || !starts.part(kept[place], from: error) {
         kept[place].join(error)
       } else {
         places[kind] = kept.count
@@ -185,10 +191,26 @@ extension LoggedErrorRules {
       error.affected.first.map { explain(of: $0, from: error.began, to: error.ended) } ?? false
     }
 
+    /// Whether one is over, the other is not, and their node came up between them.
+    func part(_ earlier: Finding, from later: Finding) -> Bool {
+      guard earlier.healed == true, later.healed != true, let node = later.affected.first else {
+        return false
+      }
+      return world.state(of: node).started.contains { earlier.ended < $0.at && $0.at < later.began }
+    }
+
     /// Whether its program had begun to end: what fails before that may be why it ends.
     func isEnding(at error: Finding) -> Bool {
       guard let node = error.affected.first, !node.isNone else { return false }
       return isStopping(node, from: error.began - 1, to: error.ended)
+    }
+
+    /// Whether its node was seen to come up before, and has given up no start since.
+    func ran(until error: Finding) -> Bool {
+      guard let state = error.affected.first.map(world.state(of:)),
+        let up = state.started.last(where: { $0.at < error.began })
+      else { return false }
+      return !state.givingUp.contains { $0.at > up.at && $0.at <= error.began }
     }
 
     private func isStopping(_ node: NodeID, from: Instant, to: Instant) -> Bool {
@@ -272,11 +294,13 @@ extension LoggedErrorRules {
 extension Finding {
   /// Takes over a later one of the same kind.
   fileprivate mutating func join(_ later: Finding) {
+    let earlier = (ended, measured)
     measured["count", default: 0] += later.measured["count"] ?? 0
     measured["episodes", default: 1] += 1
     // What only a restart ends is as the last process found it.
     if logged?.isLasting == true { logged = later.logged }
     logged?.isRepeated = true
+    logged?.earlier = earlier
     severity = max(severity, later.severity)
     ended = max(ended, later.ended)
     (healed, verdict) = (later.healed, later.healed == true ? verdict : later.verdict)

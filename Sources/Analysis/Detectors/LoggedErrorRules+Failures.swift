@@ -21,22 +21,20 @@ extension LoggedErrorRules {
       func explainer(from: Instant, to: Instant) -> Int? {
         var part = error
         (part.began, part.ended) = (from, to)
-        return asked[error.affected]?.first { explains(errors[$0], part) && lead($0) != place }
+        return asked[error.affected]?.first { explains(told[$0], part) && lead($0) != place }
       }
       explainers[place] = explainer(from: error.began, to: error.ended)
       // Starts that fail for different reasons all end with the same line.
-      let (isWrapper, cameAgain) = (
-        error.logged?.isWrapper == true, error.measured["episodes"] != nil
-      )
+      let (isWrapper, cameAgain) = (error.logged?.isWrapper == true, error.logged?.earlier != nil)
       guard explainers[place] == nil, isWrapper || cameAgain && error.healed != true,
         let ofLast = explainer(from: error.ended, to: error.ended)
       else { continue }
       if isWrapper, explainer(from: error.began, to: error.began) != nil {
         explainers[place] = ofLast
-      } else if cameAgain {
-        // The last time is told with its reason; what is left is the first.
-        told[place].measured["episodes"] = nil
-        (told[place].ended, told[place].healed) = (error.began, true)
+      } else if let earlier = error.logged?.earlier, errors[ofLast].logged?.isExplained == true {
+        // The last time is told with its reason; what is left are those before.
+        (told[place].ended, told[place].measured) = earlier
+        told[place].healed = true
       }
     }
     for (place, error) in errors.enumerated() where explainers[place] != nil {
@@ -58,14 +56,15 @@ extension LoggedErrorRules {
   /// Whether `one` says all that `error` of the same node does, or why that happened.
   private static func explains(_ one: Finding, _ error: Finding) -> Bool {
     guard let own = one.logged, let other = error.logged, !own.follows(other) else { return false }
-    // The same line with its reason, and a line with the reason that stands alone.
+    // The same line with its reason, and a line with the reason that stands alone; what is over tells nothing of what goes on.
     let isSame = own.pattern == other.pattern
-    if own.isExplained,
+    let isAsLate = one.healed != true || error.healed == true
+    if own.isExplained, isAsLate,
       other.isExplained ? other.isReason && !own.isReason && own.cause == other.cause : isSame
     {
       return true
     }
-    let isOpen = !one.isRemark && (one.healed != true || error.healed == true)
+    let isOpen = !one.isRemark && isAsLate
     // What goes on longer has a cause of its own; of two that still go on, one log may only reach further back.
     let isWithin = error.began >= one.began - near && error.ended <= one.ended + near
     let bothGoOn = one.healed == false && one.verdict == .proved && error.healed != true

@@ -201,6 +201,7 @@ package struct LoggedErrorRules: Detector {
       namesInstance: !spell.event.instance.isNone)
     if definition?.trouble == nil { finding.logged?.shape = "\(key.pattern) \(key.name.rawValue)" }
     finding.logged?.rank = spell.reason ?? (definition?.isReason == true ? key.pattern : .max)
+    if spell.event.log.isOfServer { finding.logged?.version = ServerVersion(version) }
     finding.logged?.isBrief = isBrief
     finding.logged?.isRepeated = episode.count > 1
     finding.logged?.isPasted = isPasted

@@ -44,8 +44,12 @@ package struct LoggedFault: Sendable {
   var rank = Int.max
   /// Whether its lines have no time: nobody knows who wrote them, nor how often.
   var isPasted = false
+  /// Of one that came again: when the time before the last one ended, and what was measured until then.
+  var earlier: (ended: Instant, measured: [String: Int64])?
   /// Why it may be over, which is said before what to do.
   var doubt: Bilingual?
+  /// That of the server that wrote it; nil where no line tells.
+  var version: ServerVersion?
   private let trouble: Fault
   private let reason: Fault?
   private let namesInstance: Bool
@@ -120,7 +124,11 @@ package struct LoggedFault: Sendable {
   }
 
   private var says: Bilingual {
-    let own = isQuoted && isPasted ? ErrorWords.pasted(text: "{text}") : trouble.title.both
+    var own = isQuoted && isPasted ? ErrorWords.pasted(text: "{text}") : trouble.title.both
+    if !trouble.about.isEmpty, places[trouble.about] == "" {
+      let place = " {\(trouble.about)}"
+      own = (own.en.replacing(place, with: ""), own.zh.replacing(place + " ", with: ""))
+    }
     // The words of the record itself say enough beside a mere remark, and nothing beside a reason.
     guard let reason, !isQuoted || hasReason else { return (Self.capitalised(own.en), own.zh) }
     let why = Self.named(reason.title)
@@ -165,6 +173,7 @@ package struct LoggedFault: Sendable {
     {
       advice[0] = Self.joined([first, ErrorWords.otherPorts(port: "\(port)")])
     }
+    if let version { advice = advice.map { FormerNames.spell($0, for: version) } }
     if let doubt { advice[0] = Self.joined([doubt, advice[0]]) }
     let fixed = [trouble, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }

@@ -95,8 +95,8 @@ package enum OpenEnds {
   static let settling: Int64 = 10_000
   /// Nodes that write nothing for so long and then start were switched off, not restarted, in ms.
   private static let switchedOff: Int64 = 3_600_000
-  /// Whoever needs a service misses it sooner than this, in ms.
-  private static let longAgo: Int64 = 86_400_000
+  /// Whoever needs a service or a configuration misses it sooner than this, in ms.
+  static let longAgo: Int64 = 86_400_000
 
   /// What the last requests left open, and the empty services: the certain first, then by time.
   package static func of(
@@ -114,7 +114,11 @@ package enum OpenEnds {
     func rank(_ one: OpenEnd) -> (Int, Instant, Int) {
       (one.isCertain ? 0 : 1, one.since, one.operation)
     }
-    return (requests.open + empty.map { moved($0, world) }).sorted { rank($0) < rank($1) }
+    // Dubbo lists its consumers as services, which nobody calls.
+    let called = empty.filter {
+      !world.names.serviceName($0.subject.service).contains("consumers:")
+    }
+    return (requests.open + called.map { moved($0, world) }).sorted { rank($0) < rank($1) }
   }
 
   /// Says of an empty service where it went, if it went to another namespace.

@@ -5,6 +5,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
   case clusterMisconfigured = "cluster-misconfigured"
   case configFetchedRepeatedly = "config-fetched-repeatedly"
+  case configNameDiffers = "config-name-differs"
   case connectionFlapping = "connection-flapping"
   case deleteHadNoEffect = "delete-had-no-effect"
   case emptyListPushed = "empty-list-pushed"
@@ -63,6 +64,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .clockSkew: .clockSkew
     case .clusterMisconfigured: .clusterMisconfigured
     case .configFetchedRepeatedly: .configFetchedRepeatedly
+    case .configNameDiffers: .configNameDiffers
     case .connectionFlapping: .connectionFlapping
     case .deleteHadNoEffect: .deleteHadNoEffect
     case .emptyListPushed: .emptyListPushed

@@ -148,6 +148,10 @@ extension RuleCard {
     variants: [.main, .namespace, .unreadable, .missing],
     limits: [RuleLimit("loop", \ConfigRules.loop), RuleLimit("missing", \ConfigRules.missing)])
 
+  static let configNameDiffers = RuleCard(
+    .configNameDiffers, about: .view, severities: [.warning], detector: ConfigNameRules.self,
+    events: [.configFetched, .configChanged], dependsOnIntent: true)
+
   static let emptyListPushed = RuleCard(
     .emptyListPushed, about: .view, severities: [.warning], detector: EmptyListRules.self,
     events: [.push], consequence: .ofNodes, limits: [RuleLimit("settled", \EmptyListRules.settled)])

@@ -94,6 +94,19 @@ limits: [
 "loop": ("fetches a minute that make a loop", "每分钟获取多少次视为循环"),
 "missing": ("fetches a minute of a configuration that does not exist", "每分钟请求不存在的配置的次数"),],
 references: [])
+    case "config-name-differs":
+      return RuleTexts(
+summary: ("A client asks for a configuration that was published under another name", "客户端请求的配置是以另一个名字发布的"),
+words: [
+"": RuleWords(
+title: ("A client asks for the configuration {key} and finds none; what was published is {detail}", "客户端请求配置 {key} 但未找到；已发布的是 {detail}"),
+text: ("No client has fetched {detail} since it was published. Name, extension, group and namespace must all be the same.", "{detail} 发布后还没有客户端获取过。名称、扩展名、分组和命名空间必须完全一致。"),
+advice: [
+("If that is meant for this client, publish it as {key}, or set file-extension, group and namespace (its id) under spring.cloud.nacos.config.", "若它是给该客户端用的，请以 {key} 发布，或修改 spring.cloud.nacos.config 下的 file-extension、group 和 namespace（填 ID）。"),]),],
+falsePositives: [
+("The configuration may be meant for an application that has not started yet.", "该配置可能是给尚未启动的应用准备的。"),],
+limits: [:],
+references: [])
     case "connection-flapping":
       return RuleTexts(
 summary: ("A client loses its connection again and again", "客户端反复连接又断开"),
@@ -890,7 +903,7 @@ text: ("{detail} was the last client that published {subject}, and its connectio
 advice: [
 ("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。"),]),
 "again": RuleWords(
-title: ("{subject} was without an instance {count} times", "{subject} 有 {count} 次较长时间没有任何实例"),
+title: ("{subject} was without an instance for a while, {count} times", "{subject} 有 {count} 次较长时间没有任何实例"),
 text: ("{subject} had no instance {count} times; short gaps are not counted. The last time it lasted {emptyMs}.", "{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。"),
 advice: [
 ("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。"),]),],

@@ -187,7 +187,7 @@ extension Event {
     case .unhealthy, .autoDelete: if a > 0 { parts.add("lastBeat", RFC3339.text(a)) }
     case .version: parts.add("version", name, names)
     case .loggedError: parts.add("about", name, names)
-    case .configFetched: parts.add("config", FetchedConfig(names.text(name)).shown)
+    case .configFetched, .configChanged: parts.add("config", FetchedConfig(names.text(name)).shown)
     case .memberLookup: parts.add("lookup", name, names)
     case .membersUnreadable: parts.add("error", name, names)
     case .forwardFailed: parts.add("path", name, names)

@@ -161,6 +161,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   // Configurations
   /// A client fetched one. peer = its ip, name = a `FetchedConfig`, a = the status where the line has one.
   case configFetched = "config-fetched"
+  /// Somebody published or removed one. name = a `FetchedConfig`, without a checksum where it was removed.
+  case configChanged = "config-changed"
 
   // Raft. name = group.
   /// A group has a leader as this node sees it. peer = leader, a = term.

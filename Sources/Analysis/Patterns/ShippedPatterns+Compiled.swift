@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-377765fcf20d25f002b78688a155015b6518bdfde2331a7df183fbb6957414e6
-5 3047 
+6cab7c05d6a562b0c37425eb55de2e66f8e581e889a650c0df0a264cf29a1022
+5 3049 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -2987,6 +2987,20 @@ status peer name
 1 2 3 0 0 1 23 0 0 5 
 |get|
 1 0 0 0 5 0 0 0 0 0 0 
+config.changed
+somebody published or removed a configuration
+有人发布或删除了一份配置
+patterns/config.yml
+config-changed
+^\d+\|(?:true|200)\|(?<peer>[^|]+)\|(?:publish|remove)\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$
+peer name
+1 2 0 0 1 23 0 0 13 
+publishremove
+2 0 0 0 7 0 0 0 7 6 0 2 12 2 0 1 0 0 0 0 5 0 0 7 1 0 2 1 1 1 8 1 124 0 5 0 0 22 1 2 2 7 2 0 23 1 0 0
+1 0 1 0 0 124 0 1 0 0 24 1 124 0 1 0 0 25 1 124 0 1 0 0 26 1 124 0 8 2 0 0 0 0 0 1 0 0 27 1 10 0 9 0
+0 0 0 0 0 28 
+true200||publishremove||||||
+0 4 0 4 4 3 9 7 16 6 
 config.trace
 one line of config-trace.log or config-client-request.log: who asked for which configuration
 config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置
@@ -3464,7 +3478,7 @@ patterns/core-auth.yml
 
 ^\[LOAD-(?:USERS|ROLES)\] load failed$
 
-0 0 1 13 0 1 2 3 30 0 0 2 0 1 
+0 0 2 13 20 0 1 2 3 30 0 0 2 0 1 
 {node} cannot read users and roles
 {node} 无法读取用户和角色
 The database cannot be reached or lacks the tables users, roles and permissions. Meanwhile the node uses the users and roles that it already has.
@@ -4637,8 +4651,8 @@ the database {name} failed a check of {node}
 数据库 {name} 未通过 {node} 的检查
 The database is down or cannot be reached from this node. Nacos tests it every 10 s by reading the table config_info_beta (3.x: config_info_gray). Without the database nobody can change configurations, namespaces or users; instances of services do not depend on it.
 数据库已停止，或本节点访问不到。Nacos 每 10 秒读一次表 config_info_beta（3.x 为 config_info_gray）来检查。数据库不可用时无法修改配置、命名空间和用户；服务实例不受影响。
-Check that the database runs and that this host reaches it; look for the error in logs/config-fatal.log. Only if configurations can still be published is the check itself at fault: 2.3.0 fails it on an empty table config_info_beta, and 2.5.1 on a missing one. Then upgrade; on 3.x create config_info_gray if it is missing.
-确认数据库在运行且本机能访问；在 logs/config-fatal.log 中查找具体错误。只有在配置仍能正常发布时，才是检查本身有误：2.3.0 在表 config_info_beta 为空时、2.5.1 在缺少该表时会误报，升级即可；3.x 若缺少表 config_info_gray，请创建它。
+Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.
+确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。
 name
 nacos-persistence.no-master reasons-database. reasons-config-database. reasons-config-mysql. reasons-server.database- reasons.database- reasons.host-unknown
 
@@ -4949,12 +4963,22 @@ version
 1 0 0 1 20 0 0 23 
 Starting Nacoswith PID 
 1 0 14 14 9 14 0 0 0 0 0 
+nacos.starting-unversioned
+the process of this node begins; it does not name its version
+本节点进程启动，未给出版本
+patterns/nacos.yml
+node-starting
+^Starting Nacos (?:on|using) .*with PID \d+ .*$
+
+0 0 1 20 0 0 48 
+Starting Nacos on with PID Starting Nacos using 
+2 0 18 18 9 0 27 21 18 9 0 0 0 0 0 0 
 nacos.spring-starting
 the process of this node begins
 本节点进程启动
 patterns/nacos.yml
 
-^Starting (?!Nacos\w* v\d)(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$
+^Starting (?!Nacos\w* v\d|Nacos (?:on|using) )(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$
 
 0 0 1 20 0 0 18 
 Starting with PID 
@@ -16028,7 +16052,7 @@ the database is starting or stopping
 数据库正在启动或停止
 patterns/reasons-config-database.yml
 
-^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033)
+^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033|Server shutdown in progress)
 
 0 0 0 1 1 1 1 0 0 0 0 
 the database is starting or stopping
@@ -16042,8 +16066,8 @@ Wait a minute; Nacos tries again. If this continues, the log of the database say
 
 
 
-0 0 0 0 0 0 0 33 
-the database system is 	ORA-01033
+0 0 0 0 0 0 0 61 
+the database system is 	ORA-01033	Server shutdown in progress
 reasons-config-database.ended-by-administrator
 the database ended a connection
 数据库断开了一个连接
@@ -16912,8 +16936,8 @@ patterns/reasons-config-errors.yml
 ^.*\bunhealthIp:[\d.]{7,15}, unhealthCount:
 
 0 0 0 1 1 2 1 0 0 0 1 0 
-a Nacos that failed to open its port is still running
-未能打开端口的 Nacos 进程仍在运行
+a process of Nacos ran without having opened its port
+一个 Nacos 进程在未打开端口的情况下运行
 Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.
 其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。
 List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.
@@ -47282,7 +47306,7 @@ The pool kept the connection longer than the other end allows. The pool opens a 
 Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.
 请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。
 
-
+nacos-persistence.master-down
 
 https://github.com/alibaba/nacos/issues/11317
 

@@ -3148,6 +3148,16 @@ patterns:
         fields: {status: '200', peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
       - line: '1|null|10.1.1.5|get|app.yml|DEFAULT_GROUP|public||unknown'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP|public|'}
+  - id: config.changed
+    says: {en: 'somebody published or removed a configuration', zh: '有人发布或删除了一份配置'}
+    match: '^\d+\|(?:true|200)\|(?<peer>[^|]+)\|(?:publish|remove)\|(?<name>[^|]+\|[^|]*+\|[^|]*+\|[^|]*+)\|.*$'
+    event: config-changed
+    source: {class: 'RequestLogAspect', versions: '<3.0.0'}
+    samples:
+      - line: '21|true|10.1.1.5|publish|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|null'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
+      - line: '9|true|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
+        fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||null'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}
     match: '^[^|]+\|[^|]*+\|[^|]*+\|[^|]*+\|[^|]*+\|.*$'
@@ -3692,6 +3702,7 @@ patterns:
   - id: core-auth.load-failed
     says: {en: 'users and roles could not be read from the database', zh: '未能从数据库读取用户和角色'}
     level: WARN
+    log: [core-auth, nacos]
     match: '^\[LOAD-(?:USERS|ROLES)\] load failed$'
     trouble:
       severity: warning
@@ -4812,7 +4823,7 @@ patterns:
       follows: [nacos-persistence.no-master, reasons-database., reasons-config-database., reasons-config-mysql., reasons-server.database-, reasons.database-, reasons.host-unknown]
       title: {en: 'the database {name} failed a check of {node}', zh: '数据库 {name} 未通过 {node} 的检查'}
       cause: {en: 'The database is down or cannot be reached from this node. Nacos tests it every 10 s by reading the table config_info_beta (3.x: config_info_gray). Without the database nobody can change configurations, namespaces or users; instances of services do not depend on it.', zh: '数据库已停止，或本节点访问不到。Nacos 每 10 秒读一次表 config_info_beta（3.x 为 config_info_gray）来检查。数据库不可用时无法修改配置、命名空间和用户；服务实例不受影响。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it; look for the error in logs/config-fatal.log. Only if configurations can still be published is the check itself at fault: 2.3.0 fails it on an empty table config_info_beta, and 2.5.1 on a missing one. Then upgrade; on 3.x create config_info_gray if it is missing.', zh: '确认数据库在运行且本机能访问；在 logs/config-fatal.log 中查找具体错误。只有在配置仍能正常发布时，才是检查本身有误：2.3.0 在表 config_info_beta 为空时、2.5.1 在缺少该表时会误报，升级即可；3.x 若缺少表 config_info_gray，请创建它。'}
+      remedy: {en: 'Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
       mistaken:
         versions: ['2.5.1']
         title: {en: 'this version wrongly reports the database {name} as down: it looks for the table config_info_beta', zh: '该版本误报数据库 {name} 不可用：它在查找表 config_info_beta'}
@@ -5104,10 +5115,18 @@ patterns:
         fields: {version: '3.1.0'}
       - line: 'Starting NacosBootstrap v3.0.3 using Java 17.0.15 with PID 1 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
         fields: {version: '3.0.3'}
+  - id: nacos.starting-unversioned
+    says: {en: 'the process of this node begins; it does not name its version', zh: '本节点进程启动，未给出版本'}
+    level: INFO
+    match: '^Starting Nacos (?:on|using) .*with PID \d+ .*$'
+    event: node-starting
+    source: {class: 'StartupInfoLogger', versions: 'all'}
+    samples:
+      - line: 'Starting Nacos on 3f9c2a with PID 21 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
   - id: nacos.spring-starting
     says: {en: 'the process of this node begins', zh: '本节点进程启动'}
     level: INFO
-    match: '^Starting (?!Nacos\w* v\d)(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$'
+    match: '^Starting (?!Nacos\w* v\d|Nacos (?:on|using) )(?:AOT-processed )?\S+ (?:v\d\S* )?(?:using Java \S+ )?(?:on \S+ )?with PID \d+ .*$'
     source: {class: 'StartupInfoLogger', versions: 'all'}
     samples:
       - line: 'Starting LabServer on vm with PID 693 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'
@@ -13130,7 +13149,7 @@ patterns:
       - line: 'org.postgresql.util.PSQLException: ERROR: invalid byte sequence for encoding "UTF8": 0x00'
   - id: reasons-config-database.database-starting
     says: {en: 'the database is starting or stopping', zh: '数据库正在启动或停止'}
-    reason: '^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033)'
+    reason: '^.*(?:the database system is (?:starting up|shutting down|in recovery mode)|ORA-01033|Server shutdown in progress)'
     trouble:
       severity: notice
       title: {en: 'the database is starting or stopping', zh: '数据库正在启动或停止'}
@@ -13138,6 +13157,7 @@ patterns:
       remedy: {en: 'Wait a minute; Nacos tries again. If this continues, the log of the database says why.', zh: '等待一分钟，Nacos 会重试。若持续如此，请查看数据库日志。'}
     source: {class: 'PostgreSQL, Oracle', versions: 'all'}
     samples:
+      - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@1a2b (Server shutdown in progress). Possibly consider using a shorter maxLifetime value.'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is starting up'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is shutting down'
       - line: 'org.postgresql.util.PSQLException: FATAL: the database system is in recovery mode'
@@ -13696,7 +13716,7 @@ patterns:
     trouble:
       severity: warning
       unless: [starting]
-      title: {en: 'a Nacos that failed to open its port is still running', zh: '未能打开端口的 Nacos 进程仍在运行'}
+      title: {en: 'a process of Nacos ran without having opened its port', zh: '一个 Nacos 进程在未打开端口的情况下运行'}
       cause: {en: 'Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.', zh: '其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。'}
       remedy: {en: 'List the processes of Nacos (jps -l), and end the one that does not listen on a port (ss -ltnp; Windows: netstat -ano). If another one serves, leave that running.', zh: '列出 Nacos 进程（jps -l），结束其中没有监听端口的那个（ss -ltnp；Windows：netstat -ano）。若另一个进程正常服务，请保留它。'}
     source: {class: 'ServerListService', versions: 'all'}
@@ -33638,6 +33658,7 @@ patterns:
     trouble:
       severity: warning
       after: {count: 10, seconds: 3600}
+      follows: [nacos-persistence.master-down]
       title: {en: 'a connection to the database was found closed', zh: '发现数据库连接已被关闭'}
       cause: {en: 'The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.', zh: '连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。'}
       remedy: {en: 'Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
@@ -40722,5 +40743,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "377765fcf20d25f002b78688a155015b6518bdfde2331a7df183fbb6957414e6"
+  package static let hash = "6cab7c05d6a562b0c37425eb55de2e66f8e581e889a650c0df0a264cf29a1022"
 }

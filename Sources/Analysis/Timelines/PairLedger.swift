@@ -221,7 +221,7 @@ extension EventKind {
     case .push, .pushFailed: 13
     case .peerRequest: 14
     case .register, .deregister, .update, .beat, .beatRefused: EventKind.ofRequests
-    case .listRead, .catalogRead, .switchChanged, .configFetched: 17
+    case .listRead, .catalogRead, .switchChanged, .configFetched, .configChanged: 17
     case .loggedError: 17
     case .none, .alive, .timerRan: 18
     }

@@ -100,6 +100,9 @@ package struct Assembly {
     if stripsLeftOut > 0 { report.cut["timelines"] = stripsLeftOut }
     report.shutdown = world.shutdown?.milliseconds
     report.gaveUpStarting = world.gaveUpStarting
+    report.starting = world.allNodes.compactMap { node in
+      world.state(of: node).unfinishedStart.map { (nodeNames[Int(node.rawValue)], $0.milliseconds) }
+    }
     report.take(told)
     return report
   }

@@ -142,8 +142,11 @@ extension Report.Finding {
   /// Whether it is told in the words of the line that Nacos wrote.
   package var isLoggedError: Bool { rule == Rule.loggedError.rawValue }
 
-  /// Whether it is of a service that has no instance when the logs end.
-  var isStillEmpty: Bool { rule == Rule.serviceEmpty.rawValue && goesOn }
+  /// Whether it is of a service that ran empty.
+  var isEmptyService: Bool { rule == Rule.serviceEmpty.rawValue }
+
+  /// Whether that has no instance when the logs end.
+  var isStillEmpty: Bool { isEmptyService && goesOn }
 
   /// Whether it is an error of a known reason that fills a log, or keeps coming.
   var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (goesOn ? 3 : 10) }

@@ -23,6 +23,8 @@ package struct Report: Sendable {
   package var shutdown: Int64?
   /// Whether that ended starts which had not come up; not part of the JSON report.
   package var gaveUpStarting = false
+  /// Nodes whose logs end before they have come up, and when that start began; not part of the JSON report.
+  package var starting: [(node: String, since: Int64)] = []
   /// What is left to do or to be checked when the logs end, the most important first.
   package var open: [OpenEnd] = []
   /// What each node showed of what was taken away.

@@ -9,6 +9,7 @@ extension AnswerContents {
     let all =
       entries(report.disturbances.filter(\.isOver)) + told.entries + context.entries
       + ordinary(besides: told.operations.union(context.operations))
+      + [stillEmpty()].compactMap(\.self)
     return all.sorted { $0.at < $1.at }
   }
 
@@ -76,7 +77,7 @@ extension AnswerContents {
           lines: isApart ? [said] + apart : [said + self.advice(advice)] + why(first),
           weight: first.severity == .critical ? .outage : .fault, evidence: first.evidence)
       }
-      var lines = [title(of: alike)]
+      var lines = [title(of: alike) + outcome(alike)]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
         let says = sentence(report.operations[place])
@@ -90,13 +91,31 @@ extension AnswerContents {
     return (entries, operations)
   }
 
-  /// Which of these services did not come back.
-  private func stillEmpty(_ alike: [Report.Finding]) -> Phrase {
-    let names = alike.filter(\.isStillEmpty).compactMap { sections.name($0.subject) }
-    guard !names.isEmpty else { return Phrase() }
-    let some = sections.some(names, AnswerContents.named, separator: words.listComma)
-    let says = names.count < alike.count ? WordingAnswer.stillEmpty : .allStillEmpty
-    return words.gap + words(says, ["names": some, "count": "\(names.count)"])
+  /// The services that did not come back and are no task, the one that ran empty last in front.
+  private func stillEmpty() -> Entry? {
+    func since(_ one: Report.Finding) -> Int64 {
+      (one.interval.to ?? 0) - (one.measured["emptyMs"] ?? 0)
+    }
+    let all = alone.filter(\.isStillEmpty).sorted { since($0) > since($1) }
+    guard let last = all.first, let first = all.last else { return nil }
+    let names = all.compactMap { sections.name($0.subject) }
+    let some = sections.some(names, 2 * AnswerContents.named, separator: words.listComma)
+    return Entry(
+      at: since(first), time: span(Report.Interval(from: since(first), to: since(last))),
+      lines: [words(WordingAnswer.stillEmpty, ["names": some, "count": "\(all.count)"])],
+      weight: .context, evidence: last.evidence)
+  }
+
+  /// Of services that ran empty, whether they came back.
+  private func outcome(_ alike: [Report.Finding]) -> Phrase {
+    guard alike[0].isEmptyService else { return Phrase() }
+    let count: Phrase = "\(alike.count)"
+    guard alike.allSatisfy({ $0.healed == true }) else {
+      return words.gap + words(WordingAnswer.mayBeBack, ["count": count])
+    }
+    return time(interval(of: alike).to).map {
+      words.gap + words(WordingAnswer.cameBack, ["count": count, "time": $0])
+    } ?? Phrase()
   }
 
   /// From the beginning of the first to the end of the last.
@@ -105,26 +124,21 @@ extension AnswerContents {
   }
 
   /// How long they went on; when the first began where one of them still does.
-  ///
-  /// Of a service that is still empty it counts when it last ran empty.
   private func time(of alike: [Report.Finding]) -> Phrase? {
-    var all = interval(of: alike)
-    all.to = alike.compactMap { one in
-      one.interval.to.map { $0 - (one.isStillEmpty ? one.measured["emptyMs"] ?? 0 : 0) }
-    }.max()
-    return time(all.from).map {
-      alike.contains { $0.goesOn && !$0.isStillEmpty } ? $0 : clock.span(all, isOver: true)
-    }
+    alike.contains(where: \.goesOn) ? time(alike[0].interval.from) : span(interval(of: alike))
   }
 
-  /// Whether somebody started the node again behind these errors, and so knows of them.
+  private func span(_ interval: Report.Interval) -> Phrase? {
+    time(interval.from).map { _ in clock.span(interval, isOver: true) }
+  }
+
+  /// Whether somebody started the node again behind these errors, and so they need no advice.
   private func isMendedByStart(_ errors: [Report.Finding]) -> Bool {
     errors.allSatisfy { error in
-      error.severity == .critical
-        && report.disturbances.contains {
-          $0.kind == "down" && $0.isOver && $0.nodes == error.nodes.affected
-            && error.interval.to ?? .max < $0.interval.to ?? .min
-        }
+      report.disturbances.contains {
+        $0.kind == "down" && $0.isOver && $0.nodes == error.nodes.affected
+          && error.interval.to ?? .max < $0.interval.to ?? .min
+      }
     }
   }
 
@@ -151,7 +165,7 @@ extension AnswerContents {
       report.operations.isEmpty && report.disturbances.isEmpty
       && !alone.contains { $0.severity > .notice }
     let notices = alone.filter {
-      ($0.severity == .notice || $0.isStillEmpty) && !$0.isOfLogs && !$0.isUnsettledError
+      $0.severity == .notice && !$0.isStillEmpty && !$0.isOfLogs && !$0.isUnsettledError
         && (isQuiet || !$0.isLoggedError || $0.isFrequent)
     }
     // Whoever brings a few lines asks what they mean, also where they mean no harm.
@@ -163,15 +177,14 @@ extension AnswerContents {
     func isPlain(_ one: Report.Finding) -> Bool {
       !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
     }
-    func rank(_ one: Report.Finding) -> Int { isPlain(one) ? 0 : one.isStillEmpty ? 1 : 2 }
-    let ordered = notices.sorted { rank($0) < rank($1) } + remarks
+    let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
     let told = ordered.grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
       let advice = advice(isAsked || isSeen && first.goesOn ? first.advice : [])
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.goesOn ? since(first.interval.from) : time(of: alike),
-        lines: [title(of: alike) + stillEmpty(alike) + advice] + why(first),
+        lines: [title(of: alike) + outcome(alike) + advice] + why(first),
         weight: isSeen ? .fault : weight, evidence: first.evidence)
     }
     // Of these no line says what they were about.

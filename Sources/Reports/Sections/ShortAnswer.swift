@@ -73,7 +73,7 @@ struct ShortAnswer {
   init(_ sections: ReportSections) {
     let contents = AnswerContents(sections)
     header = contents.header()
-    scope = sections.scope()
+    scope = sections.scope() + contents.unfinishedStarts()
     let tasks = sections.tasks
     let toDo = contents.entries(tasks.filter(\.isCertain))
     let toCheck = contents.entries(tasks.filter { !$0.isCertain })
@@ -146,6 +146,18 @@ struct AnswerContents {
     return [sections.list(former), sections.list(last)].joined(separator: " → ")
   }
 
+  /// A sentence for each node whose logs end in a start, and of which no task tells.
+  func unfinishedStarts() -> [Phrase] {
+    // A few lines end anywhere, and what was not read may tell the end of the start.
+    guard !report.isExcerpt, report.troubles.isEmpty else { return [] }
+    let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
+    let told = Set(tasks.flatMap(\.nodes.affected))
+    return report.starting.filter { !told.contains($0.node) }.prefix(AnswerContents.named)
+      .compactMap { node, since in
+        time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
+      }
+  }
+
   /// Tasks as entries: alike ones are one.
   func entries(_ tasks: [Report.Task]) -> [Entry] {
     tasks.grouped(by: \.group).flatMap { alike -> [Entry] in
@@ -165,6 +177,8 @@ struct AnswerContents {
 
   /// Open ends of one kind, each with its own command.
   private func entry(_ alike: [Report.OpenEnd]) -> Entry? {
+    // Of the services that ran empty, the last is missed most.
+    let alike = alike.contains { $0.isCertain || $0.operation != nil } ? alike : alike.reversed()
     guard let first = alike.first else { return nil }
     var says = sections.ended(sections.say(first.text))
     // The text of a click names all instances that it may have meant.
@@ -245,6 +259,9 @@ struct AnswerContents {
     if toCheck > 0 {
       return .init(state: .toCheck, says: words(WordingVerdict.toCheck, ["count": "\(toCheck)"]))
     }
+    if !unfinishedStarts().isEmpty {
+      return .init(state: .unknown, says: words(WordingAnswer.endsInStart))
+    }
     let quiet = sections.quiet()
     if isQuiet { return quiet }
     // Green needs logs that were read whole and understood.
@@ -278,9 +295,9 @@ struct AnswerContents {
       }
       if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
       // Of longer logs the answer does not list every notice.
-      let isListed = report.isExcerpt || problems.contains { $0.severity >= .warning }
-      if !hasTasks, isListed, problems.allSatisfy({ $0.isLoggedError && $0.healed == true }),
-        let last = problems.compactMap(\.interval.to).max(), clock.isKnown(last)
+      let listed = problems.filter { report.isExcerpt || $0.severity >= .warning }
+      if !hasTasks, problems.allSatisfy({ $0.isLoggedError && $0.healed == true }),
+        let last = listed.compactMap(\.interval.to).max(), clock.isKnown(last)
       {
         return words(WordingAnswer.errorsOver, ["time": clock.second(last)])
       }
@@ -381,7 +398,7 @@ extension ReportSections {
       let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
       let asked = Set(report.operations.filter(\.isAsked).map(\.subject.ofService))
       let isMissed = report.findings.contains {
-        $0.isStillEmpty && !asked.contains($0.subject.ofService)
+        $0.isEmptyService && !asked.contains($0.subject.ofService)
       }
       let isAll = narrowedTo == nil && !isMissed
       return .init(state: .well, says: isAll ? words(well) : words(WordingVerdict.noTask))

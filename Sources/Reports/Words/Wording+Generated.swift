@@ -78,7 +78,7 @@ package enum WordingHeading: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingAnswer: String, CaseIterable, WordingTopic {
-  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `allStillEmpty`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -90,8 +90,11 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
-    case .`stillEmpty`: return Report.Text(("Still without one when the logs end: {names}. If nobody meant that, start {count|it|them}.", "日志结束时仍有 {count} 个服务没有实例：{names}。若非有意停止，请启动。"))
-    case .`allStillEmpty`: return Report.Text(("{count|It still has|They still have} none when the logs end. If nobody meant that, start {count|it|them}.", "日志结束时这 {count} 个服务仍没有实例。若非有意停止，请启动。"))
+    case .`stillEmpty`: return Report.Text(("{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.", "{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。"))
+    case .`cameBack`: return Report.Text(("{count|It was|The last of them was} back at {time}.", "这 {count} 个服务最迟于 {time} 重新有了实例。"))
+    case .`mayBeBack`: return Report.Text(("The logs that were read do not show whether {count|it|all} came back.", "已读取的日志看不出这 {count} 个服务是否都已恢复。"))
+    case .`endsInStart`: return Report.Text(("The logs end during a start.", "日志结束时节点仍在启动。"))
+    case .`notUp`: return Report.Text(("{node} began to start at {time}, and no line says that it came up. If it does not answer, start it again and read what it prints.", "{node} 于 {time} 开始启动，没有日志表明启动完成。若它没有响应，请重新启动并查看其输出。"))
     case .`cameAndWent`: return Report.Text(("It happened {count} times.", "其间断续出现 {count} 次。"))
     case .`harmlessLines`: return Report.Text(("{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.", "有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。"))
     case .`startFailed`: return Report.Text(("start failed {time}", "{time} 启动失败"))
@@ -103,7 +106,7 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
     case .`suspectVersion`: return Report.Text(("If your settings are right and it still fails, suspect a bug in this version: try the newest release of Nacos, or of the client or library that logs this.", "若配置无误而问题依旧，可能是该版本的缺陷：请尝试最新版本的 Nacos，或输出该日志的客户端、依赖库。"))
     case .`noErrorShown`: return Report.Text(("If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).", "若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。"))
     case .`over`: return Report.Text(("Over since {time}.", "{time} 起已恢复。"))
-    case .`errorsOver`: return Report.Text(("It is over: the last such error was at {time}.", "已恢复：最后一次报错在 {time}。"))
+    case .`errorsOver`: return Report.Text(("The errors are over: the last one was at {time}.", "报错已停止：最后一次报错在 {time}。"))
     case .`noTime`: return Report.Text(("no time given", "时间未知"))
     case .`moreToCheck`: return Report.Text(("… and {count} to check, see the report.", "……另有 {count} 项待确认，见完整报告。"))
     case .`more`: return Report.Text(("… and {count} more, see the report.", "……另有 {count} 项，见完整报告。"))

@@ -1,0 +1,16 @@
+/// Files and settings that advice names, and that older servers call otherwise.
+enum FormerNames {
+  private static let all: [(name: String, since: ServerVersion, former: String)] = [
+    ("mysql-schema.sql", ServerVersion(2, 1, 2), "nacos-mysql.sql"),
+    ("conf/derby-schema.sql", ServerVersion(2, 1, 2), "conf/schema.sql"),
+    ("spring.sql.init.platform", ServerVersion(2, 2, 1), "spring.datasource.platform"),
+    ("auth.plugin.nacos.token.", ServerVersion(2, 1, 0), "auth.default.token."),
+  ]
+
+  /// The advice in the names of that version; one that gives both names stays.
+  static func spell(_ advice: Bilingual, for version: ServerVersion) -> Bilingual {
+    all.filter { version < $0.since && !advice.en.contains($0.former) }.reduce(advice) {
+      ($0.en.replacing($1.name, with: $1.former), $0.zh.replacing($1.name, with: $1.former))
+    }
+  }
+}
