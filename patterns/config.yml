@@ -35,7 +35,7 @@ patterns:
     samples:
       - line: '21|true|10.1.1.5|publish|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|null'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
-      - line: '9|true|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
+      - line: '9|200|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||null'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}

@@ -173,6 +173,7 @@ patterns:
     event: node-starting
     source: {class: 'StartupInfoLogger', versions: 'all'}
     samples:
+      - line: 'Starting Nacos using Java 1.8.0_292 on 3f9c2a with PID 1 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
       - line: 'Starting Nacos on 3f9c2a with PID 21 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
   - id: nacos.spring-starting
     says: {en: 'the process of this node begins', zh: '本节点进程启动'}
@@ -183,6 +184,10 @@ patterns:
       - line: 'Starting LabServer on vm with PID 693 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'
       - line: 'Starting AOT-processed Orders v1.0.0 using Java 17.0.15 with PID 1 (/app/orders.jar started by root in /app)'
       - line: 'Starting LabServer3 using Java 17.0.15 with PID 7897 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'
+    refuses:
+      - 'Starting Nacos v1.4.1 on desk with PID 21 (/a.jar)'
+      - 'Starting Nacos on 3f9c2a with PID 21 (/a.jar)'
+      - 'Starting Nacos using Java 1.8.0_292 on 3f9c2a with PID 1 (/a.jar)'
   - id: nacos.spring-started
     says: {en: 'the process of this node is set up', zh: '本节点进程就绪'}
     level: INFO

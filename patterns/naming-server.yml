@@ -706,19 +706,32 @@ patterns:
     source: {class: 'HttpClientManager', versions: '>=1.4.0'}
     samples:
       - line: '[NamingServerHttpClientManager] An exception occurred when the HTTP client was closed : value'
+  - id: naming-server.check-hangs
+    says: {en: 'the health check of a persistent instance was due before the last one had ended', zh: '持久实例的上一次健康检查尚未结束，下一次已到期'}
+    match: '^(?:tcp|http|mysql) check started before last one finished, service: (?<name>.+)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 60}
+      about: name
+      unless: [starting, disturbed]
+      title: {en: 'the health check of the persistent instance {name} does not end', zh: '持久实例 {name} 的健康检查一直没有结束'}
+      cause: {en: 'Its address does not answer, or the node has too many instances to check. Meanwhile the instance keeps the health that it had.', zh: '该地址没有响应，或节点要检查的实例过多。在此期间实例保持原有的健康状态。'}
+      remedy: {en: 'Try its address from the host of Nacos: nc -vz HOST PORT. If the instance is gone for good, deregister it with ephemeral=false: Nacos never removes it by itself. If it answers, restart the node.', zh: '在 Nacos 主机上测试该地址：nc -vz HOST PORT。若实例已不再使用，请带 ephemeral=false 注销，Nacos 不会自行删除它。若地址有响应，请重启该节点。'}
+    source: {class: 'HttpHealthCheckProcessor, MysqlHealthCheckProcessor, TcpSuperSenseProcessor', versions: 'all'}
+    samples:
+      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'
+        fields: {name: 'DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'}
+      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
+        fields: {name: 'DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'}
+      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
+        fields: {name: 'DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'}
   - id: naming-server.check-overdue
-    says: {en: 'an active health check started before the last one ended, or waited too long: this node is overloaded', zh: '上一次健康检查未结束又开始新的或等待过久：本节点过载'}
-    match: '^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|http check started before last one finished, service: .*|mysql check started before last one finished, service: .*|beat task waited too long: .*|tcp check started before last one finished, service: .*)$'
+    says: {en: 'a health check could not begin, or waited too long: this node is overloaded', zh: '健康检查未能开始或等待过久：本节点过载'}
+    match: '^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|beat task waited too long: .*)$'
     source: {class: 'HttpHealthCheckProcessor, MysqlHealthCheckProcessor, TcpHealthCheckProcessor, TcpSuperSenseProcessor', versions: 'all'}
     samples:
       - line: '[HEALTH-CHECK] Error while constructing HTTP asynchronous client'
-      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
-      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
       - line: 'beat task waited too long: 12ms'
-      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'
   - id: naming-server.check-skipped
     says: {en: 'an active health check of one address, in detail', zh: '单个地址主动健康检查的细节'}
     match: '^(?:http check, ip is marked as to skip health check, ip: .*|mysql check, ip is marked as to skip health check, ip: .*|mysql check, ip:.*|mysql check, ips:.*|Tcp check ok, but the connected server responses some msg\. Connection won''t be closed\.|tcp check, ip is marked as to skip health check, ip:.*)$'

@@ -40,3 +40,30 @@ struct ConfigRuleTests {
     #expect(found("shop.yml|SHOP||", every: 0.25, for: 30).isEmpty)
   }
 }
+
+@Suite("config-name-differs: a configuration that was published under nearly the name asked for")
+struct ConfigNameRuleTests {
+  private func found(published: String, asked: String, to end: Double = 200) -> [Finding] {
+    var scene = Scene()
+    scene.add(1, .configChanged, .config, at: 100) { $0.name = $1.name(published) }
+    scene.add(2, .configFetched, .config, at: 150) { $0.name = $1.name(asked) }
+    return scene.judged(to: end).findings(.configNameDiffers)
+  }
+
+  @Test(
+    "Extension, group or namespace differ",
+    arguments: [
+      "shop.ymal|SHOP||5d41", "shop|SHOP||5d41", "shop.yml|TILL||5d41", "shop.yml|SHOP|test|5d41",
+    ])
+  func differs(_ published: String) throws {
+    let one = try #require(found(published: published, asked: "shop.yml|SHOP||").first)
+    #expect(one.grade == "warning likely" && one.key == "shop.yml (SHOP)")
+  }
+
+  @Test("Another key, a node that does not have it yet, and a client that still asks are none")
+  func quiet() {
+    #expect(found(published: "store.mode|SEATA||5d41", asked: "store.file|SEATA||").isEmpty)
+    #expect(found(published: "shop.yml|SHOP||5d41", asked: "shop.yml|SHOP||").isEmpty)
+    #expect(found(published: "shop.yml|SHOP||5d41", asked: "shop|SHOP||", to: 151).isEmpty)
+  }
+}

@@ -173,6 +173,41 @@ extension LoggedErrorTests {
     #expect(answer.contains("The logs end during a start") && answer.contains("12:33:20"))
     let up = try Self.answer(["nacos.log": Self.log(lines + [(2_006, Self.up)])])
     #expect(!up.contains("began to start"))
+    let served = Self.line(2_030, "INFO [IP-UPDATED] namespace: public, service: G@@shop, ips: ")
+    let cut = try Self.answer(["nacos.log": Self.log(lines), "naming-event.log": served])
+    #expect(!cut.contains("began to start"))
+  }
+
+  @Test(
+    "A health check that never ends is a task, and a few late ones are none", arguments: [3, 60])
+  func checkHangs(_ times: Int) throws {
+    let late =
+      "WARN tcp check started before last one finished, service: G@@shop:DEFAULT:10.0.0.5:80"
+    let report = try Self.report([
+      "nacos.log": Self.log(Self.run(until: 400)),
+      "naming-server.log": Self.log((0..<times).map { (100 + 5 * $0, late) }),
+    ])
+    #expect(report.tasks.count == (times == 60 ? 1 : 0))
+  }
+
+  @Test("A process that ends while the next one starts is no failed start")
+  func overlappingRuns() throws {
+    let next = [(901, Self.begin), (903, Self.stop), (908, Self.up)]
+    let answer = try Self.answer(["nacos.log": Self.log(Self.run(until: 900) + next)])
+    #expect(answer.contains("was restarted") && !answer.contains("failed"))
+  }
+
+  @Test("A service that is back says when, unless it ran empty again", arguments: [false, true])
+  func emptyAgain(_ leaves: Bool) throws {
+    let naming =
+      [(40, "change"), (100, "remove"), (200, "change")] + (leaves ? [(398, "remove")] : [])
+    let answer = try Self.answer([
+      "nacos.log": Self.log(Self.run(until: 400)),
+      "naming-server.log": Self.log(
+        naming.map { ($0.0, Self.naming($0.1, 1)) } + [(400, "INFO a")]),
+    ])
+    #expect(answer.contains("It was back at 12:03:2") != leaves)
+    #expect(answer.contains("still has none") == leaves)
   }
 
   @Test("One failed check is no task in a shutdown, and is one from its own time on otherwise")

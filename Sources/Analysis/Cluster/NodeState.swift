@@ -32,6 +32,8 @@ package struct NodeState: Sendable {
   package private(set) var born = Instant.distantPast
   /// The first line of that process.
   private var firstOfProcess = Instant.distantFuture
+  /// When a process last named its version, which each does once.
+  private var introduced = Instant.distantFuture
   package private(set) var firstSeen: Instant?
   package private(set) var lastSeen: Instant?
   /// The last stretch in which it wrote nothing for longer than the rhythm of a server.
@@ -114,6 +116,7 @@ package struct NodeState: Sendable {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
     if isNew { firstOfProcess = event.at }
+    if event.kind == .version { introduced = event.at }
     born = max(born, event.at)
     return isNew
   }
@@ -133,10 +136,13 @@ package struct NodeState: Sendable {
       && !stopping.contains { $0.at >= moment && $0.at <= up }
   }
 
-  /// When its last start began, where nacos.log tells of that start and of no end of it.
+  /// When its last start began, where nacos.log tells of that start and nothing of an end of it.
   package var unfinishedStart: Instant? {
-    guard end(of: .nacos) >= firstOfProcess,
-      ![started.last, stopping.last].contains(where: { $0?.at ?? .distantPast >= firstOfProcess })
+    // Who serves is up, and a nacos.log that ends long before the other logs was cut.
+    let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
+    guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
+      end(of: .nacos) >= firstOfProcess,
+      let lastSeen, lastSeen - end(of: .nacos) <= NodeState.oneStart
     else { return nil }
     return firstOfProcess
   }
@@ -239,6 +245,8 @@ package struct NodeState: Sendable {
 
   private mutating func comeUp(_ line: Citation, isSaid: Bool) {
     defer { wasSaid = isSaid }
+    // This process did not give up: the one before it ended while it started.
+    if isSaid, !started.isEmpty { givingUp = givingUp.filter { $0.at < introduced } }
     let isAgain =
       if let before = started.last {
         line.at - before.at > (isSaid && wasSaid ? NodeState.shortestStart : NodeState.oneStart)

@@ -75,7 +75,9 @@ extension LoggedErrorRules {
     // A start is given up some seconds behind its fault.
     let isFatal =
       other.isWrapper && own.isExplained && min(one.severity, error.severity) == .critical
-    guard distance <= (isFatal ? near : moment) else { return false }
+    // Of a fault that ended several starts, only the first and the last time are kept.
+    let isAmong = isFatal && own.earlier != nil && error.healed == true
+    guard isAmong || distance <= (isFatal ? near : moment) else { return false }
     if other.isExplained {
       return isOpen && own.cause == other.cause && !isSame && !own.isReason
         && (one.severity, error.began) >= (error.severity, one.began)

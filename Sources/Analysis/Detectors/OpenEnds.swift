@@ -110,7 +110,7 @@ package enum OpenEnds {
       findings.compactMap { emptied($0, at: end, world) }
       + world.emptied(at: end).filter { one in
         !findings.contains { $0.rule == .serviceEmpty && $0.subject.service == one.service }
-      }.compactMap { emptied($0, findings, isExcerpt: isExcerpt, at: end, world) }
+      }.compactMap { emptied($0, isExcerpt: isExcerpt, at: end, world) }
     func rank(_ one: OpenEnd) -> (Int, Instant, Int) {
       (one.isCertain ? 0 : 1, one.since, one.operation)
     }
@@ -135,7 +135,7 @@ package enum OpenEnds {
   /// A service that ran empty long ago and still is.
   private static func emptied(_ finding: Finding, at end: Instant, _ world: World) -> OpenEnd? {
     guard finding.rule == .serviceEmpty, finding.healed == false,
-      let since = finding.evidence.last?.at, end - since > settling
+      let since = finding.evidence.last?.at, end - since > settling || finding.lastTime == .silent
     else { return nil }
     // A client that was refused when it deregistered left all the same.
     let isRefused = world.operations.of(finding.subject.service).contains {
@@ -177,22 +177,16 @@ package enum OpenEnds {
   }
 
   private static func emptied(
-    _ service: World.Emptied, _ findings: [Finding], isExcerpt: Bool, at end: Instant,
-    _ world: World
+    _ service: World.Emptied, isExcerpt: Bool, at end: Instant, _ world: World
   ) -> OpenEnd? {
     // Who is removed for want of heartbeats was gone long before.
-    let isExpired = findings.contains {
-      $0.rule == .instanceExpired && $0.subject.service == service.service
-        && service.last.to - $0.ended < settling
-    }
+    let isExpired = world.recent.hasExpired(service.service, around: service.last.changedAt)
     guard isExpired || isExcerpt || end - service.last.changedAt > settling else { return nil }
     let wasAsked = world.operations.of(service.service).contains {
       guard let span = $0.span, $0.kind.hides else { return false }
       return span.from <= service.last.to && span.to >= service.last.from - 2 * settling
     }
-    let isLost =
-      service.last.byDisconnect
-      || world.recent.hasExpired(service.service, around: service.last.changedAt)
+    let isLost = service.last.byDisconnect || isExpired
     let reason: OpenEnd.Reason =
       service.hidden > 0
       ? .takenOffline

@@ -86,7 +86,7 @@ advice: [
 title: ("{detail} keeps asking for the configuration {key}, which does not exist", "{detail} 反复请求不存在的配置 {key}"),
 text: ("{affected} was asked {count} times in a row, and has no configuration of that name in that namespace and group.", "{affected} 连续收到 {count} 次请求，但该命名空间和分组下没有这份配置。"),
 advice: [
-("If the application needs it, publish it under exactly that name, namespace and group, or correct these in the application. Seata finds no server without its service.vgroupMapping.*; the value is usually \"default\".", "若应用需要它，请按完全相同的名称、命名空间和分组发布，或改正应用中的这些设置。Seata 缺少 service.vgroupMapping.* 时找不到服务端，其值通常为 \"default\"。"),]),],
+("If the application needs it, publish it under exactly that name, namespace and group, or correct these in the application. Seata finds no server without its service.vgroupMapping.* (before 1.1: vgroup_mapping); the value is usually \"default\".", "若应用需要它，请按完全相同的名称、命名空间和分组发布，或改正应用中的这些设置。Seata 缺少 service.vgroupMapping.*（1.1 之前为 vgroup_mapping）时找不到服务端，其值通常为 \"default\"。"),]),],
 falsePositives: [
 ("Many clients behind one address count as one.", "同一地址后的多个客户端会被当作一个。"),
 ("An application may poll for a configuration that it does not need.", "应用可能轮询一份并非必需的配置。"),],

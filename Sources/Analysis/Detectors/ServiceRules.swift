@@ -54,6 +54,7 @@ struct ServiceRules: Detector {
     hosts.settle(before: .distantFuture, world)
     gaps.look(at: world.now, after: empty, world)
     gaps.close(at: world.now, world)
+    gaps.judgeLast(world)
     gaps.forget(from: world.closing)
     gaps.doubtUnwitnessed(world)
   }
@@ -163,9 +164,17 @@ extension ServiceRules {
       gaps[service] = gap
     }
 
+    /// Judges those that ran empty just before the logs of a standalone node end; the nodes of a cluster may still differ on them.
+    mutating func judgeLast(_ world: World) {
+      guard world.allNodes.allSatisfy({ world.standalone($0) != nil }) else { return }
+      for (service, moment) in suspects where moment <= world.closing {
+        judge(service, at: world.now, after: 0, world)
+      }
+    }
+
     /// What clients take with them when the cluster is shut down is no news.
     mutating func forget(from closing: Instant) {
-      gaps = gaps.filter { $0.value.since < closing }
+      gaps = gaps.filter { $0.value.since <= closing }
     }
 
     /// Behind a start of which no naming log was read, nobody knows whether a service is still empty.

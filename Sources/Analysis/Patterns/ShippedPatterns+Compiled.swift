@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-6cab7c05d6a562b0c37425eb55de2e66f8e581e889a650c0df0a264cf29a1022
-5 3049 
+fc3572dc8c55d90dd45794119d06eedfd91d29120daefc93a0e37640da18059d
+5 3050 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -7667,16 +7667,40 @@ patterns/naming-server.yml
 1 0 48 48 88 0 0 2 1 0 0 0 88 10 0 9 0 0 0 0 0 0 88 
 [NamingServerHttpClientManager] An exception occurred when the HTTP client was closed : 
 0 0 
-naming-server.check-overdue
-an active health check started before the last one ended, or waited too long: this node is overloaded
-上一次健康检查未结束又开始新的或等待过久：本节点过载
+naming-server.check-hangs
+the health check of a persistent instance was due before the last one had ended
+持久实例的上一次健康检查尚未结束，下一次已到期
 patterns/naming-server.yml
 
-^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|http check started before last one finished, service: .*|mysql check started before last one finished, service: .*|beat task waited too long: .*|tcp check started before last one finished, service: .*)$
+^(?:tcp|http|mysql) check started before last one finished, service: (?<name>.+)$
+name
+1 0 0 1 2 0 1 2 10 60 0 0 2 0 1 
+the health check of the persistent instance {name} does not end
+持久实例 {name} 的健康检查一直没有结束
+Its address does not answer, or the node has too many instances to check. Meanwhile the instance keeps the health that it had.
+该地址没有响应，或节点要检查的实例过多。在此期间实例保持原有的健康状态。
+Try its address from the host of Nacos: nc -vz HOST PORT. If the instance is gone for good, deregister it with ephemeral=false: Nacos never removes it by itself. If it answers, restart the node.
+在 Nacos 主机上测试该地址：nc -vz HOST PORT。若实例已不再使用，请带 ephemeral=false 注销，Nacos 不会自行删除它。若地址有响应，请重启该节点。
+name
 
-0 0 1 2 0 0 219 
-[HEALTH-CHECK] Error while constructing HTTP asybeat task waited too long: http check started before last one finished, sermysql check started before last one finished, setcp check started before last one finished, serv
-5 0 48 48 0 0 48 27 48 0 0 75 48 48 0 0 123 48 48 0 0 171 48 48 0 0 0 0 0 0 0 
+
+
+
+194 
+http check started before last one finished, ser check started before last one finished, service: mysql check started before last one finished, setcp check started before last one finished, serv
+3 0 48 48 50 0 98 48 48 50 0 146 48 48 50 0 1 3 5 0 0 0 0 0 3 1 1 1 12 50 10 0 9 0 0 0 0 0 0 62 
+tcphttpmysql check started before last one finished, service: 
+0 3 0 3 3 4 7 5 
+naming-server.check-overdue
+a health check could not begin, or waited too long: this node is overloaded
+健康检查未能开始或等待过久：本节点过载
+patterns/naming-server.yml
+
+^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|beat task waited too long: .*)$
+
+0 0 1 2 0 0 75 
+[HEALTH-CHECK] Error while constructing HTTP asybeat task waited too long: 
+2 0 48 48 0 0 48 27 48 0 0 0 0 0 0 0 
 naming-server.check-skipped
 an active health check of one address, in detail
 单个地址主动健康检查的细节

@@ -3156,7 +3156,7 @@ patterns:
     samples:
       - line: '21|true|10.1.1.5|publish|app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592|null'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||5d41402abc4b2a76b9719d911017c592'}
-      - line: '9|true|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
+      - line: '9|200|10.1.1.5|remove|app.yml|DEFAULT_GROUP||null|null'
         fields: {peer: '10.1.1.5', name: 'app.yml|DEFAULT_GROUP||null'}
   - id: config.trace
     says: {en: 'one line of config-trace.log or config-client-request.log: who asked for which configuration', zh: 'config-trace.log 或 config-client-request.log 的一行：谁请求了哪个配置'}
@@ -5122,6 +5122,7 @@ patterns:
     event: node-starting
     source: {class: 'StartupInfoLogger', versions: 'all'}
     samples:
+      - line: 'Starting Nacos using Java 1.8.0_292 on 3f9c2a with PID 1 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
       - line: 'Starting Nacos on 3f9c2a with PID 21 (/home/nacos/target/nacos-server.jar started by root in /home/nacos)'
   - id: nacos.spring-starting
     says: {en: 'the process of this node begins', zh: '本节点进程启动'}
@@ -5132,6 +5133,10 @@ patterns:
       - line: 'Starting LabServer on vm with PID 693 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'
       - line: 'Starting AOT-processed Orders v1.0.0 using Java 17.0.15 with PID 1 (/app/orders.jar started by root in /app)'
       - line: 'Starting LabServer3 using Java 17.0.15 with PID 7897 (/home/nacos/nacos/target started by root in /home/nacos/nacos/bin)'
+    refuses:
+      - 'Starting Nacos v1.4.1 on desk with PID 21 (/a.jar)'
+      - 'Starting Nacos on 3f9c2a with PID 21 (/a.jar)'
+      - 'Starting Nacos using Java 1.8.0_292 on 3f9c2a with PID 1 (/a.jar)'
   - id: nacos.spring-started
     says: {en: 'the process of this node is set up', zh: '本节点进程就绪'}
     level: INFO
@@ -7341,19 +7346,32 @@ patterns:
     source: {class: 'HttpClientManager', versions: '>=1.4.0'}
     samples:
       - line: '[NamingServerHttpClientManager] An exception occurred when the HTTP client was closed : value'
+  - id: naming-server.check-hangs
+    says: {en: 'the health check of a persistent instance was due before the last one had ended', zh: '持久实例的上一次健康检查尚未结束，下一次已到期'}
+    match: '^(?:tcp|http|mysql) check started before last one finished, service: (?<name>.+)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 60}
+      about: name
+      unless: [starting, disturbed]
+      title: {en: 'the health check of the persistent instance {name} does not end', zh: '持久实例 {name} 的健康检查一直没有结束'}
+      cause: {en: 'Its address does not answer, or the node has too many instances to check. Meanwhile the instance keeps the health that it had.', zh: '该地址没有响应，或节点要检查的实例过多。在此期间实例保持原有的健康状态。'}
+      remedy: {en: 'Try its address from the host of Nacos: nc -vz HOST PORT. If the instance is gone for good, deregister it with ephemeral=false: Nacos never removes it by itself. If it answers, restart the node.', zh: '在 Nacos 主机上测试该地址：nc -vz HOST PORT。若实例已不再使用，请带 ephemeral=false 注销，Nacos 不会自行删除它。若地址有响应，请重启该节点。'}
+    source: {class: 'HttpHealthCheckProcessor, MysqlHealthCheckProcessor, TcpSuperSenseProcessor', versions: 'all'}
+    samples:
+      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'
+        fields: {name: 'DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'}
+      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
+        fields: {name: 'DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'}
+      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
+        fields: {name: 'DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'}
   - id: naming-server.check-overdue
-    says: {en: 'an active health check started before the last one ended, or waited too long: this node is overloaded', zh: '上一次健康检查未结束又开始新的或等待过久：本节点过载'}
-    match: '^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|http check started before last one finished, service: .*|mysql check started before last one finished, service: .*|beat task waited too long: .*|tcp check started before last one finished, service: .*)$'
+    says: {en: 'a health check could not begin, or waited too long: this node is overloaded', zh: '健康检查未能开始或等待过久：本节点过载'}
+    match: '^(?:\[HEALTH-CHECK\] Error while constructing HTTP asynchronous client.*|beat task waited too long: .*)$'
     source: {class: 'HttpHealthCheckProcessor, MysqlHealthCheckProcessor, TcpHealthCheckProcessor, TcpSuperSenseProcessor', versions: 'all'}
     samples:
       - line: '[HEALTH-CHECK] Error while constructing HTTP asynchronous client'
-      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'http check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
-      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'mysql check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5'
       - line: 'beat task waited too long: 12ms'
-      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc : DEFAULT : 10.1.1.5:8080'
-      - line: 'tcp check started before last one finished, service: DEFAULT_GROUP@@order-svc:DEFAULT:10.1.1.5:8080'
   - id: naming-server.check-skipped
     says: {en: 'an active health check of one address, in detail', zh: '单个地址主动健康检查的细节'}
     match: '^(?:http check, ip is marked as to skip health check, ip: .*|mysql check, ip is marked as to skip health check, ip: .*|mysql check, ip:.*|mysql check, ips:.*|Tcp check ok, but the connected server responses some msg\. Connection won''t be closed\.|tcp check, ip is marked as to skip health check, ip:.*)$'
@@ -40743,5 +40761,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "6cab7c05d6a562b0c37425eb55de2e66f8e581e889a650c0df0a264cf29a1022"
+  package static let hash = "fc3572dc8c55d90dd45794119d06eedfd91d29120daefc93a0e37640da18059d"
 }

@@ -311,8 +311,8 @@ struct AnswerContents {
     let isSingle =
       report.nodes.count == 1
       && report.disturbances.allSatisfy { ["down", "slow", "log-hole"].contains($0.kind) }
-    let isRoutine = problems.isEmpty && report.disturbances.allSatisfy { $0.kind == "down" }
-    if isSingle, hasTasks || isRoutine { return Phrase() }
+    let isRoutine = isSingle && report.disturbances.allSatisfy { $0.kind == "down" }
+    if isSingle && hasTasks || isRoutine && problems.isEmpty { return Phrase() }
     let ends = report.disturbances.flatMap { one in
       [one.interval.to]
         + sections.consequences(of: one).filter { $0.healed == true }.map(\.interval.to)
@@ -324,6 +324,11 @@ struct AnswerContents {
       $0.goesOn ? $0.isFrequent || $0.isStillEmpty : $0.interval.to ?? last > last
     }
     if isLater, isSingle { return Phrase() }
+    if isRoutine {
+      return self.time(errors.compactMap(\.self).max()).map {
+        words(WordingAnswer.errorsOver, ["time": $0])
+      } ?? Phrase()
+    }
     let time = ["time": clock.second(last)]
     let over = hasTasks ? words(WordingVerdict.recovered, time) : words(WordingAnswer.over, time)
     let advised = Trouble.of(report.disturbances).lazy.filter { isRecent($0.interval) }
