@@ -146,15 +146,23 @@ patterns:
       - line: 'Fail to record metrics for request com.alibaba.nacos.core.Handler'
       - line: 'batchRegisterInstance instances is Empty:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: 'batch DeregisterInstance instances is Empty:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
+  # The client tells of the loss of a connection only after it has made the next one: this line comes last.
+  - id: client-naming.connected
+    says: {en: 'the naming client has a connection to Nacos', zh: '服务发现客户端已连上 Nacos'}
+    level: INFO
+    match: '^Grpc connection connect$'
+    event: connected
+    source: {class: 'NamingGrpcRedoService', versions: '>=2.0.1'}
+    samples:
+      - line: 'Grpc connection connect'
   - id: client-naming.redo
     says: {en: 'registrations and subscriptions are done again after a new connection', zh: '重连后重做注册与订阅'}
     level: INFO
-    match: '^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Grpc connection connect|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
+    match: '^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
     source: {class: 'NamingGrpcConnectionEventListener, NamingGrpcRedoService, RedoScheduledTask, AbstractRedoService', versions: '>=2.0.1'}
     samples:
       - line: 'Grpc re-connect, redo subscribe services'
       - line: 'Grpc re-connect, redo register services'
-      - line: 'Grpc connection connect'
       - line: 'Shutdown grpc redo service executor value'
       - line: 'Redo instance operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc'
       - line: 'Redo subscriber operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc#DEFAULT'

@@ -18,14 +18,20 @@ patterns:
     samples:
       - line: 'read Config Content failed. cause file doesn''t exist, file path: /tmp/nacos/cache/config/shop@@DEFAULT_GROUP@@_failover.'
       - line: 'cache/disk_cache.go:190 read Config Encrypted Data Key failed. cause file doesn''t exist, file path: /tmp/shop_failover.'
-  - id: client-others.go-connection
-    says: {en: 'the Go client about its connection to a server', zh: 'Go 客户端与服务端的连接'}
-    match: '^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:[Ss]uccess to connect to server .*|success to connect a server .*|try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$'
-    source: {class: 'nacos-sdk-go rpc_client.go, grpc_client.go', versions: 'all'}
+  - id: client-others.go-connected
+    says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
+    match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
+    event: connected
+    source: {class: 'nacos-sdk-go rpc_client.go', versions: '>=2.0.0'}
     samples:
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e success to connect to server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848} on start up, connectionId=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e Success to connect to server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848} on start up,connectionId=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e success to connect a server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848}, connectionId=1662363088106_127.0.0.1_53122'
+  - id: client-others.go-connection
+    says: {en: 'the Go client about its connection to a server', zh: 'Go 客户端与服务端的连接'}
+    match: '^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$'
+    source: {class: 'nacos-sdk-go rpc_client.go, grpc_client.go', versions: 'all'}
+    samples:
       - line: 'config-0-0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e try to re connect to a new server, server is not appointed, will choose a random server.'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e server healthy check fail, currentConnection=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e Server healthy check fail,currentConnection=1662363088106_127.0.0.1_53122'
@@ -85,9 +91,20 @@ patterns:
     source: {class: 'nacos-sdk-go grpc_connection.go', versions: 'all'}
     samples:
       - line: '1700000000000_10.0.0.9_50000 grpc request nacos server success, request=metadata:{type:"HealthCheckRequest"}'
+  # 1.0 does not fill the places of this line: it writes "%s" twice, and the values behind.
+  - id: client-others.go-list-received
+    says: {en: 'this application got a list with instances', zh: '本应用收到了非空的实例列表'}
+    match: '^service key:(?:%s was updated to:%s)?(?:[^@\s]++@@)?(?<name>[^@\s{]++).*?"hosts":\[\{.*$'
+    event: list-received
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'service key:DEFAULT_GROUP@@demo.go was updated to:{"hosts":[{"ip":"10.0.0.10"}]}'
+        fields: {name: 'demo.go'}
+      - line: 'service key:%s was updated to:%sDEFAULT_GROUP@@demo.go{"dom":"","hosts":[{"ip":"10.0.0.10"}]}'
+        fields: {name: 'demo.go'}
   - id: client-others.go-naming
     says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
-    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:.* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
     source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
     samples:
       - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10","port":8848}>'

@@ -161,16 +161,23 @@ patterns:
     refuses:
       - '[Nacos Config] config[dataId=10.0.0.5:8850, group=SHOP] is empty'
       - '[Nacos Config] config[dataId=registry.shop:8848, group=SHOP] is empty'
+  # With a bootstrap context Spring Boot leaves out "Starting … with PID", but never this line.
+  - id: client-spring.starting
+    says: {en: 'a Spring application begins to start, and names its profiles', zh: 'Spring 应用开始启动，并列出 profile'}
+    match: '^(?:The following .*profiles?|No active profile set).*$'
+    event: spring-starting
+    source: {class: 'SpringApplication', versions: 'all'}
+    samples:
+      - line: 'The following profiles are active: dev'
+      - line: 'The following 1 profile is active: "dev"'
+      - line: 'No active profile set, falling back to default profiles: default'
   - id: client-spring.application
     says: {en: 'a Spring application about its settings and its load balancer', zh: 'Spring 应用关于自身配置与负载均衡的信息'}
-    match: '^(?:Located property source: .*|Refresh keys changed: .*|(?:The following .*profiles?|No active profile set).*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For ''[^'']*+'' URL not provided\. .*|Cannot determine local hostname)$'
+    match: '^(?:Located property source: .*|Refresh keys changed: .*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For ''[^'']*+'' URL not provided\. .*|Cannot determine local hostname)$'
     source: {class: 'Spring Cloud', versions: 'all'}
     samples:
       - line: 'Located property source: [BootstrapPropertySource {name=''bootstrapProperties-orders.yaml,DEFAULT_GROUP''}]'
       - line: 'Refresh keys changed: [orders.limit]'
-      - line: 'The following profiles are active: dev'
-      - line: 'The following 1 profile is active: "dev"'
-      - line: 'No active profile set, falling back to default profiles: default'
       - line: 'Flipping property: orders.ribbon.ActiveConnectionsLimit to use NEXT property: niws.loadbalancer.availabilityFilteringRule.activeConnectionsLimit = 2147483647'
       - line: 'Client: orders instantiated a LoadBalancer: DynamicServerListLoadBalancer:{NFLoadBalancer:name=orders,current list of Servers=[]}'
       - line: 'Using serverListUpdater PollingServerListUpdater'

@@ -59,7 +59,7 @@ patterns:
     trouble:
       severity: warning
       unless: [reconnected]
-      follows: [reasons-client.own-host]
+      follows: [reasons-client.own-host, client-naming.http-failed]
       title: {en: 'the client tried all its Nacos servers without success', zh: '客户端依次尝试了所有 Nacos 服务端，均失败'}
       cause: {en: 'The exception next to this line says why. "Connection refused" or "connect timed out": the server is down or the address is wrong. "Read timed out": the server accepted the connection and answered too late.', zh: '原因见相邻的异常。“Connection refused” 或 “connect timed out”：服务端未运行或地址有误；“Read timed out”：连接已建立，但响应太慢。'}
       remedy: {en: 'Run on the host of the application: curl -m 5 http://HOST:8848/nacos/. If it fails, check the address and that Nacos runs. If it answers or is slow, check load and garbage collection of server and client at that time, and the timeout of any proxy (it must be over 30 s).', zh: '在应用所在主机执行 curl -m 5 http://HOST:8848/nacos/。不通则检查地址及 Nacos 是否运行。若能通或很慢，检查当时服务端和客户端的负载与 GC，以及代理的超时时间（须大于 30 秒）。'}
@@ -518,9 +518,26 @@ patterns:
         fields: {name: 'reg-a'}
       - line: '[NacosClientAuthServiceImpl] login http request failed url: http://reg-a:8848/nacos/v1/auth/users/login, errorMsg: reg-a: Name or service not known'
         fields: {name: 'reg-a'}
+  - id: reasons-java.login-server-error
+    says: {en: 'the login of the client got a server error', zh: '客户端登录时收到服务端错误'}
+    reason: '^.*login (?:failed: ?\{"code":|http request failed.{0,900}?HTTP response code: )(?<status>50\d)\b'
+    trouble:
+      severity: warning
+      wraps: true
+      title: {en: 'the login of the client got the answer {status}', zh: '客户端登录时收到 {status}'}
+      cause: {en: 'The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.', zh: '服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。'}
+      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy. If the server asks for no login, remove username and password from the client.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。若服务端未开启鉴权，删除客户端的用户名和密码。'}
+    source: {class: 'HttpLoginProcessor', versions: 'all'}
+    samples:
+      - line: 'login failed: {"code":500,"message":"caused: null;"}'
+        fields: {status: '500'}
+      - line: 'login http request failed url: http://10.0.0.2:8848/nacos/v1/auth/users/login, params: {username=app}, errorMsg: Server returned HTTP response code: 500 for URL: http://10.0.0.2:8848/nacos/v1/auth/users/login'
+        fields: {status: '500'}
+    refuses:
+      - 'login failed: {"code":403,"message":"no"}'
   - id: reasons-java.cross-login
     says: {en: 'the client could not log in, because a server did not answer', zh: '客户端登录失败，服务端没有响应'}
-    reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
+    reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError|HTTP response code: 50\d))'
     trouble:
       severity: warning
       title: {en: 'the login request of the client to {name} failed', zh: '客户端向 {name} 发起的登录请求失败'}
@@ -536,21 +553,6 @@ patterns:
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: Too many open files'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: No space left on device'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: java.lang.OutOfMemoryError: Java heap space'
-  - id: reasons-java.login-server-error
-    says: {en: 'the login of the client got a server error', zh: '客户端登录时收到服务端错误'}
-    reason: '^.*login failed: ?\{"code":(?<status>50\d)\b'
-    trouble:
-      severity: warning
-      wraps: true
-      title: {en: 'the login of the client got the answer {status}', zh: '客户端登录时收到 {status}'}
-      cause: {en: 'The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.', zh: '服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。'}
-      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。'}
-    source: {class: 'HttpLoginProcessor', versions: 'all'}
-    samples:
-      - line: 'login failed: {"code":500,"message":"caused: null;"}'
-        fields: {status: '500'}
-    refuses:
-      - 'login failed: {"code":403,"message":"no"}'
   - id: reasons-java.instance-format
     says: {en: 'Nacos refuses the instance, since its address or port is wrong', zh: '实例的地址或端口有误，Nacos 拒绝注册'}
     reason: '^.*instance format invalid: ?(?<name>[\w.:-]{0,80})'

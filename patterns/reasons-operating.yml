@@ -1360,7 +1360,7 @@ patterns:
       follows: [reasons-operating.slept]
       title: {en: 'the process was paused or the clock jumped', zh: '进程停顿或系统时钟跳变'}
       cause: {en: 'A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.', zh: '可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。'}
-      remedy: {en: 'Look for long pauses in logs/nacos_gc.log at that time. If there are none, or the whole host hung, check its memory (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, check whether the machine was paused, and synchronize the clock with chrony.', zh: '查看同一时刻 logs/nacos_gc.log 中是否有长时间停顿。若没有，或整台主机卡死，检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，确认机器是否被暂停过，并用 chrony 同步时间。'}
+      remedy: {en: 'Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。Nacos 服务端：GC 记录在 logs/nacos_gc.log 中。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=1m30s123ms).'

@@ -5,6 +5,8 @@ patterns:
     reason: '^.*do not have useful host, ignore it, name: ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})'
     trouble:
       severity: warning
+      about: name
+      unless: [filled]
       title: {en: 'Nacos has no instance of {name} for this client', zh: 'Nacos 中没有 {name} 的可用实例'}
       cause: {en: 'The server sent an empty list, so the client keeps the addresses that it knew.', zh: '服务端返回的列表为空，客户端继续使用之前的地址。'}
       remedy: {en: 'Look for {name} in the console. Compare namespace, group and cluster on both sides, and check that an instance is healthy and online.', zh: '在控制台查找 {name}，核对双方的命名空间、分组和集群，并确认有健康且在线的实例。'}

@@ -2,7 +2,7 @@
 patterns:
   - id: reasons-usual-wire.status-for-url
     says: {en: 'a server answered with an error', zh: '服务端返回了错误状态码'}
-    reason: '^.*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})'
+    reason: '^(?!.*login http request failed.{0,900}?response code: 50).*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})'
     trouble:
       severity: warning
       title: {en: '{name} answered {status}', zh: '{name} 返回了 {status}'}

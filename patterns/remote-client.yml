@@ -96,7 +96,7 @@ patterns:
     trouble:
       severity: notice
       after: {count: 5, seconds: 60}
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, reconnected]
       title: {en: '{node} lost a connection to a server', zh: '{node} 与服务端的连接中断'}
       cause: {en: 'The server or a device in between closed it. A server does that when it stops, and when a client was silent for too long: then a ClientDetectionRequest comes just before.', zh: '连接被服务端或中间设备断开。服务端停止时会断开连接；客户端长时间无响应时也会，此时之前会出现 ClientDetectionRequest。'}
       remedy: {en: 'The client connects again by itself. If it does not, or this happens often, check whether the application paused (garbage collection, CPU) or the server restarted at that time; logs/remote-digest.log of the server shows the end of the connection. Raise the idle time of load balancers above a minute.', zh: '客户端会自动重连。若没有恢复或经常出现，检查当时应用是否停顿（GC、CPU）或服务端是否重启；服务端的 logs/remote-digest.log 记录了连接的断开。并把负载均衡的空闲超时调到一分钟以上。'}

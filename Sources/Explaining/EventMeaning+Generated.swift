@@ -283,6 +283,10 @@ not: ("that a server accepted it, or that any node shows it", "不能证明服�
       return EventMeaning(
 ("this application got a list with instances of that service", "本应用收到了该服务的非空实例列表"),
 not: ("that the list is complete, or that the instances answer", "不能证明列表完整，也不能证明实例可访问"))
+    case .springStarting:
+      return EventMeaning(
+("this application begins to start", "本应用开始启动"),
+not: ("that the start works", "不能证明启动成功"))
     case .springStarted:
       return EventMeaning(
 ("this start of the program worked", "程序的这次启动已成功"),

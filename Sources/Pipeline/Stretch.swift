@@ -54,12 +54,13 @@ struct Stretch {
   /// The stretches of a stream, in the order of its files; none where there are too many.
   /// - Complexity: O(bytes)
   static func all(in stream: DiscoveredStream) -> [Stretch] {
+    // Where lines have only a time of day, a step back says nothing of the clock.
+    guard !stream.files.contains(where: \.reading.isUndated) else { return [] }
     let slack = RecordScanner.disorder
     var all: [Stretch] = []
     var behind: Stretch?
     BareRecords.read(stream) { batch in
-      for record in batch.records
-      where record.stamp != Record.noStamp && !Undated.holds(record.stamp) {
+      for record in batch.records where record.stamp != Record.noStamp {
         if var open = behind, let newest = all.last?.last {
           let isBack = record.stamp >= newest - slack
           guard isBack || record.stamp < open.last - slack else {

@@ -171,6 +171,95 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("1 node of Nacos"))
   }
 
+  private static func launches(at time: String) -> String {
+    line(time, "INFO ", "c.s.ShopApplication", "The following profiles are active: dev")
+  }
+
+  /// A start that gets no answer from `host` and ends, within the ten seconds that begin with `tens`.
+  private static func misses(_ host: String, in tens: String) -> String {
+    let check = "Server check fail, please check server \(host) ,port 9848 is available , error ={}"
+    return launches(at: tens + "0")
+      + (1...4).map { line(tens + "\($0)", "ERROR", "c.a.n.c.r.c.g.GrpcClient", check) }.joined()
+      + line(tens + "5", "ERROR", "o.s.b.SpringApplication", "Application run failed")
+      + "com.alibaba.nacos.api.exception.NacosException: Client not connected, current status:STARTING\n"
+      + line(
+        tens + "5", "WARN ", "c.a.n.c.n.NotifyCenter", "[NotifyCenter] Start destroying Publisher")
+  }
+
+  @Test("Of two starts that fail within a minute only the last is left to do")
+  func quickRestart() throws {
+    let log = Self.misses("10.0.0.7", in: "09:00:0") + Self.misses("127.0.0.1", in: "09:00:3")
+    let left = try Self.answer(["shop/spring.log": log]).split(separator: "WHAT HAPPENED")[0]
+    #expect(left.contains("since 09:00:31") && left.contains("shut down 09:00:35"))
+    #expect(!left.contains("10.0.0.7"))
+  }
+
+  @Test("What a start logs before it names its profiles is of that start")
+  func bootstrap() throws {
+    let log =
+      Self.connects(at: "09:00:00")
+      + Self.line(
+        "09:00:01", "ERROR", "c.a.n.c.c.h.ServerHttpAgent",
+        "[NACOS ConnectException httpGet] currentServerAddr:http://localhost:8848, err : Connection refused"
+      ) + Self.launches(at: "09:00:02") + Self.starts(at: "09:00:09")
+    #expect(try !Self.answer(["shop/spring.log": log]).contains("Nothing to do"))
+  }
+
+  @Test("A client that tells of a lost connection after it has made the next one is connected")
+  func reconnected() throws {
+    let log = [
+      ("09:00:00", "ERROR", "[17_10.0.0.1_5]Request stream error, switch server,error={}"),
+      ("09:00:09", "INFO ", "[a1] Success to connect a server [10.0.0.7:8848], connectionId = 18"),
+      ("09:00:09", "WARN ", "Grpc connection disconnect, mark to redo"),
+      ("09:00:09", "INFO ", "Grpc connection connect"),
+    ].map { Self.line($0, $1, "c.a.n.client.naming", $2) }.joined()
+    let answer = try Self.answer(["shop/spring.log": Self.connects(at: "08:00:00") + log])
+    #expect(answer.contains("The errors are over") && !answer.contains("TO CHECK"))
+  }
+
+  @Test("The empty list of a Go program is over when it gets instances", arguments: [false, true])
+  func goList(_ isFilled: Bool) throws {
+    let empty = (0...5).map {
+      "2024-05-03T09:0\($0):00.000+0800\tERROR\tnaming_client/host_reactor.go:87\t"
+        + "do not have useful host, ignore it, name:SHOP@@till\n"
+    }
+    let list =
+      "2024-05-03T09:05:01.000+0800\tINFO\tnaming_client/host_reactor.go:97\t"
+      + "service key:SHOP@@till was updated to:{\"hosts\":[\(isFilled ? "{}" : "")]}\n"
+    let answer = try Self.answer(["shop/nacos-sdk.log": empty.joined() + list])
+    #expect(answer.contains("The errors are over") == isFilled)
+  }
+
+  @Test(
+    "A date in the name of a file makes no application of it",
+    arguments: ["2024-0502", "2024_05_02", "2024.05.02", "20240502", "2024-05-02-17", "2024050217"])
+  func dates(_ date: String) throws {
+    let answer = try Self.answer([
+      "shop/info.log": Self.connects(at: "08:00:00") + Self.starts(at: "08:00:10"),
+      "shop/error.\(date).log": Self.fails(at: "17:00:05"),
+    ])
+    #expect(answer.contains("1 application") && answer.contains("2024-05-02 17:00:05"))
+  }
+
+  @Test("Files of one day that overlap keep the times that they have")
+  func overlap() throws {
+    let day = { (hour: Int) in (10..<50).map { Self.connects(at: "\(hour):\($0):00") }.joined() }
+    let answer = try Self.answer([
+      "shop/spring.log.2024-05-02.0": day(21), "shop/spring.log.2024-05-02.1": day(11),
+      "shop/spring.log": day(12) + Self.fails(at: "19:10:11"), "till/spring.log": day(13),
+    ])
+    #expect(answer.contains("since 19:10:11"))
+  }
+
+  @Test("A level that sticks to other columns is a level", arguments: ["", "2024-05-03 "])
+  func stuckLevel(_ date: String) throws {
+    let log = [
+      ("INFO", "c.a.n.client.naming", Self.registered), ("ERROR", "c.s.Shelf", "nacos leans"),
+    ]
+    .map { "\(date)09:00:05.123-[desk][sys]--\($0) 7 --- [main] \($1) : \($2)\n" }
+    #expect(try Self.answer(["shop/spring.log": log.joined()]).contains("an error: nacos leans"))
+  }
+
   @Test("An error of an unknown day may be older than the last start")
   func unknownDay() throws {
     let answer = try Self.answer([

@@ -252,6 +252,9 @@ timer-ran:
 registering:
   proves: {en: 'this application asks Nacos to register that instance', zh: '本应用请求 Nacos 注册该实例'}
   not: {en: 'that a server accepted it, or that any node shows it', zh: '不能证明服务端已接受，也不能证明节点已显示该实例'}
+spring-starting:
+  proves: {en: 'this application begins to start', zh: '本应用开始启动'}
+  not: {en: 'that the start works', zh: '不能证明启动成功'}
 spring-started:
   proves: {en: 'this start of the program worked', zh: '程序的这次启动已成功'}
   not: {en: 'that it reaches Nacos, or got its configurations', zh: '不能证明它连上了 Nacos，或读到了配置'}

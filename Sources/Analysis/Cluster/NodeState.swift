@@ -57,6 +57,10 @@ package struct NodeState: Sendable {
     var seconds: Int64 = 0
   }
   /// Its access log was read.
+  /// When the node, an application, began each of its starts.
+  private(set) var launches: [Instant] = []
+  /// When the last of them worked.
+  private var lastUp = Instant.distantPast
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
   /// Pushes say how many instances are published beside how many are delivered (2.1.1 and later).
@@ -158,6 +162,14 @@ package struct NodeState: Sendable {
     stopping.contains { moment < $0.at && $0.at < born } && givingUp.contains { $0.at > born }
   }
 
+  /// Whether the application began a start behind `moment` that worked, or has ended.
+  func wasLaunched(behind moment: Instant) -> Bool {
+    let outcome = max(lastUp, stopping.last?.at ?? .distantPast)
+    // A start reads its configurations just before it says that it begins.
+    let end = min(stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + 10_000)
+    return launches.contains { end < $0 && $0 < outcome }
+  }
+
   /// Whether an event tells of a start; the version that a node gives itself stands in its first lines.
   @inline(__always)
   static func mayBegin(_ event: Event) -> Bool {
@@ -214,6 +226,10 @@ package struct NodeState: Sendable {
       comeUp(Citation(event), isSaid: true)
       // Up to 1.2 no other line says so.
       if !event.name.isNone { standalone = standalone ?? Citation(event) }
+    case .springStarting:
+      launches.append(event.at)
+      lastStop = nil
+    case .springStarted: lastUp = max(lastUp, event.at)
     case .shellOnWindows: triedShellOnWindows = true
     case .nodeStopping:
       starting = nil

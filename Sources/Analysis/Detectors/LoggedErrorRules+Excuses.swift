@@ -119,6 +119,7 @@ extension LoggedErrorRules {
       (logged.isOfClient ? error.ended : error.began) - (state.firstSeen ?? error.began)
         > restAfterOne
         || state.started.contains(where: { $0.at < error.began })
+        || logged.isOfClient && world.allNodes.count > 1
     else { return error }
     var error = error
     error.verdict = .proved
@@ -160,6 +161,7 @@ extension LoggedErrorRules {
       state.started.contains { $0.at > error.ended }
       || isDated && state.born > error.ended && last - state.born > NodeState.longestStart
       || isDated && state.failedAgain(behind: error.ended)
+      || isDated && state.wasLaunched(behind: error.ended)
       || isDated && logged.isOfClient
         && state.stopping.contains { $0.at >= error.ended && last - $0.at > 2 * near }
     // What is wrong in the data of raft outlasts a start: only the raft log of the last process says that it is over.
@@ -274,7 +276,9 @@ extension LoggedErrorRules {
     }
 
     private func isStopping(_ node: NodeID, from: Instant, to: Instant) -> Bool {
-      world.state(of: node).stopping.contains { from >= $0.at && to <= $0.at + settling }
+      let state = world.state(of: node)
+      let launch = state.launches.last { $0 <= to } ?? .distantPast
+      return state.stopping.contains { from >= $0.at && to <= $0.at + settling && launch <= $0.at }
     }
 
     /// Whether the start does not excuse it: it is the last line of a start, which may hang there, or no pattern knows it and the

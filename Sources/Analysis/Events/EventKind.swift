@@ -153,12 +153,14 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case strangerReported = "stranger-reported"
   /// A gRPC port of another server did not answer. peer = host:port.
   case portUnanswered = "port-unanswered"
-  /// The gRPC client that wrote the log has a connection to a server again. peer (the server).
+  /// The gRPC client that wrote the log has a connection to a server again. peer (the server), where the line names it.
   case connected
   /// An application registers an instance, as its own log says. service, instance.
   case registering
   /// An application got a list with instances; `name` is the service as it writes it.
   case listReceived = "list-received"
+  /// Spring Boot begins to start an application.
+  case springStarting = "spring-starting"
   /// Spring Boot says that its program has started.
   case springStarted = "spring-started"
 

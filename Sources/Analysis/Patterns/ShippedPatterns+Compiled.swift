@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-c1de7fc3c18073f852098050a3be68b1bb264fa667af692a8a6a826f0cef1cfb
-5 3056 
+0c70239dad0ba268ee06bb1dfddb5b3730e34fd68f175a9e475a9fc038750cd8
+5 3060 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -2222,16 +2222,28 @@ patterns/client-naming.yml
 0 0 1 25 0 0 202 
 Fail to record metrics for request Fail to shutdown naming rpc client  for uuid ->Server return unexpected response 'batch DeregisterInstance instances is Empty:batchRegisterInstance instances is Empty:
 5 0 35 35 0 0 35 47 35 0 0 82 35 35 0 0 117 44 35 0 0 161 41 35 0 0 0 0 0 0 0 
+client-naming.connected
+the naming client has a connection to Nacos
+服务发现客户端已连上 Nacos
+patterns/client-naming.yml
+connected
+^Grpc connection connect$
+
+0 0 1 25 0 0 23 
+Grpc connection connect
+1 0 23 23 0 23 0 1 9 0 0 0 23 0 0 23 
+Grpc connection connect
+0 0 
 client-naming.redo
 registrations and subscriptions are done again after a new connection
 重连后重做注册与订阅
 patterns/client-naming.yml
 
-^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Grpc connection connect|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$
+^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$
 
-0 0 1 25 0 0 188 
-Grpc connection connectGrpc re-connect, redo register servicesGrpc re-connect, redo subscribe servicesRedo instance operation Redo subscriber operation Shutdown grpc redo service executor 
-6 0 23 23 0 0 23 39 23 0 0 62 40 23 0 0 102 24 23 0 0 126 26 23 0 0 152 36 23 0 0 0 0 0 0 0 
+0 0 1 25 0 0 165 
+Grpc re-connect, redo register servicesGrpc re-connect, redo subscribe servicesRedo instance operation Redo subscriber operation Shutdown grpc redo service executor 
+5 0 39 39 0 0 39 40 39 0 0 79 24 39 0 0 103 26 39 0 0 129 36 39 0 0 0 0 0 0 0 
 client-naming.redo-failed
 registrations and subscriptions are done again after a new connection (a warning or an error)
 重连后重做注册与订阅（告警或错误）
@@ -2415,18 +2427,28 @@ patterns/client-others.yml
 0 1 1 25 0 0 149 
 cache/disk_cache.go: failed. cause file doesn't existread Config Content failed. cause file doesn't eread Config Encrypted Data Key failed. cause fil
 3 0 20 20 33 0 53 48 20 33 0 101 48 20 33 0 0 0 0 0 0 
+client-others.go-connected
+the Go client has connected to a server
+Go 客户端已连上服务端
+patterns/client-others.yml
+connected
+^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$
+
+0 0 1 25 0 0 18 
+uccess to connect 
+1 0 0 0 18 0 0 0 0 0 0 
 client-others.go-connection
 the Go client about its connection to a server
 Go 客户端与服务端的连接
 patterns/client-others.yml
 
-^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:[Ss]uccess to connect to server .*|success to connect a server .*|try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$
+^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$
 
-0 0 1 25 0 0 567 
-uccess to connect to server success to connect a server try to re connect to a new servererver healthy check fail,erver check success,ecommend server is not in server listbandon prev connectionegister server push requestegister connection listener fail to connect server,stop reconnect to serverFail to send response:Fail to process server request, ackId->Fail to json Unmarshal for request: event to listenersreceived error event, isRunning:equest stream error, switch serverequest stream onCompleted, switch serverstream client closerequest received fail response, 
-20 0 0 0 28 0 0 0 28 28 0 0 0 56 33 0 0 0 89 25 0 0 0 114 20 0 0 0 134 37 0 0 0 171 22 0 0 0 193 27 0
-0 0 220 28 0 0 0 248 23 0 0 0 271 24 0 0 0 295 22 0 0 0 317 39 0 0 0 356 35 0 0 0 391 19 0 0 0 410 32
-0 0 0 442 34 0 0 0 476 40 0 0 0 516 19 0 0 0 535 32 0 0 0 0 0 0 
+0 0 1 25 0 0 511 
+try to re connect to a new servererver healthy check fail,erver check success,ecommend server is not in server listbandon prev connectionegister server push requestegister connection listener fail to connect server,stop reconnect to serverFail to send response:Fail to process server request, ackId->Fail to json Unmarshal for request: event to listenersreceived error event, isRunning:equest stream error, switch serverequest stream onCompleted, switch serverstream client closerequest received fail response, 
+18 0 0 0 33 0 0 0 33 25 0 0 0 58 20 0 0 0 78 37 0 0 0 115 22 0 0 0 137 27 0 0 0 164 28 0 0 0 192 23 0
+0 0 215 24 0 0 0 239 22 0 0 0 261 39 0 0 0 300 35 0 0 0 335 19 0 0 0 354 32 0 0 0 386 34 0 0 0 420 40
+0 0 0 460 19 0 0 0 479 32 0 0 0 0 0 0 
 client-others.go-request
 the Go client about a request to a server
 Go 客户端向服务端的请求
@@ -2448,12 +2470,22 @@ patterns/client-others.yml
 0 0 1 25 0 0 36 
  grpc request nacos server success, 
 1 0 0 0 36 0 0 0 0 0 0 
+client-others.go-list-received
+this application got a list with instances
+本应用收到了非空的实例列表
+patterns/client-others.yml
+list-received
+^service key:(?:%s was updated to:%s)?(?:[^@\s]++@@)?(?<name>[^@\s{]++).*?"hosts":\[\{.*$
+name
+1 0 0 1 25 0 0 22 
+service key:"hosts":[{
+1 0 12 12 10 12 0 0 0 0 0 
 client-others.go-naming
 the Go client about services and instances
 Go 客户端的服务与实例操作
 patterns/client-others.yml
 
-^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:.* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$
+^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$
 
 0 0 1 25 0 0 895 
 CacheInstanceForRedo get cache instance is null,GetAllServiceInfoList reQueryInstances error, serviceName:QueryList result is empty!serviceName:QueryList return error!serviceName:Subscribe Service namespaceId:<Unsubscribe Service namespaceId:<adding beat: <batch register instance namespaceId:<beat to server return error:deregister instance namespaceId:<do not have useful host, ignore it, name:failed to process push data.err:failed to read UDP msg because of failed to start udp server after trying 3 times.failed to unmarshal json string:finish loading name cache, total: instance list is empty,instance namespaceId:<instance[modify instance namespaceId:<namespaceId:<namespaceId:[redo batch register service:redo register service:redo subscribe service:register instance namespaceId:<remove beat: select instances with options: [service key:service not found in cacheudp server start, port:
@@ -2777,17 +2809,27 @@ name
 77 
 Ignore the empty nacos configuration and get it [Nacos Config] config[dataId=
 2 0 48 48 0 0 48 29 48 0 0 0 0 0 0 0 
+client-spring.starting
+a Spring application begins to start, and names its profiles
+Spring 应用开始启动，并列出 profile
+patterns/client-spring.yml
+spring-starting
+^(?:The following .*profiles?|No active profile set).*$
+
+0 0 1 25 0 0 35 
+No active profile setThe following 
+2 0 21 21 0 0 21 14 21 0 0 0 0 0 0 0 
 client-spring.application
 a Spring application about its settings and its load balancer
 Spring 应用关于自身配置与负载均衡的信息
 patterns/client-spring.yml
 
-^(?:Located property source: .*|Refresh keys changed: .*|(?:The following .*profiles?|No active profile set).*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For '[^']*+' URL not provided\. .*|Cannot determine local hostname)$
+^(?:Located property source: .*|Refresh keys changed: .*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For '[^']*+' URL not provided\. .*|Cannot determine local hostname)$
 
-0 0 1 25 0 0 338 
-BeanFactory id=Cannot determine local hostnameClient:DynamicServerListLoadBalancer Flipping property: For 'Located property source: No URLs will be polled as dynamic configuration No active profile setRefresh keys changed: Shutdown hook installed for: The following To enable URLs as dynamic configuration sources,Using serverListUpdater 
-14 0 15 15 0 0 15 31 15 0 0 46 7 15 0 0 53 30 15 0 0 83 19 15 0 0 102 5 15 0 0 107 25 15 0 0 132 48 15
-0 0 180 21 15 0 0 201 22 15 0 0 223 29 15 0 0 252 14 15 0 0 266 48 15 0 0 314 24 15 0 0 0 0 0 0 0 
+0 0 1 25 0 0 303 
+BeanFactory id=Cannot determine local hostnameClient:DynamicServerListLoadBalancer Flipping property: For 'Located property source: No URLs will be polled as dynamic configuration Refresh keys changed: Shutdown hook installed for: To enable URLs as dynamic configuration sources,Using serverListUpdater 
+12 0 15 15 0 0 15 31 15 0 0 46 7 15 0 0 53 30 15 0 0 83 19 15 0 0 102 5 15 0 0 107 25 15 0 0 132 48 15
+0 0 180 22 15 0 0 202 29 15 0 0 231 48 15 0 0 279 24 15 0 0 0 0 0 0 0 
 client-spring.application-failed
 a Spring application found no instance of a service, or runs on defaults (a warning or an error)
 Spring 应用未找到服务实例或使用默认设置（告警或错误）
@@ -12999,8 +13041,8 @@ the application cannot reach {peer}
 应用无法访问 {peer}
 A gateway takes such addresses from the list in Nacos. That instance has ended, or registered an address that is valid only in its own network: that of Docker, of a VPN, or of the computer of a developer.
 网关使用的地址来自 Nacos 的实例列表。实例已停止，或注册了只在自身网络内有效的地址，例如 Docker、VPN 或开发人员的电脑。
-Search for {peer} in the console to find its service. Set spring.cloud.nacos.discovery.ip in that service to an address that the gateway reaches, and give developers their own namespace.
-在控制台查找 {peer} 属于哪个服务，把该服务的 spring.cloud.nacos.discovery.ip 设为网关可访问的地址，并让开发环境使用单独的命名空间。
+Check whether the program at {peer} still runs, and start it if it should: "Connection refused" usually means that it has ended. If it runs and this host cannot reach it, set spring.cloud.nacos.discovery.ip in that program to an address that others reach, and give developers their own namespace.
+确认 {peer} 上的程序是否仍在运行，需要时启动它：“Connection refused” 通常表示它已停止。若它在运行而本机访问不到，把该程序的 spring.cloud.nacos.discovery.ip 设为其他主机可访问的地址，并让开发环境使用单独的命名空间。
 
 reasons-applications.seata-address reasons-project-beside.seata-connect
 
@@ -25553,8 +25595,8 @@ the column {name} of the database needs a value, and the program sends none
 数据库的列 {name} 必须有值，而程序没有提供
 The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.
 表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。
-If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. On a Nacos server then compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql). An application can also set the value before it inserts the row.
-若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。Nacos 服务端再对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。应用也可以在插入前给该字段赋值。
+If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).
+若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。Nacos 服务端：对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。
 
 
 
@@ -32066,7 +32108,7 @@ The exception next to this line says why. "Connection refused" or "connect timed
 Run on the host of the application: curl -m 5 http://HOST:8848/nacos/. If it fails, check the address and that Nacos runs. If it answers or is slow, check load and garbage collection of server and client at that time, and the timeout of any proxy (it must be over 30 s).
 在应用所在主机执行 curl -m 5 http://HOST:8848/nacos/。不通则检查地址及 Nacos 是否运行。若能通或很慢，检查当时服务端和客户端的负载与 GC，以及代理的超时时间（须大于 30 秒）。
 
-reasons-client.own-host
+reasons-client.own-host client-naming.http-failed
 
 
 
@@ -32765,12 +32807,33 @@ Try from the host or container of the client: getent hosts {name}. Correct the a
 
 0 0 0 0 0 0 0 25 
 login http request failed
+reasons-java.login-server-error
+the login of the client got a server error
+客户端登录时收到服务端错误
+patterns/reasons-java.yml
+
+^.*login (?:failed: ?\{"code":|http request failed.{0,900}?HTTP response code: )(?<status>50\d)\b
+status
+1 0 0 0 1 1 2 1 0 0 1 0 
+the login of the client got the answer {status}
+客户端登录时收到 {status}
+The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.
+服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。
+Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy. If the server asks for no login, remove username and password from the client.
+用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。若服务端未开启鉴权，删除客户端的用户名和密码。
+
+
+
+
+
+0 0 0 0 0 0 0 29 
+{"code":	HTTP response code: 
 reasons-java.cross-login
 the client could not log in, because a server did not answer
 客户端登录失败，服务端没有响应
 patterns/reasons-java.yml
 
-^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))
+^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError|HTTP response code: 50\d))
 name
 1 0 0 0 1 1 2 1 0 0 0 0 
 the login request of the client to {name} failed
@@ -32786,27 +32849,6 @@ Read the text after "errorMsg". Then test from this host: curl -X POST "{name}/n
 
 0 0 0 0 0 0 0 25 
 login http request failed
-reasons-java.login-server-error
-the login of the client got a server error
-客户端登录时收到服务端错误
-patterns/reasons-java.yml
-
-^.*login failed: ?\{"code":(?<status>50\d)\b
-status
-1 0 0 0 1 1 2 1 0 0 1 0 
-the login of the client got the answer {status}
-客户端登录时收到 {status}
-The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.
-服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。
-Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy.
-用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。
-
-
-
-
-
-0 0 0 0 0 0 0 13 
-login failed:
 reasons-java.instance-format
 Nacos refuses the instance, since its address or port is wrong
 实例的地址或端口有误，Nacos 拒绝注册
@@ -35759,8 +35801,8 @@ the process was paused or the clock jumped
 进程停顿或系统时钟跳变
 A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.
 可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。
-Look for long pauses in logs/nacos_gc.log at that time. If there are none, or the whole host hung, check its memory (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, check whether the machine was paused, and synchronize the clock with chrony.
-查看同一时刻 logs/nacos_gc.log 中是否有长时间停顿。若没有，或整台主机卡死，检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，确认机器是否被暂停过，并用 chrony 同步时间。
+Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. A Nacos server notes its garbage collections in logs/nacos_gc.log.
+若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。Nacos 服务端：GC 记录在 logs/nacos_gc.log 中。
 
 reasons-operating.slept
 
@@ -41403,14 +41445,14 @@ patterns/reasons-others.yml
 
 ^.*do not have useful host, ignore it, name: ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})
 name
-1 0 0 0 1 1 2 1 0 0 0 0 
+1 0 0 0 1 1 2 1 0 0 0 1 3 
 Nacos has no instance of {name} for this client
 Nacos 中没有 {name} 的可用实例
 The server sent an empty list, so the client keeps the addresses that it knew.
 服务端返回的列表为空，客户端继续使用之前的地址。
 Look for {name} in the console. Compare namespace, group and cluster on both sides, and check that an instance is healthy and online.
 在控制台查找 {name}，核对双方的命名空间、分组和集群，并确认有健康且在线的实例。
-
+name
 
 
 https://github.com/nacos-group/nacos-sdk-go/issues/372
@@ -48677,7 +48719,7 @@ No server is registered in Nacos in the cluster, group and namespace where the a
 Look for seata-server in the console. If it is there, test its address from this host (nc -vz IP 8091); in Docker set SEATA_IP. If it is missing or the address answers, make seata.registry.nacos (application, group, namespace, cluster) the same on both sides.
 在控制台查找 seata-server。若存在，在本机测试其地址（nc -vz IP 8091），Docker 中需设置 SEATA_IP。若不存在或地址能通，让两端的 seata.registry.nacos（application、group、namespace、cluster）保持一致。
 
-
+reasons-applications.seata-address reasons-project-beside.seata-connect
 
 
 
@@ -51228,7 +51270,7 @@ a server answered with an error
 服务端返回了错误状态码
 patterns/reasons-usual-wire.yml
 
-^.*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})
+^(?!.*login http request failed.{0,900}?response code: 50).*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})
 status name
 1 2 0 0 0 1 1 2 1 0 0 0 0 
 {name} answered {status}
@@ -55599,7 +55641,7 @@ patterns/remote-client.yml
 
 ^\[[^\]]*+\] ?(?:Request stream (?:error|onCompleted), ?switch server|Ignore error event,).*$
 
-0 0 2 20 25 0 1 1 5 60 0 0 2 0 1 
+0 0 2 20 25 0 1 1 5 60 0 0 3 0 1 2 
 {node} lost a connection to a server
 {node} 与服务端的连接中断
 The server or a device in between closed it. A server does that when it stops, and when a client was silent for too long: then a ClientDetectionRequest comes just before.

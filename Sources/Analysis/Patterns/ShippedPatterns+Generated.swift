@@ -2279,15 +2279,23 @@ patterns:
       - line: 'Fail to record metrics for request com.alibaba.nacos.core.Handler'
       - line: 'batchRegisterInstance instances is Empty:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: 'batch DeregisterInstance instances is Empty:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
+  # The client tells of the loss of a connection only after it has made the next one: this line comes last.
+  - id: client-naming.connected
+    says: {en: 'the naming client has a connection to Nacos', zh: '服务发现客户端已连上 Nacos'}
+    level: INFO
+    match: '^Grpc connection connect$'
+    event: connected
+    source: {class: 'NamingGrpcRedoService', versions: '>=2.0.1'}
+    samples:
+      - line: 'Grpc connection connect'
   - id: client-naming.redo
     says: {en: 'registrations and subscriptions are done again after a new connection', zh: '重连后重做注册与订阅'}
     level: INFO
-    match: '^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Grpc connection connect|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
+    match: '^(?:Grpc re-connect, redo subscribe services|Grpc re-connect, redo register services|Shutdown grpc redo service executor .*|Redo instance operation .* for [^@]*+@@.*|Redo subscriber operation .* for [^@]*+@@[^#]*+#.*)$'
     source: {class: 'NamingGrpcConnectionEventListener, NamingGrpcRedoService, RedoScheduledTask, AbstractRedoService', versions: '>=2.0.1'}
     samples:
       - line: 'Grpc re-connect, redo subscribe services'
       - line: 'Grpc re-connect, redo register services'
-      - line: 'Grpc connection connect'
       - line: 'Shutdown grpc redo service executor value'
       - line: 'Redo instance operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc'
       - line: 'Redo subscriber operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc#DEFAULT'
@@ -2468,14 +2476,20 @@ patterns:
     samples:
       - line: 'read Config Content failed. cause file doesn''t exist, file path: /tmp/nacos/cache/config/shop@@DEFAULT_GROUP@@_failover.'
       - line: 'cache/disk_cache.go:190 read Config Encrypted Data Key failed. cause file doesn''t exist, file path: /tmp/shop_failover.'
-  - id: client-others.go-connection
-    says: {en: 'the Go client about its connection to a server', zh: 'Go 客户端与服务端的连接'}
-    match: '^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:[Ss]uccess to connect to server .*|success to connect a server .*|try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$'
-    source: {class: 'nacos-sdk-go rpc_client.go, grpc_client.go', versions: 'all'}
+  - id: client-others.go-connected
+    says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
+    match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
+    event: connected
+    source: {class: 'nacos-sdk-go rpc_client.go', versions: '>=2.0.0'}
     samples:
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e success to connect to server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848} on start up, connectionId=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e Success to connect to server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848} on start up,connectionId=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e success to connect a server {serverIp:127.0.0.1 serverPort:8848 serverGrpcPort:9848}, connectionId=1662363088106_127.0.0.1_53122'
+  - id: client-others.go-connection
+    says: {en: 'the Go client about its connection to a server', zh: 'Go 客户端与服务端的连接'}
+    match: '^(?:connectionId )?(?=[^ \d]*+\d)[\w.-]{8,80} (?:try to re connect to a new server.*|[Ss]erver healthy check fail, ?currentConnection=.*|[Ss]erver check success, ?currentServer is .*|[Rr]ecommend server is not in server list.*|[Aa]bandon prev connection ?, ?server is .*|[Rr]egister server push request.*|[Rr]egister connection listener .*|fail to connect server, ?after trying .*|[Cc]lient is shutdown ?, ?stop reconnect to server|Fail to send response:.*|Fail to process server request, ackId->.*|Fail to json Unmarshal for request:.*|[Nn]otify \S+ event to listeners.*|received error event, isRunning:.*|[Rr]equest stream error, switch server.*|[Rr]equest stream onCompleted, switch server|stream client close|request received fail response, .*)$'
+    source: {class: 'nacos-sdk-go rpc_client.go, grpc_client.go', versions: 'all'}
+    samples:
       - line: 'config-0-0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e try to re connect to a new server, server is not appointed, will choose a random server.'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e server healthy check fail, currentConnection=1662363088106_127.0.0.1_53122'
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e Server healthy check fail,currentConnection=1662363088106_127.0.0.1_53122'
@@ -2535,9 +2549,20 @@ patterns:
     source: {class: 'nacos-sdk-go grpc_connection.go', versions: 'all'}
     samples:
       - line: '1700000000000_10.0.0.9_50000 grpc request nacos server success, request=metadata:{type:"HealthCheckRequest"}'
+  # 1.0 does not fill the places of this line: it writes "%s" twice, and the values behind.
+  - id: client-others.go-list-received
+    says: {en: 'this application got a list with instances', zh: '本应用收到了非空的实例列表'}
+    match: '^service key:(?:%s was updated to:%s)?(?:[^@\s]++@@)?(?<name>[^@\s{]++).*?"hosts":\[\{.*$'
+    event: list-received
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'service key:DEFAULT_GROUP@@demo.go was updated to:{"hosts":[{"ip":"10.0.0.10"}]}'
+        fields: {name: 'demo.go'}
+      - line: 'service key:%s was updated to:%sDEFAULT_GROUP@@demo.go{"dom":"","hosts":[{"ip":"10.0.0.10"}]}'
+        fields: {name: 'demo.go'}
   - id: client-others.go-naming
     says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
-    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:.* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
     source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
     samples:
       - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10","port":8848}>'
@@ -2972,16 +2997,23 @@ patterns:
     refuses:
       - '[Nacos Config] config[dataId=10.0.0.5:8850, group=SHOP] is empty'
       - '[Nacos Config] config[dataId=registry.shop:8848, group=SHOP] is empty'
+  # With a bootstrap context Spring Boot leaves out "Starting … with PID", but never this line.
+  - id: client-spring.starting
+    says: {en: 'a Spring application begins to start, and names its profiles', zh: 'Spring 应用开始启动，并列出 profile'}
+    match: '^(?:The following .*profiles?|No active profile set).*$'
+    event: spring-starting
+    source: {class: 'SpringApplication', versions: 'all'}
+    samples:
+      - line: 'The following profiles are active: dev'
+      - line: 'The following 1 profile is active: "dev"'
+      - line: 'No active profile set, falling back to default profiles: default'
   - id: client-spring.application
     says: {en: 'a Spring application about its settings and its load balancer', zh: 'Spring 应用关于自身配置与负载均衡的信息'}
-    match: '^(?:Located property source: .*|Refresh keys changed: .*|(?:The following .*profiles?|No active profile set).*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For ''[^'']*+'' URL not provided\. .*|Cannot determine local hostname)$'
+    match: '^(?:Located property source: .*|Refresh keys changed: .*|Flipping property: .*|Client: ?\S++ instantiated a LoadBalancer: .*|Using serverListUpdater .*|DynamicServerListLoadBalancer .*|Shutdown hook installed for: .*|No URLs will be polled as dynamic configuration sources\.|To enable URLs as dynamic configuration sources, .*|BeanFactory id=.*|For ''[^'']*+'' URL not provided\. .*|Cannot determine local hostname)$'
     source: {class: 'Spring Cloud', versions: 'all'}
     samples:
       - line: 'Located property source: [BootstrapPropertySource {name=''bootstrapProperties-orders.yaml,DEFAULT_GROUP''}]'
       - line: 'Refresh keys changed: [orders.limit]'
-      - line: 'The following profiles are active: dev'
-      - line: 'The following 1 profile is active: "dev"'
-      - line: 'No active profile set, falling back to default profiles: default'
       - line: 'Flipping property: orders.ribbon.ActiveConnectionsLimit to use NEXT property: niws.loadbalancer.availabilityFilteringRule.activeConnectionsLimit = 2147483647'
       - line: 'Client: orders instantiated a LoadBalancer: DynamicServerListLoadBalancer:{NFLoadBalancer:name=orders,current list of Servers=[]}'
       - line: 'Using serverListUpdater PollingServerListUpdater'
@@ -11165,7 +11197,7 @@ patterns:
       follows: [reasons-applications.seata-address, reasons-project-beside.seata-connect]
       title: {en: 'the application cannot reach {peer}', zh: '应用无法访问 {peer}'}
       cause: {en: 'A gateway takes such addresses from the list in Nacos. That instance has ended, or registered an address that is valid only in its own network: that of Docker, of a VPN, or of the computer of a developer.', zh: '网关使用的地址来自 Nacos 的实例列表。实例已停止，或注册了只在自身网络内有效的地址，例如 Docker、VPN 或开发人员的电脑。'}
-      remedy: {en: 'Search for {peer} in the console to find its service. Set spring.cloud.nacos.discovery.ip in that service to an address that the gateway reaches, and give developers their own namespace.', zh: '在控制台查找 {peer} 属于哪个服务，把该服务的 spring.cloud.nacos.discovery.ip 设为网关可访问的地址，并让开发环境使用单独的命名空间。'}
+      remedy: {en: 'Check whether the program at {peer} still runs, and start it if it should: "Connection refused" usually means that it has ended. If it runs and this host cannot reach it, set spring.cloud.nacos.discovery.ip in that program to an address that others reach, and give developers their own namespace.', zh: '确认 {peer} 上的程序是否仍在运行，需要时启动它：“Connection refused” 通常表示它已停止。若它在运行而本机访问不到，把该程序的 spring.cloud.nacos.discovery.ip 设为其他主机可访问的地址，并让开发环境使用单独的命名空间。'}
     source: {class: 'Netty', versions: 'all'}
     samples:
       - line: 'io.netty.channel.ConnectTimeoutException: connection timed out: /192.168.33.1:8083'
@@ -19368,7 +19400,7 @@ patterns:
       severity: critical
       title: {en: 'the column {name} of the database needs a value, and the program sends none', zh: '数据库的列 {name} 必须有值，而程序没有提供'}
       cause: {en: 'The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.', zh: '表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。'}
-      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. On a Nacos server then compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql). An application can also set the value before it inserts the row.', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。Nacos 服务端再对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。应用也可以在插入前给该字段赋值。'}
+      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。Nacos 服务端：对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
       see: https://github.com/alibaba/nacos/issues/10712
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -23493,7 +23525,7 @@ patterns:
     trouble:
       severity: warning
       unless: [reconnected]
-      follows: [reasons-client.own-host]
+      follows: [reasons-client.own-host, client-naming.http-failed]
       title: {en: 'the client tried all its Nacos servers without success', zh: '客户端依次尝试了所有 Nacos 服务端，均失败'}
       cause: {en: 'The exception next to this line says why. "Connection refused" or "connect timed out": the server is down or the address is wrong. "Read timed out": the server accepted the connection and answered too late.', zh: '原因见相邻的异常。“Connection refused” 或 “connect timed out”：服务端未运行或地址有误；“Read timed out”：连接已建立，但响应太慢。'}
       remedy: {en: 'Run on the host of the application: curl -m 5 http://HOST:8848/nacos/. If it fails, check the address and that Nacos runs. If it answers or is slow, check load and garbage collection of server and client at that time, and the timeout of any proxy (it must be over 30 s).', zh: '在应用所在主机执行 curl -m 5 http://HOST:8848/nacos/。不通则检查地址及 Nacos 是否运行。若能通或很慢，检查当时服务端和客户端的负载与 GC，以及代理的超时时间（须大于 30 秒）。'}
@@ -23952,9 +23984,26 @@ patterns:
         fields: {name: 'reg-a'}
       - line: '[NacosClientAuthServiceImpl] login http request failed url: http://reg-a:8848/nacos/v1/auth/users/login, errorMsg: reg-a: Name or service not known'
         fields: {name: 'reg-a'}
+  - id: reasons-java.login-server-error
+    says: {en: 'the login of the client got a server error', zh: '客户端登录时收到服务端错误'}
+    reason: '^.*login (?:failed: ?\{"code":|http request failed.{0,900}?HTTP response code: )(?<status>50\d)\b'
+    trouble:
+      severity: warning
+      wraps: true
+      title: {en: 'the login of the client got the answer {status}', zh: '客户端登录时收到 {status}'}
+      cause: {en: 'The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.', zh: '服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。'}
+      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy. If the server asks for no login, remove username and password from the client.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。若服务端未开启鉴权，删除客户端的用户名和密码。'}
+    source: {class: 'HttpLoginProcessor', versions: 'all'}
+    samples:
+      - line: 'login failed: {"code":500,"message":"caused: null;"}'
+        fields: {status: '500'}
+      - line: 'login http request failed url: http://10.0.0.2:8848/nacos/v1/auth/users/login, params: {username=app}, errorMsg: Server returned HTTP response code: 500 for URL: http://10.0.0.2:8848/nacos/v1/auth/users/login'
+        fields: {status: '500'}
+    refuses:
+      - 'login failed: {"code":403,"message":"no"}'
   - id: reasons-java.cross-login
     says: {en: 'the client could not log in, because a server did not answer', zh: '客户端登录失败，服务端没有响应'}
-    reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
+    reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[A-Za-z0-9.:-]{1,200}+)(?![^\s,/\]">])(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError|HTTP response code: 50\d))'
     trouble:
       severity: warning
       title: {en: 'the login request of the client to {name} failed', zh: '客户端向 {name} 发起的登录请求失败'}
@@ -23970,21 +24019,6 @@ patterns:
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: Too many open files'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: No space left on device'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: java.lang.OutOfMemoryError: Java heap space'
-  - id: reasons-java.login-server-error
-    says: {en: 'the login of the client got a server error', zh: '客户端登录时收到服务端错误'}
-    reason: '^.*login failed: ?\{"code":(?<status>50\d)\b'
-    trouble:
-      severity: warning
-      wraps: true
-      title: {en: 'the login of the client got the answer {status}', zh: '客户端登录时收到 {status}'}
-      cause: {en: 'The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.', zh: '服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。'}
-      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。'}
-    source: {class: 'HttpLoginProcessor', versions: 'all'}
-    samples:
-      - line: 'login failed: {"code":500,"message":"caused: null;"}'
-        fields: {status: '500'}
-    refuses:
-      - 'login failed: {"code":403,"message":"no"}'
   - id: reasons-java.instance-format
     says: {en: 'Nacos refuses the instance, since its address or port is wrong', zh: '实例的地址或端口有误，Nacos 拒绝注册'}
     reason: '^.*instance format invalid: ?(?<name>[\w.:-]{0,80})'
@@ -26013,7 +26047,7 @@ patterns:
       follows: [reasons-operating.slept]
       title: {en: 'the process was paused or the clock jumped', zh: '进程停顿或系统时钟跳变'}
       cause: {en: 'A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.', zh: '可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。'}
-      remedy: {en: 'Look for long pauses in logs/nacos_gc.log at that time. If there are none, or the whole host hung, check its memory (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, check whether the machine was paused, and synchronize the clock with chrony.', zh: '查看同一时刻 logs/nacos_gc.log 中是否有长时间停顿。若没有，或整台主机卡死，检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，确认机器是否被暂停过，并用 chrony 同步时间。'}
+      remedy: {en: 'Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。Nacos 服务端：GC 记录在 logs/nacos_gc.log 中。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=1m30s123ms).'
@@ -29687,6 +29721,8 @@ patterns:
     reason: '^.*do not have useful host, ignore it, name: ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})'
     trouble:
       severity: warning
+      about: name
+      unless: [filled]
       title: {en: 'Nacos has no instance of {name} for this client', zh: 'Nacos 中没有 {name} 的可用实例'}
       cause: {en: 'The server sent an empty list, so the client keeps the addresses that it knew.', zh: '服务端返回的列表为空，客户端继续使用之前的地址。'}
       remedy: {en: 'Look for {name} in the console. Compare namespace, group and cluster on both sides, and check that an instance is healthy and online.', zh: '在控制台查找 {name}，核对双方的命名空间、分组和集群，并确认有健康且在线的实例。'}
@@ -34595,6 +34631,7 @@ patterns:
     reason: '^.*(?:can not connect to services-server|FrameworkException: No available service|no available service found in cluster|no available service ''default''\W{0,8}$|can not register RM\W{0,8}$)'
     trouble:
       severity: warning
+      follows: [reasons-applications.seata-address, reasons-project-beside.seata-connect]
       title: {en: 'the application cannot connect to a Seata server', zh: '应用连不上 Seata 服务端'}
       cause: {en: 'No server is registered in Nacos in the cluster, group and namespace where the application looks, or its port 8091 does not answer.', zh: '在应用查找的集群、分组和命名空间中没有注册 Seata 服务端，或其 8091 端口没有响应。'}
       remedy: {en: 'Look for seata-server in the console. If it is there, test its address from this host (nc -vz IP 8091); in Docker set SEATA_IP. If it is missing or the address answers, make seata.registry.nacos (application, group, namespace, cluster) the same on both sides.', zh: '在控制台查找 seata-server。若存在，在本机测试其地址（nc -vz IP 8091），Docker 中需设置 SEATA_IP。若不存在或地址能通，让两端的 seata.registry.nacos（application、group、namespace、cluster）保持一致。'}
@@ -36291,7 +36328,7 @@ patterns:
 patterns:
   - id: reasons-usual-wire.status-for-url
     says: {en: 'a server answered with an error', zh: '服务端返回了错误状态码'}
-    reason: '^.*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})'
+    reason: '^(?!.*login http request failed.{0,900}?response code: 50).*Server returned HTTP response code: (?<status>\d{3}) for URL: (?<name>[^\s?]{1,200})'
     trouble:
       severity: warning
       title: {en: '{name} answered {status}', zh: '{name} 返回了 {status}'}
@@ -39256,7 +39293,7 @@ patterns:
     trouble:
       severity: notice
       after: {count: 5, seconds: 60}
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, reconnected]
       title: {en: '{node} lost a connection to a server', zh: '{node} 与服务端的连接中断'}
       cause: {en: 'The server or a device in between closed it. A server does that when it stops, and when a client was silent for too long: then a ClientDetectionRequest comes just before.', zh: '连接被服务端或中间设备断开。服务端停止时会断开连接；客户端长时间无响应时也会，此时之前会出现 ClientDetectionRequest。'}
       remedy: {en: 'The client connects again by itself. If it does not, or this happens often, check whether the application paused (garbage collection, CPU) or the server restarted at that time; logs/remote-digest.log of the server shows the end of the connection. Raise the idle time of load balancers above a minute.', zh: '客户端会自动重连。若没有恢复或经常出现，检查当时应用是否停顿（GC、CPU）或服务端是否重启；服务端的 logs/remote-digest.log 记录了连接的断开。并把负载均衡的空闲超时调到一分钟以上。'}
@@ -40838,5 +40875,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "c1de7fc3c18073f852098050a3be68b1bb264fa667af692a8a6a826f0cef1cfb"
+  package static let hash = "0c70239dad0ba268ee06bb1dfddb5b3730e34fd68f175a9e475a9fc038750cd8"
 }

@@ -2,6 +2,7 @@
 ///
 ///     orders [trace=] [main] WARN com.shop.Order#pay(L:57) -> message
 ///     WARN 7 --- [orders] [main] [        ] com.shop.Order : message
+///     -[host][sys]--ERROR 7 --- [main] com.shop.Order : message
 ///     | WARN | main | com.shop.Order | message
 ///     - shop.order - WARNING - message
 extension LineReader {
@@ -10,20 +11,20 @@ extension LineReader {
     let level = "(\(LevelWords.levels.joined(separator: "|")))(?:ING)?"
     return LineExpression(
       known: #"(?:(?:(?:\[[^\]]*+\]|Z|[+-]\d\d:?\d\d|\d{1,18}) +){0,4}?"#
-        + #"|((?:\[[^\]]*+\] *+|[^\s\[|]{1,60}+(?: ++|(?=\|))|\| *+){0,10}?-?))"#
+        + #"|((?:\[[^\]]*+\] *+|[^\s\[|]{1,60}+(?: ++|(?=[|\[]))|\| *+){0,10}?-{0,3}))"#
         + #"(?:\#(level)(?=[ |\r]|$)|\[ *\#(level) *\])"#)
   }()
 
   /// All up to the message behind a level; group 1 takes part where only a blank stands in front of the message.
   private static let loggerColumn: LineExpression = {
-    let others = #"(?:(?:\[[^\]]*+\]|\d{1,10}(?= )|---) *+)"#
+    let others = #"(?:(?:\[[^\]]*+\]|\d{1,10}(?= )|---|(?i:trace[_-]?id)[:=]\S*+) *+)"#
     let place = #"(?:[#:-][\w$<>]++)*+(?:\([^)]{0,80}+\))?"#
     let logger =
       #"(?:[a-z_][\w$]*+(?:[.:]:?[\w$<>]++)++\#(place)|[A-Z][\w$]*+(?::\d++|\[\d++\])|\([\w.]++:\d++\))"#
     // Without a sign behind it only a class or a package of Nacos is known for a logger.
     let sure =
       #"(?:(?:[a-z_][\w$]*+\.)++[A-Z][\w$]*+(?<!Exception|Error)|c(?:om)?\.a\w*+\.n[a-z.]++)\#(place)"#
-    let caller = #"(?: *(?:\[[^\]]{0,60}+\]|Line:\d++|\w++\.java:\d++|\w++ \d++))"#
+    let caller = #"(?: *(?:\[[^\]]{0,60}+\]|Line:\d++|\w++\.java:\d++|\w++ \d++|\d++ \w++))"#
     let forms = [
       #"\|(?:[^|]{0,80}+\|){0,4}? *+\#(logger) *+\| *+"#,
       #"(?:[-|] *+)?\#(others){0,6}?(?:\#(logger)|\[ *+\#(logger) *+\])\#(caller){0,3}?"#

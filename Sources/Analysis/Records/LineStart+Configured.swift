@@ -9,7 +9,8 @@ extension LineReader {
   func readTimed(_ base: UnsafeRawPointer, at: Int, to: Int, into start: inout LineStart) {
     guard to &- at >= 18, unsafe base.has(":", at: at &+ 2), unsafe base.has(":", at: at &+ 5),
       unsafe base.has(",", at: at &+ 8) || base.has(".", at: at &+ 8),
-      unsafe base.has(" ", at: at &+ 12), unsafe LineReader.timeOfDay(base, at: at) != nil
+      unsafe " -|[".utf8.contains(base.byte(at &+ 12)),
+      unsafe LineReader.timeOfDay(base, at: at) != nil
     else { return }
     var timed = LineStart()
     unsafe readColumns(base, at: at, from: at &+ 12, to: to, into: &timed)

@@ -213,6 +213,10 @@ struct LineReader {
       unsafe readColumns(base, at: at, from: i, to: to, into: &start)
     case UInt8(ascii: "\t"):
       guard unsafe readTabbed(base, at: at, from: i &+ 1, to: to, into: &start) else { return }
+    case UInt8(ascii: "-"), UInt8(ascii: "["):
+      guard let found = unsafe LineReader.findLevel(base, from: i, to: to) else { return }
+      (start.layout, start.level) = (.columns, found.level)
+      start.messageOffset = found.message &- at
     default: return
     }
     start.stamp = stamp

@@ -199,7 +199,7 @@ extension EventKind {
       1
     case .memberReportFailed, .memberUnhealthy, .memberState, .memberList, .healthyListChanged,
       .memberLookup, .membersAwaited, .membersUnreadable, .selfUnlisted, .strangerReported,
-      .portUnanswered, .connected, .registering, .listReceived, .springStarted:
+      .portUnanswered, .connected, .registering, .listReceived, .springStarting, .springStarted:
       2
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
       .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused:

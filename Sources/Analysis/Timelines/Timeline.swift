@@ -102,7 +102,7 @@ package struct Timeline: Sendable {
     var line = SourceLine(id: id, node: node, log: log, wait: options.wait(of: log))
     let zone = zones[Int(node.rawValue)]
     line.zone = zone.current?.minutes
-    line.zoneIsFixed = zone.isFixed
+    line.zoneIsFixed = zone.isFixed || !options.guessesZones
     line.zoneChanges = nodes.first { $0.id == node }?.zoneChanges ?? []
     lineOf[index] = Int32(lines.count)
     lines.append(line)

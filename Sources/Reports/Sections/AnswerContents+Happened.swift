@@ -202,14 +202,16 @@ extension AnswerContents {
     let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
     let told = ordered.grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
-      let advice = advice(isAsked || isSeen && first.goesOn ? first.advice : [])
+      // Applications log many slight errors of their own.
+      let isWeighty = isSeen && !report.hasOnlyApplications
+      let advice = advice(isAsked || isWeighty && first.goesOn ? first.advice : [])
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.goesOn ? since(first.interval.from) : time(of: alike),
         lines: [
           title(of: alike) + outcome(alike) + (isSeen ? pauses(in: alike) : Phrase()) + advice
         ] + why(first),
-        weight: isSeen ? .fault : weight, evidence: first.evidence)
+        weight: isWeighty ? .fault : weight, evidence: first.evidence)
     }
     // Of these no line says what they were about.
     let open = Set(report.open.compactMap(\.operation))

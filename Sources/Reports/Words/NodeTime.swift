@@ -60,7 +60,7 @@ struct NodeTime: Sendable {
       return isOver ? from : "\(from) –"
     }
     // A time of day alone would seem to be of the day in front of it.
-    if Undated.isTimeOfDay(to), !Undated.holds(interval.from ?? to) {
+    if Undated.isTimeOfDay(to), (interval.from ?? to) / 86_400_000 != to / 86_400_000 {
       return "\(from) – … \(second(to))"
     }
     let isSame = TimeText.isSameDay(interval.from ?? to, to, offsetMinutes: offset(to))

@@ -219,14 +219,15 @@ struct LogName: Hashable, Sendable {
   private static let parts = LineExpression(
     known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}(?:\.gz)?$)?|(start\.out|catalina\.out)"#
       + #"|(.*)(?=\.(?:gz|r|old|bak)$)|(.*))(.*)"#)
-  /// The set in front of its date, `yyyy-MM-dd` or `yyyyMMdd`, or of its number.
-  private static let dated = LineExpression(
-    known: #"(?s)(?|(.+?)[._-](?:\d{4}-\d\d-\d\d|20\d{6}(?!\d))|(.+)\.\d+$)"#)
+  /// Year, month and day, with or without a sign between them.
+  private static let day = #"(20\d\d)[._-]?([01]\d)[._-]?([0-3]\d)(?:\d\d){0,3}(?!\d)"#
+  /// The set in front of its date or of its number.
+  private static let dated = LineExpression(known: #"(?s)(?|(.+?)[._-]\#(day)|(.+)\.\d+$)"#)
 
   /// What browsers and Windows add to the name of a second file: it is of another node, or a copy.
   private static let counted = LineExpression(known: #"(?s).*?( ?\(\d+\))$"#)
 
-  private static let date = LineExpression(known: #"(?s).*?[._-](20\d\d)-?(\d\d)-?(\d\d)(?!\d)"#)
+  private static let date = LineExpression(known: #"(?s)(?:.*?[._-])??\#(day)"#)
 
   /// Midnight of the day that rotation wrote into the name of a file, as if in UTC; nil where it has none.
   static func day(of path: Path) -> Int64? {
