@@ -56,11 +56,11 @@ package struct NodeState: Sendable {
     /// Seconds in which something was written.
     var seconds: Int64 = 0
   }
-  /// Its access log was read.
   /// When the node, an application, began each of its starts.
   private(set) var launches: [Instant] = []
   /// When the last of them worked.
   private var lastUp = Instant.distantPast
+  /// Its access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
   /// Pushes say how many instances are published beside how many are delivered (2.1.1 and later).
