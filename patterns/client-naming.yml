@@ -186,7 +186,7 @@ patterns:
       - line: 'Grpc Connection is disconnect, skip current redo task'
   - id: client-naming.list
     says: {en: 'the list of a service changed or was renewed in this application', zh: '本应用中服务列表变化或刷新'}
-    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: .*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
+    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: (?!.*?"ip":"[^"]++".*?"port":\d).*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
     source: {class: 'EventDispatcher, HostReactor, ServiceInfoHolder, ServiceInfoUpdateService, InstancesDiffer', versions: 'all'}
     samples:
       - line: '[LISTENER] adding naming with DEFAULT to listener map'
@@ -198,6 +198,14 @@ patterns:
       - line: 'init new ips(12) service: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc -> value'
       - line: 'update task is stopped, service:DEFAULT_GROUP@@order-svc, clusters:DEFAULT'
       - line: 'Invoke event groupName: DEFAULT_GROUP, serviceName: DEFAULT_GROUP@@order-svc to Listener: com.alibaba.nacos.core.Handler'
+  - id: client-naming.new-instance
+    says: {en: 'this application was told of a new instance of a service', zh: '本应用得知某服务有了新实例'}
+    match: '^new ips\([^)]*+\) service: (?<service>\S++) .*?"ip":"(?<ip>[^"]++)".*?"port":(?<port>\d++).*$'
+    event: registered
+    source: {class: 'HostReactor, ServiceInfoHolder', versions: 'all'}
+    samples:
+      - line: 'new ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0}]'
+        fields: {service: 'DEFAULT_GROUP@@orders', ip: '10.0.1.21', port: '8080'}
   - id: client-naming.list-received
     says: {en: 'this application got a list with instances', zh: '本应用收到了非空的实例列表'}
     match: '^current ips:\((?!0\))[^)]*+\) service: (?<name>\S++).*$'

@@ -18,6 +18,16 @@ patterns:
     samples:
       - line: 'read Config Content failed. cause file doesn''t exist, file path: /tmp/nacos/cache/config/shop@@DEFAULT_GROUP@@_failover.'
       - line: 'cache/disk_cache.go:190 read Config Encrypted Data Key failed. cause file doesn''t exist, file path: /tmp/shop_failover.'
+  - id: client-others.go-no-cache
+    says: {en: 'the Go client has stored no lists of instances yet and asks the server, which is normal; NotLoadCacheAtStart: true silences this', zh: 'Go 客户端还没有实例列表的本地缓存，转而请求服务端，属于正常现象；设置 NotLoadCacheAtStart: true 可消除该日志'}
+    match: '^(?:cache/disk_cache\.go:\d{1,5}\s++)?read cacheDir:.* failed!err:open .*: (?:no such file or directory|The system cannot find the \w{4} specified\.)$'
+    harmless: true
+    source: {class: 'nacos-sdk-go disk_cache.go', versions: 'all'}
+    samples:
+      - line: 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: no such file or directory'
+      - line: 'cache/disk_cache.go:60 read cacheDir:cache\naming failed!err:open cache\naming: The system cannot find the path specified.'
+    refuses:
+      - 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: permission denied'
   - id: client-others.go-connected
     says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
     match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
@@ -102,12 +112,40 @@ patterns:
         fields: {name: 'demo.go'}
       - line: 'service key:%s was updated to:%sDEFAULT_GROUP@@demo.go{"dom":"","hosts":[{"ip":"10.0.0.10"}]}'
         fields: {name: 'demo.go'}
-  - id: client-others.go-naming
-    says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
-    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+  - id: client-others.go-registers
+    says: {en: 'this application registers an instance', zh: '本应用注册一个实例'}
+    match: '^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{(?=.*?"ip":"(?<ip>[^"]*+)")(?=.*?"port":(?<port>\d++))(?!.*"(?:enabled":false|weight":0[,}])).*$'
+    event: registering
     source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
     samples:
-      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10","port":8848}>'
+      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"port":8080,"ip":"10.0.0.10","weight":0.5,"enabled":true}>'
+        fields: {namespace: 'public', service: 'DEFAULT_GROUP@@demo.go', ip: '10.0.0.10', port: '8080'}
+    refuses:
+      - 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"enabled":false}>'
+      - 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":0}>'
+  - id: client-others.go-registers-unused
+    says: {en: 'the Go program registers an instance that is offline or has weight 0', zh: 'Go 程序注册的实例处于下线状态或权重为 0'}
+    match: '^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{.*"(?:enabled":false|weight":0[,}]).*$'
+    trouble:
+      severity: warning
+      about: service
+      lasting: true
+      unless: [registered]
+      title: {en: 'the Go program registers {service} offline or with weight 0, so callers do not get it', zh: 'Go 程序注册的 {service} 处于下线状态或权重为 0，调用方拿不到该实例'}
+      cause: {en: 'Go sends 0 and false for the fields of RegisterInstanceParam that the program does not set.', zh: 'RegisterInstanceParam 中未设置的字段，Go 会按 0 和 false 发送。'}
+      remedy: {en: 'Unless that is meant, set Enable: true, Healthy: true and Weight: 1 in RegisterInstanceParam.', zh: '若非有意如此，请在 RegisterInstanceParam 中设置 Enable: true、Healthy: true 和 Weight: 1。'}
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":1,"enabled":false}>'
+        fields: {namespace: 'public', service: 'demo.go'}
+      - line: 'register instance namespaceId:<dev>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":0,"enabled":true}>'
+        fields: {namespace: 'dev', service: 'demo.go'}
+  - id: client-others.go-naming
+    says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
+    match: '^(?:(?:batch register |modify |deregister )?instance namespaceId:<.*|register instance namespaceId:<(?!.*"port":\d).*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10"'
       - line: 'batch register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<[]>'
       - line: 'deregister instance namespaceId:<public>,serviceName:<demo.go> with instance:<10.0.0.10:8848@cluster-a>'
       - line: 'modify instance namespaceId:<public>,serviceName:<demo.go> with instance:<10.0.0.10:8848@cluster-a>'

@@ -11,7 +11,7 @@ patterns:
       - line: 'Endpoint ID ''nacos-config'' contains invalid characters, please migrate to a valid format.'
   - id: client-spring.registration
     says: {en: 'a Spring Cloud application registers itself, or takes itself out', zh: 'Spring Cloud 应用注册或注销自身'}
-    match: '^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )\S++ (?:\S++ )?\S++ (?:de-)?register finished)$'
+    match: '^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, \S++ (?:\S++ )?\S++ de-register finished)$'
     source: {class: 'InetIPv6Utils, NacosAutoServiceRegistration, NacosServiceRegistry, NacosDiscoveryHeartBeatPublisher, GatewayLocatorHeartBeatPublisher', versions: 'all'}
     samples:
       - line: 'De-registering from Nacos Server now...'
@@ -20,9 +20,17 @@ patterns:
       - line: 'Registration disabled.'
       - line: 'Start nacos gateway locator heartBeat task scheduler.'
       - line: 'Start nacos heartBeat task scheduler.'
-      - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 register finished'
-      - line: 'nacos registry, orders 10.0.1.21:8080 register finished'
       - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 de-register finished'
+  - id: client-spring.registered
+    says: {en: 'a Spring Cloud application has registered itself', zh: 'Spring Cloud 应用已完成注册'}
+    match: '^nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )(?:\S++ )?(?<service>\S++) (?<ip>\S+):(?<port>\d{1,5}) register finished$'
+    event: registered
+    source: {class: 'NacosServiceRegistry', versions: 'all'}
+    samples:
+      - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 register finished'
+        fields: {service: 'orders', ip: '10.0.1.21', port: '8080'}
+      - line: 'nacos registry, orders 10.0.1.21:8080 register finished'
+        fields: {service: 'orders', ip: '10.0.1.21', port: '8080'}
     refuses:
       - 'nacos registry, orders 192.168.56.1:8080 register finished'
       - 'nacos registry, orders 172.24.16.1:8080 register finished'

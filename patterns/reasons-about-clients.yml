@@ -560,6 +560,8 @@ patterns:
     reason: '^.*"(?<name>https?://[^/\s"]{3,120})/nacos/v\d/[^"\s]{0,400}": (?:context deadline exceeded|dial tcp \S{3,80}: i/o timeout|net/http: (?:request canceled|TLS handshake timeout))'
     trouble:
       severity: critical
+      unless: [reconnected]
+      follows: [reasons-others.own-host]
       title: {en: '{name} does not answer the Go program in time', zh: '{name} 未及时响应 Go 程序'}
       cause: {en: 'A firewall or security group drops the packets, or the server is paused.', zh: '防火墙或安全组丢弃了数据包，或服务端停顿。'}
       remedy: {en: 'Try from the host or container of the program: curl -m 5 -i {name}/nacos/. If that hangs, open ports 8848 and 9848. If it answers, raise TimeoutMs in ClientConfig and check the CPU of the server.', zh: '在程序所在主机或容器中测试 curl -m 5 -i {name}/nacos/。若卡住，开放 8848 和 9848 端口；若有响应，增大 ClientConfig 的 TimeoutMs，并检查服务端 CPU。'}
@@ -691,9 +693,9 @@ patterns:
     reason: '^.*(?:UnknownHostException: |Illegal character in authority at index \d{1,3}: \w{1,10}://)(?!\$\{MYSQL)(?<name>\$\{[\w.-]{1,80}\})'
     trouble:
       severity: critical
-      title: {en: 'an address still holds a placeholder', zh: '地址中仍有未替换的占位符'}
+      title: {en: 'an address still holds the placeholder {name}', zh: '地址中仍有未替换的占位符 {name}'}
       cause: {en: 'Nothing gave {name} a value before the client connected.', zh: '客户端连接之前，{name} 没有得到取值。'}
-      remedy: {en: 'Set that variable in the environment of the process, or in the local bootstrap.yml or application.yml. The address of Nacos cannot come from Nacos itself.', zh: '在进程的环境变量或本地的 bootstrap.yml、application.yml 中设置该变量。Nacos 的地址不能来自 Nacos 中的配置。'}
+      remedy: {en: 'Give it a value: in the environment of the process, in the local bootstrap.yml or application.yml, or in a configuration that the application loads. If it is the address of Nacos, it cannot come from Nacos.', zh: '为它赋值：可在进程的环境变量、本地的 bootstrap.yml、application.yml 或应用加载的配置中设置。若它是 Nacos 的地址，则不能来自 Nacos 中的配置。'}
     source: {class: 'any client', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: ${REGISTRY_HOST}'

@@ -398,7 +398,7 @@ patterns:
       - line: 'curl: (52) Empty reply from server'
   - id: reasons-config-start.port-in-use
     says: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}
-    reason: '^.*(?:PortInUseException: Port (?<port>\d{1,5}) is already in use|BindException: Address in use|listening on port \d{1,5} or configure this application)'
+    reason: '^.*(?:PortInUseException: Port (?<port>\d{0,2}848) is already in use|BindException: Address in use|listening on port \d{0,2}848 or configure this application)'
     trouble:
       severity: critical
       title: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}

@@ -164,17 +164,18 @@ patterns:
       - line: 'cn.dev33.satoken.exception.NotWebContextException: 非 web 上下文无法获取 HttpServletRequest'
   - id: reasons-java-login.ruoyi-token
     says: {en: 'the gateway of RuoYi refuses a request without a valid login', zh: 'RuoYi 网关拒绝了没有有效登录的请求'}
-    reason: '^.*(?:令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)'
+    reason: '^.*(?:\[鉴权异常处理\]|令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)'
     trouble:
-      severity: warning
+      severity: notice
       title: {en: 'the gateway of RuoYi refuses a request without a valid login', zh: 'RuoYi 网关拒绝了没有有效登录的请求'}
       cause: {en: 'The token is missing or has expired, or gateway and ruoyi-auth use different Redis databases.', zh: '令牌缺失或过期，或网关与 ruoyi-auth 连接了不同的 Redis 库。'}
       remedy: {en: 'Log in again. If it fails at once, compare spring.redis in ruoyi-gateway-dev.yml and ruoyi-auth-dev.yml. Paths without a login belong in security.ignore.whites.', zh: '重新登录。若立即失败，核对 ruoyi-gateway-dev.yml 与 ruoyi-auth-dev.yml 中的 spring.redis。无需登录的路径写入 security.ignore.whites。'}
     source: {class: 'RuoYi', versions: 'all'}
     samples:
-      - line: '[鉴权异常处理]请求路径:/system/menu/getRouters,错误信息:令牌不能为空'
-      - line: '[鉴权异常处理]请求路径:/system/user/list,错误信息:令牌已过期或验证不正确！'
-      - line: '[鉴权异常处理]请求路径:/system/user/list,错误信息:登录状态已过期'
+      - line: '[鉴权异常处理]请求路径:/system/menu/getRouters'
+      - line: '错误信息:令牌不能为空'
+      - line: '错误信息:令牌已过期或验证不正确！'
+      - line: '错误信息:登录状态已过期'
       - line: '令牌验证失败'
   - id: reasons-java-login.ruoyi-inner
     says: {en: 'a service of RuoYi refuses a call that did not come from another service', zh: 'RuoYi 服务拒绝了非内部来源的调用'}

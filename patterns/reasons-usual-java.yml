@@ -75,7 +75,7 @@ patterns:
       severity: critical
       title: {en: 'two versions of one library are in the program: {name} is missing', zh: '程序中同一依赖有两个版本，缺少 {name}'}
       cause: {en: 'One part was made for a newer version than the one that is loaded. With names such as SDK_GRPC_PORT_DEFAULT_OFFSET it is nacos-api together with a different version of nacos-client.', zh: '某个部分需要的版本比实际加载的新。类似 SDK_GRPC_PORT_DEFAULT_OFFSET 时，是 nacos-api 与 nacos-client 版本不一致。'}
-      remedy: {en: 'The first line of the stack names the library. For Nacos remove nacos-api and nacos-common from the pom: nacos-client brings both.', zh: '堆栈第一行指出了是哪个库。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。'}
+      remedy: {en: 'The first line of the stack names the library: find its versions with mvn dependency:tree, and keep one. If it is Nacos, remove nacos-api and nacos-common from the pom: nacos-client brings both.', zh: '堆栈第一行指出了是哪个库：用 mvn dependency:tree 找出它的各个版本，只保留一个。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。'}
       see: https://github.com/alibaba/nacos/issues/10582
     source: {class: 'JVM', versions: 'all'}
     samples:

@@ -527,3 +527,46 @@ patterns:
       - line: 'http://reg.example:8848/nacos/v1/console/health/readiness returns 000'
       - line: 'Nacos server doesn''t get ready within 180 seconds. Initialization failed.'
       - line: 'wait-for-it.sh: timeout occurred after waiting 60 seconds for reg:8848'
+  - id: reasons-work.own-refusal
+    says: {en: 'the application refused a request by a rule of its own', zh: '应用按自己的业务规则拒绝了请求'}
+    reason: '^.*(?<![\w.$])(?!(?:org\.(?:springframework|apache)|com\.(?:alibaba|google|netflix)|java|io)\.)(?:[a-z]\w{0,40}+\.){2,8}(?<name>(?:Business|Biz\w{0,20}|Service|Unauthorized|Forbidden|BadRequest)Exception: (?!.{0,400}[Nn]acos)[^\]]{1,90}+)(?![^\]])'
+    trouble:
+      severity: notice
+      title: {en: 'the application refused a request by a rule of its own ({name})', zh: '应用按自己的业务规则拒绝了请求（{name}）'}
+      cause: {en: 'The exception is one of the application, not of Nacos or a library.', zh: '该异常来自应用自身，与 Nacos 或依赖库无关。'}
+      remedy: {en: 'If the request should have worked, search the code of the application for this text.', zh: '若该请求本应成功，请在应用代码中搜索这段文字。'}
+    source: {class: 'any application', versions: 'all'}
+    samples:
+      - line: 'com.shop.common.BusinessException: the shelf is empty'
+        fields: {name: 'BusinessException: the shelf is empty'}
+      - line: 'threw exception [Request processing failed; nested exception is com.shop.BizIllegalException: sold out] with root cause'
+        fields: {name: 'BizIllegalException: sold out'}
+      - line: 'com.shop.ServiceException: wrong password'
+        fields: {name: 'ServiceException: wrong password'}
+      - line: 'com.shop.UnauthorizedException: not logged in'
+        fields: {name: 'UnauthorizedException: not logged in'}
+      - line: 'com.shop.ForbiddenException: not your order'
+        fields: {name: 'ForbiddenException: not your order'}
+      - line: 'com.shop.BadRequestException: no such item'
+        fields: {name: 'BadRequestException: no such item'}
+    refuses:
+      - 'org.springframework.web.ServiceException: x'
+      - 'org.apache.shiro.authz.UnauthorizedException: x'
+      - 'com.alibaba.csp.ServiceException: x'
+      - 'com.google.protobuf.ServiceException: x'
+      - 'com.netflix.client.ServiceException: x'
+      - 'java.rmi.ServiceException: x'
+      - 'io.minio.errors.ServiceException: x'
+      - 'com.shop.ServiceException: cannot read from Nacos'
+  - id: reasons-work.dubbo-extension-twice
+    says: {en: 'two libraries bring the same extension of Dubbo', zh: '两个依赖库提供了同名的 Dubbo 扩展'}
+    reason: '^.*Duplicate extension \S{1,200} name (?<name>\S{1,60}) on '
+    trouble:
+      severity: notice
+      title: {en: 'two libraries bring the extension {name} of Dubbo', zh: '两个依赖库都提供了 Dubbo 扩展 {name}'}
+      cause: {en: 'An old library of com.alibaba stands beside one of org.apache.dubbo.', zh: 'com.alibaba 的旧依赖与 org.apache.dubbo 的依赖并存。'}
+      remedy: {en: 'The line names both classes. Find their libraries with mvn dependency:tree, and remove the older one.', zh: '日志中列出了两个类。用 mvn dependency:tree 找到对应的依赖，去掉较旧的那个。'}
+    source: {class: 'ExtensionLoader of Dubbo', versions: 'all'}
+    samples:
+      - line: '[DUBBO] Duplicate extension org.apache.dubbo.registry.RegistryFactory name nacos on org.apache.dubbo.A and com.alibaba.dubbo.A'
+        fields: {name: 'nacos'}

@@ -385,16 +385,20 @@ patterns:
       - line: 'java.io.IOException: Too many open files'
   - id: reasons.web-port-taken
     says: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
-    reason: '^.*Port (?!\d{0,2}848\b)(?<port>\d{1,5}) was already in use'
+    reason: '^.*(?:Port|listening on port) (?!\d{0,2}848\b)(?<port>\d{1,5}) (?:(?:was|is) already in use|or configure this application)'
     trouble:
       severity: critical
       follows: [reasons.port-taken]
       title: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
       cause: {en: 'An earlier run of the program is still there, or another program uses the port. 8080 is the default of Spring Boot, and also of the console of Nacos 3.x.', zh: '该程序上次启动的进程仍在运行，或端口被其他程序占用。8080 是 Spring Boot 的默认端口，也是 Nacos 3.x 控制台的默认端口。'}
-      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). Stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano），结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
+      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Web server failed to start. Port 8080 was already in use.'
+        fields: {port: '8080'}
+      - line: 'org.springframework.boot.web.server.PortInUseException: Port 8080 is already in use'
+        fields: {port: '8080'}
+      - line: 'Identify and stop the process that''s listening on port 8080 or configure this application to listen on another port.'
         fields: {port: '8080'}
     refuses:
       - 'Web server failed to start. Port 8848 was already in use.'

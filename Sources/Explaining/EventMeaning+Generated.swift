@@ -291,6 +291,10 @@ not: ("that the start works", "不能证明启动成功"))
       return EventMeaning(
 ("this start of the program worked", "程序的这次启动已成功"),
 not: ("that it reaches Nacos, or got its configurations", "不能证明它连上了 Nacos，或读到了配置"))
+    case .registered:
+      return EventMeaning(
+("Nacos has accepted an instance with that address", "Nacos 已接受该地址的实例"),
+not: ("that other hosts can reach it", "不能证明其他主机能访问该地址"))
     case .configFetched:
       return EventMeaning(
 ("a client asked this node for that configuration", "客户端向本节点请求了该配置"),

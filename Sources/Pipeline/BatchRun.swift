@@ -38,6 +38,7 @@ package struct BatchRun {
       discovery.sortApplications { probe.verdict(on: $0).writer }
     }
     discovery.setAsideUndated { probe.kind(of: $0) }
+    for i in discovery.nodes.indices { LastDays.find(of: &discovery.nodes[i].streams) }
     if plan.leavesOutOlder, plan.since == nil, plan.until == nil { discovery.leaveOutOlder() }
     self.init(plan, patterns, discovery, input, &probe, tracing: subject, telling: eventLog)
   }
@@ -77,8 +78,11 @@ package struct BatchRun {
     }
     var setup = Setup(plan, discovery)
     setup.options.deliversAll = isShown
+    // A time of day alone is not compared with an epoch.
+    let isDated = !logs.joined().contains { $0.stream.files.contains(where: \.reading.isUndated) }
     setup.options.guessesZones =
-      !readsClients || discovery.nodes.count == 1 || discovery.nodes.allSatisfy { $0.zone != nil }
+      !readsClients || discovery.nodes.count == 1 && isDated
+      || discovery.nodes.allSatisfy { $0.zone != nil }
     for i in logs.indices {
       for step in logs[i].first?.steps ?? [] { setup.nodes[i].pass(step.setting) }
     }

@@ -4,13 +4,13 @@ import Testing
 
 @Suite("Directories of applications")
 struct ApplicationDirectoryTests {
-  private static func line(_ time: String, _ level: String, _ logger: String, _ text: String)
+  static func line(_ time: String, _ level: String, _ logger: String, _ text: String)
     -> String
   {
     "\(time).123 [main] \(level) \(logger) - [run,61] - \(text)\n"
   }
 
-  private static func connects(at time: String) -> String {
+  static func connects(at time: String) -> String {
     line(
       time, "INFO ", "c.a.n.c.r.client",
       "[RpcClientFactory] create a new rpc client of shelf_config-0")
@@ -21,13 +21,13 @@ struct ApplicationDirectoryTests {
       + "java.lang.IllegalArgumentException: Could not resolve placeholder 'shelf.path' in value \"${shelf.path}\"\n"
   }
 
-  private static func starts(at time: String) -> String {
+  static func starts(at time: String) -> String {
     line(
       time, "INFO ", "c.s.ShopApplication",
       "Started ShopApplication in 9.5 seconds (JVM running for 10.1)")
   }
 
-  private static func answer(_ files: [String: String]) throws -> String {
+  static func answer(_ files: [String: String]) throws -> String {
     try Scratch.with { folder in
       for (name, text) in files {
         let file = folder.appendingPathComponent(name)
@@ -171,7 +171,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("1 node of Nacos"))
   }
 
-  private static func launches(at time: String) -> String {
+  static func launches(at time: String) -> String {
     line(time, "INFO ", "c.s.ShopApplication", "The following profiles are active: dev")
   }
 
@@ -258,6 +258,39 @@ struct ApplicationDirectoryTests {
     ]
     .map { "\(date)09:00:05.123-[desk][sys]--\($0) 7 --- [main] \($1) : \($2)\n" }
     #expect(try Self.answer(["shop/spring.log": log.joined()]).contains("an error: nacos leans"))
+  }
+
+  @Test(
+    "A file gets the day of another log that was written at its moments",
+    arguments: ["17:00:04", "17:00:30"])
+  func foundDay(_ time: String) throws {
+    let answer = try Self.answer([
+      "shop/info.2024-05-02.log": Self.connects(at: time),
+      "shop/info.2024-05-03.log": Self.connects(at: "08:00:00") + Self.starts(at: "08:00:10"),
+      "shop/error.log": Self.fails(at: "17:00:05"),
+    ])
+    #expect(answer.contains("2024-05-02 17:00:05") == (time == "17:00:04"))
+    #expect(answer.contains("TO CHECK") == (time != "17:00:04"))
+  }
+
+  @Test("A day that fits by chance, or no better than another, is not taken", arguments: [1, 2])
+  func noDay(_ days: Int) throws {
+    let busy = (0..<600).map { Self.connects(at: "17:\($0 / 12 + 10):\($0 % 12 * 4 + 10)") }
+    let log = days == 1 ? busy.joined() : Self.connects(at: "17:20:10")
+    var files = ["shop/error.log": Self.fails(at: "17:20:10")]
+    for day in 1...days { files["shop/info.2024-05-0\(day).log"] = log + "day \(day)\n" }
+    #expect(try Self.answer(files).contains("since 17:20:10"))
+  }
+
+  @Test("Times of day are not moved by the epoch in the id of a connection")
+  func noZone() throws {
+    let connected =
+      "[a1] Success to connect a server [10.0.0.7:8848], connectionId = 1714611600123_10.0.0.1_5"
+    let answer = try Self.answer([
+      "shop/info.2024-05-02.log": Self.line("09:00:00", "INFO ", "c.a.n.c.r.client", connected),
+      "shop/error.2024-05-02.log": Self.fails(at: "08:00:05") + Self.fails(at: "17:00:05"),
+    ])
+    #expect(!answer.contains("+08:00") && answer.contains("17:00:05"))
   }
 
   @Test("An error of an unknown day may be older than the last start")

@@ -258,6 +258,9 @@ spring-starting:
 spring-started:
   proves: {en: 'this start of the program worked', zh: '程序的这次启动已成功'}
   not: {en: 'that it reaches Nacos, or got its configurations', zh: '不能证明它连上了 Nacos，或读到了配置'}
+registered:
+  proves: {en: 'Nacos has accepted an instance with that address', zh: 'Nacos 已接受该地址的实例'}
+  not: {en: 'that other hosts can reach it', zh: '不能证明其他主机能访问该地址'}
 list-received:
   proves: {en: 'this application got a list with instances of that service', zh: '本应用收到了该服务的非空实例列表'}
   not: {en: 'that the list is complete, or that the instances answer', zh: '不能证明列表完整，也不能证明实例可访问'}

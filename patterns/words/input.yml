@@ -325,6 +325,9 @@ ErrorWords:
   dayUnknown:
     en: 'Its line has no date, so this may be over: see when its file was last written. If not:'
     zh: '该行没有日期，问题可能已经消失：请查看其文件的最后修改时间。否则：'
+  untried:
+    en: 'It was not logged again, but no line shows that it was mended. If it was not:'
+    zh: '之后没有再出现，但也没有日志表明已经修复。若未修复：'
   endedEarlier:
     en: 'The logs of {node} end more than a day before the others, so this may be over. If not:'
     zh: '{node} 的日志比其他日志早结束一天以上，问题可能已经消失。否则：'

@@ -58,8 +58,8 @@ package struct NodeState: Sendable {
   }
   /// When the node, an application, began each of its starts.
   private(set) var launches: [Instant] = []
-  /// When the last of them worked.
-  private var lastUp = Instant.distantPast
+  /// When those of them that worked were over.
+  private var launched: [Instant] = []
   /// Its access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
@@ -162,9 +162,22 @@ package struct NodeState: Sendable {
     stopping.contains { moment < $0.at && $0.at < born } && givingUp.contains { $0.at > born }
   }
 
+  /// Whether the last start of the application worked, and it was stopped before `moment`, on a day that no file names.
+  func ranAndStopped(before moment: Instant) -> Bool {
+    guard let up = launched.last, let stop = stopping.last?.at else { return false }
+    return launches.last ?? up <= up && up <= stop && stop < moment
+      && Undated.holds(stop.milliseconds)
+  }
+
+  /// Whether the application had begun a start at `moment`, and not yet come up.
+  func isLaunching(at moment: Instant) -> Bool {
+    guard let launch = launches.last(where: { $0 <= moment }) else { return false }
+    return !launched.contains { launch <= $0 && $0 <= moment }
+  }
+
   /// Whether the application began a start behind `moment` that worked, or has ended.
   func wasLaunched(behind moment: Instant) -> Bool {
-    let outcome = max(lastUp, stopping.last?.at ?? .distantPast)
+    let outcome = max(launched.last ?? .distantPast, stopping.last?.at ?? .distantPast)
     // A start reads its configurations just before it says that it begins.
     let end = min(stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + 10_000)
     return launches.contains { end < $0 && $0 < outcome }
@@ -229,7 +242,7 @@ package struct NodeState: Sendable {
     case .springStarting:
       launches.append(event.at)
       lastStop = nil
-    case .springStarted: lastUp = max(lastUp, event.at)
+    case .springStarted: launched.append(event.at)
     case .shellOnWindows: triedShellOnWindows = true
     case .nodeStopping:
       starting = nil

@@ -29,7 +29,7 @@ extension LoggedErrorRules {
     var kept: [Finding] = []
     var places: [Kind: Int] = [:]
     var grave: Set<String> = []
-    for var error in errors.map({ atEnd($0, world) }) {
+    for var error in withoutExplainedStarts(errors.map { atEnd($0, world) }) {
       guard let logged = error.logged else { continue }
       let isOfStart =
         logged.excuses.contains(.starting) && starts.explain(error) || starts.isOfEnd(error, logged)
@@ -63,7 +63,7 @@ extension LoggedErrorRules {
       grave.insert(logged.pattern)
       if isTold { continue }
       let kind = Kind(
-        title: logged.title.en + logged.shape + (logged.endOfStart ?? ""), node: error.affected,
+        title: logged.title.en + logged.shape + logged.particulars, node: error.affected,
         key: error.key,
         subject: error.subject)
       // A few lines of today do not go on with what an earlier process suffered, nor does a start that fails after one that worked.
@@ -180,9 +180,11 @@ extension LoggedErrorRules {
     let isCutOff =
       logged.isRepeated && toMidnight <= logged.rhythm
       && state.end(of: log) < error.ended + toMidnight
-    if isRestarted
-      || !isCutOff && silence > (isAtBeginning ? min(logged.rest, 2 * settling) : logged.rest)
-    {
+    let isSilent =
+      !isCutOff && silence > (isAtBeginning ? min(logged.rest, 2 * settling) : logged.rest)
+    if isSilent, !isRestarted, isUntried(error, logged, state) {
+      error.logged?.doubt = ErrorWords.untried
+    } else if isRestarted || isSilent {
       error.healed = true
       return error
     }
@@ -202,8 +204,13 @@ extension LoggedErrorRules {
     let mayBeOlder = isBesideStart && state.lastStop == nil
     if mayBeOlder { error.logged?.doubt = ErrorWords.mayBeOlder(node: "{node}") }
     // A log is rotated only when it is written again: error.log may be days older than the info.log beside it.
-    if logged.isApartFromStarts, !logged.isSlight, Undated.isTimeOfDay(error.ended.milliseconds) {
-      error.logged?.doubt = ErrorWords.dayUnknown
+    if logged.isApartFromStarts, Undated.isTimeOfDay(error.ended.milliseconds) {
+      // Nobody wrote it on the day of that info.log.
+      if state.ranAndStopped(before: error.began - settling) {
+        error.healed = true
+        return error
+      }
+      if !logged.isSlight { error.logged?.doubt = ErrorWords.dayUnknown }
     }
     if isUnwitnessed, hasStarted { error.logged?.doubt = ErrorWords.unwitnessed }
     if isDated, !Undated.holds(world.now.milliseconds), world.now - last > OpenEnds.longAgo {
@@ -215,6 +222,15 @@ extension LoggedErrorRules {
       error.verdict = min(error.verdict, .likely)
     }
     return error
+  }
+
+  /// Whether the last run of an application logged a grave fault that comes only with a start or a request: then silence may only
+  /// mean that nobody tried again.
+  private static func isUntried(_ error: Finding, _ logged: LoggedFault, _ state: NodeState) -> Bool
+  {
+    logged.isOfClient && error.severity == .critical && logged.isExplained
+      && !logged.excuses.contains(.reconnected) && error.measured["count"] ?? 1 <= 5
+      && state.launches.last.map { $0 <= error.began } == true
   }
 
   /// What is one finding: two patterns that say the same are one as well.
@@ -299,9 +315,11 @@ extension LoggedErrorRules {
     func explain(of node: NodeID, from: Instant, to: Instant) -> Bool {
       guard !node.isNone else { return false }
       let state = world.state(of: node)
+      // A stop begins just before its first line, unless it ends a start: then what stands before it is the reason.
+      let early: Int64 = state.isLaunching(at: from) ? -1 : 1_000
       let isOfKnown =
         state.started.contains { from >= $0.at - NodeState.longestStart && to <= $0.at + settling }
-        || isStopping(node, from: from + 1_000, to: to)
+        || isStopping(node, from: from + early, to: to)
       // A start that is not over, or of which the log does not tell the end.
       return isOfKnown
         || state.born > .distantPast && !state.hasComeUp && from >= state.born - 1_000

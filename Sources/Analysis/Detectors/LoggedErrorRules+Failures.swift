@@ -8,6 +8,20 @@ extension LoggedErrorRules {
   /// Of the errors of one pattern and reason on a node so many are asked whether they explain another.
   private static let mostAlike = 8
 
+  /// The errors without the lines that only say that an earlier start of an application failed, where an error just before says more.
+  static func withoutExplainedStarts(_ errors: [Finding]) -> [Finding] {
+    let reasons = Dictionary(
+      grouping: errors.filter {
+        $0.logged.map { $0.isOfClient && $0.isError && $0.isGrave && !$0.isBareEndOfStart } == true
+      }, by: \.affected)
+    return errors.filter { error in
+      guard error.healed == true, error.logged?.isBareEndOfStart == true else { return true }
+      return reasons[error.affected]?.contains {
+        $0.began <= error.ended + moment && error.began <= $0.ended + moment
+      } != true
+    }
+  }
+
   /// One error for each failure: the one that explains the others, and is as grave as they are.
   static func told(_ errors: [Finding]) -> [Finding] {
     let asked = Dictionary(grouping: errors.indices) { errors[$0].affected }.mapValues { places in
@@ -57,7 +71,9 @@ extension LoggedErrorRules {
   private static func explains(_ one: Finding, _ error: Finding) -> Bool {
     guard let own = one.logged, let other = error.logged, !own.follows(other) else { return false }
     // The same line with its reason, and a line with the reason that stands alone; what is over tells nothing of what goes on.
-    let isSame = own.pattern == other.pattern
+    // Lines that no pattern knows are not the same, but pasted ones may be the pieces of one.
+    let isSame =
+      own.pattern == other.pattern && (own.pattern != LoggedFault.unknown || other.isPasted)
     let isAsLate = one.healed != true || error.healed == true
     if own.isExplained, isAsLate,
       other.isExplained ? other.isReason && !own.isReason && own.cause == other.cause : isSame

@@ -81,15 +81,26 @@ package struct LoggedErrorRules: Detector {
         let isShort = spells.open[key].map { event.at - $0.episode.began <= apart } == true
         if isShort { spells.open[key] = nil } else { spells.heal(key, by: Citation(event)) }
       }
+    case .registered:
+      // Who could not reach an instance may have called it while that was restarted.
+      guard !event.instance.isNone else { return }
+      let address = world.names.text(world.names.address(event.instance))
+      for (key, _, spell) in spells.open.values
+      where spell.event.log == .client && spell.unreached == address {
+        spells.heal(key, by: Citation(event))
+      }
+    case .registering:
+      for key in open(on: event.node, unless: .registered)
+      where spells.open[key]?.note.event.service == event.service {
+        spells.heal(key, by: Citation(event))
+      }
     case .snapshotLoaded:
       guard event.flags.contains(.ok) else { return }
-      for key in open(on: event.node, unless: .filled) { spells.heal(key, by: Citation(event)) }
+      heal(unless: .filled, by: event)
     case .connected:
       // Servers connect to each of the others.
       guard event.log == .client else { return }
-      for key in open(on: event.node, unless: .reconnected) {
-        spells.heal(key, by: Citation(event))
-      }
+      heal(unless: .reconnected, by: event)
     case .springStarted:
       guard event.log == .client else { return }
       withStarts.insert(event.evidence.source)
@@ -112,6 +123,11 @@ package struct LoggedErrorRules: Detector {
     // What a start or a stop explains is over with it.
     default: for key in open(on: event.node) { spells.close(key) }
     }
+  }
+
+  /// Ends the errors of the node that have this excuse.
+  private mutating func heal(unless excuse: Fault.Excuse, by event: Event) {
+    for key in open(on: event.node, unless: excuse) { spells.heal(key, by: Citation(event)) }
   }
 
   private mutating func note(_ event: Event, _ world: World) {
@@ -214,10 +230,12 @@ package struct LoggedErrorRules: Detector {
     else { return nil }
     // Of lines without any time nobody knows how long they went on: people paste one of many.
     let isPasted = Undated.isOrder(episode.began.milliseconds)
-    // A last resort guesses from the message of a server, and a mistake in the code below it refutes that guess.
+    // A last resort guesses from the message: a mistake in the code below it refutes that guess, and an application knows its own code.
     let isBug =
-      spell.event.log.isOfServer && !isPasted
-      && spell.fields[LoggedFields.text].map { FailureText.Family(of: $0) == .bug } == true
+      !isPasted
+      && (spell.event.log.isOfServer
+        ? spell.fields[LoggedFields.text].map { FailureText.Family(of: $0) == .bug } == true
+        : spell.fields[LoggedFields.place] != nil && spell.fields[LoggedFields.inNacos] == nil)
     let why = spell.reason.map { patterns[PatternIndex($0)] }
       .flatMap {
         isBug && $0.trouble?.isWrapper == true && $0.trouble?.severity == .notice ? nil : $0

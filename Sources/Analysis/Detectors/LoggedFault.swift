@@ -1,6 +1,7 @@
 /// What the pattern of a line says of the fault that it tells of, in the words of a rule.
 package struct LoggedFault: Sendable {
   static let unknown = "unknown"
+  private static let startFailed = "reasons.start-failed"
   /// The id of the pattern; `unknown` where there is none.
   package let pattern: String
   /// Whether its lines tell why something failed, and not what.
@@ -146,7 +147,18 @@ package struct LoggedFault: Sendable {
   }
 
   /// The exception that ended a start, where no pattern knows it: it says more than that the line does not say why.
-  var endOfStart: String? { cause == "reasons.start-failed" ? places[LoggedFields.innermost] : nil }
+  private var endOfStart: String? {
+    cause == Self.startFailed ? places[LoggedFields.innermost] : nil
+  }
+
+  /// Whether it says that a start failed, and nothing else.
+  var isBareEndOfStart: Bool { cause == Self.startFailed && endOfStart == nil }
+
+  /// What parts it from others of its title: the exception that ended a start, and what the title of an application's error names.
+  var particulars: String {
+    let named = isOfClient && !isPasted ? Fault.Text(title).places : []
+    return endOfStart ?? named.compactMap { places[$0] }.joined()
+  }
 
   private var says: Bilingual {
     if endOfStart != nil { return ErrorWords.notStarted(exception: "{innermost}") }

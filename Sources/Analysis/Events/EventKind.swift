@@ -163,6 +163,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case springStarting = "spring-starting"
   /// Spring Boot says that its program has started.
   case springStarted = "spring-started"
+  /// An application has registered itself, or was told of a new instance. service, instance; the line names no namespace.
+  case registered
 
   // Configurations
   /// A client fetched one. peer = its ip, name = a `FetchedConfig`, a = the status where the line has one.

@@ -57,7 +57,9 @@ extension Extractor {
     by record: Record, like key: UInt64, _ reason: ScannedBatch.Match?,
     _ found: borrowing ScannedBatch, _ buffer: Span<UInt8>, _ names: Names
   ) -> NameID {
-    let key = key ^ UInt64(truncatingIfNeeded: reason?.pattern ?? -1)
+    var key = key ^ UInt64(truncatingIfNeeded: reason?.pattern ?? -1)
+    // An application logs all its failed requests with one message.
+    if kind == .client { key ^= Interner.hash(Extractor.place(of: record, in: buffer).utf8.span) }
     if let known = firstTexts[key] { return known }
     let isFull = firstTexts.count >= Extractor.mostTexts
     let text = isFull ? "…" : Extractor.text(of: record, in: buffer)

@@ -140,15 +140,19 @@ extension RecordScanner {
   /// Whether a record is an error that no pattern explains, or says so in its words.
   private func mayBeFault(_ record: Record, _ pattern: Int32, in buffer: Span<UInt8>) -> Bool {
     if pattern >= 0, !plan.entries[Int(pattern)].isFaultAsError { return false }
-    // What an application logs of its own work is no business of ours, unless somebody asks.
+    if record.level.rawValue >= Record.Level.error.rawValue { return true }
+    // What an application warns of in its own work is no business of ours, unless somebody asks.
     if pattern < 0, kind == .client, !isAsked,
       Scan.find("nacos", in: buffer, range: record.bytes) == nil
     {
       return false
     }
-    if record.level.rawValue >= Record.Level.error.rawValue { return true }
     guard record.level == .warn || record.level == .none else { return false }
-    let text = (Int(record.message.start)..<Int(record.bytes.end)).map { buffer[$0] }
+    var text = (Int(record.message.start)..<Int(record.bytes.end)).map { buffer[$0] }
+    // Dubbo ends each warning with an "error code".
+    if let footer = Scan.find(", dubbo version: ", in: text.span) {
+      text.removeSubrange(footer..<(text[footer...].firstIndex(of: 10) ?? text.count))
+    }
     return FailureText.tellsFailure(text[...])
   }
 

@@ -17,6 +17,8 @@ package struct Fault: Equatable, Sendable {
     case reconnected
     /// The application got instances of the service that the line names, or the node its copy of all: it is over then.
     case filled
+    /// The application registers the service that the line names once more, without the fault: it is over then.
+    case registered
   }
 
   /// A text in both languages.

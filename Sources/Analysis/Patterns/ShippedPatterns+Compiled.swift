@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-0c70239dad0ba268ee06bb1dfddb5b3730e34fd68f175a9e475a9fc038750cd8
-5 3060 
+25d431e28c201bcad66f23843e57712215efcb3a9903fac1f1de83c449218bcb
+5 3067 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -2271,12 +2271,22 @@ the list of a service changed or was renewed in this application
 本应用中服务列表变化或刷新
 patterns/client-naming.yml
 
-^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: .*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$
+^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: (?!.*?"ip":"[^"]++".*?"port":\d).*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$
 
 0 0 1 25 0 0 155 
 Invoke event groupName: [LISTENER] adding [LISTENER] removing failover-mode: init new ips(modified ips(new ips(removed ips(update task is stopped, service:
 9 0 24 24 0 0 24 18 24 0 0 42 20 24 0 0 62 15 24 0 0 77 13 24 0 0 90 13 24 0 0 103 8 24 0 0 111 12 24
 0 0 123 32 24 0 0 0 0 0 0 0 
+client-naming.new-instance
+this application was told of a new instance of a service
+本应用得知某服务有了新实例
+patterns/client-naming.yml
+registered
+^new ips\([^)]*+\) service: (?<service>\S++) .*?"ip":"(?<ip>[^"]++)".*?"port":(?<port>\d++).*$
+service ip port
+1 2 3 0 0 1 25 0 0 19 
+new ips() service: 
+1 0 8 8 11 8 0 0 0 0 0 
 client-naming.list-received
 this application got a list with instances
 本应用收到了非空的实例列表
@@ -2427,6 +2437,16 @@ patterns/client-others.yml
 0 1 1 25 0 0 149 
 cache/disk_cache.go: failed. cause file doesn't existread Config Content failed. cause file doesn't eread Config Encrypted Data Key failed. cause fil
 3 0 20 20 33 0 53 48 20 33 0 101 48 20 33 0 0 0 0 0 0 
+client-others.go-no-cache
+the Go client has stored no lists of instances yet and asks the server, which is normal; NotLoadCacheAtStart: true silences this
+Go 客户端还没有实例列表的本地缓存，转而请求服务端，属于正常现象；设置 NotLoadCacheAtStart: true 可消除该日志
+patterns/client-others.yml
+
+^(?:cache/disk_cache\.go:\d{1,5}\s++)?read cacheDir:.* failed!err:open .*: (?:no such file or directory|The system cannot find the \w{4} specified\.)$
+
+0 1 1 25 0 0 51 
+cache/disk_cache.go: failed!err:open read cacheDir:
+2 0 20 20 17 0 37 14 20 17 14 0 0 0 0 0 
 client-others.go-connected
 the Go client has connected to a server
 Go 客户端已连上服务端
@@ -2480,12 +2500,44 @@ name
 1 0 0 1 25 0 0 22 
 service key:"hosts":[{
 1 0 12 12 10 12 0 0 0 0 0 
+client-others.go-registers
+this application registers an instance
+本应用注册一个实例
+patterns/client-others.yml
+registering
+^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{(?=.*?"ip":"(?<ip>[^"]*+)")(?=.*?"port":(?<port>\d++))(?!.*"(?:enabled":false|weight":0[,}])).*$
+namespace service ip port
+1 2 3 4 0 0 1 25 0 0 49 
+register instance namespaceId:<> with instance:<{
+1 0 31 31 18 31 0 0 0 0 0 
+client-others.go-registers-unused
+the Go program registers an instance that is offline or has weight 0
+Go 程序注册的实例处于下线状态或权重为 0
+patterns/client-others.yml
+
+^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{.*"(?:enabled":false|weight":0[,}]).*$
+namespace service
+1 2 0 0 1 25 0 1 2 1 0 1 0 1 4 
+the Go program registers {service} offline or with weight 0, so callers do not get it
+Go 程序注册的 {service} 处于下线状态或权重为 0，调用方拿不到该实例
+Go sends 0 and false for the fields of RegisterInstanceParam that the program does not set.
+RegisterInstanceParam 中未设置的字段，Go 会按 0 和 false 发送。
+Unless that is meant, set Enable: true, Healthy: true and Weight: 1 in RegisterInstanceParam.
+若非有意如此，请在 RegisterInstanceParam 中设置 Enable: true、Healthy: true 和 Weight: 1。
+service
+
+
+
+
+49 
+register instance namespaceId:<> with instance:<{
+1 0 31 31 18 31 0 0 0 0 0 
 client-others.go-naming
 the Go client about services and instances
 Go 客户端的服务与实例操作
 patterns/client-others.yml
 
-^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$
+^(?:(?:batch register |modify |deregister )?instance namespaceId:<.*|register instance namespaceId:<(?!.*"port":\d).*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$
 
 0 0 1 25 0 0 895 
 CacheInstanceForRedo get cache instance is null,GetAllServiceInfoList reQueryInstances error, serviceName:QueryList result is empty!serviceName:QueryList return error!serviceName:Subscribe Service namespaceId:<Unsubscribe Service namespaceId:<adding beat: <batch register instance namespaceId:<beat to server return error:deregister instance namespaceId:<do not have useful host, ignore it, name:failed to process push data.err:failed to read UDP msg because of failed to start udp server after trying 3 times.failed to unmarshal json string:finish loading name cache, total: instance list is empty,instance namespaceId:<instance[modify instance namespaceId:<namespaceId:<namespaceId:[redo batch register service:redo register service:redo subscribe service:register instance namespaceId:<remove beat: select instances with options: [service key:service not found in cacheudp server start, port:
@@ -2672,12 +2724,22 @@ a Spring Cloud application registers itself, or takes itself out
 Spring Cloud 应用注册或注销自身
 patterns/client-spring.yml
 
-^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )\S++ (?:\S++ )?\S++ (?:de-)?register finished)$
+^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, \S++ (?:\S++ )?\S++ de-register finished)$
 
 0 0 1 25 0 0 203 
 De-registering from Nacos Server now...De-registration finished.Ignoring addressRegistration disabled.Start nacos gateway locator heartBeat task schedStart nacos heartBeat task scheduler.nacos registry, 
 7 0 39 39 0 0 39 25 39 0 0 64 16 39 0 0 80 22 39 0 0 102 48 39 0 0 150 37 39 0 0 187 16 39 0 0 0 0 0
 0 0 
+client-spring.registered
+a Spring Cloud application has registered itself
+Spring Cloud 应用已完成注册
+patterns/client-spring.yml
+registered
+^nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )(?:\S++ )?(?<service>\S++) (?<ip>\S+):(?<port>\d{1,5}) register finished$
+service ip port
+1 2 3 0 0 1 25 0 0 34 
+nacos registry,  register finished
+1 0 16 16 18 16 0 0 0 0 0 
 client-spring.virtual-address
 a Spring Cloud application registers an address that looks like one of a virtual network card
 Spring Cloud 应用注册了疑似虚拟网卡的地址
@@ -10957,7 +11019,7 @@ patterns/reasons-about-clients.yml
 
 ^.*"(?<name>https?://[^/\s"]{3,120})/nacos/v\d/[^"\s]{0,400}": (?:context deadline exceeded|dial tcp \S{3,80}: i/o timeout|net/http: (?:request canceled|TLS handshake timeout))
 name
-1 0 0 0 1 1 3 1 0 0 0 0 
+1 0 0 0 1 1 3 1 0 0 0 1 2 
 {name} does not answer the Go program in time
 {name} 未及时响应 Go 程序
 A firewall or security group drops the packets, or the server is paused.
@@ -10965,7 +11027,7 @@ A firewall or security group drops the packets, or the server is paused.
 Try from the host or container of the program: curl -m 5 -i {name}/nacos/. If that hangs, open ports 8848 and 9848. If it answers, raise TimeoutMs in ClientConfig and check the CPU of the server.
 在程序所在主机或容器中测试 curl -m 5 -i {name}/nacos/。若卡住，开放 8848 和 9848 端口；若有响应，增大 ClientConfig 的 TimeoutMs，并检查服务端 CPU。
 
-
+reasons-others.own-host
 
 https://datasea.cn/go1028228308.html
 
@@ -11147,12 +11209,12 @@ patterns/reasons-about-clients.yml
 ^.*(?:UnknownHostException: |Illegal character in authority at index \d{1,3}: \w{1,10}://)(?!\$\{MYSQL)(?<name>\$\{[\w.-]{1,80}\})
 name
 1 0 0 0 1 1 3 1 0 0 0 0 
-an address still holds a placeholder
-地址中仍有未替换的占位符
+an address still holds the placeholder {name}
+地址中仍有未替换的占位符 {name}
 Nothing gave {name} a value before the client connected.
 客户端连接之前，{name} 没有得到取值。
-Set that variable in the environment of the process, or in the local bootstrap.yml or application.yml. The address of Nacos cannot come from Nacos itself.
-在进程的环境变量或本地的 bootstrap.yml、application.yml 中设置该变量。Nacos 的地址不能来自 Nacos 中的配置。
+Give it a value: in the environment of the process, in the local bootstrap.yml or application.yml, or in a configuration that the application loads. If it is the address of Nacos, it cannot come from Nacos.
+为它赋值：可在进程的环境变量、本地的 bootstrap.yml、application.yml 或应用加载的配置中设置。若它是 Nacos 的地址，则不能来自 Nacos 中的配置。
 
 
 
@@ -20151,7 +20213,7 @@ the port is taken by another program
 端口已被其他程序占用
 patterns/reasons-config-start.yml
 
-^.*(?:PortInUseException: Port (?<port>\d{1,5}) is already in use|BindException: Address in use|listening on port \d{1,5} or configure this application)
+^.*(?:PortInUseException: Port (?<port>\d{0,2}848) is already in use|BindException: Address in use|listening on port \d{0,2}848 or configure this application)
 port
 1 0 0 0 1 1 3 1 0 0 0 0 
 the port is taken by another program
@@ -20165,8 +20227,8 @@ ss -ltnp | grep PORT names it (Windows: netstat -ano | findstr PORT). End it or 
 
 
 
-0 0 0 0 0 0 0 86 
-PortInUseException: Port 	BindException: Address in use	 or configure this application
+0 0 0 0 0 0 0 89 
+PortInUseException: Port 	BindException: Address in use	848 or configure this application
 reasons-config-start.blank-behind-number
 a number in the settings has a space beside it
 配置中的数字前后有空格
@@ -28108,9 +28170,9 @@ the gateway of RuoYi refuses a request without a valid login
 RuoYi 网关拒绝了没有有效登录的请求
 patterns/reasons-java-login.yml
 
-^.*(?:令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)
+^.*(?:\[鉴权异常处理\]|令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)
 
-0 0 0 1 1 2 1 0 0 0 0 
+0 0 0 1 1 1 1 0 0 0 0 
 the gateway of RuoYi refuses a request without a valid login
 RuoYi 网关拒绝了没有有效登录的请求
 The token is missing or has expired, or gateway and ruoyi-auth use different Redis databases.
@@ -28122,8 +28184,8 @@ Log in again. If it fails at once, compare spring.redis in ruoyi-gateway-dev.yml
 
 
 
-0 0 0 0 0 0 0 -93 
-e4bba4e7898ce4b88de883bde4b8bae7a9ba09e4bba4e7898ce5b7b2e8bf87e69c9fe68896e9aa8ce8af81e4b88de6ada3e7a1ae09e799bbe5bd95e78ab6e68081e5b7b2e8bf87e69c9f09e4bba4e7898ce9aa8ce8af81e5a4b1e8b4a5
+0 0 0 0 0 0 0 -114 
+5be989b4e69d83e5bc82e5b8b8e5a484e790865d09e4bba4e7898ce4b88de883bde4b8bae7a9ba09e4bba4e7898ce5b7b2e8bf87e69c9fe68896e9aa8ce8af81e4b88de6ada3e7a1ae09e799bbe5bd95e78ab6e68081e5b7b2e8bf87e69c9f09e4bba4e7898ce9aa8ce8af81e5a4b1e8b4a5
 reasons-java-login.ruoyi-inner
 a service of RuoYi refuses a call that did not come from another service
 RuoYi 服务拒绝了非内部来源的调用
@@ -33218,8 +33280,8 @@ port 9848 does not answer at 127.0.0.1
 127.0.0.1 的 9848 端口没有响应
 A client uses 127.0.0.1 if it reads no server address. Clients 2.0 and later need this port as well as 8848. In a container 127.0.0.1 is the container itself.
 客户端没有读到服务端地址时使用 127.0.0.1。2.0 起的客户端除 8848 外还需要该端口。容器中的 127.0.0.1 指容器自身。
-If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=HOST:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.
-若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=HOST:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。
+If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=HOST:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.
+若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=HOST:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。
 
 
 
@@ -41443,7 +41505,7 @@ Nacos has no instance of a service for this client
 Nacos 中没有该客户端可用的服务实例
 patterns/reasons-others.yml
 
-^.*do not have useful host, ignore it, name: ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})
+^.*(?:do not have useful host, ignore it, name|instance list is empty, .{0,100}service name): ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})
 name
 1 0 0 0 1 1 2 1 0 0 0 1 3 
 Nacos has no instance of {name} for this client
@@ -41453,12 +41515,12 @@ The server sent an empty list, so the client keeps the addresses that it knew.
 Look for {name} in the console. Compare namespace, group and cluster on both sides, and check that an instance is healthy and online.
 在控制台查找 {name}，核对双方的命名空间、分组和集群，并确认有健康且在线的实例。
 name
-
+client-others.go-registers-unused
 
 https://github.com/nacos-group/nacos-sdk-go/issues/372
 
-0 0 0 0 0 0 0 41 
-do not have useful host, ignore it, name:
+0 0 0 0 0 0 0 65 
+do not have useful host, ignore it, name	instance list is empty, 
 reasons-others.go-names-clash
 two packages of a Go program define the same protobuf name
 Go 程序中有两个包定义了相同的 protobuf 名称
@@ -50018,8 +50080,8 @@ two versions of one library are in the program: {name} is missing
 程序中同一依赖有两个版本，缺少 {name}
 One part was made for a newer version than the one that is loaded. With names such as SDK_GRPC_PORT_DEFAULT_OFFSET it is nacos-api together with a different version of nacos-client.
 某个部分需要的版本比实际加载的新。类似 SDK_GRPC_PORT_DEFAULT_OFFSET 时，是 nacos-api 与 nacos-client 版本不一致。
-The first line of the stack names the library. For Nacos remove nacos-api and nacos-common from the pom: nacos-client brings both.
-堆栈第一行指出了是哪个库。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。
+The first line of the stack names the library: find its versions with mvn dependency:tree, and keep one. If it is Nacos, remove nacos-api and nacos-common from the pom: nacos-client brings both.
+堆栈第一行指出了是哪个库：用 mvn dependency:tree 找出它的各个版本，只保留一个。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。
 
 
 
@@ -53197,6 +53259,48 @@ Run curl -v with that address inside the container of the script. If the name is
 
 0 0 0 0 0 0 0 84 
  returns 000	Nacos server doesn't get ready within	: timeout occurred after waiting 
+reasons-work.own-refusal
+the application refused a request by a rule of its own
+应用按自己的业务规则拒绝了请求
+patterns/reasons-work.yml
+
+^.*(?<![\w.$])(?!(?:org\.(?:springframework|apache)|com\.(?:alibaba|google|netflix)|java|io)\.)(?:[a-z]\w{0,40}+\.){2,8}(?<name>(?:Business|Biz\w{0,20}|Service|Unauthorized|Forbidden|BadRequest)Exception: (?!.{0,400}[Nn]acos)[^\]]{1,90}+)(?![^\]])
+name
+1 0 0 0 1 1 1 1 0 0 0 0 
+the application refused a request by a rule of its own ({name})
+应用按自己的业务规则拒绝了请求（{name}）
+The exception is one of the application, not of Nacos or a library.
+该异常来自应用自身，与 Nacos 或依赖库无关。
+If the request should have worked, search the code of the application for this text.
+若该请求本应成功，请在应用代码中搜索这段文字。
+
+
+
+
+
+0 0 0 0 0 0 0 11 
+Exception: 
+reasons-work.dubbo-extension-twice
+two libraries bring the same extension of Dubbo
+两个依赖库提供了同名的 Dubbo 扩展
+patterns/reasons-work.yml
+
+^.*Duplicate extension \S{1,200} name (?<name>\S{1,60}) on 
+name
+1 0 0 0 1 1 1 1 0 0 0 0 
+two libraries bring the extension {name} of Dubbo
+两个依赖库都提供了 Dubbo 扩展 {name}
+An old library of com.alibaba stands beside one of org.apache.dubbo.
+com.alibaba 的旧依赖与 org.apache.dubbo 的依赖并存。
+The line names both classes. Find their libraries with mvn dependency:tree, and remove the older one.
+日志中列出了两个类。用 mvn dependency:tree 找到对应的依赖，去掉较旧的那个。
+
+
+
+
+
+0 0 0 0 0 0 0 20 
+Duplicate extension 
 reasons.http-client-stopped
 this node's own HTTP client has stopped
 本节点自身的 HTTP 客户端已停止
@@ -53748,22 +53852,22 @@ the web server does not start because port {port} is taken
 端口 {port} 被占用，Web 服务器无法启动
 patterns/reasons.yml
 
-^.*Port (?!\d{0,2}848\b)(?<port>\d{1,5}) was already in use
+^.*(?:Port|listening on port) (?!\d{0,2}848\b)(?<port>\d{1,5}) (?:(?:was|is) already in use|or configure this application)
 port
 1 0 0 0 1 1 3 1 0 0 0 0 
 the web server does not start because port {port} is taken
 端口 {port} 被占用，Web 服务器无法启动
 An earlier run of the program is still there, or another program uses the port. 8080 is the default of Spring Boot, and also of the console of Nacos 3.x.
 该程序上次启动的进程仍在运行，或端口被其他程序占用。8080 是 Spring Boot 的默认端口，也是 Nacos 3.x 控制台的默认端口。
-Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). Stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.
-查看谁在监听（ss -ltnp；Windows：netstat -ano），结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。
+Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.
+查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。
 
 reasons.port-taken
 
 
 
-0 0 0 0 0 0 0 19 
- was already in use
+0 0 0 0 0 0 0 45 
+ already in use	or configure this application
 reasons.port-taken
 a port is taken by another process
 端口被其他进程占用

@@ -2319,7 +2319,7 @@ patterns:
       - line: 'Grpc Connection is disconnect, skip current redo task'
   - id: client-naming.list
     says: {en: 'the list of a service changed or was renewed in this application', zh: '本应用中服务列表变化或刷新'}
-    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: .*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
+    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: (?!.*?"ip":"[^"]++".*?"port":\d).*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
     source: {class: 'EventDispatcher, HostReactor, ServiceInfoHolder, ServiceInfoUpdateService, InstancesDiffer', versions: 'all'}
     samples:
       - line: '[LISTENER] adding naming with DEFAULT to listener map'
@@ -2331,6 +2331,14 @@ patterns:
       - line: 'init new ips(12) service: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc -> value'
       - line: 'update task is stopped, service:DEFAULT_GROUP@@order-svc, clusters:DEFAULT'
       - line: 'Invoke event groupName: DEFAULT_GROUP, serviceName: DEFAULT_GROUP@@order-svc to Listener: com.alibaba.nacos.core.Handler'
+  - id: client-naming.new-instance
+    says: {en: 'this application was told of a new instance of a service', zh: '本应用得知某服务有了新实例'}
+    match: '^new ips\([^)]*+\) service: (?<service>\S++) .*?"ip":"(?<ip>[^"]++)".*?"port":(?<port>\d++).*$'
+    event: registered
+    source: {class: 'HostReactor, ServiceInfoHolder', versions: 'all'}
+    samples:
+      - line: 'new ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0}]'
+        fields: {service: 'DEFAULT_GROUP@@orders', ip: '10.0.1.21', port: '8080'}
   - id: client-naming.list-received
     says: {en: 'this application got a list with instances', zh: '本应用收到了非空的实例列表'}
     match: '^current ips:\((?!0\))[^)]*+\) service: (?<name>\S++).*$'
@@ -2476,6 +2484,16 @@ patterns:
     samples:
       - line: 'read Config Content failed. cause file doesn''t exist, file path: /tmp/nacos/cache/config/shop@@DEFAULT_GROUP@@_failover.'
       - line: 'cache/disk_cache.go:190 read Config Encrypted Data Key failed. cause file doesn''t exist, file path: /tmp/shop_failover.'
+  - id: client-others.go-no-cache
+    says: {en: 'the Go client has stored no lists of instances yet and asks the server, which is normal; NotLoadCacheAtStart: true silences this', zh: 'Go 客户端还没有实例列表的本地缓存，转而请求服务端，属于正常现象；设置 NotLoadCacheAtStart: true 可消除该日志'}
+    match: '^(?:cache/disk_cache\.go:\d{1,5}\s++)?read cacheDir:.* failed!err:open .*: (?:no such file or directory|The system cannot find the \w{4} specified\.)$'
+    harmless: true
+    source: {class: 'nacos-sdk-go disk_cache.go', versions: 'all'}
+    samples:
+      - line: 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: no such file or directory'
+      - line: 'cache/disk_cache.go:60 read cacheDir:cache\naming failed!err:open cache\naming: The system cannot find the path specified.'
+    refuses:
+      - 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: permission denied'
   - id: client-others.go-connected
     says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
     match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
@@ -2560,12 +2578,40 @@ patterns:
         fields: {name: 'demo.go'}
       - line: 'service key:%s was updated to:%sDEFAULT_GROUP@@demo.go{"dom":"","hosts":[{"ip":"10.0.0.10"}]}'
         fields: {name: 'demo.go'}
-  - id: client-others.go-naming
-    says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
-    match: '^(?:(?:(?:batch )?register |modify |deregister )?instance namespaceId:<.*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+  - id: client-others.go-registers
+    says: {en: 'this application registers an instance', zh: '本应用注册一个实例'}
+    match: '^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{(?=.*?"ip":"(?<ip>[^"]*+)")(?=.*?"port":(?<port>\d++))(?!.*"(?:enabled":false|weight":0[,}])).*$'
+    event: registering
     source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
     samples:
-      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10","port":8848}>'
+      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"port":8080,"ip":"10.0.0.10","weight":0.5,"enabled":true}>'
+        fields: {namespace: 'public', service: 'DEFAULT_GROUP@@demo.go', ip: '10.0.0.10', port: '8080'}
+    refuses:
+      - 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"enabled":false}>'
+      - 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":0}>'
+  - id: client-others.go-registers-unused
+    says: {en: 'the Go program registers an instance that is offline or has weight 0', zh: 'Go 程序注册的实例处于下线状态或权重为 0'}
+    match: '^register instance namespaceId:<(?<namespace>[^>]*+)>,serviceName:<(?<service>[^>]++)> with instance:<\{.*"(?:enabled":false|weight":0[,}]).*$'
+    trouble:
+      severity: warning
+      about: service
+      lasting: true
+      unless: [registered]
+      title: {en: 'the Go program registers {service} offline or with weight 0, so callers do not get it', zh: 'Go 程序注册的 {service} 处于下线状态或权重为 0，调用方拿不到该实例'}
+      cause: {en: 'Go sends 0 and false for the fields of RegisterInstanceParam that the program does not set.', zh: 'RegisterInstanceParam 中未设置的字段，Go 会按 0 和 false 发送。'}
+      remedy: {en: 'Unless that is meant, set Enable: true, Healthy: true and Weight: 1 in RegisterInstanceParam.', zh: '若非有意如此，请在 RegisterInstanceParam 中设置 Enable: true、Healthy: true 和 Weight: 1。'}
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'register instance namespaceId:<public>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":1,"enabled":false}>'
+        fields: {namespace: 'public', service: 'demo.go'}
+      - line: 'register instance namespaceId:<dev>,serviceName:<demo.go> with instance:<{"ip":"10.0.0.10","port":8080,"weight":0,"enabled":true}>'
+        fields: {namespace: 'dev', service: 'demo.go'}
+  - id: client-others.go-naming
+    says: {en: 'the Go client about services and instances', zh: 'Go 客户端的服务与实例操作'}
+    match: '^(?:(?:batch register |modify |deregister )?instance namespaceId:<.*|register instance namespaceId:<(?!.*"port":\d).*|adding beat: <.*|remove beat: [^@]*+@.* from beat map|namespaceId:<[^>]*+> sending beat to server:<.*|namespaceId:\[[^\]]*+\] sending server healthy failed!.*|instance\[.*\] stop heartBeating|beat to server return error:.*|service key:(?!.*"hosts":\[\{).* was updated to:.*|service not found in cache.*|(?:Subscribe|Unsubscribe) Service namespaceId:<.*|select instances with options: \[.*|redo subscribe service:.* faild.*|redo (?:batch )?register service:.* faild.*|instance list is empty,.*|do not have useful host, ignore it, name:.*|QueryList re(?:turn error|sult is empty)!serviceName:.*|QueryInstances error, serviceName:.*|GetAllServiceInfoList re.*!nameSpace:.*|failed to unmarshal json string:.*|udp server start, port:.*|failed to start udp server after trying 3 times\.|failed to process push data\.err:.*|failed to read UDP msg because of .*|CacheInstanceForRedo get cache instance is null,key:.*|finish loading name cache, total: .*)$'
+    source: {class: 'nacos-sdk-go naming_client', versions: 'all'}
+    samples:
+      - line: 'register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<{"ip":"10.0.0.10"'
       - line: 'batch register instance namespaceId:<public>,serviceName:<DEFAULT_GROUP@@demo.go> with instance:<[]>'
       - line: 'deregister instance namespaceId:<public>,serviceName:<demo.go> with instance:<10.0.0.10:8848@cluster-a>'
       - line: 'modify instance namespaceId:<public>,serviceName:<demo.go> with instance:<10.0.0.10:8848@cluster-a>'
@@ -2847,7 +2893,7 @@ patterns:
       - line: 'Endpoint ID ''nacos-config'' contains invalid characters, please migrate to a valid format.'
   - id: client-spring.registration
     says: {en: 'a Spring Cloud application registers itself, or takes itself out', zh: 'Spring Cloud 应用注册或注销自身'}
-    match: '^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )\S++ (?:\S++ )?\S++ (?:de-)?register finished)$'
+    match: '^(?:De-registering from Nacos Server now\.\.\.|De-registration finished\.|Ignoring address.*|Registration disabled\.|Start nacos gateway locator heartBeat task scheduler\.|Start nacos heartBeat task scheduler\.|nacos registry, \S++ (?:\S++ )?\S++ de-register finished)$'
     source: {class: 'InetIPv6Utils, NacosAutoServiceRegistration, NacosServiceRegistry, NacosDiscoveryHeartBeatPublisher, GatewayLocatorHeartBeatPublisher', versions: 'all'}
     samples:
       - line: 'De-registering from Nacos Server now...'
@@ -2856,9 +2902,17 @@ patterns:
       - line: 'Registration disabled.'
       - line: 'Start nacos gateway locator heartBeat task scheduler.'
       - line: 'Start nacos heartBeat task scheduler.'
-      - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 register finished'
-      - line: 'nacos registry, orders 10.0.1.21:8080 register finished'
       - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 de-register finished'
+  - id: client-spring.registered
+    says: {en: 'a Spring Cloud application has registered itself', zh: 'Spring Cloud 应用已完成注册'}
+    match: '^nacos registry, (?!.* (?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++ register )(?:\S++ )?(?<service>\S++) (?<ip>\S+):(?<port>\d{1,5}) register finished$'
+    event: registered
+    source: {class: 'NacosServiceRegistry', versions: 'all'}
+    samples:
+      - line: 'nacos registry, DEFAULT_GROUP orders 10.0.1.21:8080 register finished'
+        fields: {service: 'orders', ip: '10.0.1.21', port: '8080'}
+      - line: 'nacos registry, orders 10.0.1.21:8080 register finished'
+        fields: {service: 'orders', ip: '10.0.1.21', port: '8080'}
     refuses:
       - 'nacos registry, orders 192.168.56.1:8080 register finished'
       - 'nacos registry, orders 172.24.16.1:8080 register finished'
@@ -9785,6 +9839,8 @@ patterns:
     reason: '^.*"(?<name>https?://[^/\s"]{3,120})/nacos/v\d/[^"\s]{0,400}": (?:context deadline exceeded|dial tcp \S{3,80}: i/o timeout|net/http: (?:request canceled|TLS handshake timeout))'
     trouble:
       severity: critical
+      unless: [reconnected]
+      follows: [reasons-others.own-host]
       title: {en: '{name} does not answer the Go program in time', zh: '{name} 未及时响应 Go 程序'}
       cause: {en: 'A firewall or security group drops the packets, or the server is paused.', zh: '防火墙或安全组丢弃了数据包，或服务端停顿。'}
       remedy: {en: 'Try from the host or container of the program: curl -m 5 -i {name}/nacos/. If that hangs, open ports 8848 and 9848. If it answers, raise TimeoutMs in ClientConfig and check the CPU of the server.', zh: '在程序所在主机或容器中测试 curl -m 5 -i {name}/nacos/。若卡住，开放 8848 和 9848 端口；若有响应，增大 ClientConfig 的 TimeoutMs，并检查服务端 CPU。'}
@@ -9916,9 +9972,9 @@ patterns:
     reason: '^.*(?:UnknownHostException: |Illegal character in authority at index \d{1,3}: \w{1,10}://)(?!\$\{MYSQL)(?<name>\$\{[\w.-]{1,80}\})'
     trouble:
       severity: critical
-      title: {en: 'an address still holds a placeholder', zh: '地址中仍有未替换的占位符'}
+      title: {en: 'an address still holds the placeholder {name}', zh: '地址中仍有未替换的占位符 {name}'}
       cause: {en: 'Nothing gave {name} a value before the client connected.', zh: '客户端连接之前，{name} 没有得到取值。'}
-      remedy: {en: 'Set that variable in the environment of the process, or in the local bootstrap.yml or application.yml. The address of Nacos cannot come from Nacos itself.', zh: '在进程的环境变量或本地的 bootstrap.yml、application.yml 中设置该变量。Nacos 的地址不能来自 Nacos 中的配置。'}
+      remedy: {en: 'Give it a value: in the environment of the process, in the local bootstrap.yml or application.yml, or in a configuration that the application loads. If it is the address of Nacos, it cannot come from Nacos.', zh: '为它赋值：可在进程的环境变量、本地的 bootstrap.yml、application.yml 或应用加载的配置中设置。若它是 Nacos 的地址，则不能来自 Nacos 中的配置。'}
     source: {class: 'any client', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: ${REGISTRY_HOST}'
@@ -15699,7 +15755,7 @@ patterns:
       - line: 'curl: (52) Empty reply from server'
   - id: reasons-config-start.port-in-use
     says: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}
-    reason: '^.*(?:PortInUseException: Port (?<port>\d{1,5}) is already in use|BindException: Address in use|listening on port \d{1,5} or configure this application)'
+    reason: '^.*(?:PortInUseException: Port (?<port>\d{0,2}848) is already in use|BindException: Address in use|listening on port \d{0,2}848 or configure this application)'
     trouble:
       severity: critical
       title: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}
@@ -20997,17 +21053,18 @@ patterns:
       - line: 'cn.dev33.satoken.exception.NotWebContextException: 非 web 上下文无法获取 HttpServletRequest'
   - id: reasons-java-login.ruoyi-token
     says: {en: 'the gateway of RuoYi refuses a request without a valid login', zh: 'RuoYi 网关拒绝了没有有效登录的请求'}
-    reason: '^.*(?:令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)'
+    reason: '^.*(?:\[鉴权异常处理\]|令牌不能为空|令牌已过期或验证不正确|登录状态已过期|令牌验证失败)'
     trouble:
-      severity: warning
+      severity: notice
       title: {en: 'the gateway of RuoYi refuses a request without a valid login', zh: 'RuoYi 网关拒绝了没有有效登录的请求'}
       cause: {en: 'The token is missing or has expired, or gateway and ruoyi-auth use different Redis databases.', zh: '令牌缺失或过期，或网关与 ruoyi-auth 连接了不同的 Redis 库。'}
       remedy: {en: 'Log in again. If it fails at once, compare spring.redis in ruoyi-gateway-dev.yml and ruoyi-auth-dev.yml. Paths without a login belong in security.ignore.whites.', zh: '重新登录。若立即失败，核对 ruoyi-gateway-dev.yml 与 ruoyi-auth-dev.yml 中的 spring.redis。无需登录的路径写入 security.ignore.whites。'}
     source: {class: 'RuoYi', versions: 'all'}
     samples:
-      - line: '[鉴权异常处理]请求路径:/system/menu/getRouters,错误信息:令牌不能为空'
-      - line: '[鉴权异常处理]请求路径:/system/user/list,错误信息:令牌已过期或验证不正确！'
-      - line: '[鉴权异常处理]请求路径:/system/user/list,错误信息:登录状态已过期'
+      - line: '[鉴权异常处理]请求路径:/system/menu/getRouters'
+      - line: '错误信息:令牌不能为空'
+      - line: '错误信息:令牌已过期或验证不正确！'
+      - line: '错误信息:登录状态已过期'
       - line: '令牌验证失败'
   - id: reasons-java-login.ruoyi-inner
     says: {en: 'a service of RuoYi refuses a call that did not come from another service', zh: 'RuoYi 服务拒绝了非内部来源的调用'}
@@ -24019,6 +24076,7 @@ patterns:
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: Too many open files'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: No space left on device'
       - '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null: java.lang.OutOfMemoryError: Java heap space'
+      - '[SecurityProxy] login http request failed url: http://10.0.0.6:8848/nacos/v1/auth/users/login, errorMsg: Server returned HTTP response code: 500'
   - id: reasons-java.instance-format
     says: {en: 'Nacos refuses the instance, since its address or port is wrong', zh: '实例的地址或端口有误，Nacos 拒绝注册'}
     reason: '^.*instance format invalid: ?(?<name>[\w.:-]{0,80})'
@@ -24276,7 +24334,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'port 9848 does not answer at 127.0.0.1', zh: '127.0.0.1 的 9848 端口没有响应'}
       cause: {en: 'A client uses 127.0.0.1 if it reads no server address. Clients 2.0 and later need this port as well as 8848. In a container 127.0.0.1 is the container itself.', zh: '客户端没有读到服务端地址时使用 127.0.0.1。2.0 起的客户端除 8848 外还需要该端口。容器中的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=HOST:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=HOST:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
+      remedy: {en: 'If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=HOST:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=HOST:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'Connection refused: localhost/127.0.0.1:9848'
@@ -29718,11 +29776,12 @@ patterns:
 patterns:
   - id: reasons-others.go-empty-list
     says: {en: 'Nacos has no instance of a service for this client', zh: 'Nacos 中没有该客户端可用的服务实例'}
-    reason: '^.*do not have useful host, ignore it, name: ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})'
+    reason: '^.*(?:do not have useful host, ignore it, name|instance list is empty, .{0,100}service name): ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})'
     trouble:
       severity: warning
       about: name
       unless: [filled]
+      follows: [client-others.go-registers-unused]
       title: {en: 'Nacos has no instance of {name} for this client', zh: 'Nacos 中没有 {name} 的可用实例'}
       cause: {en: 'The server sent an empty list, so the client keeps the addresses that it knew.', zh: '服务端返回的列表为空，客户端继续使用之前的地址。'}
       remedy: {en: 'Look for {name} in the console. Compare namespace, group and cluster on both sides, and check that an instance is healthy and online.', zh: '在控制台查找 {name}，核对双方的命名空间、分组和集群，并确认有健康且在线的实例。'}
@@ -29731,6 +29790,8 @@ patterns:
     samples:
       - line: 'do not have useful host, ignore it, name:DEFAULT_GROUP@@push-server'
         fields: {name: 'push-server'}
+      - line: 'instance list is empty, updateCacheWhenEmpty is set to false, callback is not triggered. service name:orders'
+        fields: {name: 'orders'}
   - id: reasons-others.go-names-clash
     says: {en: 'two packages of a Go program define the same protobuf name', zh: 'Go 程序中有两个包定义了相同的 protobuf 名称'}
     reason: '^.*proto: (?:file|message) .{1,200}(?:has a name conflict over|is already registered)'
@@ -35556,7 +35617,7 @@ patterns:
       severity: critical
       title: {en: 'two versions of one library are in the program: {name} is missing', zh: '程序中同一依赖有两个版本，缺少 {name}'}
       cause: {en: 'One part was made for a newer version than the one that is loaded. With names such as SDK_GRPC_PORT_DEFAULT_OFFSET it is nacos-api together with a different version of nacos-client.', zh: '某个部分需要的版本比实际加载的新。类似 SDK_GRPC_PORT_DEFAULT_OFFSET 时，是 nacos-api 与 nacos-client 版本不一致。'}
-      remedy: {en: 'The first line of the stack names the library. For Nacos remove nacos-api and nacos-common from the pom: nacos-client brings both.', zh: '堆栈第一行指出了是哪个库。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。'}
+      remedy: {en: 'The first line of the stack names the library: find its versions with mvn dependency:tree, and keep one. If it is Nacos, remove nacos-api and nacos-common from the pom: nacos-client brings both.', zh: '堆栈第一行指出了是哪个库：用 mvn dependency:tree 找出它的各个版本，只保留一个。若为 Nacos，从 pom 中移除 nacos-api 和 nacos-common，nacos-client 已包含它们。'}
       see: https://github.com/alibaba/nacos/issues/10582
     source: {class: 'JVM', versions: 'all'}
     samples:
@@ -37576,6 +37637,49 @@ patterns:
       - line: 'http://reg.example:8848/nacos/v1/console/health/readiness returns 000'
       - line: 'Nacos server doesn''t get ready within 180 seconds. Initialization failed.'
       - line: 'wait-for-it.sh: timeout occurred after waiting 60 seconds for reg:8848'
+  - id: reasons-work.own-refusal
+    says: {en: 'the application refused a request by a rule of its own', zh: '应用按自己的业务规则拒绝了请求'}
+    reason: '^.*(?<![\w.$])(?!(?:org\.(?:springframework|apache)|com\.(?:alibaba|google|netflix)|java|io)\.)(?:[a-z]\w{0,40}+\.){2,8}(?<name>(?:Business|Biz\w{0,20}|Service|Unauthorized|Forbidden|BadRequest)Exception: (?!.{0,400}[Nn]acos)[^\]]{1,90}+)(?![^\]])'
+    trouble:
+      severity: notice
+      title: {en: 'the application refused a request by a rule of its own ({name})', zh: '应用按自己的业务规则拒绝了请求（{name}）'}
+      cause: {en: 'The exception is one of the application, not of Nacos or a library.', zh: '该异常来自应用自身，与 Nacos 或依赖库无关。'}
+      remedy: {en: 'If the request should have worked, search the code of the application for this text.', zh: '若该请求本应成功，请在应用代码中搜索这段文字。'}
+    source: {class: 'any application', versions: 'all'}
+    samples:
+      - line: 'com.shop.common.BusinessException: the shelf is empty'
+        fields: {name: 'BusinessException: the shelf is empty'}
+      - line: 'threw exception [Request processing failed; nested exception is com.shop.BizIllegalException: sold out] with root cause'
+        fields: {name: 'BizIllegalException: sold out'}
+      - line: 'com.shop.ServiceException: wrong password'
+        fields: {name: 'ServiceException: wrong password'}
+      - line: 'com.shop.UnauthorizedException: not logged in'
+        fields: {name: 'UnauthorizedException: not logged in'}
+      - line: 'com.shop.ForbiddenException: not your order'
+        fields: {name: 'ForbiddenException: not your order'}
+      - line: 'com.shop.BadRequestException: no such item'
+        fields: {name: 'BadRequestException: no such item'}
+    refuses:
+      - 'org.springframework.web.ServiceException: x'
+      - 'org.apache.shiro.authz.UnauthorizedException: x'
+      - 'com.alibaba.csp.ServiceException: x'
+      - 'com.google.protobuf.ServiceException: x'
+      - 'com.netflix.client.ServiceException: x'
+      - 'java.rmi.ServiceException: x'
+      - 'io.minio.errors.ServiceException: x'
+      - 'com.shop.ServiceException: cannot read from Nacos'
+  - id: reasons-work.dubbo-extension-twice
+    says: {en: 'two libraries bring the same extension of Dubbo', zh: '两个依赖库提供了同名的 Dubbo 扩展'}
+    reason: '^.*Duplicate extension \S{1,200} name (?<name>\S{1,60}) on '
+    trouble:
+      severity: notice
+      title: {en: 'two libraries bring the extension {name} of Dubbo', zh: '两个依赖库都提供了 Dubbo 扩展 {name}'}
+      cause: {en: 'An old library of com.alibaba stands beside one of org.apache.dubbo.', zh: 'com.alibaba 的旧依赖与 org.apache.dubbo 的依赖并存。'}
+      remedy: {en: 'The line names both classes. Find their libraries with mvn dependency:tree, and remove the older one.', zh: '日志中列出了两个类。用 mvn dependency:tree 找到对应的依赖，去掉较旧的那个。'}
+    source: {class: 'ExtensionLoader of Dubbo', versions: 'all'}
+    samples:
+      - line: '[DUBBO] Duplicate extension org.apache.dubbo.registry.RegistryFactory name nacos on org.apache.dubbo.A and com.alibaba.dubbo.A'
+        fields: {name: 'nacos'}
 
 """#),
 ("patterns/reasons.yml", #"""
@@ -37966,16 +38070,20 @@ patterns:
       - line: 'java.io.IOException: Too many open files'
   - id: reasons.web-port-taken
     says: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
-    reason: '^.*Port (?!\d{0,2}848\b)(?<port>\d{1,5}) was already in use'
+    reason: '^.*(?:Port|listening on port) (?!\d{0,2}848\b)(?<port>\d{1,5}) (?:(?:was|is) already in use|or configure this application)'
     trouble:
       severity: critical
       follows: [reasons.port-taken]
       title: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
       cause: {en: 'An earlier run of the program is still there, or another program uses the port. 8080 is the default of Spring Boot, and also of the console of Nacos 3.x.', zh: '该程序上次启动的进程仍在运行，或端口被其他程序占用。8080 是 Spring Boot 的默认端口，也是 Nacos 3.x 控制台的默认端口。'}
-      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). Stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano），结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
+      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. If Nacos 3.x itself wrote the line, remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。若这行日志来自 Nacos 3.x 本身，去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Web server failed to start. Port 8080 was already in use.'
+        fields: {port: '8080'}
+      - line: 'org.springframework.boot.web.server.PortInUseException: Port 8080 is already in use'
+        fields: {port: '8080'}
+      - line: 'Identify and stop the process that''s listening on port 8080 or configure this application to listen on another port.'
         fields: {port: '8080'}
     refuses:
       - 'Web server failed to start. Port 8848 was already in use.'
@@ -40875,5 +40983,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "0c70239dad0ba268ee06bb1dfddb5b3730e34fd68f175a9e475a9fc038750cd8"
+  package static let hash = "25d431e28c201bcad66f23843e57712215efcb3a9903fac1f1de83c449218bcb"
 }

@@ -26,6 +26,8 @@ extension LineReader {
       #"(?:(?:[a-z_][\w$]*+\.)++[A-Z][\w$]*+(?<!Exception|Error)|c(?:om)?\.a\w*+\.n[a-z.]++)\#(place)"#
     let caller = #"(?: *(?:\[[^\]]{0,60}+\]|Line:\d++|\w++\.java:\d++|\w++ \d++|\d++ \w++))"#
     let forms = [
+      // Spring Boot cuts the name of a logger anywhere, and those of Tomcat hold brackets.
+      #"\d{1,10} --- (?:\[[^\]]*+\] ++){1,3}\S++ ++: "#,
       #"\|(?:[^|]{0,80}+\|){0,4}? *+\#(logger) *+\| *+"#,
       #"(?:[-|] *+)?\#(others){0,6}?(?:\#(logger)|\[ *+\#(logger) *+\])\#(caller){0,3}?"#
         + #"(?: ++(?:-++[>|]?+|=++>|[:|])|(?<=\]):) *+"#,

@@ -199,7 +199,8 @@ extension EventKind {
       1
     case .memberReportFailed, .memberUnhealthy, .memberState, .memberList, .healthyListChanged,
       .memberLookup, .membersAwaited, .membersUnreadable, .selfUnlisted, .strangerReported,
-      .portUnanswered, .connected, .registering, .listReceived, .springStarting, .springStarted:
+      .portUnanswered, .connected, .registering, .listReceived, .springStarting, .springStarted,
+      .registered:
       2
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
       .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused:

@@ -171,6 +171,9 @@ package struct Reading: Hashable, Sendable {
   /// where they say one.
   package var isUndated = false
 
+  /// The day of such lines where other files tell it, as `DiscoveredFile.day`.
+  package var day: Int64?
+
   package enum Lines: Hashable, Sendable {
     /// Of whom the first labelled line is from; the others are counted and told.
     case ofFirst

@@ -17,6 +17,8 @@ package struct DiscoveredFile: Hashable, Sendable {
   var isAsked: Bool { isGiven && size <= 64 * 1024 }
 
   package var identity: FileIdentity { status.identity }
+  /// Midnight, as if in UTC, of the day of lines without a date; nil where neither its name nor other files tell.
+  package var day: Int64? { reading.day ?? LogName.day(of: Path(shown)) }
   /// Bytes on disk when it was found.
   package var size: Int64 { status.size }
   /// Whether the log's bytes are others than those on disk: compressed, wrapped by a collector, in another layout, or some of its

@@ -73,7 +73,7 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     let chunk = Chunk(
       source: source, file: UInt16(truncatingIfNeeded: index), offset: offset, count: count,
       endsFile: endsFile, fillers: reader.fillers - fillers, isUndated: file.reading.isUndated,
-      day: file.reading.isUndated && offset == 0 ? LogName.day(of: Path(file.shown)) : nil)
+      day: file.reading.isUndated && offset == 0 ? file.day : nil)
     if endsFile {
       let reasons = [
         outcome.trouble(at: reader.offset), reader.peeler?.unread.map(Trouble.Kind.unread),

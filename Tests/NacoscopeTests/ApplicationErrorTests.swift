@@ -1,0 +1,151 @@
+import Testing
+
+@Suite("What is left of the errors of an application")
+struct ApplicationErrorTests {
+  private typealias Logs = ApplicationDirectoryTests
+
+  /// The answer for an application that starts at nine and then logs `lines`.
+  private static func answer(behindStart lines: String) throws -> String {
+    try Logs.answer([
+      "shop/spring.log": Logs.launches(at: "09:00:00") + Logs.connects(at: "09:00:01")
+        + Logs.starts(at: "09:00:09") + lines
+    ])
+  }
+
+  private static func error(at time: String, _ text: String) -> String {
+    Logs.line(time, "ERROR", "c.s.Shelf", text)
+  }
+
+  private static func failure(at time: String, _ exception: String, in method: String) -> String {
+    error(at: time, "Request failed")
+      + "\(exception)\n\tat com.shop.Shelf.\(method)(Shelf.java:7)\n"
+  }
+
+  @Test("An unknown error of its own code is told, also beside one that is known")
+  func own() throws {
+    let answer = try Self.answer(
+      behindStart: Self.error(at: "09:20:00", "No mapping for GET /till")
+        + Self.failure(at: "09:20:10", "java.lang.NullPointerException: null", in: "load"))
+    #expect(answer.contains("TO CHECK") && answer.contains("It failed in com.shop.Shelf.load"))
+  }
+
+  @Test("Errors with one message are told apart by where they failed")
+  func places() throws {
+    let answer = try Self.answer(
+      behindStart: Self.failure(at: "09:20:00", "java.lang.NullPointerException: a", in: "load")
+        + Self.failure(at: "10:20:00", "java.lang.ClassCastException: b", in: "sell"))
+    #expect(answer.contains("since 10:20:00 shop logged an error: Request failed: ClassCast"))
+  }
+
+  @Test("A request that it refuses by a rule of its own is told, and is no task")
+  func refusal() throws {
+    let answer = try Self.answer(
+      behindStart: Self.failure(at: "09:20:00", "com.shop.BusinessException: sold out", in: "sell"))
+    #expect(!answer.contains("TO CHECK") && answer.contains("BusinessException: sold out"))
+  }
+
+  @Test("The footer of Dubbo makes no failure of a warning", arguments: [false, true])
+  func dubboFooter(_ hasFailed: Bool) throws {
+    let text =
+      " [DUBBO] The shelf \(hasFailed ? "failed" : "is idle"), dubbo version: 3.2.1, "
+      + "current host: 10.0.0.1, error code: 99-0. This may be caused by unknown error"
+    let answer = try Self.answer(behindStart: Logs.line("09:20:00", "WARN ", "o.a.d.Server", text))
+    #expect(answer.contains("The shelf") == hasFailed)
+  }
+
+  @Test("Silence does not end a grave fault, but a new start does", arguments: [false, true])
+  func untried(_ isRestarted: Bool) throws {
+    let later =
+      isRestarted
+      ? Logs.launches(at: "11:00:00") + Logs.starts(at: "11:00:09") : Logs.connects(at: "11:00:00")
+    let answer = try Self.answer(
+      behindStart: Self.error(at: "09:20:00", "invalid version format: UNSUPPORTED") + later)
+    #expect(answer.contains("no line shows that it was mended") != isRestarted)
+    #expect(answer.contains("The errors are over") == isRestarted)
+  }
+
+  @Test("The stop of a start that fails does not excuse the error just before it")
+  func failedStart() throws {
+    let log =
+      Logs.launches(at: "09:00:00") + Logs.connects(at: "09:00:01")
+      + Self.error(at: "09:00:05", "nacos registry, shop register failed...NacosRegistration{}")
+      + "com.alibaba.nacos.api.exception.NacosException: Client not connected, current status:STARTING\n"
+      + Logs.line(
+        "09:00:06", "WARN ", "c.a.n.c.n.NotifyCenter", "[NotifyCenter] Start destroying Publisher")
+    #expect(try Logs.answer(["shop/spring.log": log]).contains("shop could not register"))
+  }
+
+  @Test("An instance that did not answer is back when it registers", arguments: [8090, 8091])
+  func back(_ port: Int) throws {
+    let refused =
+      "io.netty.channel.AbstractChannel$AnnotatedConnectException: Connection refused: /10.0.0.3:8090"
+    let registered = "nacos registry, DEFAULT_GROUP till 10.0.0.3:\(port) register finished"
+    let answer = try Logs.answer([
+      "gate/spring.log": Logs.connects(at: "09:00:00") + Self.error(at: "09:20:00", refused),
+      "till/spring.log": Logs.connects(at: "09:20:10")
+        + Logs.line("09:20:15", "INFO ", "c.a.c.n.r.NacosServiceRegistry", registered),
+    ])
+    #expect(answer.contains("cannot reach 10.0.0.3:8090"))
+    #expect(answer.contains("The errors are over") == (port == 8090))
+  }
+
+  @Test(
+    "A Go program that registers offline is told until it does better", arguments: [false, true])
+  func offline(_ isMended: Bool) throws {
+    let lines = [("09:00", "till", false), ("10:00", isMended ? "till" : "shelf", true)].map {
+      "2024-05-03T\($0):00.000+0800\tINFO\tnaming_grpc/naming_grpc_proxy.go:95\t"
+        + "register instance namespaceId:<public>,serviceName:<\($1)> with instance:"
+        + "<{\"ip\":\"10.0.0.3\",\"port\":80,\"weight\":1,\"enabled\":\($2)}>\n"
+    }
+    let answer = try Logs.answer(["shop/nacos-sdk.log": lines.joined()])
+    #expect(answer.contains("registers till offline"))
+    #expect(answer.contains("LEFT TO DO") != isMended)
+  }
+
+  @Test("An error without a day, behind the last stop, is of an earlier day")
+  func earlierDay() throws {
+    let stop = Logs.line(
+      "10:00:00", "WARN ", "c.a.n.c.n.NotifyCenter", "[NotifyCenter] Start destroying Publisher")
+    let answer = try Logs.answer([
+      "shop/info.log": Logs.launches(at: "09:00:00") + Logs.connects(at: "09:00:01")
+        + Logs.starts(at: "09:00:09") + stop,
+      "shop/error.log": Self.error(at: "17:00:00", "invalid version format: UNSUPPORTED"),
+    ])
+    #expect(answer.contains("not HTTP") && !answer.contains("TO CHECK"))
+  }
+
+  @Test("Two addresses that it cannot reach are not told as one")
+  func addresses() throws {
+    let lines = [("09:20:00", 8090), ("10:20:00", 8092)].map {
+      Self.error(
+        at: $0, "io.netty.channel.ConnectTimeoutException: connection timed out: /10.0.0.3:\($1)")
+    }
+    let answer = try Self.answer(behindStart: lines.joined() + Logs.connects(at: "12:00:00"))
+    #expect(answer.contains("10.0.0.3:8090") && answer.contains("similar"))
+  }
+
+  @Test("Earlier starts that failed are told by their reasons alone")
+  func earlierStarts() throws {
+    let starts = ["07", "08"].map { hour in
+      Logs.launches(at: "\(hour):00:00")
+        + Self.error(
+          at: "\(hour):00:05",
+          "Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}")
+        + Self.error(at: "\(hour):00:06", "Application run failed")
+    }
+    let answer = try Logs.answer([
+      "shop/spring.log": Logs.connects(at: "06:00:00") + starts.joined()
+        + Logs.launches(at: "09:00:00") + Logs.starts(at: "09:00:09")
+    ])
+    #expect(answer.contains("10.0.0.7") && !answer.contains("does not say why"))
+  }
+
+  @Test("In the layout of Spring Boot any name is that of a logger")
+  func logger() throws {
+    let log = [
+      ("INFO", "c.a.n.c.r.client", "[RpcClientFactory] create a new rpc client of shelf_config-0"),
+      ("ERROR", "o.a.c.c.C.[.[.[/].[dispatcherServlet]", "the shelf leans"),
+    ].map { "2024-05-03 09:00:05.123 \($0) 7 --- [main] \($1)    : \($2)\n" }
+    #expect(try Logs.answer(["shop/spring.log": log.joined()]).contains("error: the shelf leans"))
+  }
+}
