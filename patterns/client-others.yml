@@ -28,6 +28,12 @@ patterns:
       - line: 'cache/disk_cache.go:60 read cacheDir:cache\naming failed!err:open cache\naming: The system cannot find the path specified.'
     refuses:
       - 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: permission denied'
+  - id: client-others.go-created
+    says: {en: 'a Go program created a Nacos client, which is no error', zh: 'Go 程序创建了 Nacos 客户端，这不是错误'}
+    match: '^logDir:<.*> +cacheDir:<.*>$'
+    source: {class: 'nacos-sdk-go nacos_client.go', versions: 'all'}
+    samples:
+      - line: 'logDir:</tmp/nacos/log>   cacheDir:</tmp/nacos/cache>'
   - id: client-others.go-connected
     says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
     match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
@@ -206,7 +212,7 @@ patterns:
       - 'get config from server'
   - id: client-others.go
     says: {en: 'the Go client about requests, login and its settings', zh: 'Go 客户端的请求、登录与设置'}
-    match: '^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|logDir:<.*> +cacheDir:<.*>|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$'
+    match: '^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$'
     source: {class: 'nacos-sdk-go nacos_server.go', versions: 'all'}
     samples:
       - line: 'api</v1/ns/instance>,method:<POST>, params:<{}>, call domain error:<EOF> , result:<>'
@@ -219,7 +225,6 @@ patterns:
       - line: 'login has error dial tcp 127.0.0.1:8848: connect: connection refused'
       - line: 'login in err:EOF'
       - line: 'login success, tokenTtl: 18000 seconds, tokenRefreshWindow: 1800 seconds'
-      - line: 'logDir:</tmp/nacos/log>   cacheDir:</tmp/nacos/cache>'
       - line: 'server list is updated, old: <[]>,new:<[127.0.0.1]>'
       - line: 'http nacos server list: <127.0.0.1:8848>'
       - line: 'nacos address server url: <http://127.0.0.1:8080/nacos/serverlist>'

@@ -39,7 +39,8 @@ patterns:
       - 'nacos registry, orders 198.18.0.1:8080 register finished'
   - id: client-spring.virtual-address
     says: {en: 'a Spring Cloud application registers an address that looks like one of a virtual network card', zh: 'Spring Cloud 应用注册了疑似虚拟网卡的地址'}
-    match: '^nacos registry, (?:\S++ ){1,2}(?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$'
+    match: '^nacos registry, (?:\S++ )?(?<service>\S++) (?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$'
+    event: registered
     trouble:
       severity: notice
       about: name
@@ -49,17 +50,17 @@ patterns:
     source: {class: 'NacosServiceRegistry', versions: 'all'}
     samples:
       - line: 'nacos registry, DEFAULT_GROUP orders 192.168.56.1:8080 register finished'
-        fields: {name: '192.168.56.1:8080'}
+        fields: {service: 'orders', name: '192.168.56.1:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 172.24.16.1:8080 register finished'
-        fields: {name: '172.24.16.1:8080'}
+        fields: {service: 'orders', name: '172.24.16.1:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 172.17.0.4:8080 register finished'
-        fields: {name: '172.17.0.4:8080'}
+        fields: {service: 'orders', name: '172.17.0.4:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 169.254.12.7:8080 register finished'
-        fields: {name: '169.254.12.7:8080'}
+        fields: {service: 'orders', name: '169.254.12.7:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 198.18.0.1:8080 register finished'
-        fields: {name: '198.18.0.1:8080'}
+        fields: {service: 'orders', name: '198.18.0.1:8080'}
       - line: 'nacos registry, orders 192.168.56.1:80 register finished'
-        fields: {name: '192.168.56.1:80'}
+        fields: {service: 'orders', name: '192.168.56.1:80'}
   - id: client-spring.registration-failed
     says: {en: 'a Spring Cloud application registers itself, or takes itself out (a warning or an error)', zh: 'Spring Cloud 应用注册或注销自身（告警或错误）'}
     match: '^(?:ERR_NACOS_DEREGISTER, de-register failed\.\.\..*|Error watching Nacos Service change|Nacos namingService shutDown failed|No dom to de-register for nacos client\.\.\.|No service to register for nacos client\.\.\.|There is no available IPv6 found\. Spring Cloud Alibaba will automatically find IPv4\.|can''t support status .*|create naming service error!properties=.*|get all instance of .*|namingService subscribe failed, properties:.*|nacos exception happens|namingService unsubscribe failed, properties:.*)$'

@@ -512,7 +512,7 @@ patterns:
       - line: 'java.lang.NullPointerException: Cannot read field "publisherMap" because "com.alibaba.nacos.common.notify.NotifyCenter.INSTANCE" is null'
   - id: reasons-applications.bean-missing
     says: {en: 'a bean is missing', zh: '缺少 Bean'}
-    reason: '^.*(?:required a bean (?:of type|named) ''|No qualifying bean of type ''|No bean named '')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^'']{1,200})'''
+    reason: '^.*(?:required a bean (?:of type|named) ''|No qualifying bean of type ''|No bean named '')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^'']{1,200})''(?! available: expected single)'
     trouble:
       severity: critical
       title: {en: 'there is no bean {name}', zh: '找不到 Bean {name}'}
@@ -534,6 +534,7 @@ patterns:
         fields: {name: 'orderCache'}
     refuses:
       - 'No qualifying bean of type ''javax.servlet.ServletContext'' available'
+      - 'No qualifying bean of type ''a.B'' available: expected single matching bean but found 2: b,c'
       - 'Parameter 0 of constructor in a.B required a bean of type ''com.alibaba.nacos.core.cluster.ServerMemberManager'' that could not be found.'
   - id: reasons-applications.cycle
     says: {en: 'beans need each other in a circle', zh: 'Bean 之间存在循环依赖'}

@@ -177,7 +177,7 @@ patterns:
     reason: '^.*(?:[Uu]nable to find instance for|[Nn]o instances available for|does not contain an instance for the service|does not have available server for client:|[Nn]o servers available for service:) (?<name>[\w.-]{1,128})'
     trouble:
       severity: warning
-      unless: [disturbed]
+      unless: [disturbed, offered]
       title: {en: 'the application finds no instance of {name}', zh: '应用找不到服务 {name} 的实例'}
       cause: {en: 'No instance is registered under that name in the same namespace and group, the instances are unhealthy, or a gateway has no load balancer.', zh: '同一命名空间和分组中没有以该名称注册的实例，或实例不健康，或网关缺少负载均衡组件。'}
       remedy: {en: 'Look for {name} in the console, in the namespace of this application. If it is missing or unhealthy, read the log of that service. If it is there, compare namespace, group and spelling on both sides; since Spring Cloud 2020 a gateway or Feign client also needs spring-cloud-starter-loadbalancer. A service without a web starter does not register.', zh: '在控制台中本应用所在的命名空间下查找 {name}。若不存在或不健康，查看该服务的日志；若存在，核对双方的命名空间、分组和拼写，Spring Cloud 2020 起，网关和 Feign 还需引入 spring-cloud-starter-loadbalancer。没有引入 web starter 的服务不会注册。'}

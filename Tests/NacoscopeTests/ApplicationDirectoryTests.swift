@@ -107,6 +107,7 @@ struct ApplicationDirectoryTests {
       "%t.123-[desk][sys]-- %l 4711 --- [main] %c : %m", "%t [main] %l %c - %m",
       "24-05-03.%t.123 [main] %l %c - %m", "2024-05-03 %t:123 [main] %l %c - %m",
       "[03/05/24 %t:123 CST] main %l %c: %m", "2024/05/03-%t [main] %l %c - %m",
+      "%t.123 [main] %l%c - [run,61] - %m",
       "[2024-05-03 %t,123] [id] [%l] [%c] Shop[61] - %m",
     ])
   func layouts(_ layout: String) throws {

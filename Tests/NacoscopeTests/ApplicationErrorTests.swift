@@ -121,7 +121,7 @@ struct ApplicationErrorTests {
         at: $0, "io.netty.channel.ConnectTimeoutException: connection timed out: /10.0.0.3:\($1)")
     }
     let answer = try Self.answer(behindStart: lines.joined() + Logs.connects(at: "12:00:00"))
-    #expect(answer.contains("10.0.0.3:8090") && answer.contains("similar"))
+    #expect(answer.contains("10.0.0.3:8090") && answer.contains("also 10.0.0.3:8092"))
   }
 
   @Test("Earlier starts that failed are told by their reasons alone")
@@ -138,6 +138,43 @@ struct ApplicationErrorTests {
         + Logs.launches(at: "09:00:00") + Logs.starts(at: "09:00:09")
     ])
     #expect(answer.contains("10.0.0.7") && !answer.contains("does not say why"))
+  }
+
+  @Test(
+    "A service that it misses is back when that registers, not by silence",
+    arguments: ["till", "shelf"])
+  func missed(_ service: String) throws {
+    let told =
+      "new ips(1) service: DEFAULT_GROUP@@\(service) -> [{\"ip\":\"10.0.0.3\",\"port\":80}]"
+    let answer = try Self.answer(
+      behindStart: Self.error(at: "09:20:00", "No instances available for till")
+        + Logs.line("11:00:00", "INFO ", "c.a.n.client.naming", told))
+    #expect(answer.contains("no instance of till"))
+    #expect(answer.contains("TO CHECK") == (service != "till"))
+  }
+
+  @Test("The reason that it gave most often is not hidden by a rare one that says more")
+  func outnumbered() throws {
+    let check =
+      "Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}"
+    let timeout =
+      "java.util.concurrent.TimeoutException: Waited 3000 milliseconds for com.alibaba.nacos.shaded.io.grpc.stub.ClientCalls$GrpcFuture@1[status=PENDING]\n"
+    let refused =
+      "Caused by: com.alibaba.nacos.shaded.io.grpc.netty.shaded.io.netty.channel.AbstractChannel$AnnotatedConnectException: Connection refused: no further information: /10.0.0.7:9848\n"
+    let lines = (10..<50).map {
+      Self.error(at: "09:\($0):00", check) + ($0 < 12 ? timeout : refused)
+    }
+    #expect(try Self.answer(behindStart: lines.joined()).contains("the connection was refused"))
+  }
+
+  @Test("An error without a time may be older than a start that worked")
+  func timeless() throws {
+    let answer = try Logs.answer([
+      "shop/info.log": Logs.launches(at: "09:00:00") + Logs.connects(at: "09:00:01")
+        + Logs.starts(at: "09:00:09"),
+      "shop/error.log": "ERROR nacos: invalid version format: UNSUPPORTED\n",
+    ])
+    #expect(answer.contains("the last start in the logs worked") && !answer.contains("LEFT TO DO"))
   }
 
   @Test("In the layout of Spring Boot any name is that of a logger")

@@ -162,10 +162,15 @@ package struct NodeState: Sendable {
     stopping.contains { moment < $0.at && $0.at < born } && givingUp.contains { $0.at > born }
   }
 
+  /// Whether the last start of the application worked, and its lines tell when.
+  var ranAtKnownTime: Bool {
+    launched.last.map { !Undated.isOrder($0.milliseconds) && launches.last ?? $0 <= $0 } ?? false
+  }
+
   /// Whether the last start of the application worked, and it was stopped before `moment`, on a day that no file names.
   func ranAndStopped(before moment: Instant) -> Bool {
     guard let up = launched.last, let stop = stopping.last?.at else { return false }
-    return launches.last ?? up <= up && up <= stop && stop < moment
+    return ranAtKnownTime && up <= stop && stop < moment
       && Undated.holds(stop.milliseconds)
   }
 

@@ -201,7 +201,9 @@ extension LoggedErrorRules {
       (error.healed, error.severity) = (true, .notice)
       return error
     }
-    let mayBeOlder = isBesideStart && state.lastStop == nil
+    let mayBeOlder =
+      isBesideStart && state.lastStop == nil
+      || Undated.isOrder(error.ended.milliseconds) && state.ranAtKnownTime
     if mayBeOlder { error.logged?.doubt = ErrorWords.mayBeOlder(node: "{node}") }
     // A log is rotated only when it is written again: error.log may be days older than the info.log beside it.
     if logged.isApartFromStarts, Undated.isTimeOfDay(error.ended.milliseconds) {
@@ -210,7 +212,7 @@ extension LoggedErrorRules {
         error.healed = true
         return error
       }
-      if !logged.isSlight { error.logged?.doubt = ErrorWords.dayUnknown }
+      if !logged.isSlight, !isSilent { error.logged?.doubt = ErrorWords.dayUnknown }
     }
     if isUnwitnessed, hasStarted { error.logged?.doubt = ErrorWords.unwitnessed }
     if isDated, !Undated.holds(world.now.milliseconds), world.now - last > OpenEnds.longAgo {
@@ -228,8 +230,10 @@ extension LoggedErrorRules {
   /// mean that nobody tried again.
   private static func isUntried(_ error: Finding, _ logged: LoggedFault, _ state: NodeState) -> Bool
   {
-    logged.isOfClient && error.severity == .critical && logged.isExplained
-      && !logged.excuses.contains(.reconnected) && error.measured["count"] ?? 1 <= 5
+    let isRare =
+      error.severity == .critical && logged.isExplained && !logged.excuses.contains(.reconnected)
+      && error.measured["count"] ?? 1 <= 5
+    return logged.isOfClient && (isRare || logged.isReason && logged.excuses.contains(.offered))
       && state.launches.last.map { $0 <= error.began } == true
   }
 

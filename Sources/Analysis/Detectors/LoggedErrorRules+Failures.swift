@@ -75,6 +75,11 @@ extension LoggedErrorRules {
     let isSame =
       own.pattern == other.pattern && (own.pattern != LoggedFault.unknown || other.isPasted)
     let isAsLate = one.healed != true || error.healed == true
+    // What an application mostly gave as the reason stays, however little that says.
+    let isOutnumbered =
+      other.isOfClient && !other.cause.isEmpty && own.cause != other.cause
+      && error.measured["count"] ?? 1 > 2 * (one.measured["count"] ?? 1)
+    if isSame, isOutnumbered { return false }
     if own.isExplained, isAsLate,
       other.isExplained ? other.isReason && !own.isReason && own.cause == other.cause : isSame
     {

@@ -82,12 +82,14 @@ package struct LoggedErrorRules: Detector {
         if isShort { spells.open[key] = nil } else { spells.heal(key, by: Citation(event)) }
       }
     case .registered:
-      // Who could not reach an instance may have called it while that was restarted.
-      guard !event.instance.isNone else { return }
-      let address = world.names.text(world.names.address(event.instance))
-      for (key, _, spell) in spells.open.values
-      where spell.event.log == .client && spell.unreached == address {
-        spells.heal(key, by: Citation(event))
+      // Who could not reach an instance, or found none, may have called while that was restarted.
+      guard !event.service.isNone else { return }
+      let address =
+        event.instance.isNone ? nil : world.names.text(world.names.address(event.instance))
+      let service = world.names.serviceName(event.service)
+      for (key, _, spell) in spells.open.values where spell.event.log == .client {
+        let isMissed = definition(key)?.trouble?.excuses.contains(.offered) == true
+        if spell.unreached == address || isMissed && spell.fields["name"] == service { end(key) }
       }
     case .registering:
       for key in open(on: event.node, unless: .registered)
@@ -116,13 +118,19 @@ package struct LoggedErrorRules: Detector {
         if isPassed && !lacksInstances(key)
           || event.at - episode.last > (isFatal ? LoggedErrorRules.near : NodeState.longestStart)
         {
-          spells.open[key]?.episode.healedAt = episode.last
-          spells.close(key)
+          end(key)
         }
       }
     // What a start or a stop explains is over with it.
     default: for key in open(on: event.node) { spells.close(key) }
     }
+  }
+
+  /// Takes an error for over since its last line.
+  private mutating func end(_ key: Key) {
+    let last = spells.open[key]?.episode.last
+    spells.open[key]?.episode.healedAt = last
+    spells.close(key)
   }
 
   /// Ends the errors of the node that have this excuse.

@@ -163,7 +163,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case springStarting = "spring-starting"
   /// Spring Boot says that its program has started.
   case springStarted = "spring-started"
-  /// An application has registered itself, or was told of a new instance. service, instance; the line names no namespace.
+  /// An application has registered itself, or was told of a new instance. service (in no namespace); instance, unless
+  /// its address looks virtual.
   case registered
 
   // Configurations

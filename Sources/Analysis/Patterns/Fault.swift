@@ -19,6 +19,8 @@ package struct Fault: Equatable, Sendable {
     case filled
     /// The application registers the service that the line names once more, without the fault: it is over then.
     case registered
+    /// An instance of the service that the line names has registered: it is over then, and silence alone does not show that.
+    case offered
   }
 
   /// A text in both languages.

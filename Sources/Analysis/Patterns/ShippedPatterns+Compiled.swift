@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-25d431e28c201bcad66f23843e57712215efcb3a9903fac1f1de83c449218bcb
-5 3067 
+193a64cf73751f093a559df9d45804ba5125dba92d32dc9a3a6c55fe2a5f7afe
+5 3068 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -2447,6 +2447,16 @@ patterns/client-others.yml
 0 1 1 25 0 0 51 
 cache/disk_cache.go: failed!err:open read cacheDir:
 2 0 20 20 17 0 37 14 20 17 14 0 0 0 0 0 
+client-others.go-created
+a Go program created a Nacos client, which is no error
+Go 程序创建了 Nacos 客户端，这不是错误
+patterns/client-others.yml
+
+^logDir:<.*> +cacheDir:<.*>$
+
+0 0 1 25 0 0 18 
+logDir:<cacheDir:<
+1 0 8 8 10 8 0 0 0 0 0 
 client-others.go-connected
 the Go client has connected to a server
 Go 客户端已连上服务端
@@ -2563,14 +2573,14 @@ the Go client about requests, login and its settings
 Go 客户端的请求、登录与设置
 patterns/client-others.yml
 
-^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|logDir:<.*> +cacheDir:<.*>|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$
+^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$
 
-0 0 1 25 0 0 570 
-Close Nacos Go SDK Client...InitLocalIp, LocalIp:Local IP:[ERROR] api<api<final app conn labels get app conn labels get port from server:<get tls config from env getClientConfig catch error:getHttpAgent catch error:getServerConfig catch error:http nacos server list: <logDir:<login has error login in err:login success, tokenTtl: nacos address server url: <register encryption algorithm [request method[retryserver list is updated, old: <successfully create ConfigFilter[successfully create encryption successfully register ConfigFilter[successfully register encryption 
-26 0 28 28 0 0 28 21 28 0 0 49 9 28 0 0 58 12 28 0 0 70 4 28 0 0 74 22 28 0 0 96 20 28 0 0 116 22 28
-0 0 138 24 28 0 0 162 28 28 0 0 190 25 28 0 0 215 28 28 0 0 243 25 28 0 0 268 8 28 0 0 276 16 28 0 0
-292 13 28 0 0 305 25 28 0 0 330 27 28 0 0 357 31 28 0 0 388 15 28 0 0 403 5 28 0 0 408 30 28 0 0 438
-33 28 0 0 471 31 28 0 0 502 35 28 0 0 537 33 28 0 0 0 0 0 0 0 
+0 0 1 25 0 0 562 
+Close Nacos Go SDK Client...InitLocalIp, LocalIp:Local IP:[ERROR] api<api<final app conn labels get app conn labels get port from server:<get tls config from env getClientConfig catch error:getHttpAgent catch error:getServerConfig catch error:http nacos server list: <login has error login in err:login success, tokenTtl: nacos address server url: <register encryption algorithm [request method[retryserver list is updated, old: <successfully create ConfigFilter[successfully create encryption successfully register ConfigFilter[successfully register encryption 
+25 0 28 28 0 0 28 21 28 0 0 49 9 28 0 0 58 12 28 0 0 70 4 28 0 0 74 22 28 0 0 96 20 28 0 0 116 22 28
+0 0 138 24 28 0 0 162 28 28 0 0 190 25 28 0 0 215 28 28 0 0 243 25 28 0 0 268 16 28 0 0 284 13 28 0 0
+297 25 28 0 0 322 27 28 0 0 349 31 28 0 0 380 15 28 0 0 395 5 28 0 0 400 30 28 0 0 430 33 28 0 0 463
+31 28 0 0 494 35 28 0 0 529 33 28 0 0 0 0 0 0 0 
 client-others.python-beat-accepted
 Nacos accepted a heartbeat of the Python client; logging.getLogger("nacos.client").setLevel(logging.WARNING), called after the client is created, hides these lines
 Nacos 接受了 Python 客户端的心跳；创建客户端后调用 logging.getLogger("nacos.client").setLevel(logging.WARNING) 可隐藏这些日志
@@ -2744,10 +2754,10 @@ client-spring.virtual-address
 a Spring Cloud application registers an address that looks like one of a virtual network card
 Spring Cloud 应用注册了疑似虚拟网卡的地址
 patterns/client-spring.yml
-
-^nacos registry, (?:\S++ ){1,2}(?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$
-name
-1 0 0 1 25 0 1 1 1 0 0 0 0 
+registered
+^nacos registry, (?:\S++ )?(?<service>\S++) (?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$
+service name
+1 2 0 0 1 25 0 1 1 1 0 0 0 0 
 the application registered {name}, which looks like an address of a virtual network card
 应用注册的地址 {name} 像是虚拟网卡的地址
 Spring uses the first network card that it finds. The cards of Docker, VirtualBox, VMware, WSL and VPNs have such addresses, and other hosts cannot reach them.
@@ -12718,7 +12728,7 @@ a bean is missing
 缺少 Bean
 patterns/reasons-applications.yml
 
-^.*(?:required a bean (?:of type|named) '|No qualifying bean of type '|No bean named ')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^']{1,200})'
+^.*(?:required a bean (?:of type|named) '|No qualifying bean of type '|No bean named ')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^']{1,200})'(?! available: expected single)
 name
 1 0 0 0 1 1 3 1 0 0 0 0 
 there is no bean {name}
@@ -48668,7 +48678,7 @@ patterns/reasons-spring.yml
 
 ^.*(?:[Uu]nable to find instance for|[Nn]o instances available for|does not contain an instance for the service|does not have available server for client:|[Nn]o servers available for service:) (?<name>[\w.-]{1,128})
 name
-1 0 0 0 1 1 2 1 0 0 0 1 1 
+1 0 0 0 1 1 2 1 0 0 0 2 1 5 
 the application finds no instance of {name}
 应用找不到服务 {name} 的实例
 No instance is registered under that name in the same namespace and group, the instances are unhealthy, or a gateway has no load balancer.

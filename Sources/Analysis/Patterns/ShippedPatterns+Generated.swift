@@ -2494,6 +2494,12 @@ patterns:
       - line: 'cache/disk_cache.go:60 read cacheDir:cache\naming failed!err:open cache\naming: The system cannot find the path specified.'
     refuses:
       - 'read cacheDir:/tmp/nacos/cache/naming failed!err:open /tmp/nacos/cache/naming: permission denied'
+  - id: client-others.go-created
+    says: {en: 'a Go program created a Nacos client, which is no error', zh: 'Go 程序创建了 Nacos 客户端，这不是错误'}
+    match: '^logDir:<.*> +cacheDir:<.*>$'
+    source: {class: 'nacos-sdk-go nacos_client.go', versions: 'all'}
+    samples:
+      - line: 'logDir:</tmp/nacos/log>   cacheDir:</tmp/nacos/cache>'
   - id: client-others.go-connected
     says: {en: 'the Go client has connected to a server', zh: 'Go 客户端已连上服务端'}
     match: '^(?=[^ \d]*+\d)[\w.-]{8,80} [Ss]uccess to connect (?:to|a) server .*$'
@@ -2672,7 +2678,7 @@ patterns:
       - 'get config from server'
   - id: client-others.go
     says: {en: 'the Go client about requests, login and its settings', zh: 'Go 客户端的请求、登录与设置'}
-    match: '^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|logDir:<.*> +cacheDir:<.*>|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$'
+    match: '^(?:(?:\[ERROR\] )?api<[^>]*>, ?method:<.*|retry ?\d+ ?times request failed.*|request method\[\w*\], ?(?:request )?path\[.*|login has error .*|login in err:.*|login success, tokenTtl: .*|server list is updated, old: <.*|http nacos server list: <.*|nacos address server url: <.*|get port from server:<.*|get(?:ClientConfig|ServerConfig|HttpAgent) catch error:.*|InitLocalIp, LocalIp:.*|Local IP:.*|get tls config from env .*|(?:get|final) app conn labels .*|successfully (?:create|register) (?:ConfigFilter\[|encryption ).*|register encryption algorithm \[.*|Close Nacos Go SDK Client\.\.\.)$'
     source: {class: 'nacos-sdk-go nacos_server.go', versions: 'all'}
     samples:
       - line: 'api</v1/ns/instance>,method:<POST>, params:<{}>, call domain error:<EOF> , result:<>'
@@ -2685,7 +2691,6 @@ patterns:
       - line: 'login has error dial tcp 127.0.0.1:8848: connect: connection refused'
       - line: 'login in err:EOF'
       - line: 'login success, tokenTtl: 18000 seconds, tokenRefreshWindow: 1800 seconds'
-      - line: 'logDir:</tmp/nacos/log>   cacheDir:</tmp/nacos/cache>'
       - line: 'server list is updated, old: <[]>,new:<[127.0.0.1]>'
       - line: 'http nacos server list: <127.0.0.1:8848>'
       - line: 'nacos address server url: <http://127.0.0.1:8080/nacos/serverlist>'
@@ -2921,7 +2926,8 @@ patterns:
       - 'nacos registry, orders 198.18.0.1:8080 register finished'
   - id: client-spring.virtual-address
     says: {en: 'a Spring Cloud application registers an address that looks like one of a virtual network card', zh: 'Spring Cloud 应用注册了疑似虚拟网卡的地址'}
-    match: '^nacos registry, (?:\S++ ){1,2}(?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$'
+    match: '^nacos registry, (?:\S++ )?(?<service>\S++) (?<name>(?:192\.168\.\d{1,3}\.1|172\.\d\d\.\d{1,3}\.1|172\.17\.0\.\d{1,3}|169\.254\.[\d.]{3,7}|198\.18\.0\.1):\d++) register finished$'
+    event: registered
     trouble:
       severity: notice
       about: name
@@ -2931,17 +2937,17 @@ patterns:
     source: {class: 'NacosServiceRegistry', versions: 'all'}
     samples:
       - line: 'nacos registry, DEFAULT_GROUP orders 192.168.56.1:8080 register finished'
-        fields: {name: '192.168.56.1:8080'}
+        fields: {service: 'orders', name: '192.168.56.1:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 172.24.16.1:8080 register finished'
-        fields: {name: '172.24.16.1:8080'}
+        fields: {service: 'orders', name: '172.24.16.1:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 172.17.0.4:8080 register finished'
-        fields: {name: '172.17.0.4:8080'}
+        fields: {service: 'orders', name: '172.17.0.4:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 169.254.12.7:8080 register finished'
-        fields: {name: '169.254.12.7:8080'}
+        fields: {service: 'orders', name: '169.254.12.7:8080'}
       - line: 'nacos registry, DEFAULT_GROUP orders 198.18.0.1:8080 register finished'
-        fields: {name: '198.18.0.1:8080'}
+        fields: {service: 'orders', name: '198.18.0.1:8080'}
       - line: 'nacos registry, orders 192.168.56.1:80 register finished'
-        fields: {name: '192.168.56.1:80'}
+        fields: {service: 'orders', name: '192.168.56.1:80'}
   - id: client-spring.registration-failed
     says: {en: 'a Spring Cloud application registers itself, or takes itself out (a warning or an error)', zh: 'Spring Cloud 应用注册或注销自身（告警或错误）'}
     match: '^(?:ERR_NACOS_DEREGISTER, de-register failed\.\.\..*|Error watching Nacos Service change|Nacos namingService shutDown failed|No dom to de-register for nacos client\.\.\.|No service to register for nacos client\.\.\.|There is no available IPv6 found\. Spring Cloud Alibaba will automatically find IPv4\.|can''t support status .*|create naming service error!properties=.*|get all instance of .*|namingService subscribe failed, properties:.*|nacos exception happens|namingService unsubscribe failed, properties:.*)$'
@@ -10979,7 +10985,7 @@ patterns:
       - line: 'java.lang.NullPointerException: Cannot read field "publisherMap" because "com.alibaba.nacos.common.notify.NotifyCenter.INSTANCE" is null'
   - id: reasons-applications.bean-missing
     says: {en: 'a bean is missing', zh: '缺少 Bean'}
-    reason: '^.*(?:required a bean (?:of type|named) ''|No qualifying bean of type ''|No bean named '')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^'']{1,200})'''
+    reason: '^.*(?:required a bean (?:of type|named) ''|No qualifying bean of type ''|No bean named '')(?!com\.alibaba\.nacos\.(?!client|api)|javax\.servlet\.)(?<name>[^'']{1,200})''(?! available: expected single)'
     trouble:
       severity: critical
       title: {en: 'there is no bean {name}', zh: '找不到 Bean {name}'}
@@ -11001,6 +11007,7 @@ patterns:
         fields: {name: 'orderCache'}
     refuses:
       - 'No qualifying bean of type ''javax.servlet.ServletContext'' available'
+      - 'No qualifying bean of type ''a.B'' available: expected single matching bean but found 2: b,c'
       - 'Parameter 0 of constructor in a.B required a bean of type ''com.alibaba.nacos.core.cluster.ServerMemberManager'' that could not be found.'
   - id: reasons-applications.cycle
     says: {en: 'beans need each other in a circle', zh: 'Bean 之间存在循环依赖'}
@@ -34607,7 +34614,7 @@ patterns:
     reason: '^.*(?:[Uu]nable to find instance for|[Nn]o instances available for|does not contain an instance for the service|does not have available server for client:|[Nn]o servers available for service:) (?<name>[\w.-]{1,128})'
     trouble:
       severity: warning
-      unless: [disturbed]
+      unless: [disturbed, offered]
       title: {en: 'the application finds no instance of {name}', zh: '应用找不到服务 {name} 的实例'}
       cause: {en: 'No instance is registered under that name in the same namespace and group, the instances are unhealthy, or a gateway has no load balancer.', zh: '同一命名空间和分组中没有以该名称注册的实例，或实例不健康，或网关缺少负载均衡组件。'}
       remedy: {en: 'Look for {name} in the console, in the namespace of this application. If it is missing or unhealthy, read the log of that service. If it is there, compare namespace, group and spelling on both sides; since Spring Cloud 2020 a gateway or Feign client also needs spring-cloud-starter-loadbalancer. A service without a web starter does not register.', zh: '在控制台中本应用所在的命名空间下查找 {name}。若不存在或不健康，查看该服务的日志；若存在，核对双方的命名空间、分组和拼写，Spring Cloud 2020 起，网关和 Feign 还需引入 spring-cloud-starter-loadbalancer。没有引入 web starter 的服务不会注册。'}
@@ -40983,5 +40990,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "25d431e28c201bcad66f23843e57712215efcb3a9903fac1f1de83c449218bcb"
+  package static let hash = "193a64cf73751f093a559df9d45804ba5125dba92d32dc9a3a6c55fe2a5f7afe"
 }

@@ -3,6 +3,7 @@
 ///     orders [trace=] [main] WARN com.shop.Order#pay(L:57) -> message
 ///     WARN 7 --- [orders] [main] [        ] com.shop.Order : message
 ///     -[host][sys]--ERROR 7 --- [main] com.shop.Order : message
+///     [main] ERRORcom.shop.Order - message
 ///     | WARN | main | com.shop.Order | message
 ///     - shop.order - WARNING - message
 extension LineReader {
@@ -12,7 +13,7 @@ extension LineReader {
     return LineExpression(
       known: #"(?:(?:(?:\[[^\]]*+\]|Z|[+-]\d\d:?\d\d|\d{1,18}) +){0,4}?"#
         + #"|((?:\[[^\]]*+\] *+|[^\s\[|]{1,60}+(?: ++|(?=[|\[]))|\| *+){0,10}?-{0,3}))"#
-        + #"(?:\#(level)(?=[ |\r]|$)|\[ *\#(level) *\])"#)
+        + #"(?:\#(level)(?=[ |\r]|$|[a-z]\w*+\.[\w.]++ )|\[ *\#(level) *\])"#)
   }()
 
   /// All up to the message behind a level; group 1 takes part where only a blank stands in front of the message.
