@@ -13,8 +13,13 @@ struct ErrorAtEnd {
   private let settling = LoggedErrorRules.settling
   private let restAfterOne = LoggedErrorRules.restAfterOne
 
-  /// The error with whether it is over, and how sure that is.
-  static func judged(_ error: Finding, _ world: World) -> Finding {
+  /// The errors with whether each is over, and how sure that is.
+  static func judged(_ errors: [Finding], _ world: World) -> [Finding] {
+    let latest = world.lastDated ?? .distantPast
+    return errors.map { judged($0, latest: latest, world) }
+  }
+
+  private static func judged(_ error: Finding, latest: Instant, _ world: World) -> Finding {
     guard var logged = error.logged, let node = error.affected.first, !node.isNone else {
       return error
     }
@@ -29,8 +34,7 @@ struct ErrorAtEnd {
     guard error.healed != true else { return error }
     let last = state.gaveUp(behind: error.began) ?? seen
     return Self(
-      error: error, logged: logged, state: state, world: world, last: last,
-      latest: world.lastDated ?? .distantPast
+      error: error, logged: logged, state: state, world: world, last: last, latest: latest
     ).judged
   }
 

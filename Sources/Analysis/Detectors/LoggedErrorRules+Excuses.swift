@@ -31,7 +31,7 @@ extension LoggedErrorRules {
     var kept: [Finding] = []
     var places: [Kind: Int] = [:]
     var grave: Set<String> = []
-    for var error in withoutExplainedStarts(errors.map { ErrorAtEnd.judged($0, world) }) {
+    for var error in withoutExplainedStarts(ErrorAtEnd.judged(errors, world)) {
       guard let logged = error.logged else { continue }
       let isOfStart =
         logged.excuses.contains(.starting) && starts.explain(error) || starts.isOfEnd(error, logged)

@@ -213,8 +213,8 @@ extension RecordScanner {
     var hasEvent = false
     // Spring writes only the time while a start fails before logging is set up; what logback says of itself is no such failure.
     let isStatus = isTimed && Scan.hasPrefix(" |-", in: buffer, from: Int(record.bytes.start) + 12)
-    if let reason = matcher.reason(in: ByteRange(start, end), of: buffer),
-      !isTimed || !isStatus && plan.patterns[reason].trouble?.severity == .critical
+    if !isStatus, let reason = matcher.reason(in: ByteRange(start, end), of: buffer),
+      !isTimed || plan.patterns[reason].trouble?.severity == .critical
     {
       add(reason.rawValue, at: index, into: &found)
       capture(plan.entries[Int(reason.rawValue)], into: &found)

@@ -35,7 +35,7 @@ package struct LogKindVote: Sendable {
   private var isOfServer = false
   /// Whether a record names a logger that is none of Nacos.
   private var hasOtherLoggers = false
-  /// Whether such a record has only a time of day, as no server writes it, or names a bean of an application.
+  /// Whether such a record that somebody asks about has only a time of day, as no server writes it, or names a bean of an application.
   private var isUnlikeServer = false
   /// Whether a record that a pattern knows has the layout of a server, one of its loggers, or an event that only servers have.
   private var hasServerLine = false
@@ -86,7 +86,7 @@ package struct LogKindVote: Sendable {
     // What Spring and Tomcat say is the same in servers and applications.
     if LogKindVote.isOfOthers(buffer.extracting(Int(columns.start)..<Int(columns.end))) {
       hasOtherLoggers = true
-      if Undated.isTimeOfDay(record.stamp) || Self.namesOwnBean(record, buffer) {
+      if isAsked, Undated.isTimeOfDay(record.stamp) || Self.namesOwnBean(record, buffer) {
         isUnlikeServer = true
       }
       return

@@ -42,12 +42,13 @@ extension AnswerContents {
     return isShared ? [words(WordingAnswer.commonCause)] : []
   }
 
-  /// How often the errors of a task were logged, and where the last line of the first one stands.
-  func proof(of alike: [Report.Finding]) -> [Phrase] {
-    guard report.isHistoryOfApplications, alike[0].isLoggedError,
-      let line = sections.records(alike[0].evidence).last, let time = time(line.at)
+  /// How often an error was logged, and where its last line stands.
+  func proof(of error: Report.Finding) -> [Phrase] {
+    guard report.isHistoryOfApplications, error.isLoggedError,
+      let last = error.evidence.map(Report.Evidence.number).max(),
+      let line = sections.records([Report.Evidence.id(last)]).first, let time = time(line.at)
     else { return [] }
-    let count = alike[0].measured["count"] ?? 1
+    let count = error.measured["count"] ?? 1
     let places: [String: Phrase] = [
       "count": "\(count)", "time": time, "place": .code("\(line.file):\(line.line)"),
     ]
@@ -60,8 +61,8 @@ extension AnswerContents {
     let all = interval(of: alike)
     let isOfNacos = ["Nacos", "instance", "9848"].contains { alike[0].title.en.contains($0) }
     let isGrave = isOfNacos || alike.contains { $0.severity == .critical }
-    // Where no later start is known, only silence may say that it is over.
     let isTask = sections.tasks.contains { $0.group == alike[0].kind }
+    // Where no later start is known, only silence may say that it is over.
     let advice = alike[0].advice.prefix(
       isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
     return Entry(

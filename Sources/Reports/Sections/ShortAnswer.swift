@@ -209,7 +209,7 @@ struct AnswerContents {
     return Entry(
       time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
       gist: first.mayBeOver ? says + words.gap + words(WordingAnswer.mayBeOver) : says,
-      proof: proof(of: alike), isMinor: report.isHistoryOfApplications && first.isOld,
+      proof: proof(of: first), isMinor: report.isHistoryOfApplications && first.isOld,
       evidence: first.evidence)
   }
 
