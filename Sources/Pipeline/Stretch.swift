@@ -174,6 +174,9 @@ struct SteadyClock {
   /// The same of the zones that stamps name, in minutes.
   private var east: Int16 = 0
   private var last: Int64 = 0
+  private var lastZone = Record.noZone
+  /// A layout's zone gives the repeated hour its summer offset again, which needs no correction.
+  private var repeatedHour = (zone: Record.noZone, end: Int64.min)
 
   init(_ steps: [Step] = []) { self.steps = steps }
 
@@ -183,12 +186,18 @@ struct SteadyClock {
     for i in batch.records.indices where batch.records[i].stamp != Record.noStamp {
       while passed < steps.count, steps[passed].hasPassed(at: batch.records[i], after: last) {
         shift += steps[passed].setting.by
-        if steps[passed].setting.endsSummerTime { east += 60 }
+        if steps[passed].setting.endsSummerTime {
+          east += 60
+          repeatedHour = (lastZone, last + ClockSetting.hour)
+        }
         passed += 1
       }
       last = batch.records[i].stamp
       batch.records[i].stamp += shift
-      if batch.records[i].zoneMinutes != Record.noZone { batch.records[i].zoneMinutes += east }
+      lastZone = batch.records[i].zoneMinutes
+      guard lastZone != Record.noZone else { continue }
+      let isRepeated = lastZone == repeatedHour.zone && last < repeatedHour.end
+      batch.records[i].zoneMinutes += isRepeated ? east - 60 : east
     }
   }
 }

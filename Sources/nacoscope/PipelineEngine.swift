@@ -253,9 +253,7 @@ struct PipelineEngine: Engine {
     plan.machineZone = options.machineZoneMinutes
     for zone in options.zones {
       plan.zones[zone.node ?? ""] = zone.minutesEast
-      plan.zoneChanges[zone.node ?? ""] = zone.data?.changes.map {
-        ZoneChange(raw: $0.wall * 1_000, minutes: Int16($0.offset / 60))
-      }
+      plan.zoneChanges[zone.node ?? ""] = zone.data?.zoneChanges
     }
     for (node, ahead) in options.clocks { plan.clocks[node] = Int32(clamping: ahead) }
     for (rule, key, value) in options.limits {

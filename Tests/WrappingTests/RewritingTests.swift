@@ -16,7 +16,9 @@ struct RewritingTests {
   }
 
   private static func logback(_ pattern: String, zone: Int16? = nil) throws -> LineFormat {
-    try LineFormat(logback: pattern, zone: zone, zoneOf: RewritingTests.zone)
+    try LineFormat(
+      logback: pattern, zone: zone.map { LayoutZone(minutes: $0) },
+      zoneOf: { RewritingTests.zone($0).map { LayoutZone(minutes: $0) } })
   }
 
   /// A pattern, a line of it, and what Nacos would have written.
@@ -232,7 +234,7 @@ struct RewritingTests {
   @Test("lines of Tomcat's access log", arguments: access.indices)
   func tomcat(_ index: Int) throws {
     let (pattern, zone, line, expected) = RewritingTests.access[index]
-    let format = try LineFormat(access: pattern, zone: zone)
+    let format = try LineFormat(access: pattern, zone: zone.map { LayoutZone(minutes: $0) })
     #expect(RewritingTests.rewritten(line, format) == expected, "\(pattern)")
   }
 

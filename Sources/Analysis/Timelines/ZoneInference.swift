@@ -109,7 +109,7 @@ struct ZoneInference: Sendable {
 }
 
 /// Another offset of a zone, as summer time brings it.
-package struct ZoneChange: Sendable, Equatable {
+package struct ZoneChange: Sendable, Hashable {
   /// The first stamp that is certainly of the new offset: ms since the epoch as if what a log writes were UTC.
   package var raw: Int64
   /// Minutes east of UTC from then on.

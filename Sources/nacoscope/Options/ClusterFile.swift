@@ -200,10 +200,10 @@ enum LayoutLoading {
     _ options: Options, _ surroundings: Surroundings
   ) throws(UsageError) -> LayoutFile? {
     guard let path = options.layoutFile else { return nil }
-    let (directory, now) = (surroundings.zoneDirectory, surroundings.now)
+    let directory = surroundings.zoneDirectory
     return try SettingsFile.read(path, of: "--layout") { text throws(YamlFileError) in
       try LayoutFile(
-        name: path, text: text, zoneOf: { ZoneWord.minutes($0, at: now, in: directory) },
+        name: path, text: text, zoneOf: { ZoneWord.layoutZone($0, in: directory) },
         zones: { ZoneWord.names(in: directory) })
     }
   }

@@ -17,6 +17,13 @@ enum ZoneWord {
       ?? zone(word, in: directory).map { Int16($0.offset(at: time) / 60) }
   }
 
+  /// The zone with all its changes since 1970; nil if there is no such zone.
+  static func layoutZone(_ word: String, in directory: String) -> LayoutZone? {
+    minutes(word, at: 0, in: directory).map {
+      LayoutZone(minutes: $0, changes: zone(word, in: directory)?.zoneChanges ?? [])
+    }
+  }
+
   /// The zone data of that name; nil if there is none.
   static func zone(_ word: String, in directory: String = ZoneWord.directory) -> ZoneFile? {
     let isName = word.utf8.allSatisfy { $0.isLetter || $0.isDigit || "/_-+".utf8.contains($0) }
@@ -141,6 +148,11 @@ struct ZoneFile: Sendable {
       let before = index == 0 ? first : offsets[index - 1]
       return (begins[index] + Int64(max(before, offsets[index])), offsets[index])
     }
+  }
+
+  /// `changes` in the units of log timestamps.
+  var zoneChanges: [ZoneChange] {
+    changes.map { ZoneChange(raw: $0.wall * 1_000, minutes: Int16($0.offset / 60)) }
   }
 
   /// A signed integer, its high byte first.

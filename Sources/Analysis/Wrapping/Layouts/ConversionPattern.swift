@@ -1,12 +1,12 @@
 /// Takes a conversion pattern of logback or log4j2 apart.
 struct ConversionPattern {
   private var text: [UInt8]
-  private let zoneOf: (String) -> Int16?
+  private let zoneOf: (String) -> LayoutZone?
   private var at = 0
   private(set) var columns = LineColumns()
   private(set) var hasColours = false
   /// The zone that a date's second option says.
-  private(set) var zone: Int16?
+  private(set) var zone: LayoutZone?
   /// Whether the record's first line ended.
   private var isOver = false
   private var hasMessage = false
@@ -16,7 +16,7 @@ struct ConversionPattern {
   static let longest = 2000
 
   /// - Throws: the first thing that is wrong.
-  init(_ pattern: String, zoneOf: @escaping (String) -> Int16?) throws(FormatError) {
+  init(_ pattern: String, zoneOf: @escaping (String) -> LayoutZone?) throws(FormatError) {
     text = Array(pattern.utf8)
     self.zoneOf = zoneOf
     guard text.count <= ConversionPattern.longest else {

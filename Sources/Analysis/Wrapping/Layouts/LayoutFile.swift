@@ -21,10 +21,10 @@ package struct LayoutFile: Sendable {
   package private(set) var entries: [Entry] = []
   package var name: String { file.name }
 
-  /// Reads the text of a file; `zoneOf` knows minutes east of UTC of a zone's name, `zones` the names there are.
+  /// Reads the text of a file; `zoneOf` finds a zone by its name, `zones` the names there are.
   /// - Throws: the first thing that is wrong.
   package init(
-    name: String, text: String, zoneOf: @escaping (String) -> Int16?,
+    name: String, text: String, zoneOf: @escaping (String) -> LayoutZone?,
     zones: () -> [String] = { [] }
   ) throws(YamlFileError) {
     file = try YamlFile(name: name, text: text)
@@ -51,14 +51,14 @@ package struct LayoutFile: Sendable {
   // MARK: reading
 
   private func entry(
-    _ node: YamlNode, _ zoneOf: @escaping (String) -> Int16?, _ zones: () -> [String]
+    _ node: YamlNode, _ zoneOf: @escaping (String) -> LayoutZone?, _ zones: () -> [String]
   ) throws(YamlFileError) -> Entry {
     try file.check(keysOf: node, ["files", "pattern", "access", "zone"])
     let named = try file.value("files", in: node)
     var files: [LineExpression] = []
     for item in named.items ?? [named] { files.append(try glob(item)) }
     if files.isEmpty { throw file.failure(YamlWords.noName, at: named) }
-    var zone: Int16?
+    var zone: LayoutZone?
     if let word = node["zone"] {
       let name = try file.text(word)
       zone = zoneOf(name)
@@ -84,7 +84,7 @@ package struct LayoutFile: Sendable {
   }
 
   private func format(
-    _ node: YamlNode, _ zone: Int16?, _ zoneOf: @escaping (String) -> Int16?
+    _ node: YamlNode, _ zone: LayoutZone?, _ zoneOf: @escaping (String) -> LayoutZone?
   ) throws(YamlFileError) -> LineFormat {
     let access = node["access"]
     if let access, node["pattern"] != nil { throw file.failure(LayoutWords.twoKinds, at: access) }

@@ -186,8 +186,8 @@ struct LineDate {
 
   /// Puts the columns of a line together; nil when they are no date.
   ///
-  /// `east` is the zone of a line that says none; what is counted since the epoch is put into it, else into UTC.
-  init?(_ found: FoundColumns, zone east: Int16?) {
+  /// `given` is the zone of a line that says none; what is counted since the epoch is put into it, else into UTC.
+  init?(_ found: FoundColumns, zone given: LayoutZone?) {
     var (year, month, day, hour, minute, second, millisecond) = (1970, 1, 1, 0, 0, 0, 0)
     var isAfternoon: Bool?
     var sinceEpoch: Int?
@@ -219,10 +219,11 @@ struct LineDate {
         year: year, month: month, day: day, hour: hour, minute: minute, second: second)
     else { return nil }
     local += Int64(millisecond)
-    zone = zone ?? east
+    zone = zone ?? given?.minutes(atLocal: local)
     if let sinceEpoch {
-      zone = east ?? 0
-      local = Int64(sinceEpoch) + Int64(east ?? 0) * 60_000
+      let east = given?.minutes(atUTC: Int64(sinceEpoch)) ?? 0
+      zone = east
+      local = Int64(sinceEpoch) + Int64(east) * 60_000
     }
     RFC3339.append(local, to: &text)
     text.removeLast()

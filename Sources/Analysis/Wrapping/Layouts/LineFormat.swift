@@ -24,14 +24,14 @@ package struct LineFormat: Hashable, Sendable {
   /// The columns behind the message; nil when there are none.
   private let trail: LineExpression?
   private let target: Target
-  /// Minutes east of UTC of lines that do not say their zone; nil when nothing says it.
-  private(set) var zone: Int16?
+  /// The zone of lines that do not name one; nil when nothing says it.
+  private(set) var zone: LayoutZone?
   /// Whether lines may hold the escape sequences of colours.
   private let hasColours: Bool
 
   /// - Throws: `tooLong` for a pattern of more columns than an expression may have groups.
   init(
-    _ columns: LineColumns, _ target: Target, zone: Int16?, hasColours: Bool = false
+    _ columns: LineColumns, _ target: Target, zone: LayoutZone?, hasColours: Bool = false
   ) throws(FormatError) {
     self.columns = columns.groups
     self.target = target
@@ -53,7 +53,7 @@ package struct LineFormat: Hashable, Sendable {
   /// The same format, whose stamps are put into that zone where they need one.
   func inZone(_ east: Int16?) -> LineFormat {
     var made = self
-    if needsZone { made.zone = east }
+    if needsZone { made.zone = east.map { LayoutZone(minutes: $0) } }
     return made
   }
 
@@ -236,10 +236,11 @@ extension LineFormat {
 extension LineFormat {
   /// The format that a conversion pattern of logback or log4j2 gives lines.
   ///
-  /// `zone`, in minutes east of UTC, is that of stamps that do not say it; `zoneOf` knows zones by name.
+  /// `zone` is that of stamps that do not say it; `zoneOf` knows zones by name.
   /// - Throws: the first thing that is wrong with it.
   package init(
-    logback: String, zone: Int16? = nil, zoneOf: @escaping (String) -> Int16? = { _ in nil }
+    logback: String, zone: LayoutZone? = nil,
+    zoneOf: @escaping (String) -> LayoutZone? = { _ in nil }
   ) throws(FormatError) {
     let made = try ConversionPattern(logback, zoneOf: zoneOf)
     try self.init(
@@ -249,7 +250,7 @@ extension LineFormat {
 
   /// The format that a pattern of Tomcat's access log gives lines: `server.tomcat.accesslog.pattern`, or `common`, `combined`.
   /// - Throws: the first thing that is wrong with it.
-  package init(access: String, zone: Int16? = nil) throws(FormatError) {
+  package init(access: String, zone: LayoutZone? = nil) throws(FormatError) {
     let made = try AccessPattern(access, isZoned: zone != nil)
     try self.init(made.columns, .access, zone: zone)
   }

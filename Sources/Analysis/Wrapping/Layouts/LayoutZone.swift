@@ -1,0 +1,32 @@
+/// The time zone of a layout, whose offset depends on the date of each line.
+package struct LayoutZone: Hashable, Sendable {
+  private let initialMinutes: Int16
+  private let changes: [ZoneChange]
+
+  /// `minutes` east of UTC apply before the first of `changes`, which are in order.
+  package init(minutes: Int16, changes: [ZoneChange] = []) {
+    initialMinutes = minutes
+    self.changes = changes
+  }
+
+  /// The offset at a local time, in ms as if it were UTC; the hour that occurs twice counts as summer time.
+  func minutes(atLocal time: Int64) -> Int16 {
+    minutes { changes[$0].raw <= time }
+  }
+
+  /// The offset at an instant, in ms since the epoch.
+  func minutes(atUTC time: Int64) -> Int16 {
+    minutes { index in
+      let ahead = max(minutes(before: index), changes[index].minutes)
+      return changes[index].raw - Int64(ahead) * 60_000 <= time
+    }
+  }
+
+  private func minutes(before index: Int) -> Int16 {
+    index == 0 ? initialMinutes : changes[index - 1].minutes
+  }
+
+  private func minutes(hasPassed: (Int) -> Bool) -> Int16 {
+    minutes(before: changes.indices.partitioningIndex { !hasPassed($0) })
+  }
+}
