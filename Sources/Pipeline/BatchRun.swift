@@ -214,6 +214,7 @@ package struct BatchRun {
     if !readsClients, var beside = applications() {
       let suffered = beside.run()
       report.take(applications: suffered, of: beside.conclusions.world)
+      report.troubles += suffered.troubles.filter(\.isRejection)
     }
     return report
   }

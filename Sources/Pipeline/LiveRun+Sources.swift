@@ -130,7 +130,9 @@ extension LiveRun {
   /// - Complexity: O(operations of the last minutes, and findings about none)
   package var outline: Int {
     let detectors = conclusions.detectors
-    return detectors.standing(at: conclusions.lastAt ?? Instant(0))
+    let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
+    return rejected
+      &+ detectors.standing(at: conclusions.lastAt ?? Instant(0))
       .reduce(detectors.operations.outline(conclusions.world)) { $0 &+ $1.outline }
   }
 

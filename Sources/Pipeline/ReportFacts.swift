@@ -62,7 +62,9 @@ struct ReportFacts {
     base.ownOutputs = self.skipped.filter { $0.reason == .ownOutput }.map(\.file.shown).sorted()
     base.unreadNodes = unreadNodes()
     base.older = older()
-    base.troubles = allTroubles(skipped.flatMap(\.troubles))
+    let rejected = RejectedInput(sources, isExcerpt: base.isExcerpt)
+    base.troubles = allTroubles(skipped.flatMap(\.troubles), isExcerpt: base.isExcerpt)
+    base.troubles += rejected.troubles
     base.troubles += unrecognisedTroubles(base.skipped)
     base.troubles.sort { ($0.source, $0.says.en) < ($1.source, $1.says.en) }
     base.notEvaluable = notEvaluable()
@@ -79,10 +81,19 @@ struct ReportFacts {
     let pending = conclusions.detectors.operations.pending(conclusions.world)
     var judgements = conclusions.detectors.operations.judgements
     if !pending.isEmpty { judgements += pending }
-    (assembly.strips, assembly.stripsLeftOut) = conclusions.shown(pending)
-    let standing =
+    if rejected.allowsComparingNodes {
+      (assembly.strips, assembly.stripsLeftOut) = conclusions.shown(pending)
+    } else {
+      judgements = []
+    }
+    var standing =
       conclusions.detectors.standing(at: now).map(doubted) + evidenceFindings() + clockFindings()
-    return assembly.build(judgements: judgements, standing: standing, texts: texts)
+    if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
+    var report = assembly.build(judgements: judgements, standing: standing, texts: texts)
+    if !rejected.allowsComparingNodes {
+      (report.disturbances, report.open, report.sync, report.shutdown) = ([], [], [], nil)
+    }
+    return report
   }
 
   /// The moment a bound means, now that the end and the first node's zone are known.
@@ -241,8 +252,10 @@ struct ReportFacts {
   /// A log with fewer unknown records is too short to be called not understood.
   private static let fewestUnknown = 10
 
-  private func allTroubles(_ others: [Trouble]) -> [Report.Trouble] {
-    let all = troubles + others + sources.flatMap(\.run.troubles)
+  private func allTroubles(_ others: [Trouble], isExcerpt: Bool) -> [Report.Trouble] {
+    var all = troubles + others + sources.flatMap(\.run.troubles)
+    // A few lines from grep are a paste like any other: the answer says that they are too few.
+    if isExcerpt { all.removeAll { $0.kind == .selection } }
     var made = all.map { Report.Trouble($0.source, Report.Text($0.words)) }
     for source in sources {
       let (run, file) = (source.run, source.files.first?.shown ?? "")
@@ -255,7 +268,8 @@ struct ReportFacts {
         made.append(.init(file, .crowded, ["records": crowd, "most": SourceReader.mostOfSecond]))
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
-      if run.kind.isOfServer, unknown >= ReportFacts.fewestUnknown, 2 * unknown > run.tally.records
+      if run.kind.isOfServer, unknown >= ReportFacts.fewestUnknown, 2 * unknown > run.tally.records,
+        !run.timestamps.isMostlyUnread
       {
         made.append(
           .init(file, .notUnderstood, ["unknown": unknown, "records": run.tally.records]))

@@ -30,6 +30,8 @@ final class SourceRun {
   /// Looks at every batch beside the extractor, for `events`.
   var watcher: RecordWatcher?
   var extractor: Extractor
+  private(set) var mixedNodes = MixedNodesCheck()
+  private(set) var timestamps = TimestampCheck()
 
   /// `redacts` is false where secrets are to be shown; `isAsked` says that somebody asks about these very lines.
   init(
@@ -70,6 +72,8 @@ final class SourceRun {
       extractor.finish(into: &events, tally: &tally)
     }
     countUnmatched(in: portion.batch)
+    mixedNodes.observe(portion.batch, of: kind)
+    timestamps.observe(portion.batch)
     if let watcher {
       var all = events.all
       watcher.watch(portion.batch, portion.found, kind, names: names, events: &all)

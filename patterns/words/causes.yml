@@ -147,6 +147,12 @@ WordingNotice:
   notUnderstood:
     en: '{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout'
     zh: '该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明'
+  mixedNodes:
+    en: 'the lines of several nodes are mixed in it, so they were not analysed; give each node its own log directory or file, or export the logs with a host or pod column'
+    zh: '其中混有多个节点的日志，因此未作分析；请让每个节点使用各自的日志目录或文件，或在导出时带上主机或 Pod 列'
+  unreadTimestamps:
+    en: 'most of its timestamps could not be read, so it was not analysed; remove the text around the log lines and give each node its own file, or describe the layout with --layout'
+    zh: '其中大部分时间戳无法读取，因此未作分析；请去掉日志行前后附加的内容并按节点分成不同文件，或用 --layout 说明格式'
   firstLine: {en: '; the first line looks like: {shape}', zh: '；首行形如：{shape}'}
   noAccessLog: {en: 'no access log of this node was read', zh: '没有读取该节点的访问日志'}
   accessLog:

@@ -257,6 +257,7 @@ WordingScope:
   knownUntil: {en: 'known until {until}: {because}', zh: '已知：{because}（至 {until}）'}
   knownOver: {en: '{entry} was a known issue until {until}; it is reported again', zh: '{entry} 的已知期限 {until} 已过：重新报告'}
   knownUnused: {en: '{entry} matches nothing', zh: '{entry} 没有匹配任何发现'}
+  rejectedInput: {en: 'No result: some logs cannot be analysed in this form.', zh: '无法得出结论：部分日志无法以当前形式分析。'}
   nothingInRest: {en: 'Nothing went wrong in the logs that could be read.', zh: '就已读取的日志而言，未发现异常。'}
   onlyRequests:
     en: 'No problem was found, but only access logs were read. They do not say what failed inside a node: add nacos.log and the naming and config logs.'

@@ -345,6 +345,8 @@ package struct Report: Sendable {
   package struct Trouble: Sendable {
     package var source = ""
     package var says = Text()
+    /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
+    package var isRejection = false
   }
 
   package struct Evidence: Sendable {

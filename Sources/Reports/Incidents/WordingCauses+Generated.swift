@@ -111,7 +111,7 @@ package enum WordingDoubt: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingNotice: String, CaseIterable, WordingTopic {
-  case `cut`, `binary`, `unrecognised`, `crowded`, `notUnderstood`, `firstLine`, `noAccessLog`, `accessLog`, `noDate`, `wholeLines`, `noPushes`, `pushLog`
+  case `cut`, `binary`, `unrecognised`, `crowded`, `notUnderstood`, `mixedNodes`, `unreadTimestamps`, `firstLine`, `noAccessLog`, `accessLog`, `noDate`, `wholeLines`, `noPushes`, `pushLog`
 
   package var text: Report.Text {
     switch self {
@@ -120,6 +120,8 @@ package enum WordingNotice: String, CaseIterable, WordingTopic {
     case .`unrecognised`: return Report.Text(("no line recognised as a Nacos log ({bytes} bytes, lines: {lines}); if it is a Nacos log, describe its format with --layout{first}", "没有一行可识别为 Nacos 日志（{bytes} 字节，{lines} 行）；若确是，请用 --layout 说明其行格式{first}"))
     case .`crowded`: return Report.Text(("more than {most} records have the same second; {records} of them were counted and not judged", "同一秒内的记录超过 {most} 条；其中 {records} 条只计数，未分析"))
     case .`notUnderstood`: return Report.Text(("{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout", "该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明"))
+    case .`mixedNodes`: return Report.Text(("the lines of several nodes are mixed in it, so they were not analysed; give each node its own log directory or file, or export the logs with a host or pod column", "其中混有多个节点的日志，因此未作分析；请让每个节点使用各自的日志目录或文件，或在导出时带上主机或 Pod 列"))
+    case .`unreadTimestamps`: return Report.Text(("most of its timestamps could not be read, so it was not analysed; remove the text around the log lines and give each node its own file, or describe the layout with --layout", "其中大部分时间戳无法读取，因此未作分析；请去掉日志行前后附加的内容并按节点分成不同文件，或用 --layout 说明格式"))
     case .`firstLine`: return Report.Text(("; the first line looks like: {shape}", "；首行形如：{shape}"))
     case .`noAccessLog`: return Report.Text(("no access log of this node was read", "没有读取该节点的访问日志"))
     case .`accessLog`: return Report.Text(("server.tomcat.accesslog.enabled=true (in containers TOMCAT_ACCESSLOG_ENABLED=true); the file is in bin/logs/ or logs/ of the start directory", "server.tomcat.accesslog.enabled=true（容器中为 TOMCAT_ACCESSLOG_ENABLED=true）；文件位于启动目录的 bin/logs/ 或 logs/"))

@@ -294,7 +294,7 @@ struct AnswerContents {
   /// Whether it is over, since when, and what to look into then.
   func closing(hasTasks: Bool) -> Phrase {
     guard !isQuiet else {
-      if report.hasNoRecords { return Phrase() }
+      if report.hasNoRecords || report.troubles.contains(where: \.isRejection) { return Phrase() }
       let isUnknown = report.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
       let isOpen =
         report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
@@ -425,6 +425,9 @@ extension ReportSections {
   /// The verdict without findings: it says that nothing went wrong only if the logs can show that.
   func quiet() -> ShortAnswer.Verdict {
     func unknown(_ says: Phrase) -> ShortAnswer.Verdict { .init(state: .unknown, says: says) }
+    if report.troubles.contains(where: \.isRejection) {
+      return unknown(words(WordingScope.rejectedInput))
+    }
     let logs = report.nodes.flatMap(\.logs)
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
     let missed = logs.reduce(0) { $0 + $1.unmatched }

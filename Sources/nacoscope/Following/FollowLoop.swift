@@ -41,6 +41,8 @@ struct FollowLoop: ~Copyable {
   /// Events that had been judged when it was last asked whether anything changed.
   private var judged = -1
   private var reported: Int?
+  /// Rejected inputs that the user was already warned of.
+  private var rejectedInputs: Set<String> = []
   /// Whether something came that only the files of `-o` show, or the end of what somebody knows.
   private var isDirty = true
   /// Whether there is anybody to see that.
@@ -193,6 +195,7 @@ struct FollowLoop: ~Copyable {
     let (whole, report) = known.part(run.report())
     isDirty = now - lastGrowth < FollowLoop.rest
     reported = present
+    warnOfRejectedInput(in: whole)
     tellOfApplications(in: whole)
     adoptPast(beside: report)
     passOverPast(report)
@@ -211,6 +214,15 @@ struct FollowLoop: ~Copyable {
     else { return }
     hasToldOfApplications = true
     session.surroundings.remark(RunWords.onlyApplications)
+  }
+
+  /// Rejected input yields no findings, which would otherwise look like a healthy cluster.
+  private mutating func warnOfRejectedInput(in report: Report) {
+    for trouble in report.troubles
+    where trouble.isRejection && rejectedInputs.insert(trouble.source).inserted {
+      let reason = (en: trouble.says.en, zh: trouble.says.zh)
+      session.surroundings.remark(RunWords.at(place: trouble.source, reason: reason))
+    }
   }
 
   /// Remembers what was told, and up to where all is told.

@@ -1,0 +1,84 @@
+import Analysis
+
+/// Detects that several nodes wrote one log: a shared volume, or an export without a host column.
+///
+/// It counts lines that contradict each other within a few seconds. A restart takes longer, so a node that comes back with another
+/// address is not mixed.
+struct MixedNodesCheck {
+  /// The addresses by which one kind of line names the node that wrote it.
+  private struct OwnAddresses {
+    private var last: (address: UInt64, stamp: Int64)?
+    /// How often the address changed within `windowMs`.
+    private(set) var changes = 0
+    /// Hashes of the addresses in those changes.
+    private(set) var concurrent: Set<UInt64> = []
+
+    mutating func append(_ address: UInt64, at stamp: Int64) {
+      if let last, last.address != address, abs(stamp - last.stamp) < MixedNodesCheck.windowMs {
+        changes += 1
+        concurrent.formUnion([last.address, address])
+      }
+      last = (address, stamp)
+    }
+  }
+
+  private static let windowMs: Int64 = 5_000
+  private static let minimumRepeats = 5
+
+  private(set) var isMixed = false
+  /// Only the start of a log is sampled, except for the raft log, which is small.
+  private var remainingRecords = 4_000
+  private var raft = OwnAddresses()
+  private var distro = OwnAddresses()
+  /// When each client connected, by the hash of its id.
+  private var connected: [UInt64: Int64] = [:]
+  private var connects = 0
+  /// A node logs a client's connection once, and so does each node that gets a copy of the client.
+  private var repeatedConnects = 0
+
+  mutating func observe(_ batch: borrowing RecordBatch, of kind: LogKind) {
+    guard !isMixed, remainingRecords > 0, kind.isOfServer, kind != .access else { return }
+    let buffer = batch.buffer.span
+    for record in batch.records
+    where record.stamp != Record.noStamp && !Undated.isOrder(record.stamp) {
+      observe(
+        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.stamp)
+      if kind != .alipayJraft { remainingRecords -= 1 }
+      if isMixed || remainingRecords == 0 { return }
+    }
+  }
+
+  private mutating func observe(_ message: Span<UInt8>, at stamp: Int64) {
+    if Scan.hasPrefix("Node <", in: message) {
+      guard let address = Self.field(in: message, after: "/", before: ">") else { return }
+      raft.append(address, at: stamp)
+      isMixed = raft.changes >= 2
+    } else if Scan.hasPrefix("[DISTRO] Receive distro data", in: message) {
+      guard let address = Self.field(in: message, after: "targetServer='", before: "'") else {
+        return
+      }
+      distro.append(address, at: stamp)
+      // The sender chooses this address, and peers may know one node both by name and by IP.
+      isMixed = distro.concurrent.count >= 3
+    } else if Scan.hasPrefix("Client connection ", in: message) {
+      guard let client = Self.field(in: message, after: "connection ", before: " ") else { return }
+      let previous = connected.removeValue(forKey: client)
+      guard Scan.equals(message.extracting(last: 8), " connect") else { return }
+      connected[client] = stamp
+      connects += 1
+      // An equal timestamp is a duplicated line.
+      if let previous, 1..<Self.windowMs ~= abs(stamp - previous) { repeatedConnects += 1 }
+      isMixed = repeatedConnects >= Self.minimumRepeats && 4 * repeatedConnects >= connects
+    }
+  }
+
+  /// The hash of the text between two delimiters.
+  private static func field(
+    in message: Span<UInt8>, after opening: StaticString, before closing: StaticString
+  ) -> UInt64? {
+    guard let found = Scan.find(opening, in: message) else { return nil }
+    let start = found + opening.utf8CodeUnitCount
+    guard let end = Scan.find(closing, in: message, from: start) else { return nil }
+    return Words.hash(message.extracting(start..<end))
+  }
+}

@@ -1,0 +1,46 @@
+import Analysis
+import Reports
+
+/// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
+struct RejectedInput {
+  /// One for each rejected file, or for each node if its logs are mixed.
+  private(set) var troubles: [Report.Trouble] = []
+  private var mixedNodes: Set<NodeID> = []
+  private var unreadSources: Set<SourceID> = []
+
+  /// A short paste may quote several nodes on purpose, so it does not count as mixed.
+  init(_ sources: [ReportFacts.Source], isExcerpt: Bool) {
+    for source in sources where source.isLog {
+      let (run, file) = (source.run, source.files.first?.shown ?? "")
+      let notice: WordingNotice
+      if run.timestamps.isMostlyUnread {
+        // One file may be read as several logs.
+        let parts = sources.filter {
+          $0.run.node == run.node && $0.files.first?.path == source.files.first?.path
+        }
+        unreadSources.formUnion(parts.map(\.run.id))
+        notice = .unreadTimestamps
+      } else if run.mixedNodes.isMixed, !(isExcerpt && run.reader.scanner.isAsked),
+        mixedNodes.insert(run.node).inserted
+      {
+        notice = .mixedNodes
+      } else {
+        continue
+      }
+      guard !troubles.contains(where: { $0.source == file }) else { continue }
+      var trouble = Report.Trouble(file, notice.text)
+      trouble.isRejection = true
+      troubles.append(trouble)
+    }
+  }
+
+  /// Operations and most rules compare nodes, so one mixed node invalidates them for all.
+  var allowsComparingNodes: Bool { mixedNodes.isEmpty }
+
+  func allows(_ finding: Finding) -> Bool {
+    (allowsComparingNodes || finding.rule == .loggedError)
+      && !finding.evidence.contains {
+        mixedNodes.contains($0.node) || unreadSources.contains($0.ref.source)
+      }
+  }
+}
