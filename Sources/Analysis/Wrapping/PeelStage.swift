@@ -301,6 +301,8 @@ package enum PeelLayer: Hashable, Sendable {
     guard let isDressed = Unseen.beginsLines(of: bytes, isWhole: isWhole) else { return nil }
     let unseen: [PeelLayer] = isDressed ? [.unseen] : []
     let seen = peeled(bytes, unseen, isWhole)
+    // Rows that begin with a date column look like a layout or a prefix, and must reach `TableRows` unchanged.
+    if TableRows.form(of: seen[...])?.hasNames == true { return unseen }
     guard let wrappers = Wrapper.layers(of: seen, isWhole: isWhole) else { return nil }
     let wrapping = wrappers.map(PeelLayer.wrapper)
     let share = reading.share.map { [PeelLayer.share($0)] } ?? []

@@ -7,7 +7,8 @@
 ///     {"__REALTIME_TIMESTAMP":"…","MESSAGE":"2026-11-23 07:30:48,931 INFO …"}                    journalctl -o json
 ///
 /// Source: the field names of Elastic Common Schema, Filebeat, Fluentd (`log`), Loki's and Grafana's exports, Splunk's JSON export,
-/// systemd.journal-fields(7), Google's LogEntry, OpenTelemetry's log data model, Alibaba's Simple Log Service.
+/// systemd.journal-fields(7), Google's LogEntry, OpenTelemetry's log data model, Alibaba's Simple Log Service, Tencent's Cloud Log
+/// Service, CloudWatch Logs.
 package struct CollectedLine: Sendable {
   /// When it was written or collected, as it stands there; empty when nothing says it.
   package private(set) var date: [UInt8] = []
@@ -28,6 +29,8 @@ package struct CollectedLine: Sendable {
     case message(Int)
     case trace
     case writer(Int)
+    /// A writer whose name may be a path, such as `ecs/nacos/4f2a`; any other writer is preferred.
+    case logStream
     /// Its members count as those of the whole.
     case holder
     /// Its members count by its name, a dot and theirs.
@@ -44,7 +47,7 @@ package struct CollectedLine: Sendable {
     "message": .message(0), "msg": .message(1), "log": .message(2), "line": .message(3),
     "MESSAGE": .message(4), "_raw": .message(5), "@message": .message(6), "content": .message(7),
     "textPayload": .message(8), "event.original": .message(9), "log.original": .message(10),
-    "Body": .message(11), "body": .message(12),
+    "Body": .message(11), "body": .message(12), "__CONTENT__": .message(13),
     "stack_trace": .trace, "error.stack_trace": .trace,
     "_source": .holder, "result": .holder, "jsonPayload": .holder, "fields": .holder,
     "event": .named, "error": .named,
@@ -60,8 +63,21 @@ package struct CollectedLine: Sendable {
     "labels.hostname": .writer(4),
     "stream.host": .writer(4), "stream.hostname": .writer(4), "host": .writer(5),
     "host.name": .writer(5), "hostname": .writer(5), "agent.hostname": .writer(6),
-    "_HOSTNAME": .writer(6),
+    "_HOSTNAME": .writer(6), "host.hostname": .writer(6), "__tag__:__hostname__": .writer(6),
+    "__HOSTNAME__": .writer(6), "__source__": .writer(7), "__SOURCE__": .writer(7),
+    "@logStream": .logStream, "logStreamName": .logStream,
   ]
+
+  /// The member names for the column titles of a table, whatever their case.
+  static func memberNames(ofColumns titles: [String]) -> [String] {
+    let names = titles.map { String($0.lowercased().trimmingPrefix("_source.")) }
+    // Graylog calls the host `source`; elsewhere that is a file, a class or `stdout`.
+    let isGraylog = names.starts(with: ["timestamp", "source"]) && !names.contains("host")
+    return names.map { name in
+      if isGraylog, name == "source" { return "host" }
+      return roles[name] != nil ? name : roles.keys.first { $0.lowercased() == name } ?? name
+    }
+  }
 
   /// How deep members of members are looked for.
   private static let mostDepth = 3
@@ -126,6 +142,9 @@ package struct CollectedLine: Sendable {
         let rank = CollectedLine.isStamped(text) ? rank - 100 : text.isEmpty ? rank + 100 : rank
         if rank < ranks.message { (message, ranks.message) = (text, rank) }
       case .trace: trace = CollectedLine.text(object, at) ?? trace
+      case .logStream:
+        let name = CollectedLine.text(object, at)?.map { $0 == 0x2F ? UInt8(ascii: "-") : $0 }
+        if writer.isEmpty, let name, CollectedLine.isName(name) { writer = name }
       case .writer(let rank):
         if object[at] == UInt8(ascii: "{") { descend(object, at, path + ".", depth) }
         guard rank < ranks.writer, let text = CollectedLine.text(object, at),

@@ -8,6 +8,7 @@
 ///     2026-11-23T07:30:48.123456789Z 2026-11-23 07:30:48,931 INFO …                timestamp
 ///     2026-11-23 07:30:48 2026-11-23 07:30:48,931 INFO …                           desktop
 ///     nacos1  | 2026-11-23 07:30:48,931 INFO …                                     compose
+///     nacos1: 2026-11-23 07:30:48,931 INFO …                                       pdsh
 ///     nacos-0 nacos 2026-11-23 07:30:48,931 INFO …                                 stern
 ///     registry nacos-0 nacos 2026-11-23 07:30:48,931 INFO …                        stern of all namespaces
 ///     <134>1 2026-11-23T07:30:48+08:00 host nacos 4711 - - 2026-11-23 07:30:48,…   syslog
@@ -18,7 +19,7 @@
 /// RFC 5424, the default output of Loki's logcli, Grafana's download as text, stern's default template, `LogstashEncoder` and ECS of logback.
 package enum Wrapper: Int, Sendable, CaseIterable {
   case docker, logstash, kubectl, journal, cri, timestamp, desktop, compose, stern, sternOfAll
-  case syslog, loki
+  case syslog, loki, pdsh
 
   /// What a line says besides the text in it.
   package struct Piece: Sendable, Equatable {
@@ -53,7 +54,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
   /// Whether it says whom a line is from.
   var bearsLabels: Bool {
     switch self {
-    case .logstash, .kubectl, .journal, .compose, .stern, .sternOfAll, .syslog, .loki: true
+    case .logstash, .kubectl, .journal, .compose, .stern, .sternOfAll, .syslog, .loki, .pdsh: true
     case .docker, .cri, .timestamp, .desktop: false
     }
   }
@@ -104,7 +105,11 @@ package enum Wrapper: Int, Sendable, CaseIterable {
         .map { #"[^}]*?\b\#($0)="(\#(name))""# }
       // Labels are filled up to the width of the longest.
       return #"\#(stamp) \{(?|\#(writer.joined(separator: "|"))|)[^}]*+\} *"#
-    case .compose: return #"(\#(name)) +\|\#(end)"#
+    // Swarm writes `task@host`; the task gets a new id at each restart.
+    case .compose: return #"(?:\#(name)@)?(\#(name)) +\|\#(end)"#
+    // A numbered host or an IP address, unlike `Error: `, a line number or a file name.
+    case .pdsh:
+      return #"(?=[a-z][\w.-]*?\d|\d+\.\d+\.)(?![\w.-]*\.(?:log|out|txt)\b)(\#(name)):\#(end)"#
     case .stern: return "(\(name) \(name))\(end)"
     case .sternOfAll: return "(\(name) \(name) \(name))\(end)"
     }
@@ -176,6 +181,9 @@ package enum Wrapper: Int, Sendable, CaseIterable {
       if LineShape(rest) != .nothing || Wrapper(around: rest, layers: layers - 1) != nil {
         return .wrapped(.compose)
       }
+    }
+    if let piece = Wrapper.pdsh.piece(of: line), LineShape(line[piece.text...]) != .nothing {
+      return .wrapped(.pdsh)
     }
     for kind in [Wrapper.stern, .sternOfAll] {
       guard let piece = kind.piece(of: line), !namesLevel(line[piece.label]) else { continue }

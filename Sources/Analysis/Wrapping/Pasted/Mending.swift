@@ -113,6 +113,9 @@ package struct Mending: ~Copyable {
       let own = Array(content)
       let isCurled = Mending.isTypeset(content)
       content = (isCurled ? pasted.search.untypeset(own) : pasted.search.visible(own))[...]
+    } else if Mending.isTypeset(content) {
+      // No-break spaces may hide the timestamp.
+      content = pasted.search.visible(Array(content))[...]
     }
     guard let own = standing(content) else {
       waiting[taken] = Array(content)
@@ -145,15 +148,18 @@ package struct Mending: ~Copyable {
     return Array(line)
   }
 
-  /// Whether a word processor curled the quotes of a line, or grep coloured what it found in it.
+  /// Whether a word processor curled the quotes of a line, grep coloured what it found in it, or a web page put no-break
+  /// spaces between its columns.
   static func isTypeset(_ line: ArraySlice<UInt8>) -> Bool {
-    // Nearly no line has the first byte of either.
-    (Scan.find(0xE2, in: line.span) != nil || Scan.find(0x1B, in: line.span) != nil)
+    // Nearly no line has the first byte of any of these.
+    (Scan.find(0xE2, in: line.span) != nil || Scan.find(0x1B, in: line.span) != nil
+      || Scan.find(0xC2, in: line.span) != nil)
       && typeset.match(line) != nil
   }
 
   private static let typeset = LineExpression(
-    known: #"(?s).*?(?:(?:[={:]|\] )\xE2\x80[\x98\x99\x9C\x9D]| \xE2\x80\x98|\e\[m\e\[K)"#)
+    known: #"(?s).{0,30}?\xC2\xA0|.*?(?: \xC2\xA0|\xC2\xA0(?: |\xC2\xA0))"#
+      + #"|.*?(?:(?:[={:]|\] )\xE2\x80[\x98\x99\x9C\x9D]| \xE2\x80\x98|\e\[m\e\[K)"#)
 
   /// The line without signs that are not seen and without blanks behind it, unless it is known with them.
   private mutating func cleaned(_ line: [UInt8]) -> [UInt8] {

@@ -1,0 +1,51 @@
+/// Joins the lines that a terminal or `fold` broke at one column; blank lines keep the others where they stood.
+struct FoldedRows {
+  private let width: Int
+  private var line: [UInt8] = []
+  /// Parts of `line` so far, and whether the last one fills its row.
+  private var (parts, isFull) = (0, false)
+
+  init(width: Int) { self.width = width }
+
+  /// What a log writes on a line of its own after a record's first.
+  private static let trace = LineExpression(known: #"\tat |(?:\w+\.){2,}[\w$]+(?:Exception|Error)"#)
+
+  private static func goesOn(_ row: ArraySlice<UInt8>) -> Bool {
+    !row.isEmpty && !LineShape.begins(row) && trace.match(row) == nil
+  }
+
+  /// The column at which lines are broken: no row is longer, and records that reach it go on in the next row.
+  static func width(of head: ArraySlice<UInt8>) -> Int? {
+    var rows: [ArraySlice<UInt8>] = []
+    var rest = head
+    while let end = rest.firstIndex(of: 0x0A), rows.count < 200 {
+      let row = FoldedRows.bare(rest[..<end])
+      guard row.count <= 250 else { return nil }
+      rows.append(row)
+      rest = rest[(end + 1)...]
+    }
+    guard let width = rows.map(\.count).max(), width >= 60 else { return nil }
+    let broken = zip(rows, rows.dropFirst()).count {
+      $0.count == width && LineShape.begins($0) && goesOn($1)
+    }
+    return broken >= ([80, 100, 120].contains(width) ? 1 : 3) ? width : nil
+  }
+
+  private static func bare(_ row: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+    row.last == 0x0D ? row.dropLast() : row
+  }
+
+  /// Takes the next row, without its line feed, and adds the line before it if that is whole.
+  mutating func take(_ row: ArraySlice<UInt8>, into out: inout [UInt8]) {
+    let row = FoldedRows.bare(row)
+    if !isFull || !FoldedRows.goesOn(row) { finish(into: &out) }
+    line += row
+    parts += 1
+    isFull = row.count == width
+  }
+
+  mutating func finish(into out: inout [UInt8]) {
+    out += line + repeatElement(0x0A, count: parts)
+    (line, parts) = ([], 0)
+  }
+}
