@@ -32,7 +32,7 @@ extension Assembly {
       id: id("d-", identity(first)), kind: one.kind.rawValue, nodes: names,
       interval: Report.Interval(one.began, one.ended), isOver: one.isOver, verdict: one.verdict,
       title: Wording.fill(words.title, places), text: Wording.fill(words.text, places),
-      advice: words.advice.map { Wording.fill($0, places) },
+      advice: words.advice.map { Advice.fill($0, places) },
       ofMany: (Wording.fill(words.many, places), words.manyAdvice),
       isRestart: one.kind == .down && one.isOver && one.isOrderly,
       evidence: evidence.ids(one.evidence), lacking: lacking,
@@ -82,7 +82,7 @@ extension Assembly {
       "who": Report.Text(one.remote.isNone ? "–" : world.names.text(one.remote)),
     ]
     made.text = Wording.fill(words.text, places)
-    made.advice = words.advice.map { Wording.fill($0, places) }
+    made.advice = words.advice.map { Advice.fill($0, places) }
     made.command = made.command(
       asked: one.asked?.rawValue, report.nodes,
       isThird: world.allNodes.contains { world.state(of: $0).hasV3 })

@@ -79,10 +79,14 @@ package struct ExplanationJSON {
     let fault = told.fault
     json.member("severity", "\(fault.severity)")
     var places = ["node": WordingExplanation.thisNode.text]
-    for field in told.fields { places[field.name] = Report.Text(clean.value(field)) }
-    for (name, text) in [("title", fault.title), ("cause", fault.cause), ("remedy", fault.remedy)] {
+    let fields = Dictionary(told.fields.map { ($0.name, clean.value($0)) }) { $1 }
+    let remedy = Advice.fill(
+      Report.Text(en: fault.remedy.en, zh: fault.remedy.zh), places, fields: fields)
+    for (name, value) in fields { places[name] = Report.Text(value) }
+    for (name, text) in [("title", fault.title), ("cause", fault.cause)] {
       json.member(name, Wording.fill(Report.Text(en: text.en, zh: text.zh), places))
     }
+    json.member("remedy", remedy)
     json.member("fixed", fault.fixed.isEmpty ? nil : fault.fixed)
   }
 }

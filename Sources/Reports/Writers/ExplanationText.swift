@@ -92,7 +92,9 @@ package struct ExplanationText {
     for told in all { lines.append(row(.cause, text(told.fault.cause, told.fields))) }
     // Who knows why needs no general advice.
     let known = all.last { $0.fault.severity > .info } ?? all.last
-    if let known { lines.append(row(.remedy, text(known.fault.remedy, known.fields))) }
+    if let known {
+      lines.append(row(.remedy, text(known.fault.remedy, known.fields, isAdvice: true)))
+    }
     for told in all where !told.fault.fixed.isEmpty {
       lines.append(
         row(.remedy, words(WordingExplanation.fixed, ["version": "\(clean(told.fault.fixed))"])))
@@ -101,9 +103,14 @@ package struct ExplanationText {
   }
 
   /// A text of a fault with what the line says in its places.
-  private func text(_ text: Fault.Text, _ fields: [Explanation.Field]) -> Phrase {
+  private func text(_ text: Fault.Text, _ fields: [Explanation.Field], isAdvice: Bool = false)
+    -> Phrase
+  {
     var places = ["node": words(WordingExplanation.thisNode)]
-    for field in fields { places[field.name] = "\(clean.value(field))" }
+    for field in fields {
+      let value = clean.value(field)
+      places[field.name] = "\(isAdvice ? Advice.field(field.name, value) : value)"
+    }
     return words(Report.Text(en: text.en, zh: text.zh), places)
   }
 
