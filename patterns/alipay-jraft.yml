@@ -377,7 +377,8 @@ patterns:
       lasting: true
       title: {en: 'the address of {node} changed: its raft groups know {name}, and it now calls itself {address}', zh: '{node} 的地址变了：raft 组中记录的是 {name}，而它现在自称 {address}'}
       cause: {en: 'With the new address the node cannot vote, so there is no leader. Nobody can take an instance offline or online, or change its weight; ephemeral instances still register.', zh: '因此它不能投票，也就没有 leader：无法对实例上下线或修改权重；临时实例仍可注册。'}
-      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000). On a single server you can also stop it, move data/protocol away and start it, but it then loses persistent instances and offline states.', zh: '修复之前 raft 选不出 leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 raft 端口 + 1000）。单机模式也可以停止后移走 data/protocol 再启动，但会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000).', zh: '修复之前 raft 选不出 leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 raft 端口 + 1000）。'}
+      last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:

@@ -376,7 +376,8 @@ patterns:
       severity: critical
       title: {en: '{node} does not start: configurations of the public namespace exist twice', zh: '{node} 无法启动：public 命名空间的配置存在两份'}
       cause: {en: 'Up to 2.x the public namespace had no id in the database. Since 3.0 its id is public. Configurations with the same name exist under both ids with different content, and Nacos does not choose between them.', zh: '2.x 及以前 public 命名空间在数据库中的 ID 为空，3.0 起为 public。两处有同名但内容不同的配置，Nacos 不会自行取舍。'}
-      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. Delete the one that is out of date, then start {node} again. Or set nacos.config.namespace.compatible.mode=false: then only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录，删除过期的一条后重新启动 {node}。也可设置 nacos.config.namespace.compatible.mode=false，此时只使用 public 下的配置。'}
+      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. With nacos.config.namespace.compatible.mode=false only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录。设置 nacos.config.namespace.compatible.mode=false 后只使用 public 下的配置。'}
+      last-resort: {risk: data, en: 'delete the row that is out of date, and start {node} again.', zh: '删除过期的一条后重新启动 {node}。'}
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
     samples:
       - line: '[migrate] config_info conflict count=2'

@@ -229,7 +229,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot reach {peer}', zh: '{node} 无法访问 {peer}'}
       cause: {en: 'A request to it failed: it is down, overloaded, or cut off.', zh: '发往它的请求失败：它未运行、过载或网络不通。'}
-      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848/nacos/v1/console/health/readiness', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848/nacos/v1/console/health/readiness'}
+      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
     source: {class: 'HttpClient', versions: 'all'}
     samples:
       - line: 'Exception while request: http://10.77.0.3:8848/nacos/v1/ns/instance, caused: {}'
@@ -925,6 +925,7 @@ patterns:
       title: {en: '{node} is not in its own member list: it now calls itself {peer}', zh: '{node} 不在自己的成员列表中：它现在的地址是 {peer}'}
       cause: {en: 'The machine got another address while Nacos ran, or the address that it announces is not in cluster.conf: it belongs to another network card, or the entry is written differently.', zh: 'Nacos 运行期间机器地址变了，或它通告的地址不在 cluster.conf 中：该地址属于另一块网卡，或写法不同。'}
       remedy: {en: 'A single server only needs a restart; a fixed address in nacos.inetutils.ip-address keeps this from happening again. In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '单机模式重启即可；用 nacos.inetutils.ip-address 固定地址可避免再次发生。集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
+      in-cluster: {en: 'In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
     source: {class: 'ServerListManager', versions: '<=2.1.2'}
     samples:
       - line: 'local ip is not in serverlist, ip: 10.0.0.2:8848, serverlist: [10.0.0.1:8848, 10.0.0.2:8848]'

@@ -133,6 +133,7 @@ patterns:
       title: {en: '{node} has no other member: its list is empty', zh: '{node} 没有其他成员：成员列表为空'}
       cause: {en: 'It runs in cluster mode and cluster.conf, or the variable that fills it, lists no other node. It does not receive instances from other nodes or send them any.', zh: '它以集群模式运行，但 cluster.conf（或填充它的环境变量）没有列出其他成员。它既不会从其他节点获得实例，也不会同步给其他节点。'}
       remedy: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), or start a single server with -m standalone.', zh: '在每个节点的 conf/cluster.conf 中列出所有成员（容器中为 NACOS_SERVERS），或以 -m standalone 启动单机。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'DistroLoadDataTask', versions: '>=1.4.0'}
     samples:
       - line: '[DISTRO-INIT] waiting server list init...'
@@ -187,6 +188,7 @@ patterns:
       title: {en: '{node} still has no copy of the registered instances', zh: '{node} 仍未加载已注册实例'}
       cause: {en: 'It started without the data of its peers and answers clients with incomplete lists.', zh: '它启动后没有得到对端数据，返回给客户端的列表不完整。'}
       remedy: {en: 'Check that a peer runs and is reachable at its ports 8848 and 9849. A single server without peers can be started with -m standalone.', zh: '确认有对端在运行且其 8848 与 9849 端口可达。没有对端的单机可以 -m standalone 启动。'}
+      in-cluster: {en: 'Check that a peer runs and is reachable at its ports 8848 and 9849.', zh: '确认有对端在运行且其 8848 与 9849 端口可达。'}
     source: {class: 'DistroVerifyTimedTask', versions: '>=2.0.0'}
     samples:
       - line: 'data storage DistroDataStorageImpl has not finished initial step, do not send verify data'

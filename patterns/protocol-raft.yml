@@ -82,7 +82,8 @@ patterns:
       follows: [alipay-jraft.not-a-member]
       title: {en: '{node} cannot join a raft group', zh: '{node} 无法加入 raft 组'}
       cause: {en: 'The group has no leader, or this node is not a member of it. The node tries again every second. Until it joins, it cannot change the offline state, weight or metadata of an instance.', zh: '该节点每秒重试。在该组没有 leader 或本节点未加入期间，无法经本节点修改实例的上下线状态、权重或元数据。'}
-      remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all. If members moved to new addresses, stop all nodes, move data/protocol/raft away on each, and start them. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。若成员地址已变更：停止所有节点，移走各自的 data/protocol/raft，再启动。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'Failed to join the cluster, retry...'
@@ -102,7 +103,9 @@ patterns:
       follows: [alipay-jraft.not-a-member]
       title: {en: '{node} knows no leader of the raft group {raftGroup}', zh: '{node} 不知道 raft 组 {raftGroup} 的 leader'}
       cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, this node cannot change the offline state, weight or metadata of an instance, or register a persistent instance.', zh: '该组成员没有选出 leader，或本节点无法访问它们。期间无法经本节点修改实例的上下线状态、权重、元数据，也不能注册永久实例。'}
-      remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone. If its address changed, stop it, move data/protocol/raft away and start it; it loses its persistent instances and offline states.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动；若其地址已变更，请停止服务，移走 data/protocol/raft 后再启动（会丢失持久化实例和下线状态）。'}
+      remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动。'}
+      in-cluster: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'Fail to refresh route configuration for group : nacos_config, status is : Status[UNKNOWN<-1>: Fail to get leader of group nacos_config]'
@@ -146,7 +149,8 @@ patterns:
       about: raftGroup
       title: {en: 'a raft group of {node} is dead until the node is restarted', zh: '{node} 的一个 raft 组已失效，需重启该节点'}
       cause: {en: 'This node could not apply an entry that the group had agreed on. From then on this node gets no offline state, weight or metadata of that group: its instance lists differ from those of its peers.', zh: '该组已提交的一条日志在本节点应用失败。此后该组的上下线状态、权重、元数据不再到达本节点，它显示的实例会与其他节点不同。'}
-      remedy: {en: 'Restart this node. If it fails again and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it loads a copy from the leader. A single server would lose its persistent instances and offline states that way.', zh: '重启该节点。若再次失败且多数其他节点正常，停止它，移走 data/protocol/raft 后启动：它会从 leader 加载副本。单机这样做会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Restart this node.', zh: '重启该节点。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'NacosStateMachine', versions: '>=1.3.0'}
     samples:
       - line: 'processor : com.alibaba.nacos.naming.core.v2.metadata.InstanceMetadataProcessor@1b2c3d, stateMachine meet critical error: {}.'

@@ -546,6 +546,7 @@ patterns:
       title: {en: 'the client could not read an answer of the server', zh: '客户端无法解析服务端的应答'}
       cause: {en: 'The answer came, but a class to read it failed. In a native image the class was not declared at build time. Otherwise two versions of protobuf or of the Nacos client are in the application.', zh: '应答已收到，但解析所需的类出错。native image 中是构建时未声明该类；其他情况多为应用中存在两个版本的 protobuf 或 nacos-client。'}
       remedy: {en: 'Read the "Caused by:" below. Check with "mvn dependency:tree" that there is one nacos-client. For a native image take a client of 2.4 or later.', zh: '查看下面的 Caused by。用 mvn dependency:tree 确认只有一个 nacos-client。native image 请使用 2.4 及以后版本的客户端。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/3656
     source: {class: 'ClientCalls', versions: '>=2.0'}
     samples:

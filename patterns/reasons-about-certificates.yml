@@ -8,7 +8,8 @@ patterns:
       severity: critical
       title: {en: 'SQL Server and its driver do not agree on encryption', zh: 'SQL Server 与驱动的加密设置不一致'}
       cause: {en: 'The database has a certificate that nobody signed, or supports only old TLS versions, which Java has switched off.', zh: '数据库使用自签名证书，或只支持已被 Java 禁用的旧版 TLS。'}
-      remedy: {en: 'Add encrypt=true;trustServerCertificate=true to the database address (encrypt=false where that is allowed) and restart.', zh: '在数据库连接串中加上 encrypt=true;trustServerCertificate=true（允许时也可用 encrypt=false），然后重启。'}
+      remedy: {en: 'Import the certificate of the database into the trust store of Java (keytool -importcert -cacerts -file FILE) and restart.', zh: '把数据库的证书导入 Java 信任库（keytool -importcert -cacerts -file 文件），然后重启。'}
+      last-resort: {risk: security, en: 'add encrypt=true;trustServerCertificate=true to the database address, which accepts any certificate.', zh: '在连接串中加上 encrypt=true;trustServerCertificate=true，此后任何证书都会被接受。'}
     source: {class: 'SQL Server', versions: 'all'}
     samples:
       - line: 'com.microsoft.sqlserver.jdbc.SQLServerException: The driver could not establish a secure connection to SQL Server by using Secure Sockets Layer (SSL) encryption. Error: "PKIX path building failed"'

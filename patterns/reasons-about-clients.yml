@@ -191,6 +191,7 @@ patterns:
       title: {en: 'the Python program calls asynchronous code outside a task of asyncio', zh: 'Python 程序在 asyncio 任务之外调用了异步代码'}
       cause: {en: 'The Nacos client then gives up before it connects. Often nest_asyncio or gevent changed the event loop, or a function of the client runs in a thread without its own loop.', zh: 'Nacos 客户端因此在建立连接之前就放弃了。常见原因是 nest_asyncio 或 gevent 改变了事件循环，或在没有自己事件循环的线程中调用了客户端。'}
       remedy: {en: 'Create and use the client in one function that asyncio.run(main()) starts, and take nest_asyncio.apply() out. From other threads call asyncio.run_coroutine_threadsafe(..., loop).', zh: '在由 asyncio.run(main()) 启动的同一个函数中创建并使用客户端，去掉 nest_asyncio.apply()。其他线程通过 asyncio.run_coroutine_threadsafe(..., loop) 调用。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/316
     source: {class: 'nacos-sdk-python', versions: '>=2.0'}
     samples:
@@ -269,7 +270,8 @@ patterns:
       severity: warning
       title: {en: 'the raft log of this r-nacos node does not match the leader''s log', zh: '该 r-nacos 节点的 raft 日志与 leader 不一致'}
       cause: {en: 'The directory nacos_db came from a backup or from another node, or the node was away for long.', zh: 'nacos_db 目录来自备份或其他节点，或该节点离线过久。'}
-      remedy: {en: 'Compare last_log_index and membership_config of all nodes: curl http://NODE:8848/nacos/v1/raft/metrics. If most agree, stop this node, move its nacos_db away, start it and let it join: curl -X POST http://LEADER:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[ID,"NODE:9848"]''. Export the configurations first.', zh: '对比各节点的 last_log_index 和 membership_config：curl http://节点:8848/nacos/v1/raft/metrics。若多数一致，停止该节点，移走 nacos_db 后启动，再让它加入：curl -X POST http://主节点:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[节点号,"节点:9848"]''。请先导出配置。'}
+      remedy: {en: 'Compare last_log_index and membership_config of all nodes: curl http://NODE:8848/nacos/v1/raft/metrics.', zh: '对比各节点的 last_log_index 和 membership_config：curl http://节点:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'if most agree, stop this node, move its nacos_db away, start it and let it join: curl -X POST http://LEADER:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[ID,"NODE:9848"]''. Export the configurations first.', zh: '若多数一致，停止该节点，移走 nacos_db 后启动，再让它加入：curl -X POST http://主节点:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[节点号,"节点:9848"]''。请先导出配置。'}
       see: https://github.com/nacos-group/r-nacos/issues/322
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -378,6 +380,7 @@ patterns:
       title: {en: 'Python code calls update() with too many arguments, as a bug in nacos-sdk-python 0.1.9 does', zh: 'Python 代码调用 update() 时参数过多，nacos-sdk-python 0.1.9 有此缺陷'}
       cause: {en: 'That version builds its headers wrongly. Configurations then come from the old copy in nacos-data/snapshot, if there is one.', zh: '该版本构造请求头的方式有误。之后的配置只能来自 nacos-data/snapshot 中的旧副本（如果有）。'}
       remedy: {en: 'If the last frame is in nacos/client.py, run: pip install "nacos-sdk-python>=0.1.12,<1". Otherwise correct the call that the last frame names.', zh: '若最后一帧在 nacos/client.py，请执行 pip install "nacos-sdk-python>=0.1.12,<1"。否则请修正最后一帧指出的调用。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/122
     source: {class: 'nacos-sdk-python', versions: '0.1.9'}
     samples:
@@ -441,7 +444,7 @@ patterns:
       severity: critical
       title: {en: 'the list of actuator endpoints in the configuration has a wrong character', zh: '配置中的 actuator 端点列表含有非法字符'}
       cause: {en: 'management.endpoints.web.exposure.include or exclude takes names such as health, separated by commas, or "*" alone. Quotes, brackets and spaces inside are read as part of a name.', zh: 'management.endpoints.web.exposure.include 或 exclude 只接受以逗号分隔的端点名（如 health），或单独的 "*"。其中的引号、括号和空格会被当作名称的一部分。'}
-      remedy: {en: 'In YAML write include: "*" with quotes, in properties include=* without. Read all configurations that the application takes from Nacos, the shared ones too.', zh: 'YAML 中写 include: "*"（带引号），properties 中写 include=*（不带引号）。检查应用从 Nacos 读取的所有配置，包括共享配置。'}
+      remedy: {en: 'List the endpoints that you need, without quotes: include=health,info. Read all configurations that the application takes from Nacos, the shared ones too.', zh: '列出所需的端点，不要加引号：include=health,info。检查应用从 Nacos 读取的所有配置，包括共享配置。'}
       see: https://blog.gitcode.com/0720010170b55e0e02140a7f8a0b4146.html
     source: {class: 'Spring Boot', versions: '>=2.0'}
     samples:
@@ -610,7 +613,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the raft group {name} of Nacos has no leader, so nothing can be taken offline or changed', zh: 'Nacos 的 raft 组 {name} 没有 leader，无法执行下线或修改'}
       cause: {en: 'During a start the election may simply not be over. Later on, in a cluster, most nodes are down or do not reach port 7848. On a single server its address has usually changed (another network, a new container), and raft still waits for the old one.', zh: '启动期间可能只是选主尚未完成。若持续出现，集群中多为多数节点未运行或 7848 端口不通；单机多为 IP 变化（换了网络、重建了容器），而 raft 仍在等待旧地址。'}
-      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Then look for old addresses in logs/alipay-jraft.log. Only if there are some: stop the server (in a cluster all nodes), move data/protocol away, set nacos.inetutils.ip-address to a fixed address and start again. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。再查看 logs/alipay-jraft.log 中是否有旧地址。仅当有旧地址时：停止服务（集群为所有节点），移走 data/protocol，把 nacos.inetutils.ip-address 设为固定地址后启动。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Give each node a fixed address with nacos.inetutils.ip-address.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。用 nacos.inetutils.ip-address 固定各节点的地址。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/JavaLionLi/plus-doc
     source: {class: 'JRaftServer', versions: '>=1.4.0'}
     samples:
@@ -651,6 +655,7 @@ patterns:
       title: {en: 'a form was sent to a port that does not take forms, such as the gRPC port of Nacos', zh: '表单被发往不接受表单的端口，例如 Nacos 的 gRPC 端口'}
       cause: {en: 'Port 9848 speaks gRPC and does not accept forms. A proxy sends everything there, or the address of the server has that port. The password is not the problem.', zh: '9848 端口只支持 gRPC，不接受表单。可能是代理把所有请求都转到该端口，或服务端地址写成了该端口。与密码无关。'}
       remedy: {en: 'If it is the login of a Nacos client, write the address with port 8848; let a proxy forward /nacos/ to 8848, and its own port + 1000 as plain TCP to 9848. If it is a request to your application, send JSON with Content-Type: application/json.', zh: '若是 Nacos 客户端的登录请求，地址应使用 8848 端口；代理应把 /nacos/ 转发到 8848，把自身端口 + 1000 以 TCP 转发到 9848。若是发往应用的请求，请以 Content-Type: application/json 发送 JSON。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-csharp/issues/339
     source: {class: 'GrpcServer', versions: '>=2.0.0'}
     samples:

@@ -8,6 +8,7 @@ patterns:
       title: {en: 'this Nacos has no library for the processor of a new Mac (M1 and later)', zh: '该版本 Nacos 没有适用于新款 Mac 处理器（M1 及以后）的库'}
       cause: {en: 'The library that stores the raft log (RocksDB) is made for Intel in versions before 2.2.1.', zh: '2.2.1 以前的版本中，保存 raft 日志的库（RocksDB）只支持 Intel 处理器。'}
       remedy: {en: 'Use Nacos 2.2.1 or later. To keep the old version, start it with a Java for Intel (x64): macOS runs it through Rosetta. "java -XshowSettings:properties -version" shows os.arch.', zh: '使用 Nacos 2.2.1 及以后版本。若需保留旧版本，请用 Intel（x64）版 Java 启动，macOS 会通过 Rosetta 运行。用 java -XshowSettings:properties -version 查看 os.arch。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/7152
     source: {class: 'RocksDB', versions: '1.3.0–2.2.0'}
     samples:
@@ -102,6 +103,7 @@ patterns:
       title: {en: 'a Nacos 1.x cluster could not save a change, usually because it has no leader', zh: 'Nacos 1.x 集群未能保存变更，通常是没有 leader'}
       cause: {en: 'Most of its nodes do not run, or they do not reach each other at port 8848.', zh: '多数节点未运行，或节点间无法访问 8848 端口。'}
       remedy: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all. A single server needs "-m standalone".', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。单机请用 -m standalone 启动。'}
+      in-cluster: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all.', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。'}
       see: https://github.com/alibaba/nacos/issues/181
     source: {class: 'RaftCore, RaftPeerSet', versions: '1.x'}
     samples:
@@ -130,7 +132,8 @@ patterns:
       severity: critical
       title: {en: 'a file in data/naming is empty or damaged, so Nacos does not start', zh: 'data/naming 中的文件为空或损坏，Nacos 无法启动'}
       cause: {en: 'Nacos 1.x keeps its persistent data there. A hard stop or a full disk leaves half a file behind.', zh: 'Nacos 1.x 将持久化数据保存在该目录，异常断电或磁盘写满会留下不完整的文件。'}
-      remedy: {en: 'See "df -h". Find empty files: find data/naming -type f -size 0. Move them away and start Nacos. If it still fails and other nodes are healthy, move the whole data/naming of this node away: it gets the data from the leader.', zh: '先用 df -h 检查磁盘。用 find data/naming -type f -size 0 找出空文件，移走后启动。若仍失败且其他节点正常，移走本节点整个 data/naming，它会从 leader 获取数据。'}
+      remedy: {en: 'See "df -h". Find empty files: find data/naming -type f -size 0. Move them away and start Nacos.', zh: '先用 df -h 检查磁盘。用 find data/naming -type f -size 0 找出空文件，移走后启动。'}
+      last-resort: {risk: data, en: 'if it still fails and other nodes are healthy, move the whole data/naming of this node away: it gets the data from the leader.', zh: '若仍失败且其他节点正常，移走本节点整个 data/naming，它会从 leader 获取数据。'}
     source: {class: 'RaftStore', versions: '1.x'}
     samples:
       - line: 'Error creating bean with name ''raftCore'': Invocation of init method failed; nested exception is com.alibaba.fastjson.JSONException: syntax error, expect {, actual error, pos 0, fastjson-version 1.2.47'
@@ -142,7 +145,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos failed while it updated the instances of a service, usually because one has no port', zh: 'Nacos 更新服务的实例时出错，通常是某个实例没有端口'}
       cause: {en: 'Nacos 1.x fails on a service in which one host is registered both with port 0 and with a real port.', zh: '同一主机既以端口 0 又以真实端口注册时，Nacos 1.x 处理该服务会失败。'}
-      remedy: {en: 'The line above names the service. Delete it in the console; its applications register again within seconds. Give the application that registers port 0 its real port (spring.cloud.nacos.discovery.port).', zh: '上一行给出了服务名。在控制台删除该服务，应用会在数秒内重新注册。为以端口 0 注册的应用设置真实端口（spring.cloud.nacos.discovery.port）。'}
+      remedy: {en: 'Give the application that registers port 0 its real port (spring.cloud.nacos.discovery.port).', zh: '为以端口 0 注册的应用设置真实端口（spring.cloud.nacos.discovery.port）。'}
+      last-resort: {risk: data, en: 'delete the service that the line above names. Its applications register again, but its settings and offline states are gone.', zh: '在控制台删除上一行给出的服务。应用会重新注册，但服务的设置和下线状态会丢失。'}
       see: https://github.com/alibaba/nacos/issues/3888
     source: {class: 'Cluster', versions: '1.x'}
     samples:
@@ -207,6 +211,7 @@ patterns:
       title: {en: 'the node that was asked could not process the request, and does not say why', zh: '被访问的节点处理请求时出错，且没有返回原因'}
       cause: {en: 'A node handles some services itself and forwards the rest to other nodes. One of these two steps failed.', zh: '节点自行处理一部分服务，其余转交其他节点，其中某一步失败。'}
       remedy: {en: 'Read logs/naming-server.log and logs/nacos.log of that node at the same time. All nodes need the same version and the same conf/cluster.conf. With 1.2.0 update to 1.2.1 or later.', zh: '查看该节点同一时刻的 logs/naming-server.log 和 logs/nacos.log。所有节点的版本和 conf/cluster.conf 必须一致。1.2.0 请升级到 1.2.1 及以后版本。'}
+      unless: [thrown]
       see: https://github.com/alibaba/nacos/issues/2452
     source: {class: 'DistroFilter', versions: 'all'}
     samples:
@@ -220,6 +225,7 @@ patterns:
       title: {en: 'a request to Nacos lacks the parameter {name}', zh: '发往 Nacos 的请求缺少参数 {name}'}
       cause: {en: 'The caller does not send it. This happens with a third-party client, a very different client version, or a JSON body where Nacos expects a form.', zh: '调用方没有发送该参数。常见于其他厂商或版本差异很大的客户端，或把表单参数放进了 JSON 请求体。'}
       remedy: {en: 'With curl, send it in the URL or as a form: -d "{name}=…". With a client, use the version that the server recommends; for a hosted service (EDAS, MSE) see its manual.', zh: '用 curl 时放在地址中或以表单发送：-d "{name}=…"。使用客户端时采用与服务端匹配的版本；托管服务（EDAS、MSE）以其手册为准。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/1860
     source: {class: 'WebUtils', versions: 'all'}
     samples:
@@ -255,6 +261,7 @@ patterns:
       title: {en: 'the protobuf compiler refused a file, so the build of Nacos stops', zh: 'protobuf 编译器拒绝了文件，Nacos 编译中止'}
       cause: {en: 'The lines with "PROTOC FAILED" name the file. On Windows mostly the path is too long or has special characters. Otherwise target/ has files left from another version.', zh: 'PROTOC FAILED 所在行给出了文件名。Windows 上多因路径过长或含非英文字符，否则是 target/ 中残留了其他版本的文件。'}
       remedy: {en: 'Move the source code to a short path such as D:\nacos. In its top directory run: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U.', zh: '把源码移到较短的路径，例如 D:\nacos，并在根目录执行 mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12461
     source: {class: 'protobuf-maven-plugin', versions: 'all'}
     samples:
@@ -267,7 +274,8 @@ patterns:
       severity: critical
       title: {en: 'HTTPS is switched on, and no keystore is named, so the program does not start', zh: '已启用 HTTPS，但没有指定密钥库，程序无法启动'}
       cause: {en: 'The setting server.ssl.key-store is missing or misspelt; there is no server.ssl.key-store-file.', zh: '缺少 server.ssl.key-store 配置或名称写错；不存在 server.ssl.key-store-file。'}
-      remedy: {en: 'Set server.ssl.key-store=file:/PATH/nacos.jks, server.ssl.key-store-type (JKS or PKCS12) and server.ssl.key-store-password. To go without HTTPS set server.ssl.enabled=false.', zh: '设置 server.ssl.key-store=file:/路径/nacos.jks、server.ssl.key-store-type（JKS 或 PKCS12）和 server.ssl.key-store-password。不用 HTTPS 时设 server.ssl.enabled=false。'}
+      remedy: {en: 'Set server.ssl.key-store=file:/PATH/nacos.jks, server.ssl.key-store-type (JKS or PKCS12) and server.ssl.key-store-password.', zh: '设置 server.ssl.key-store=file:/路径/nacos.jks、server.ssl.key-store-type（JKS 或 PKCS12）和 server.ssl.key-store-password。'}
+      last-resort: {risk: security, en: 'to go without HTTPS set server.ssl.enabled=false.', zh: '不用 HTTPS 时设 server.ssl.enabled=false。'}
       see: https://github.com/alibaba/nacos/issues/12528
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -318,7 +326,9 @@ patterns:
       severity: warning
       title: {en: 'a configuration is longer than the 32,700 characters that this embedded database accepts', zh: '配置超过该内嵌数据库允许的 32700 个字符'}
       cause: {en: 'data/derby-data was made by Nacos 0.x. A database made by 1.0.0 or later has no such limit.', zh: 'data/derby-data 由 Nacos 0.x 创建。1.0.0 及以后创建的数据库没有此限制。'}
-      remedy: {en: 'Export all configurations in the console, stop Nacos, move data/derby-data away, start Nacos and import them. Users and namespaces have to be made again. Or change to MySQL.', zh: '在控制台导出全部配置，停止 Nacos，移走 data/derby-data，启动后重新导入。用户和命名空间需要重新创建。也可改用 MySQL。'}
+      remedy: {en: 'Shorten the configuration, or change to MySQL.', zh: '缩短配置，或改用 MySQL。'}
+      last-resort: {risk: derby, en: 'To get the wider column', zh: '若要使用加宽后的列'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/1763
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -331,6 +341,7 @@ patterns:
       title: {en: 'MySQL refuses the login of Nacos (error 1045)', zh: 'MySQL 拒绝用户名或密码（错误 1045）'}
       cause: {en: 'The password is wrong, or the user may not log in from this host. A # or $ in it can get lost in env files.', zh: '该用户不允许从本机登录，或密码不正确。密码中的 # 或 $ 在环境变量文件中可能丢失。'}
       remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h HOST. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/6994
     source: {class: 'MySQL driver', versions: 'all'}
     samples:
@@ -343,6 +354,7 @@ patterns:
       title: {en: 'Nacos answered with an error where the client expected data', zh: 'Nacos 返回了错误信息，而客户端期望的是数据'}
       cause: {en: 'The answer begins with "caused:", which is how a server reports an internal error.', zh: '返回内容以 caused: 开头，这是服务端报告自身错误的格式。'}
       remedy: {en: 'Read on after "Source:" in the next line, or in logs/naming-server.log and logs/nacos.log of the server at the same time.', zh: '查看下一行 Source: 之后的内容，或服务端同一时刻的 logs/naming-server.log 和 logs/nacos.log。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/4525
     source: {class: 'JacksonUtils', versions: '1.x'}
     samples:
@@ -412,7 +424,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'a request of an old client failed, usually because the server or a proxy answered with an error and no text', zh: '旧版客户端的请求失败，通常是服务端或代理返回了没有内容的错误'}
       cause: {en: 'nacos-client before 1.3.2 cannot cope with that and reports a NullPointerException instead of the HTTP status.', zh: '1.3.2 以前的 nacos-client 无法处理这种响应，报出 NullPointerException 而不是 HTTP 状态码。'}
-      remedy: {en: 'See the real status: curl -i http://HOST:8848/nacos/v1/console/health/readiness from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848/nacos/v1/console/health/readiness 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
+      remedy: {en: 'See the real status: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness) from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness） 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
       see: https://github.com/alibaba/nacos/issues/10503
     source: {class: 'HttpSimpleClient', versions: '<1.3.2'}
     samples:
@@ -439,7 +451,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the other node closes the connection to its port 9849 at once', zh: '对端节点立即关闭到其 9849 端口的连接'}
       cause: {en: 'The port is open. Usually that node accepts only encrypted connections, and this one sends plain ones.', zh: '端口是通的。通常是对端只接受 TLS 连接，而本节点使用明文。'}
-      remedy: {en: 'Set nacos.remote.server.rpc.tls.compatibility=true on all nodes, or switch TLS on everywhere, and restart them one after the other.', zh: '在所有节点设置 nacos.remote.server.rpc.tls.compatibility=true，或全部启用 TLS，然后逐个重启。'}
+      remedy: {en: 'Switch TLS on for all nodes, and restart them one after the other.', zh: '在所有节点启用 TLS，然后逐个重启。'}
+      last-resort: {risk: security, en: 'accept plain connections too, with nacos.remote.peer.rpc.tls.compatibility=true (before 2.4.0 nacos.remote.server.rpc.tls.compatibility) on all nodes.', zh: '在所有节点设置 nacos.remote.peer.rpc.tls.compatibility=true（2.4.0 之前为 nacos.remote.server.rpc.tls.compatibility），同时接受明文连接。'}
       see: https://github.com/alibaba/nacos/issues/11456
     source: {class: 'GrpcClient', versions: '>=2.2.0'}
     samples:
@@ -453,6 +466,7 @@ patterns:
       title: {en: 'the library spring-ldap-core is missing', zh: '缺少 spring-ldap-core'}
       cause: {en: 'The LDAP login needs it, and Nacos 3.2 does not bring it along.', zh: 'LDAP 登录需要该库，而 Nacos 3.2 没有自带。'}
       remedy: {en: 'Put the jar of org.springframework.ldap:spring-ldap-core into plugins/ of each node (in containers mount it) and restart. In an application add it as a dependency.', zh: '把 org.springframework.ldap:spring-ldap-core 的 jar 放入各节点的 plugins/（容器中挂载进去）并重启。应用中请添加该依赖。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14911
     source: {class: 'LdapAuthPluginConfig', versions: '>=3.2.0'}
     samples:

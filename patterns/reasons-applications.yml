@@ -71,6 +71,7 @@ patterns:
       title: {en: 'Guava or Reflections has a version that does not fit a library, often nacos-client 2.0', zh: 'Guava 或 Reflections 的版本与某个依赖不匹配，常见于 nacos-client 2.0'}
       cause: {en: 'It needs Guava 20 or later and Reflections 0.9.11. Another library brought other versions.', zh: '它需要 Guava 20 以上和 Reflections 0.9.11，而其他依赖引入了别的版本。'}
       remedy: {en: 'Use nacos-client 2.1.0 or later, which needs neither. Otherwise set Guava to 20.0 or later in dependencyManagement.', zh: '使用 nacos-client 2.1.0 或更高版本，它不再依赖这两个库；否则在 dependencyManagement 中把 Guava 指定为 20.0 以上。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/5935
     source: {class: 'PayloadRegistry', versions: '2.0.0–2.0.4'}
     samples:

@@ -225,6 +225,7 @@ patterns:
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'serverAddr is empty, or the configuration that holds it is not read.', zh: 'serverAddr 为空，或它所在的配置没有被读取。'}
       remedy: {en: 'Set serverAddr to HOST:8848 (separate several with commas): in Spring Cloud spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr. If it is set, it may be read too late: put it into the same file and profile as spring.config.import. bootstrap.yml is read only with spring-cloud-starter-bootstrap. If you use endpoint instead, check that the address server returns a list, and use nacos-client 2.2.0 or later. An application that keeps no configuration in Nacos can drop the starter nacos-config.', zh: '把 serverAddr 设为 HOST:8848（多个用逗号分隔）；Spring Cloud 中为 spring.cloud.nacos.discovery.server-addr 和 spring.cloud.nacos.config.server-addr。若已设置，可能是读取得太晚：请与 spring.config.import 写在同一个文件、同一个 profile 中；bootstrap.yml 需要引入 spring-cloud-starter-bootstrap 才会读取。若使用的是 endpoint，请确认地址服务器能返回列表，并使用 2.2.0 及以上的 nacos-client。若应用不在 Nacos 中保存配置，可去掉 nacos-config 依赖。'}
+      unless: [thrown]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: endpoint is blank'
@@ -251,6 +252,7 @@ patterns:
       title: {en: 'dataId, group or namespace contains characters that Nacos does not allow', zh: 'dataId、group 或命名空间含有不允许的字符'}
       cause: {en: 'Only letters, digits and . : - _ are allowed.', zh: '只允许字母、数字以及 . : - _。'}
       remedy: {en: 'Rename it. If the client built the name itself, check that no placeholder was left in it.', zh: '修改名称。若名称由客户端拼接，确认其中没有残留的占位符。'}
+      unless: [thrown]
     source: {class: 'ParamUtils', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: dataId invalid'
@@ -468,6 +470,7 @@ patterns:
       title: {en: 'a server refuses requests: it has not got the instances from any other node', zh: '服务端拒绝请求：它尚未从任何其他节点获取到实例数据'}
       cause: {en: 'In cluster mode a node refuses all requests until it has received the instances from another member.', zh: '集群模式下，节点从其他成员获取到实例数据之前不提供服务。'}
       remedy: {en: 'On the server compare conf/cluster.conf with the nodes that run, and open port 9849 between them; logs/protocol-distro.log shows which nodes it asks. A server that runs alone has to be started with -m standalone (MODE=standalone).', zh: '在服务端核对 conf/cluster.conf 与实际运行的节点，并放通节点间的 9849 端口；logs/protocol-distro.log 记录了它在请求谁。单机运行时须以 -m standalone（MODE=standalone）启动。'}
+      in-cluster: {en: 'On the server compare conf/cluster.conf with the nodes that run, and open port 9849 between them; logs/protocol-distro.log shows which nodes it asks.', zh: '在服务端核对 conf/cluster.conf 与实际运行的节点，并放通节点间的 9849 端口；logs/protocol-distro.log 记录了它在请求谁。'}
     source: {class: 'ServerStatusManager', versions: 'all'}
     samples:
       - line: 'server is DOWN ... Distro protocol'
@@ -481,7 +484,9 @@ patterns:
       unless: [starting]
       title: {en: 'a server refuses requests: it says that it is {state}', zh: '某个服务端拒绝请求，其状态为 {state}'}
       cause: {en: 'STARTING: it is not ready yet. DOWN for longer than a minute: it could not load its data, often because its raft groups have no leader.', zh: 'STARTING 表示尚未就绪。DOWN 持续超过一分钟，说明它无法加载数据，常因 raft 组没有 leader。'}
-      remedy: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848. A single server needs -m standalone; if its IP changed, stop it and move data/protocol away (persistent instances are lost).', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。单机需使用 -m standalone；若 IP 变过，停机后移走 data/protocol（持久化实例会丢失）。'}
+      remedy: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848. A single server needs -m standalone.', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。单机需使用 -m standalone。'}
+      in-cluster: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848.', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'TrafficReviseFilter', versions: 'all'}
     samples:
       - line: 'failed to req API:/nacos/v1/ns/instance. code:503 msg: server is DOWN now, please try again later!'

@@ -31,6 +31,7 @@ patterns:
       title: {en: 'there is no such page on this port', zh: '该端口没有此页面'}
       cause: {en: 'In Nacos 3.x the console has its own port: http://HOST:8080 without /nacos. Port 8848 is only for clients. In 2.x the path /nacos is needed.', zh: 'Nacos 3.x 的控制台使用单独端口：http://主机:8080，路径不带 /nacos；8848 只供客户端使用。2.x 则必须带 /nacos。'}
       remedy: {en: 'For the console of Nacos 3.x: open http://HOST:8080 (in containers publish it: -p 8080:8080). 2.x: open http://HOST:8848/nacos. If the page belongs to your own application, compare the path with its controllers and context path, and with the routes of the gateway.', zh: 'Nacos 控制台：3.x 访问 http://主机:8080（容器需发布端口：-p 8080:8080）；2.x 访问 http://主机:8848/nacos。若是自己应用的页面，请核对路径与 Controller、context-path 以及网关路由是否一致。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13324
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -49,6 +50,7 @@ patterns:
       title: {en: 'the server refuses the request: the login is missing or not enough', zh: '服务端拒绝请求：没有登录或权限不足'}
       cause: {en: 'Logins are switched on there. The caller sent no username and password, an old token, or a user without rights on this namespace.', zh: '服务端开启了鉴权，而请求没有带用户名和密码、令牌过期，或用户没有该命名空间的权限。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password; Seata and Dubbo have their own settings). If they are set, try a password without special characters: old clients do not encode them. In the console log in again, and give the role rw on the namespace.', zh: '客户端设置用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password；Seata、Dubbo 需各自设置）。若已设置，尝试不含特殊字符的密码，因为旧版客户端不会对其编码。控制台请重新登录，并为角色授予该命名空间的读写权限。'}
+      unless: [unattributed]
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'There was an unexpected error (type=Forbidden, status=403).'
@@ -164,6 +166,7 @@ patterns:
       title: {en: 'a page opened by https calls Nacos by http, which the browser refuses', zh: 'https 页面以 http 调用 Nacos，被浏览器拒绝'}
       cause: {en: 'The proxy in front does not tell Nacos that the browser uses https.', zh: '前端代理没有告知 Nacos 用户使用的是 https。'}
       remedy: {en: 'In nginx: proxy_set_header X-Forwarded-Proto $scheme; and proxy_set_header Host $http_host; In Nacos server.forward-headers-strategy=native, then restart.', zh: 'nginx 中加入 proxy_set_header X-Forwarded-Proto $scheme; 和 proxy_set_header Host $http_host;，Nacos 设置 server.forward-headers-strategy=native 并重启。'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'Mixed Content: The page at ''https://nacos.example.com/'' was loaded over HTTPS, but requested an insecure XMLHttpRequest endpoint'
@@ -186,6 +189,7 @@ patterns:
       title: {en: 'proxy and Nacos send the browser back and forth', zh: '代理与 Nacos 之间循环跳转'}
       cause: {en: 'The proxy redirects to a path that Nacos redirects again, often because /nacos is added twice or a slash is missing.', zh: '代理跳转到的路径又被 Nacos 跳转，常因重复添加 /nacos 或缺少结尾斜杠。'}
       remedy: {en: 'In nginx use the same path on both sides: location /nacos/ with proxy_pass http://HOST:8848/nacos/. For the console of 3.x: location / with proxy_pass http://HOST:8080', zh: 'nginx 两侧使用相同路径：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/；3.x 控制台为 location / 中写 proxy_pass http://主机:8080'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'ERR_TOO_MANY_REDIRECTS'
@@ -197,6 +201,7 @@ patterns:
       title: {en: 'the console stays empty: the proxy answers its scripts with a web page', zh: '控制台空白：代理对脚本请求返回了网页'}
       cause: {en: 'Paths like /js/main.js do not reach Nacos, because the proxy forwards only some of them.', zh: '/js/main.js 等路径没有转发到 Nacos，代理只转发了部分路径。'}
       remedy: {en: 'Forward everything below the path of the console, with the slash at its end: location /nacos/ with proxy_pass http://HOST:8848/nacos/', zh: '转发控制台路径下的所有请求，并保留结尾斜杠：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'Refused to execute script from ''http://nacos.example.com/js/main.js'' because its MIME type (''text/html'') is not executable'
@@ -221,6 +226,7 @@ patterns:
       title: {en: 'Nacos refuses requests to this host name: it has an underscore or another character that names must not have', zh: 'Nacos 拒绝该主机名的请求：名称含有下划线或其他非法字符'}
       cause: {en: 'The name comes from the caller: the service name of Docker Compose, or "upstream" in nginx. Tomcat answers with status 400.', zh: '主机名来自调用方：Docker Compose 的服务名，或 nginx 的 upstream 名称。Tomcat 会返回 400。'}
       remedy: {en: 'Rename the service, e.g. nacos-server. In nginx: proxy_set_header Host $http_host;', zh: '改名，例如 nacos-server。nginx 中加入 proxy_set_header Host $http_host;'}
+      unless: [unattributed]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: 'The host [nacos_server:8848] is not valid'
@@ -234,6 +240,7 @@ patterns:
       title: {en: 'Tomcat refused the request with 400 before the program saw it', zh: '请求在到达程序之前就被 Tomcat 以 400 拒绝'}
       cause: {en: 'A header or the address is not valid. Between Nacos nodes it is usually the server identity: its key is sent as the name of a header. Other causes are a host name with an underscore and headers that are too large.', zh: '请求头或地址不合法。Nacos 节点之间通常是服务端身份标识的问题：其 key 会作为请求头名称发送。其他原因还有主机名含下划线、请求头过大。'}
       remedy: {en: 'In a cluster let nacos.core.auth.server.identity.key (NACOS_AUTH_IDENTITY_KEY) have only letters and digits, no "=" or space, the same on all nodes. Try an IP address in place of the host name. The server that answered logs the exact reason, often only the first time (Nacos: logs/nacos.log).', zh: '集群中 nacos.core.auth.server.identity.key（NACOS_AUTH_IDENTITY_KEY）只用字母和数字，不要含 = 或空格，且各节点一致。试用 IP 代替主机名。返回响应的服务端会记录具体原因，通常只记录第一次（Nacos：logs/nacos.log）。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/12782
     source: {class: 'Tomcat ErrorReportValve', versions: 'all'}
     samples:
@@ -259,6 +266,7 @@ patterns:
       title: {en: 'the browser cannot reach the console', zh: '浏览器无法访问控制台'}
       cause: {en: 'Nacos does not run or still starts, the port is not published or blocked by a firewall. The console of 3.x is at port 8080, not 8848.', zh: 'Nacos 没有运行或仍在启动、端口未发布或被防火墙拦截。3.x 的控制台端口是 8080 而不是 8848。'}
       remedy: {en: 'On the host: curl -I http://127.0.0.1:8848/nacos (3.x: curl -I http://127.0.0.1:8080). If that works, open the port: firewall-cmd --add-port=8848/tcp, the security group of the cloud, or docker run -p.', zh: '在服务器上执行 curl -I http://127.0.0.1:8848/nacos（3.x 为 curl -I http://127.0.0.1:8080）。若正常，请开放端口：firewall-cmd --add-port=8848/tcp、云安全组，或 docker run -p。'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'net::ERR_CONNECTION_REFUSED'
@@ -273,6 +281,7 @@ patterns:
       title: {en: 'a button of the console does nothing: a bug in Nacos 2.2.2', zh: '控制台按钮无响应：Nacos 2.2.2 的缺陷'}
       cause: {en: 'Its page calls a function that it does not have.', zh: '页面调用了不存在的函数。'}
       remedy: {en: 'Update to Nacos 2.2.3 or later. After an update load the page by Ctrl+F5.', zh: '升级到 Nacos 2.2.3 及以后，升级后按 Ctrl+F5 刷新页面。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/10318
     source: {class: 'Nacos console', versions: '2.2.x'}
     samples:
@@ -285,6 +294,7 @@ patterns:
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The username or password is wrong, or nobody has set the first password yet. Since 2.4.0 there is no default one.', zh: '用户名或密码错误，或尚未设置初始密码。2.4.0 起没有默认密码。'}
       remedy: {en: 'Open the console: if it asks for a first password, set it there. To set a new one in the database write its bcrypt form into users.password.', zh: '打开控制台，若提示初始化密码则按提示设置。忘记密码时，可把 bcrypt 格式的新密码写入数据库 users.password。'}
+      unless: [unattributed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":401,"message":"Login failed","data":null}'
@@ -296,6 +306,7 @@ patterns:
       title: {en: 'the request has no login, and this API wants one', zh: '请求没有登录信息，而该接口要求登录'}
       cause: {en: 'In Nacos 3.x the APIs for administration (/v3/admin, /v3/console) want one even if nacos.core.auth.enabled is false.', zh: 'Nacos 3.x 的管理接口（/v3/admin、/v3/console）即使 nacos.core.auth.enabled 为 false 也要求登录。'}
       remedy: {en: 'Get a token by /nacos/v3/auth/user/login and send it as header accessToken. Or use /nacos/v3/client, which clients use.', zh: '通过 /nacos/v3/auth/user/login 获取令牌，并放入请求头 accessToken；或改用客户端接口 /nacos/v3/client。'}
+      unless: [unattributed]
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: '{"status":401,"error":"Unauthorized","path":"/nacos/v3/admin/core/cluster/node/list"}'

@@ -109,6 +109,7 @@ patterns:
       title: {en: 'PostgreSQL refuses a text where it wants a time or a number', zh: 'PostgreSQL 拒绝用文本写入时间或数字列'}
       cause: {en: 'Nacos passes values in the form that MySQL accepts. PostgreSQL and Kingbase are stricter.', zh: 'Nacos 按 MySQL 的习惯传值，PostgreSQL 和 Kingbase 更严格。'}
       remedy: {en: 'Add stringtype=unspecified to db.url.0, e.g. jdbc:postgresql://HOST:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
+      unless: [unattributed]
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: column "gmt_modified" is of type timestamp without time zone but expression is of type character varying'
@@ -122,6 +123,7 @@ patterns:
       title: {en: 'the text holds a zero byte, which PostgreSQL does not store', zh: '文本中含有零字节，PostgreSQL 无法保存'}
       cause: {en: 'A binary file, or one in UTF-16, was pasted or imported as a configuration.', zh: '把二进制文件或 UTF-16 文件当作配置粘贴或导入。'}
       remedy: {en: 'Save the file as UTF-8 and publish it again. To keep binary data, encode them first: base64 FILE', zh: '把文件另存为 UTF-8 后重新发布。若要保存二进制数据，先编码：base64 文件'}
+      unless: [unattributed]
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: invalid byte sequence for encoding "UTF8": 0x00'
@@ -191,6 +193,7 @@ patterns:
       title: {en: 'the database generates the ids of new rows itself and refuses the id from the program', zh: '数据库自动生成编号，拒绝程序传入的值'}
       cause: {en: 'The column is an identity column, and the statement sets it. The datasource plugin or its tables are of another version than Nacos.', zh: '该列为自增列，而语句为其赋值。数据源插件或其表结构与 Nacos 版本不符。'}
       remedy: {en: 'Use plugin and schema file of this Nacos version. When you copy data by hand, run SET IDENTITY_INSERT config_info ON before.', zh: '使用与 Nacos 版本对应的插件和建表脚本。手工导入数据时，先执行 SET IDENTITY_INSERT config_info ON。'}
+      unless: [application]
     source: {class: 'Dameng, SQL Server', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 仅当指定列列表，且SET IDENTITY_INSERT为ON时，才能对自增列赋值'
@@ -203,6 +206,7 @@ patterns:
       title: {en: 'a text is too long for its column in the database', zh: '文本超出数据库列的长度'}
       cause: {en: 'Name, description or content of a configuration is longer than the table allows. Oracle and Dameng may count bytes: a Chinese character takes three.', zh: '配置的名称、描述或内容超出表定义的长度。Oracle 和达梦可能按字节计算，一个汉字占三个字节。'}
       remedy: {en: 'Shorten it, or make the column wider as in conf/mysql-schema.sql (data_id 255, c_desc 256, content without a limit: CLOB). For the database of an application use its own SQL script.', zh: '缩短内容，或按 conf/mysql-schema.sql 加宽列（data_id 为 255，c_desc 为 256，content 不限长度，用 CLOB）。若是应用的数据库，以应用自己的 SQL 脚本为准。'}
+      unless: [unattributed]
     source: {class: 'Dameng, Oracle, SQL Server, Derby', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 列[CONTENT]长度超出定义'
@@ -309,7 +313,8 @@ patterns:
       severity: critical
       title: {en: 'Oracle refuses requests: it is down or its archive is full', zh: 'Oracle 不可用：未启动或归档空间已满'}
       cause: {en: 'ORA-00257 means that the disk for archived logs is full, ORA-01034 that the instance is not started.', zh: 'ORA-00257 表示归档日志空间已满，ORA-01034 表示实例没有启动。'}
-      remedy: {en: 'On the host of the database: sqlplus / as sysdba, then STARTUP; for a full archive, back it up and then run in rman: DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7''', zh: '在数据库主机执行 sqlplus / as sysdba 后 STARTUP；归档已满时先备份，再在 rman 中执行 DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7'''}
+      remedy: {en: 'On the host of the database: sqlplus / as sysdba, then STARTUP.', zh: '在数据库主机执行 sqlplus / as sysdba 后 STARTUP。'}
+      last-resort: {risk: data, en: 'for a full archive, back it up and then run in rman: DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7''', zh: '归档已满时先备份，再在 rman 中执行 DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7'''}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'ORA-01034: ORACLE not available'
@@ -402,7 +407,8 @@ patterns:
       unless: [application]
       title: {en: 'the directory of the embedded database is incomplete', zh: '内嵌数据库的目录不完整'}
       cause: {en: 'A first start was broken off, files were deleted, or an empty directory is mounted at data/derby-data. Derby wants to create that directory itself.', zh: '首次启动被中断、文件被删除，或把空目录挂载到了 data/derby-data。该目录必须由 Derby 自己创建。'}
-      remedy: {en: 'Stop Nacos, move data/derby-data away and start it. In a container mount data/, not data/derby-data. If Nacos had configurations here, restore a backup of that directory instead.', zh: '停止 Nacos，移走 data/derby-data 后再启动。容器中请挂载 data/，而不是 data/derby-data。若这里原本有配置，请改为恢复该目录的备份。'}
+      remedy: {en: 'In a container mount data/, not data/derby-data. If Nacos had configurations here, restore a backup of that directory.', zh: '容器中请挂载 data/，而不是 data/derby-data。若这里原本有配置，请恢复该目录的备份。'}
+      last-resort: {risk: derby, en: 'Otherwise', zh: '否则'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'ERROR XBM0A: The database directory ''/opt/nacos/data/derby-data'' exists.'
@@ -412,7 +418,7 @@ patterns:
     reason: '^.*(?:Directory (?<name>\S{1,200}) cannot be created|ERROR XBM0H)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database cannot make its directory', zh: '内嵌数据库无法创建数据目录'}
       cause: {en: 'The directory data/ of Nacos belongs to another user, is read-only, or is a mounted volume in which this user may not write.', zh: 'Nacos 的 data/ 目录属于其他用户、只读，或是当前用户无写权限的挂载卷。'}
       remedy: {en: 'See "ls -ld data" and give it to the user of Nacos: chown -R nacos data. With Docker "docker exec CONTAINER id" names the user to whom the mounted directory has to belong.', zh: '用 ls -ld data 查看，并把所有者改为运行 Nacos 的用户：chown -R nacos data。Docker 中用 docker exec 容器 id 查看运行用户，并把挂载目录改为该用户所有。'}
@@ -426,10 +432,11 @@ patterns:
     reason: '^.*(?:has an incompatible format with the current version of the software|ERROR XSLAN)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the data of the embedded database were written by a newer Nacos', zh: '内嵌数据库的数据由更新版本的 Nacos 写入'}
       cause: {en: 'This version was installed in place of a newer one, and its Derby cannot read them.', zh: '版本回退后，旧版 Derby 无法读取这些数据。'}
-      remedy: {en: 'Go back to the newer version, export the configurations in the console, then move data/derby-data away, start the older one and import them.', zh: '先恢复新版本并在控制台导出配置，再移走 data/derby-data，启动旧版本后导入。'}
+      remedy: {en: 'Go back to the newer version.', zh: '恢复为较新的版本。'}
+      last-resort: {risk: derby, en: 'If you need the older one', zh: '若必须使用旧版本'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Database at /home/nacos/data/derby-data has an incompatible format with the current version of the software. The database was created by or upgraded by version 10.14.'
@@ -457,7 +464,8 @@ patterns:
       unless: [application]
       title: {en: 'the data of the embedded database are damaged', zh: '内嵌数据库的数据已损坏'}
       cause: {en: 'The host lost power or was forced off, the disk was full, or two servers used the same data/ directory.', zh: '主机异常断电、磁盘写满，或两个服务端共用了 data/ 目录。'}
-      remedy: {en: 'See "df -h": if the disk is full, make room and restart. If the error stays, stop the node, move data/derby-data away and start it. In a cluster with embedded storage it fetches the data from the others. A single server loses all configurations, namespaces and users that way: restore a backup of the directory or import your last export.', zh: '先用 df -h 检查：若磁盘已满，清理后重启。若仍报错，停止节点，移走 data/derby-data 后启动。内嵌存储集群会从其他节点同步数据；单机会因此丢失全部配置、命名空间和用户，需恢复该目录的备份或导入上次导出的文件。'}
+      remedy: {en: 'See "df -h": if the disk is full, make room and restart.', zh: '先用 df -h 检查：若磁盘已满，清理后重启。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'ERROR XSDG2: Invalid checksum'
@@ -481,7 +489,7 @@ patterns:
     reason: '^.*Connection authentication failure occurred'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database refuses the login of Nacos', zh: '内嵌数据库拒绝 Nacos 登录'}
       cause: {en: 'Nacos always uses "nacos" for it, as user name and as password. A derby.properties beside the start script, or a setting db.pool.config.*, asks for others.', zh: 'Nacos 固定使用 nacos 作为用户名和密码。启动目录下的 derby.properties 或 db.pool.config.* 设置要求了其他账号。'}
       remedy: {en: 'Move derby.properties away. Delete db.pool.config.username and db.pool.config.password in conf/application.properties.', zh: '移走 derby.properties，并从 conf/application.properties 中删除 db.pool.config.username 和 .password。'}
@@ -496,6 +504,7 @@ patterns:
       title: {en: 'the embedded database got a statement that was made for MySQL', zh: '内嵌数据库收到了为 MySQL 编写的语句'}
       cause: {en: 'The kind of the database is set to mysql, but Nacos opened Derby because the address of MySQL is missing or it runs with -p embedded.', zh: '数据库类型设为 mysql，但因缺少 MySQL 地址或使用了 -p embedded，Nacos 打开的是 Derby。'}
       remedy: {en: 'Set both: spring.sql.init.platform=mysql and db.num, db.url.0, db.user.0, db.password.0. For Derby take all of them out.', zh: '两者都要设置：spring.sql.init.platform=mysql 以及 db.num、db.url.0、db.user.0、db.password.0。若使用 Derby，则全部去掉。'}
+      unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Syntax error: Encountered "`" at line 1, column 8.'
@@ -508,7 +517,8 @@ patterns:
       severity: critical
       title: {en: 'Nacos could not make the tables of its embedded database', zh: 'Nacos 无法创建内嵌数据库的表'}
       cause: {en: 'The database did not open, or the schema file cannot be read. The line "Caused by" below says which.', zh: '数据库无法打开，或建表文件无法读取，下方的 Caused by 行会说明。'}
-      remedy: {en: 'Most often an old server still runs or data/ is not writable: see "jps -l" and "ls -ld data". Then read the last "Caused by". If the files are damaged, as after a hard stop, stop Nacos and move data/derby-data away. Keep that directory: it holds all configurations and users, and Nacos starts without them.', zh: '最常见的是旧进程仍在运行或 data/ 不可写：用 jps -l 和 ls -ld data 检查，再看最后一个 Caused by。若文件已损坏（如异常终止后），停止 Nacos 并移走 data/derby-data。请保留该目录：其中有全部配置和用户，Nacos 启动后将没有这些数据。'}
+      remedy: {en: 'Most often an old server still runs or data/ is not writable: see "jps -l" and "ls -ld data". Then read the last "Caused by".', zh: '最常见的是旧进程仍在运行或 data/ 不可写：用 jps -l 和 ls -ld data 检查，再看最后一个 Caused by。'}
+      last-resort: {risk: derby, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
       wraps: true
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -586,6 +596,7 @@ patterns:
       title: {en: 'a name is too long for this Oracle', zh: '名称超过该 Oracle 版本的长度限制'}
       cause: {en: 'Oracle before 12.2 allows 30 characters, and some indexes of Nacos have more.', zh: 'Oracle 12.2 以前名称最长 30 个字符，而 Nacos 的部分索引名更长。'}
       remedy: {en: 'Shorten the name in the schema file; names of indexes do not matter to Nacos.', zh: '在建表脚本中缩短索引名即可，Nacos 不依赖索引名称。'}
+      unless: [unattributed]
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'ORA-00972: identifier is too long'
@@ -597,7 +608,8 @@ patterns:
       unless: [application]
       title: {en: 'the embedded database {name} does not exist', zh: '内嵌数据库 {name} 不存在'}
       cause: {en: 'Derby looks below the directory where the program was started, and makes a database only if it is told to.', zh: 'Derby 在程序启动目录下查找，且只有在指定时才会创建数据库。'}
-      remedy: {en: 'If Nacos wrote this at its start, stop it, move an empty or incomplete data/derby-data away and check that data/ is writable. In a database tool write the whole path: jdbc:derby:/opt/nacos/data/derby-data. User and password are both nacos; create=true makes a new, empty database.', zh: '若是 Nacos 启动时报错：停止 Nacos，移走空的或不完整的 data/derby-data，并确认 data/ 可写。若是数据库工具：写完整路径 jdbc:derby:/opt/nacos/data/derby-data，用户名和密码均为 nacos；加 create=true 会新建一个空库。'}
+      remedy: {en: 'If Nacos wrote this, check that data/ is writable. In a database tool write the whole path: jdbc:derby:/opt/nacos/data/derby-data. User and password are both nacos.', zh: '若是 Nacos 报错，确认 data/ 可写。若是数据库工具，写完整路径 jdbc:derby:/opt/nacos/data/derby-data，用户名和密码均为 nacos。'}
+      last-resort: {risk: derby, en: 'If that directory is empty or incomplete', zh: '若该目录为空或不完整'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Database ''derby-data'' not found.'
@@ -618,14 +630,16 @@ patterns:
         fields: {name: '2'}
   - id: reasons-config-database.no-number-given
     says: {en: 'the database gives new rows no number: the column is not made for it', zh: '数据库没有为新行自动编号：该列不是自增列'}
-    reason: '^.*违反列\[n?id\]非空约束'
+    reason: '^.*违反列\[(?:n?id|ID)\]非空约束'
     trouble:
       severity: critical
       title: {en: 'the database generates no id for new rows: the column is not set up for it', zh: '数据库没有为新行自动编号：该列不是自增列'}
       cause: {en: 'The tables were converted from MySQL, and AUTO_INCREMENT was lost.', zh: '表由 MySQL 转换而来，丢失了自增属性。'}
-      remedy: {en: 'Make them again with the schema file of the datasource plugin; the columns id and nid have to be IDENTITY(1,1).', zh: '用数据源插件自带的建表脚本重新建表，id 和 nid 列应为 IDENTITY(1,1)。'}
+      remedy: {en: 'Change the columns id and nid to IDENTITY(1,1), as in the schema file of the datasource plugin.', zh: '参照数据源插件的建表脚本，把 id 和 nid 列改为 IDENTITY(1,1)。'}
+      last-resort: {risk: data, en: 'create the tables again from that file, which empties them, and import your data.', zh: '用该脚本重新建表（表会被清空），再导入数据。'}
     source: {class: 'Dameng', versions: 'all'}
     samples:
+      - line: 'dm.jdbc.driver.DMException: 违反列[ID]非空约束'
       - line: 'dm.jdbc.driver.DMException: 违反列[nid]非空约束'
       - line: 'caused: 违反列[id]非空约束;'
   - id: reasons-config-database.derby-slow
@@ -634,10 +648,11 @@ patterns:
     trouble:
       severity: critical
       follows: [reasons.derby-taken]
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database did not open in time', zh: '内嵌数据库未能及时打开'}
       cause: {en: 'The disk may be slow, often a folder that is mounted into a container. Or another Nacos holds the database, or it repairs itself after a hard stop.', zh: '可能是磁盘过慢（常见于挂载进容器的目录），也可能被另一个 Nacos 占用，或异常终止后正在自我修复。'}
-      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set db.pool.config.connectionTimeout=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data. As a last step move data/derby-data away and keep it: Nacos then starts without its configurations and users.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 db.pool.config.connectionTimeout=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。最后的办法是移走 data/derby-data 并保留备份：Nacos 启动后将没有原来的配置和用户。'}
+      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set db.pool.config.connectionTimeout=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 db.pool.config.connectionTimeout=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/9742
     source: {class: 'Derby', versions: 'all'}
     samples:

@@ -19,6 +19,7 @@ patterns:
       title: {en: 'a name is too long for the disk', zh: '文件名超过磁盘允许的长度'}
       cause: {en: 'A file name may have 255 bytes, and a Chinese character takes three. Nacos makes files named after Data ID and group.', zh: '文件名最长 255 字节，一个汉字占三个字节，而 Nacos 会以 Data ID 和分组命名文件。'}
       remedy: {en: 'Shorten the Data ID, or write it without Chinese characters.', zh: '缩短 Data ID，或避免使用中文。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/config-data/DEFAULT_GROUP/a (File name too long)'
@@ -57,6 +58,7 @@ patterns:
       title: {en: 'Nacos does not reach the member {peer}', zh: 'Nacos 无法访问成员 {peer}'}
       cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.', zh: '1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。'}
       remedy: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. A single server checks itself: if the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。单机服务端检查的是自己：若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
+      in-cluster: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
     source: {class: 'ServerListService', versions: 'all'}
     samples:
       - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
@@ -69,6 +71,7 @@ patterns:
       title: {en: 'a changed configuration was not announced to {peer}', zh: '配置变更未能通知到 {peer}'}
       cause: {en: 'It is down, starts up, or does not answer on its gRPC port (9849). Clients that are connected to it still get the old text.', zh: '该节点不可用、正在启动，或其 gRPC 端口（9849）没有响应。连接到它的客户端仍会读到旧配置。'}
       remedy: {en: 'A standalone server notifies itself: if its machine got a new address, restart it. In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '单机模式下它通知的是自己：若机器地址已变，请重启。集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
+      in-cluster: {en: 'In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
       unless: [starting, disturbed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -156,6 +159,7 @@ patterns:
       title: {en: 'a login by the directory (LDAP) failed', zh: '通过目录服务（LDAP）登录失败'}
       cause: {en: 'The lines below say why: mostly a wrong password, or a wrong nacos.core.auth.ldap.* setting if nobody can log in.', zh: '原因见下方各行：多为密码错误；若所有人都无法登录，则是 nacos.core.auth.ldap.* 配置有误。'}
       remedy: {en: 'Test the same user: ldapsearch -x -H ldap://HOST:389 -D USER-DN -W -b BASE-DN', zh: '用同一用户测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
+      unless: [application]
       wraps: true
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -243,6 +247,7 @@ patterns:
       title: {en: 'the disk cannot lock files', zh: '磁盘不支持文件锁'}
       cause: {en: 'The directory is on NFS without a lock service. Raft and Derby need locks.', zh: '目录位于没有锁服务的 NFS 上，而 raft 和 Derby 需要文件锁。'}
       remedy: {en: 'Put data/ on a local disk. Or start rpc-statd on the client and mount with nfsvers=4.', zh: '把 data/ 放到本地磁盘；或在客户端启动 rpc-statd，并以 nfsvers=4 挂载。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.IOException: No locks available'

@@ -53,7 +53,7 @@ patterns:
     reason: '^.*a successful bind must be completed on the connection'
     trouble:
       severity: warning
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Nacos searches the directory (LDAP) without having logged in', zh: 'Nacos 未登录就查询目录服务（LDAP）'}
       cause: {en: 'The directory lets nobody search anonymously, and no account for it is set.', zh: '目录服务不允许匿名查询，而没有配置查询所用的账号。'}
       remedy: {en: 'Set nacos.core.auth.ldap.userDn and nacos.core.auth.ldap.password in conf/application.properties to an account that may read, and restart.', zh: '在 conf/application.properties 中填写有读取权限的账号（nacos.core.auth.ldap.userDn 和 nacos.core.auth.ldap.password），然后重启。'}
@@ -68,6 +68,7 @@ patterns:
       title: {en: 'the place in the directory (LDAP) where Nacos looks does not exist', zh: 'Nacos 查询的目录（LDAP）节点不存在'}
       cause: {en: 'nacos.core.auth.ldap.basedc is misspelt or names another tree.', zh: 'nacos.core.auth.ldap.basedc 写错或指向其他目录树。'}
       remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://HOST:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
+      unless: [unattributed]
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.NameNotFoundException: [LDAP: error code 32 - No Such Object]'
@@ -130,6 +131,7 @@ patterns:
       title: {en: 'the user {name} already exists', zh: '用户 {name} 已存在'}
       cause: {en: 'User names are the same for all namespaces.', zh: '用户名在所有命名空间中唯一。'}
       remedy: {en: 'Choose another name, or change the password of {name} under "User List" in the console.', zh: '换一个用户名，或在控制台“用户列表”中修改 {name} 的密码。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: user ''ops'' already exist!'
@@ -156,6 +158,7 @@ patterns:
       title: {en: 'there is no such user in Nacos', zh: 'Nacos 中没有该用户'}
       cause: {en: 'The name is misspelt (case counts), or the user was deleted. With LDAP a person becomes a user of Nacos by the first login.', zh: '用户名写错（区分大小写）或用户已删除。使用 LDAP 时，首次登录后才会成为 Nacos 用户。'}
       remedy: {en: 'See "User List" in the console and make the user first; then give the role. Since 2.4.0 the user nacos exists only after you set its password at the first visit of the console.', zh: '在控制台“用户列表”中先创建用户，再绑定角色。2.4.0 起，首次打开控制台并设置密码后才有 nacos 用户。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: user ''ops'' not found!'
@@ -196,6 +199,7 @@ patterns:
       title: {en: 'there is no role {name} in Nacos', zh: 'Nacos 中没有角色 {name}'}
       cause: {en: 'A role exists as long as a user has it.', zh: '角色至少绑定一个用户才存在。'}
       remedy: {en: 'Bind {name} to a user under "Roles" in the console first, then add the permission.', zh: '先在控制台“角色管理”中把 {name} 绑定给用户，再添加权限。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: role dev not found!'
@@ -219,6 +223,7 @@ patterns:
       title: {en: 'the old password is wrong, so the new one was not set', zh: '原密码错误，新密码没有生效'}
       cause: {en: 'The console asks for the current password.', zh: '控制台要求输入当前有效的密码。'}
       remedy: {en: 'Try again. If nobody knows it, an administrator sets a new one under "User List".', zh: '重新输入。若已忘记，由管理员在“用户列表”中重设。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":401,"message":"Old password is invalid","data":null}'
@@ -242,6 +247,7 @@ patterns:
       title: {en: 'the password is too long', zh: '密码过长'}
       cause: {en: 'Nacos stores passwords by bcrypt, which reads 72 bytes. A Chinese character takes three of them.', zh: 'Nacos 使用 bcrypt 保存密码，最多 72 字节，一个汉字占三个字节。'}
       remedy: {en: 'Choose one of at most 72 letters and digits.', zh: '改用不超过 72 个字母和数字的密码。'}
+      unless: [unattributed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Password length must not exceed 72 characters'
@@ -254,6 +260,7 @@ patterns:
       title: {en: 'a stored password is not in bcrypt form', zh: '存储的密码不是 bcrypt 格式'}
       cause: {en: 'Somebody wrote it there by SQL. Nacos keeps the bcrypt form and cannot log in with anything else.', zh: '有人用 SQL 直接写入了明文。Nacos 只识别 bcrypt 格式。'}
       remedy: {en: 'For Nacos run "htpasswd" -nBC 10 "" | tr -d '':\n'' | sed ''s/$2y/$2a/'' and type the password. Put what it prints in place of ***: UPDATE users SET password=''***'' WHERE username=''nacos''. In your own application store passwords and OAuth2 client secrets as BCryptPasswordEncoder.encode() returns them.', zh: 'Nacos：执行 "htpasswd" -nBC 10 "" | tr -d '':\n'' | sed ''s/$2y/$2a/'' 并输入密码，用输出结果替换 ***，再执行 UPDATE users SET password=''***'' WHERE username=''nacos''。自己的应用：用户密码和 OAuth2 客户端密钥都要保存 BCryptPasswordEncoder.encode() 的结果。'}
+      unless: [unattributed]
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'WARN BCryptPasswordEncoder : Encoded password does not look like BCrypt'
@@ -378,6 +385,7 @@ patterns:
       title: {en: 'the identity provider does not know the address of this console', zh: '身份提供方未登记该控制台地址'}
       cause: {en: 'It sends people back only to addresses that are registered. Behind a proxy Nacos may name http:// or a port that nobody sees from outside.', zh: '它只允许跳转到已登记的地址。经过代理时，Nacos 可能给出 http:// 或外部不可见的端口。'}
       remedy: {en: 'Register http(s)://CONSOLE/v1/auth/oidc/callback for the client. Let the proxy forward Host and X-Forwarded-Proto, and set server.forward-headers-strategy=native in Nacos.', zh: '为该客户端登记 http(s)://控制台/v1/auth/oidc/callback。代理需传递 Host 和 X-Forwarded-Proto，并在 Nacos 中设置 server.forward-headers-strategy=native。'}
+      unless: [unattributed]
     source: {class: 'Keycloak', versions: 'all'}
     samples:
       - line: 'Invalid parameter: redirect_uri'

@@ -59,7 +59,8 @@ patterns:
       severity: critical
       title: {en: 'the driver is not allowed to fetch the key that encrypts the MySQL password', zh: '驱动无法获取 MySQL 用于接收密码的公钥'}
       cause: {en: 'The user logs in by caching_sha2_password or sha256_password. Without TLS the driver needs the public key of the database.', zh: '该用户的登录方式为 caching_sha2_password（或 sha256_password），未启用 TLS 时驱动需要数据库的公钥。'}
-      remedy: {en: 'Add allowPublicKeyRetrieval=true to db.url.0 (in an application spring.datasource.url) and restart.', zh: '在 db.url.0（应用中为 spring.datasource.url）中加上 allowPublicKeyRetrieval=true 并重启。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: RSA public key is not available client side (option serverRSAPublicKeyFile not set)'
@@ -121,6 +122,7 @@ patterns:
       title: {en: 'a namespace with this ID already exists', zh: '已存在该 ID 的命名空间'}
       cause: {en: 'Nacos tried to add {name} a second time. Namespaces may share a name, but not an ID.', zh: 'Nacos 再次添加 {name}。命名空间可以重名，但 ID 不能重复。'}
       remedy: {en: 'Choose another namespace ID, or use the one that is there. See them all: SELECT tenant_id, tenant_name FROM tenant_info', zh: '换一个命名空间 ID，或直接使用已有的。查看全部：SELECT tenant_id, tenant_name FROM tenant_info'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''1-dev'' for key ''tenant_info.uk_tenant_info_kptenantid'''
@@ -135,6 +137,7 @@ patterns:
       title: {en: 'two nodes counted the same group at once; harmless', zh: '两个节点同时初始化同一分组的容量计数，无害'}
       cause: {en: 'Both wanted to add the row in which Nacos counts configurations. One of them was first, and the row is there.', zh: '两者都要新增用于统计配置数量的行，其中一个先完成，该行已存在。'}
       remedy: {en: 'There is nothing to do if it happens once for each group or namespace.', zh: '若每个分组或命名空间只出现一次，无需处理。'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''dev'' for key ''tenant_capacity.uk_tenant_id'''
@@ -146,7 +149,9 @@ patterns:
       severity: warning
       title: {en: 'a configuration has this label already', zh: '该配置已有相同的标签'}
       cause: {en: 'The same label was given twice, or rows of a deleted configuration were left in config_tags_relation.', zh: '同一标签写了两次，或 config_tags_relation 中残留了已删除配置的数据。'}
-      remedy: {en: 'Name each label once. If that is not it, remove what was left: DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)', zh: '每个标签只写一次。若仍报错，清理残留数据：DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)'}
+      remedy: {en: 'Name each label once.', zh: '每个标签只写一次。'}
+      last-resort: {risk: data, en: 'if that is not it, remove what was left: DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)', zh: '若仍报错，清理残留数据：DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''77-prod-'' for key ''config_tags_relation.uk_configtagrelation_configidtag'''
@@ -387,6 +392,7 @@ patterns:
       title: {en: 'MySQL got a statement that was made for another database', zh: 'MySQL 收到了为其他数据库编写的语句'}
       cause: {en: 'Nacos writes OFFSET … FETCH NEXT for Derby and Oracle. It does so when the kind of its database is not set, or a datasource plugin of another database is in plugins/.', zh: 'Nacos 为 Derby 和 Oracle 生成 OFFSET … FETCH NEXT 语句。数据库类型未设置，或 plugins/ 中有其他数据库的数据源插件时会出现。'}
       remedy: {en: 'Set spring.sql.init.platform=mysql (before 2.3 spring.datasource.platform=mysql) in conf/application.properties, in containers SPRING_DATASOURCE_PLATFORM=mysql, and restart.', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（2.3 以前为 spring.datasource.platform=mysql），容器中为 SPRING_DATASOURCE_PLATFORM=mysql，然后重启。'}
+      unless: [unattributed]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ''OFFSET 0 ROWS FETCH NEXT 10 ROWS ONLY'' at line 1'
@@ -465,6 +471,7 @@ patterns:
       title: {en: 'a change in the database took too long and was rolled back', zh: '数据库事务超时，修改已回滚'}
       cause: {en: 'A Nacos server gives a change 5 seconds. The database is slow, or another session holds the rows.', zh: 'Nacos 服务端的事务超时为 5 秒。数据库过慢，或其他会话锁住了数据。'}
       remedy: {en: 'In the database: SHOW FULL PROCESSLIST and SELECT * FROM information_schema.innodb_trx. End what blocks, then publish again.', zh: '在数据库中执行 SHOW FULL PROCESSLIST 和 SELECT * FROM information_schema.innodb_trx，结束造成阻塞的会话后重新发布。'}
+      unless: [unattributed]
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
       - line: 'org.springframework.transaction.TransactionTimedOutException: Transaction timed out: deadline was Thu Jan 02 10:00:00 CST 2025'
@@ -488,6 +495,7 @@ patterns:
       title: {en: 'this MySQL is too old for the driver, or something other than MySQL answers', zh: 'MySQL 版本过低，驱动不支持，或响应的不是 MySQL'}
       cause: {en: 'The driver of Nacos (8.x) wants MySQL 5.5.7 or later. A proxy in front of the database causes the same error.', zh: 'Nacos 的驱动（8.x）要求 MySQL 5.5.7 及以后。数据库前的代理也会导致该错误。'}
       remedy: {en: 'Use MySQL 5.7 or 8. See what answers: mysql -h HOST -P 3306 -u USER -p -e ''SELECT VERSION()''', zh: '使用 MySQL 5.7 或 8。查看实际版本：mysql -h 主机 -P 3306 -u 用户 -p -e ''SELECT VERSION()'''}
+      unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLNonTransientConnectionException: CLIENT_PLUGIN_AUTH is required'
@@ -538,6 +546,7 @@ patterns:
       title: {en: 'a statement is larger than MySQL accepts', zh: '语句超过 MySQL 允许的大小'}
       cause: {en: 'A configuration in the imported file is longer than max_allowed_packet.', zh: '导入文件中的某条配置超过 max_allowed_packet。'}
       remedy: {en: 'In MySQL: SET GLOBAL max_allowed_packet=67108864, the same in my.cnf, then import again with mysql --max-allowed-packet=64M', zh: '在 MySQL 中执行 SET GLOBAL max_allowed_packet=67108864 并写入 my.cnf，再用 mysql --max-allowed-packet=64M 重新导入。'}
+      unless: [unattributed]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1153 (08S01) at line 90: Got a packet bigger than ''max_allowed_packet'' bytes'

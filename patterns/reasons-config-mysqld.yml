@@ -52,7 +52,8 @@ patterns:
       severity: critical
       title: {en: 'MySQL does not know the setting {name} and ends', zh: 'MySQL 不认识设置 {name} 而退出'}
       cause: {en: 'It was dropped in this version. default_authentication_plugin e.g. is gone since 8.4.', zh: '该设置在当前版本中已移除，例如 8.4 起没有 default_authentication_plugin。'}
-      remedy: {en: 'Take it out of my.cnf or the start command. If you need the old way to log in, set mysql_native_password to ON (MySQL 8.4).', zh: '从 my.cnf 或启动命令中删除。MySQL 8.4 如需旧的认证方式，启用 mysql_native_password（值为 ON）。'}
+      remedy: {en: 'Take it out of my.cnf or the start command.', zh: '从 my.cnf 或启动命令中删除。'}
+      last-resort: {risk: security, en: 'if you need the old way to log in, set mysql_native_password to ON (MySQL 8.4).', zh: 'MySQL 8.4 如需旧的认证方式，启用 mysql_native_password（值为 ON）。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: '[ERROR] [MY-000067] [Server] unknown variable ''default-authentication-plugin=mysql_native_password''.'

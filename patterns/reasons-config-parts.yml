@@ -51,7 +51,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos could not start raft, the protocol that keeps its nodes consistent', zh: 'Nacos 无法启动节点之间的 raft 协议'}
       cause: {en: 'The files in data/protocol/raft are damaged or in use by an old process, port 7848 is taken, or RocksDB does not run on this system. The last "Caused by" below says which.', zh: 'data/protocol/raft 中的文件损坏或被旧进程占用、7848 端口被占用，或 RocksDB 无法在该系统运行，下方最后一个 Caused by 会说明。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848. If Nacos has never started here: on Windows install the Visual C++ runtime and a 64-bit Java; on Alpine use the official image. If it ran before, read logs/alipay-jraft.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口。若从未在此启动成功：Windows 上安装 Visual C++ 运行库和 64 位 Java；Alpine 上改用官方镜像。若以前运行正常，请查看 logs/alipay-jraft.log。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848. If Nacos has never started here: on Windows install the Visual C++ runtime and a 64-bit Java; on Alpine use the official image. If it ran before, read logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口。若从未在此启动成功：Windows 上安装 Visual C++ 运行库和 64 位 Java；Alpine 上改用官方镜像。若以前运行正常，请查看 logs/alipay-jraft.log。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'Nacos', versions: '>=1.4.0'}
     samples:
       - line: 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''persistentClientOperationServiceImpl'' defined in URL [jar:file:/D:/nacos/target/nacos-server.jar!/x.class]: Bean instantiation via constructor failed; nested exception is org.springframework.beans.BeanInstantiationException: Failed to instantiate [com.alibaba.nacos.naming.core.v2.service.impl.PersistentClientOperationServiceImpl]: Constructor threw exception; nested exception is java.lang.ExceptionInInitializerError'
@@ -68,6 +69,7 @@ patterns:
       title: {en: 'Nacos could not find out its own address or the nodes of its cluster', zh: 'Nacos 无法确定自身地址或集群节点'}
       cause: {en: 'conf/cluster.conf is missing or has a mistake, or the name of this host cannot be resolved.', zh: '缺少 conf/cluster.conf 或内容有误，或本机主机名无法解析。'}
       remedy: {en: 'Single server: bin/startup.sh -m standalone. In a cluster write IP:8848 of each node into conf/cluster.conf, one per line, and the name of the host into /etc/hosts.', zh: '单机请执行 bin/startup.sh -m standalone。集群请在 conf/cluster.conf 中逐行写入各节点的 IP:8848，并把主机名写入 /etc/hosts。'}
+      in-cluster: {en: 'In a cluster write IP:8848 of each node into conf/cluster.conf, one per line, and the name of the host into /etc/hosts.', zh: '集群请在 conf/cluster.conf 中逐行写入各节点的 IP:8848，并把主机名写入 /etc/hosts。'}
     source: {class: 'Nacos', versions: '>=1.3.0'}
     samples:
       - line: 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''serverMemberManager'' defined in URL [jar:x]: Failed to instantiate [com.alibaba.nacos.core.cluster.ServerMemberManager]: Constructor threw exception'

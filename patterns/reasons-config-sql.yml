@@ -45,7 +45,8 @@ patterns:
       severity: critical
       title: {en: 'MySQL and the program that logs in do not share a way to log in', zh: 'MySQL 与登录程序没有共同的认证方式'}
       cause: {en: 'MySQL 8 uses caching_sha2_password, which old programs do not know; MySQL 8.4 has the old way switched off, and 9 has removed it.', zh: 'MySQL 8 使用 caching_sha2_password，旧程序不支持；MySQL 8.4 默认关闭旧方式，9 已移除。'}
-      remedy: {en: 'Use a newer client or driver (8.x). On MySQL 8.4 the old way comes back when you set mysql_native_password to ON in my.cnf.', zh: '使用更新的客户端或驱动（8.x）。MySQL 8.4 可在 my.cnf 中启用 mysql_native_password（值为 ON），恢复旧方式。'}
+      remedy: {en: 'Use a newer client or driver (8.x).', zh: '使用更新的客户端或驱动（8.x）。'}
+      last-resort: {risk: security, en: 'on MySQL 8.4 the old way comes back when you set mysql_native_password to ON in my.cnf.', zh: 'MySQL 8.4 可在 my.cnf 中启用 mysql_native_password（值为 ON），恢复旧方式。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1524 (HY000): Plugin ''mysql_native_password'' is not loaded'

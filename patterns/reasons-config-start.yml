@@ -62,6 +62,7 @@ patterns:
       title: {en: 'the secret key for logins is not Base64', zh: '登录令牌密钥不是 Base64'}
       cause: {en: 'The start script decodes nacos.core.auth.plugin.nacos.token.secret.key to see how long it is, and that failed.', zh: '启动脚本会解码 nacos.core.auth.plugin.nacos.token.secret.key 以检查长度，但解码失败。'}
       remedy: {en: 'Make one by openssl rand -base64 48 | tr -d ''\n'' and paste it when the script asks, without spaces.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，在脚本询问时粘贴，不含空格。'}
+      unless: [unattributed]
     source: {class: 'base64', versions: 'all'}
     samples:
       - line: 'base64: invalid input'
@@ -74,6 +75,7 @@ patterns:
       title: {en: 'JAVA_HOME is not set and there is no JDK, so the start script guesses', zh: '未设置 JAVA_HOME 且没有 JDK，启动脚本只能猜测'}
       cause: {en: 'It looks for javac, which a JRE does not have. Harmless if Nacos starts; some versions stop here.', zh: '脚本通过 javac 查找 Java，而 JRE 中没有它。若 Nacos 正常启动则无害，部分版本会在此停止。'}
       remedy: {en: 'Set it before the start: export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java))))', zh: '启动前设置：export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java))))'}
+      unless: [application]
     source: {class: 'startup.sh', versions: 'all'}
     samples:
       - line: 'which: no javac in (/usr/local/bin:/usr/bin)'
@@ -159,7 +161,7 @@ patterns:
     reason: '^.*(?:The input line is too long|命令行太长)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Windows refuses the start command because it is too long', zh: 'Windows 因命令过长拒绝执行启动命令'}
       cause: {en: 'The path of Nacos is long, or startup.cmd was run again and again in one window: PATH and JAVA_OPT grow each time.', zh: 'Nacos 的路径过长，或在同一窗口反复运行 startup.cmd，使 PATH 和 JAVA_OPT 不断变长。'}
       remedy: {en: 'Open a new window and start there. If this continues, unpack Nacos into a short path such as C:\nacos.', zh: '打开新窗口启动。若仍报错，把 Nacos 解压到较短的路径，例如 C:\nacos。'}
@@ -184,7 +186,7 @@ patterns:
     reason: '^(?!.*\berr: ?open ).*(?<!\()(?<!log: )(?:The system cannot find the path specified|系统找不到指定的路径|The filename, directory name, or volume label syntax is incorrect|文件名、目录名或卷标语法不正确)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Windows does not find a path of the start command', zh: 'Windows 找不到启动命令中的路径'}
       cause: {en: 'JAVA_HOME points to a Java that is gone, or the path of Nacos has a space, a bracket or Chinese characters in it.', zh: 'JAVA_HOME 指向的 Java 已不存在，或 Nacos 的路径含有空格、括号或中文。'}
       remedy: {en: 'See "echo %JAVA_HOME%": that directory must contain bin\java.exe. Set it without quotes, unpack Nacos into a path like C:\nacos and open a new window.', zh: '执行 echo %JAVA_HOME%，其下应有 bin\java.exe。设置时不加引号，把 Nacos 解压到 C:\nacos 之类的路径，并打开新窗口。'}

@@ -8,6 +8,7 @@ patterns:
       title: {en: 'the console could not publish a configuration; this message does not say why', zh: '控制台发布配置失败，该提示没有说明原因'}
       cause: {en: 'After an upgrade most often a column is missing in the database (encrypted_data_key since 2.1, config_info_gray since 2.5). Otherwise the database does not answer or is read-only.', zh: '升级之后最常见的原因是数据库缺少列或表（2.1 起 encrypted_data_key，2.5 起 config_info_gray），其次是数据库无响应或只读。'}
       remedy: {en: 'Read the reason on the server: tail -n 100 logs/nacos.log logs/config-fatal.log. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在服务端查看原因：tail -n 100 logs/nacos.log logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      unless: [thrown]
       wraps: true
     source: {class: 'Nacos console', versions: 'all'}
     samples:
@@ -53,6 +54,7 @@ patterns:
       title: {en: 'the field "{name}" is too long', zh: '字段 {name} 过长'}
       cause: {en: 'Nacos allows 128 characters for a description or a namespace ID, 64 for a label and 32 for the type.', zh: '描述和命名空间 ID 最长 128 个字符，标签 64 个，类型 32 个。'}
       remedy: {en: 'Shorten it. Longer notes fit into the configuration itself, as comments.', zh: '缩短该字段。较长的说明可以写成配置内容中的注释。'}
+      unless: [application]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: too long tag, over 16'
@@ -91,6 +93,7 @@ patterns:
       title: {en: 'a label has characters that Nacos does not allow', zh: '标签中含有 Nacos 不允许的字符'}
       cause: {en: 'Labels take letters, digits and . : _ - only.', zh: '标签只能包含字母、数字和 . : _ -'}
       remedy: {en: 'Write it without spaces and Chinese characters.', zh: '去掉空格和中文。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: invalid tag : 测试'
@@ -263,7 +266,8 @@ patterns:
       severity: notice
       title: {en: 'the request to query the embedded database is not allowed here', zh: '当前不允许查询内嵌数据库'}
       cause: {en: 'This API accepts only SELECT, works only where Nacos runs without MySQL, and is off unless it was switched on.', zh: '该接口只接受 SELECT，只在未使用 MySQL 时可用，且默认关闭。'}
-      remedy: {en: 'Set nacos.config.derby.ops.enabled=true, restart, and switch it off again afterwards. With MySQL query the database itself.', zh: '设置 nacos.config.derby.ops.enabled=true 并重启，用完后关闭。使用 MySQL 时请直接查询数据库。'}
+      remedy: {en: 'Use the console or the API. With MySQL query the database itself.', zh: '请使用控制台或 API。使用 MySQL 时请直接查询数据库。'}
+      last-resort: {risk: security, en: 'set nacos.config.derby.ops.enabled=true and restart. Callers can then run SQL and code on the server, so switch it off afterwards.', zh: '设置 nacos.config.derby.ops.enabled=true 并重启。调用方可借此在服务端执行 SQL 和代码，用完后务必关闭。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'Derby ops is disabled, please set `nacos.config.derby.ops.enabled=true` to enabled this feature.'
@@ -279,6 +283,7 @@ patterns:
       title: {en: 'data could not be read; in the console of Nacos it is the imported file', zh: '数据解析失败；在 Nacos 控制台中指导入的文件'}
       cause: {en: 'The file is not a zip, is damaged, or was packed by a program that writes file names in another character set.', zh: '文件不是 zip、已损坏，或打包程序使用了其他字符集的文件名。'}
       remedy: {en: 'Import the file that "Export" of the console made, unchanged. To test it: unzip -t FILE.zip', zh: '直接导入控制台“导出”生成的原始文件。可用 unzip -t 文件.zip 检查是否损坏。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":100004,"message":"Failed to parse data","data":null}'

@@ -139,7 +139,8 @@ patterns:
       wraps: true
       title: {en: '{node} cannot read a stored persistent service', zh: '{node} 无法读取已保存的持久化服务'}
       cause: {en: 'A file below data/naming/data is empty or damaged, usually after a full disk or a power failure.', zh: 'data/naming/data 下的文件为空或损坏，多因磁盘写满或断电。'}
-      remedy: {en: 'Find files of 0 bytes: find data/naming/data -size 0. Stop the node, move them away and start it: it gets them from the leader. A single server has to register those services again.', zh: '查找 0 字节文件：find data/naming/data -size 0。停止节点，移走这些文件后启动，它会从 leader 获取。单机节点需要重新注册这些服务。'}
+      remedy: {en: 'Find files of 0 bytes: find data/naming/data -size 0.', zh: '查找 0 字节文件：find data/naming/data -size 0。'}
+      last-resort: {risk: data, en: 'stop the node, move them away and start it. Services that no other node has must be registered again.', zh: '停止节点，移走这些文件后启动。其他节点上没有的服务需要重新注册。'}
     source: {class: 'RaftStore, RaftCore', versions: '1.x–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR load datum failed: com.alibaba.nacos.naming.domains.meta.public##DEFAULT_GROUP@@orders'
@@ -186,6 +187,7 @@ patterns:
       title: {en: '{node} got a service with an instance that it cannot read', zh: '{node} 收到的服务中含有无法解析的实例'}
       cause: {en: 'A custom program registered it in the wrong format, or nodes run different versions.', zh: '自编程序以错误格式注册，或各节点版本不一致。'}
       remedy: {en: 'Find the service in the exception after this line, and delete and register its instances again.', zh: '从该行之后的异常中找到该服务，删除并重新注册其实例。'}
+      unless: [application]
     source: {class: 'Service, Instance', versions: '1.x–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [NACOS-DOM] received malformed ip: null'
@@ -237,7 +239,8 @@ patterns:
       severity: notice
       title: {en: 'the address of a node has a dot at its end, so the cluster may count that node twice', zh: '节点地址末尾多了一个点，集群可能把它当作两个节点'}
       cause: {en: 'The domain of the Kubernetes cluster was given with a dot at the end. To Nacos "…local.:{port}" and "…local:{port}" are two nodes, and votes fail.', zh: 'Kubernetes 集群域名末尾带了点。对 Nacos 来说“…local.:{port}”与“…local:{port}”是两个节点，选举会失败。'}
-      remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all. Only if raft then finds no leader, move data/protocol away on all nodes. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。仅当之后 raft 仍选不出 leader 时，才移走所有节点的 data/protocol。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。'}
+      last-resort: {risk: raft-all, en: 'Only if raft then finds no leader', zh: '仅当之后 raft 仍选不出 leader 时'}
       see: https://github.com/nacos-group/nacos-k8s/issues/320
     source: {class: 'Kubernetes', versions: 'all'}
     samples:
@@ -343,6 +346,7 @@ patterns:
       title: {en: '{node} could not remove a member from a raft group', zh: '{node} 未能从 raft 组中移除成员'}
       cause: {en: 'The group has no leader, or the member was not in it.', zh: '该组没有 leader，或该成员本就不在组中。'}
       remedy: {en: 'Check that most nodes run. The address stays in the list of the group. That does harm only if most addresses in the list are dead.', zh: '确认多数节点在运行。该地址会留在组成员列表中，只有当旧地址过多、超过半数失效时才有影响。'}
+      unless: [application]
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Node removal failed : Status[EPERM<1008>: Not leader]'
@@ -355,6 +359,7 @@ patterns:
       title: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 raft 组'}
       cause: {en: 'Two requests to join came at the same time.', zh: '同时收到了两次加入请求。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Peer already exists in current configuration'
@@ -366,7 +371,8 @@ patterns:
       lasting: true
       title: {en: 'a raft group of {node} did not start', zh: '{node} 上的一个 raft 组没有启动'}
       cause: {en: 'Its data in data/protocol/raft are inconsistent, or the group was started twice in one process.', zh: 'data/protocol/raft 中的数据不匹配，或同一进程中重复启动了该组。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848, and read the first error in logs/alipay-jraft.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口，并查看 logs/alipay-jraft.log 中的第一个错误。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848, and read the first error in logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口，并查看 logs/alipay-jraft.log 中的第一个错误。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Node <nacos_config/10.0.0.4:7848> initFSMCaller failed.'
@@ -385,6 +391,7 @@ patterns:
       title: {en: 'raft cannot read the address "{address}"', zh: 'raft 无法解析地址“{address}”'}
       cause: {en: 'The address has to be HOST:PORT.', zh: '格式必须为“主机:端口”。'}
       remedy: {en: 'Correct conf/cluster.conf on all nodes (in containers NACOS_SERVERS), one address per line.', zh: '修正所有节点的 conf/cluster.conf（容器中为 NACOS_SERVERS），每行一个地址。'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Illegal format address string [10.0.0.4], must have one COLON[:]!'
@@ -468,6 +475,7 @@ patterns:
       title: {en: '{node} cannot read conf/cluster.conf', zh: '{node} 无法读取 conf/cluster.conf'}
       cause: {en: 'The file is missing, or the user of Nacos may not read it.', zh: '文件不存在，或运行 Nacos 的用户无权读取。'}
       remedy: {en: 'For a single server, start with -m standalone. For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '单机请以 -m standalone 启动。集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
+      in-cluster: {en: 'For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
     source: {class: 'NacosCoreStartUp', versions: 'all'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR read cluster conf fail'

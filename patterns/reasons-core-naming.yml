@@ -89,6 +89,7 @@ patterns:
       title: {en: 'Nacos does not know the instance that a request names', zh: 'Nacos 中没有请求所指的实例'}
       cause: {en: 'The instance is gone (no heartbeat for 30 seconds, or the application ended), or the request uses a group, cluster, port or namespace that differs from the registration.', zh: '实例已下线（30 秒没有心跳或应用已停止），或请求中的分组、集群、端口、命名空间与注册时不同。'}
       remedy: {en: 'Check the service in the console and take groupName, clusterName, ip, port and the id of the namespace from there. For persistent instances add ephemeral=false.', zh: '在控制台查看该服务，按其中的 groupName、clusterName、ip、port 和命名空间 ID 填写。持久化实例需加 ephemeral=false。'}
+      unless: [thrown]
     source: {class: 'InstanceController, ServiceManager', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: no ips found for cluster DEFAULT in service DEFAULT_GROUP@@orders'

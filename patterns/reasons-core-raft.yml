@@ -31,7 +31,8 @@ patterns:
       unless: [starting]
       title: {en: 'the raft group {raftGroup} finds no leader; on a single server usually because its address changed', zh: 'raft 组 {raftGroup} 没有 leader；若是单机，多因自身地址已变更'}
       cause: {en: 'The group still knows the address of an earlier start, which a container or DHCP has replaced. Registering persistent instances, online, offline and weights fail until then.', zh: '该组仍记录着上次启动时的地址，而容器或 DHCP 已分配了新地址。在此期间，注册持久化实例、上下线和修改权重都会失败。'}
-      remedy: {en: 'One such line during a start is normal. If it continues on a server that runs alone, stop it, move data/protocol away and start it. That loses persistent instances and offline states, not the configurations. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip=IP without containers. If this should be a cluster, check cluster.conf and port 7848 instead.', zh: '启动时出现一次属正常。若单机服务端持续出现：停止服务，移走 data/protocol 后启动。这会丢失持久化实例和下线状态，配置不受影响。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip=IP。若本应是集群，请改为检查 cluster.conf 和 7848 端口。'}
+      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip=IP without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip=IP。集群请检查 cluster.conf 和 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11468
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
@@ -44,7 +45,8 @@ patterns:
       severity: critical
       title: {en: 'two nodes are the leader of the same raft group', zh: '同一个 raft 组出现了两个 leader'}
       cause: {en: 'This should never happen. Usually two nodes have the same address or use the same data directory, or data/protocol/raft was copied from one node to another.', zh: '正常情况下不会出现。通常是两个节点地址相同、共用同一 data 目录，或 data/protocol/raft 从一个节点复制到了另一个节点。'}
-      remedy: {en: 'Check that each node has an address and a data/ directory of its own. Stop the node whose directory was copied, move its data/protocol/raft away and start it again.', zh: '确认每个节点都有独立的地址和 data/ 目录。停止使用了复制目录的节点，移走其 data/protocol/raft 后重新启动。'}
+      remedy: {en: 'Check that each node has an address and a data/ directory of its own.', zh: '确认每个节点都有独立的地址和 data/ 目录。'}
+      last-resort: {risk: raft-node, en: 'For a node whose directory was copied', zh: '对于使用了复制目录的节点'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Another peer 10.0.0.5:7848 declares that it is the leader at term 3 which was occupied by leader 10.0.0.4:7848.'
@@ -87,6 +89,7 @@ patterns:
       title: {en: 'a request reached a node that was no longer the leader of the raft group', zh: '请求到达的节点已不再是该 raft 组的 leader'}
       cause: {en: 'The leader had just changed, as happens when a node restarts or is paused. Nacos asks the new leader by itself.', zh: 'leader 刚刚变更，常见于节点重启或停顿。Nacos 会自动转向新的 leader。'}
       remedy: {en: 'Nothing to do if it happens now and then. If leaders change all the time, check garbage collection and disk of the nodes, and port 7848 between them.', zh: '偶尔出现无需处理。若 leader 频繁变更，检查各节点的 GC、磁盘以及彼此间的 7848 端口。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/11180
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -234,7 +237,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} has no raft group of that name', zh: '{node} 上没有该名称的 raft 组'}
       cause: {en: 'The node is still starting, or raft did not start on it. With -f config or -f naming, or with MySQL as the database, some groups do not exist.', zh: '节点仍在启动，或 raft 未能启动。使用 -f config、-f naming 启动或使用 MySQL 时，某些组不存在。'}
-      remedy: {en: 'Wait until the node has started. If it continues, look for the first ERROR in logs/protocol-raft.log and logs/alipay-jraft.log. If they show old addresses or damaged files on a single server, stop it and move data/protocol away (persistent instances and offline states are lost).', zh: '等待节点启动完成。若持续出现，查看 logs/protocol-raft.log 和 logs/alipay-jraft.log 中的第一个 ERROR。若单机的日志显示旧地址或文件损坏，停机后移走 data/protocol（持久化实例和下线状态会丢失）。'}
+      remedy: {en: 'Wait until the node has started. If it continues, look for the first ERROR in logs/protocol-raft.log and logs/alipay-jraft.log.', zh: '等待节点启动完成。若持续出现，查看 logs/protocol-raft.log 和 logs/alipay-jraft.log 中的第一个 ERROR。'}
+      last-resort: {risk: raft-standalone, en: 'If they show old addresses or damaged files', zh: '若日志显示旧地址或文件损坏'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: No corresponding Raft Group found : nacos_config'
@@ -249,6 +253,7 @@ patterns:
       title: {en: 'the raft group has no leader yet', zh: 'raft 组尚未选出 leader'}
       cause: {en: 'The node asked for the leader before one was elected. That is normal right after a start.', zh: '选出 leader 之前就进行了查询，刚启动时属正常。'}
       remedy: {en: 'Wait two minutes. If it continues, check that most nodes of cluster.conf run and reach each other at port 7848.', zh: '等待两分钟。若持续出现，确认 cluster.conf 中的多数节点在运行，且彼此 7848 端口互通。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/3991
     source: {class: 'JRaft', versions: '1.3.x'}
     samples:
@@ -272,9 +277,9 @@ patterns:
     trouble:
       severity: notice
       title: {en: 'the raft interface has no command {name}', zh: 'raft 运维接口没有命令 {name}'}
-      cause: {en: 'The valid commands are transferLeader, doSnapshot, removePeer, removePeers, changePeers, resetPeers and restRaftCluster (spelled exactly so).', zh: '支持 transferLeader、doSnapshot、removePeer、removePeers、changePeers、resetPeers 和 restRaftCluster（原样拼写）。'}
+      cause: {en: 'The valid commands are transferLeader, doSnapshot, removePeer, removePeers, changePeers, resetPeers (not in 1.4.2 and 2.0.4) and restRaftCluster (spelled exactly so).', zh: '支持 transferLeader、doSnapshot、removePeer、removePeers、changePeers、resetPeers（1.4.2 和 2.0.4 没有）和 restRaftCluster（原样拼写）。'}
       remedy: {en: 'Send a JSON object with "command", "value" and, for a single group, "groupId". To change the leader: command transferLeader, value 10.0.0.5:7848', zh: '发送包含 command 和 value 的 JSON；只针对一个组时再加 groupId。移交 leader：command 为 transferLeader，value 为 10.0.0.5:7848'}
-    source: {class: 'JRaftMaintainService', versions: '>=1.4.0'}
+    source: {class: 'JRaftMaintainService', versions: '>=1.3.2'}
     samples:
       - line: '{"code":500,"message":"Not support command : changeLeader","data":null}'
         fields: {name: 'changeLeader'}
@@ -286,6 +291,7 @@ patterns:
       title: {en: 'raft cannot read the address of a member', zh: 'raft 无法解析成员地址'}
       cause: {en: 'A line in cluster.conf (in containers NACOS_SERVERS) is not "HOST:PORT": it has a space, a comma, http:// or an IPv6 address without brackets.', zh: 'cluster.conf（容器中为 NACOS_SERVERS）中某行不是“主机:端口”格式：含空格、逗号、http://，或 IPv6 地址没有方括号。'}
       remedy: {en: 'Write one node per line, such as 10.0.0.4:8848, the same on all nodes. IPv6 needs brackets: [fd00::4]:8848', zh: '每行写一个节点，例如 10.0.0.4:8848，所有节点保持一致。IPv6 需加方括号：[fd00::4]:8848'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Invalid peer str: http://10.0.0.4:7848'
@@ -308,7 +314,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft did not carry out a change, and this line does not say why', zh: 'raft 未执行某项变更，该行没有说明原因'}
       cause: {en: 'The leader had just changed or does not answer at port 7848. On a single server its address has often changed, and raft still waits for the old one.', zh: 'leader 刚刚变更，或其 7848 端口没有响应。单机则常因自身地址已变更，而 raft 仍在等待旧地址。'}
-      remedy: {en: 'Repeat the change. If it fails again, read logs/protocol-raft.log and logs/alipay-jraft.log of the leader at that time. If a server runs alone and they show an old address of it, stop it, move data/protocol away and start it. That loses persistent instances and offline states.', zh: '重试该操作。若再次失败，查看 leader 在该时间点的 logs/protocol-raft.log 和 logs/alipay-jraft.log。若是单机且其中出现它的旧地址，可停止后移走 data/protocol 再启动，这会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Repeat the change. If it fails again, read logs/protocol-raft.log and logs/alipay-jraft.log of the leader at that time.', zh: '重试该操作。若再次失败，查看 leader 在该时间点的 logs/protocol-raft.log 和 logs/alipay-jraft.log。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'FailoverClosureImpl', versions: '>=1.3.0'}
     samples:
       - line: 'com.alibaba.nacos.consistency.exception.ConsistencyException: operation failure'
@@ -317,10 +324,11 @@ patterns:
     reason: '^.*(?:IOException occurred when Hessian serializer (?:de|en)code|HessianProtocolException: |HessianFieldException: |The current array cannot be serialized to the corresponding object)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: '{node} does not understand data that another node sent or that an older version stored', zh: '{node} 无法解析其他节点发来或旧版本存储的数据'}
       cause: {en: 'The nodes run different versions, or data/protocol/raft is from a version that is too different.', zh: '各节点版本不一致，或 data/protocol/raft 来自跨度过大的版本。'}
-      remedy: {en: 'Bring all nodes to the same version. If only one node writes this and most others are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader.', zh: '让所有节点使用同一版本。若只有一个节点报错且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。'}
+      remedy: {en: 'Bring all nodes to the same version.', zh: '让所有节点使用同一版本。'}
+      last-resort: {risk: raft-node, en: 'If only one node still logs this', zh: '若只有一个节点仍报此错'}
     source: {class: 'HessianSerializer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.RuntimeException: IOException occurred when Hessian serializer decode!'
@@ -349,6 +357,7 @@ patterns:
       title: {en: '{node} cannot reach the raft port of a member', zh: '{node} 无法访问某个成员的 raft 端口'}
       cause: {en: 'The other node does not run, or port 7848 (main port - 1000) is closed between them. This port can be closed even if 8848 answers.', zh: '对方节点未运行，或两者之间的 7848 端口（主端口 -1000）不通。8848 可访问并不能说明该端口正常。'}
       remedy: {en: 'Try from each node to every other node: nc -vz HOST 7848. In Docker publish the port too, and in Kubernetes list it in the headless service. A single server asks itself: if its machine got a new address, restart it.', zh: '在各节点之间互相测试 nc -vz HOST 7848。Docker 需同时映射该端口，Kubernetes 需在 headless service 中列出。单机访问的是它自己：若机器地址已变，请重启。'}
+      in-cluster: {en: 'Try from each node to every other node: nc -vz HOST 7848. In Docker publish the port too, and in Kubernetes list it in the headless service.', zh: '在各节点之间互相测试 nc -vz HOST 7848。Docker 需同时映射该端口，Kubernetes 需在 headless service 中列出。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[UNKNOWN<-1>: Fail to init channel to 10.0.0.5:7848]'
@@ -390,7 +399,8 @@ patterns:
       severity: critical
       title: {en: 'a node was taken out of a raft group', zh: '节点已被移出 raft 组'}
       cause: {en: 'That happens when it disappears from the cluster.conf of the others, or by the command removePeer. It then shows old or fewer persistent instances.', zh: '该节点从其他节点的 cluster.conf 中消失，或执行了 removePeer 命令。之后该节点显示的持久化实例会过时或偏少。'}
-      remedy: {en: 'If the node still belongs to the cluster, write it into conf/cluster.conf on all nodes and restart it: it joins by itself. If its data then differ, stop it, move data/protocol/raft away and start it.', zh: '若该节点仍属于集群，在所有节点的 conf/cluster.conf 中写入它并重启，它会自动加入。若之后数据仍不一致，停止它，移走 data/protocol/raft 后启动。'}
+      remedy: {en: 'If the node still belongs to the cluster, write it into conf/cluster.conf on all nodes and restart it: it joins by itself.', zh: '若该节点仍属于集群，在所有节点的 conf/cluster.conf 中写入它并重启，它会自动加入。'}
+      last-resort: {risk: raft-node, en: 'If its data then differ', zh: '若之后其数据仍不一致'}
       see: https://github.com/sofastack/sofa-jraft/issues/1118
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:

@@ -8,6 +8,7 @@ patterns:
       title: {en: 'a client speaks TLS to the gRPC port of {node}, which expects plain text', zh: '客户端以 TLS 访问 {node} 的 gRPC 端口，而该端口为明文'}
       cause: {en: 'TLS is on in the client, or a proxy in front encrypts, and on the server it is off. Scanners cause the same line.', zh: '客户端开启了 TLS 或前置代理做了加密，而服务端没有开启。端口扫描也会产生该行。'}
       remedy: {en: 'Switch TLS on at both ends or at none: nacos.remote.server.rpc.tls.enableTls on the server, nacos.remote.client.rpc.tls.enable in the client. If no client has trouble, it was a scanner.', zh: '两端同时开启或同时关闭 TLS：服务端 nacos.remote.server.rpc.tls.enableTls，客户端 nacos.remote.client.rpc.tls.enable。若客户端均正常，则是端口扫描。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 16030100'
@@ -19,6 +20,7 @@ patterns:
       title: {en: 'somebody sent an ordinary HTTP request to the gRPC port of {node}', zh: '有人向 {node} 的 gRPC 端口发送了普通 HTTP 请求'}
       cause: {en: 'A browser, a health check of a load balancer or a client with the wrong port called port 9848 or 9849, which accept only gRPC.', zh: '浏览器、负载均衡的健康检查或端口配置错误的客户端访问了只支持 gRPC 的 9848 或 9849 端口。'}
       remedy: {en: 'Use port 8848 for HTTP. Change health checks on 9848 to plain TCP. In clients, put 8848 in server-addr: they add 1000 themselves.', zh: 'HTTP 请使用 8848 端口。把 9848 的健康检查改为 TCP。客户端的 server-addr 填写 8848，它会自动加 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 474554202f6e61636f73'
@@ -35,6 +37,7 @@ patterns:
       title: {en: 'the gRPC port of {node} received data in another protocol', zh: '有人以其他协议访问了 {node} 的 gRPC 端口'}
       cause: {en: 'A port scanner or a health check that sends something, rarely a client that is set to another port. Nacos closes such connections.', zh: '端口扫描或会发送内容的健康检查，少数情况是客户端端口配置错误。Nacos 会关闭这类连接。'}
       remedy: {en: 'Nothing to do if all clients work. A health check on 9848 should only open the port (TCP) and send nothing. Do not open this port to the internet.', zh: '若客户端均正常则无需处理。对 9848 的健康检查应只建立 TCP 连接而不发送内容。不要把该端口暴露到公网。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 5353482d322e30'
@@ -46,6 +49,7 @@ patterns:
       title: {en: 'the data that arrived at the gRPC port of {node} is not gRPC', zh: '{node} 的 gRPC 端口收到了非 gRPC 数据'}
       cause: {en: 'A proxy in between forwards the port as HTTP/1, or a scanner tried it.', zh: '中间代理以 HTTP/1 方式转发了该端口，或遇到端口扫描。'}
       remedy: {en: 'In nginx forward 9848 in a "stream" block (plain TCP), not with proxy_pass to http://. If all clients work, ignore it. With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'nginx 用 stream 块（TCP）转发 9848，不要用 proxy_pass http://。若客户端均正常可忽略。若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception: Frame of type 84 must be associated with a stream.'
@@ -59,6 +63,7 @@ patterns:
       title: {en: 'Nacos cannot listen on its gRPC port {port}', zh: 'Nacos 无法监听 gRPC 端口 {port}'}
       cause: {en: 'Another program uses the port, often a Nacos server that still runs or a second one whose main port is too close. One server uses four ports: main, +1000, +1001 and -1000.', zh: '端口被占用，常见于旧的 Nacos 进程仍在运行，或第二个服务的主端口过近。一个服务端占用四个端口：主端口、+1000、+1001 和 -1000。'}
       remedy: {en: 'See what has the port: ss -lntp | grep {port} (Windows: netstat -ano | findstr {port}). If it is an old Nacos, end it. If Windows shows nothing, it may have reserved the port (netsh interface ipv4 show excludedportrange protocol=tcp): restart the service winnat, or change the main port. Several servers on one host need main ports that differ by 10, such as 8848, 8858, 8868.', zh: '查看占用者：ss -lntp | grep {port}（Windows：netstat -ano | findstr {port}）。若是旧的 Nacos，请结束它。若 Windows 上查不到，端口可能被系统保留（netsh interface ipv4 show excludedportrange protocol=tcp）：重启 winnat 服务或更换主端口。同一主机上的多个服务端主端口应间隔 10，例如 8848、8858、8868。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=1.3.0'}
     samples:
       - line: 'java.io.IOException: Failed to bind to address ::/[0:0:0:0:0:0:0:0]:9848'
@@ -102,7 +107,7 @@ patterns:
     reason: '^.*(?:UNAVAILABLE: Keepalive failed|UNAVAILABLE: Connection closed while performing)'
     trouble:
       severity: warning
-      unless: [disturbed, reconnected]
+      unless: [disturbed, reconnected, unattributed]
       title: {en: 'a connection over gRPC was closed from outside', zh: 'gRPC 连接被外部关闭'}
       cause: {en: 'A proxy has no TCP forwarding for port 9848, a firewall drops idle connections, or the other end was restarted.', zh: '连接被中间设备关闭：代理没有以 TCP 方式转发 9848、防火墙清理空闲连接，或对端重启。'}
       remedy: {en: 'Try without the proxy: server-addr with the address of a Nacos node. In nginx forward 9848 in a "stream" block with proxy_timeout 1h. One such line after a server restart is normal.', zh: '绕过代理测试：server-addr 直接填写 Nacos 节点地址。nginx 用 stream 块转发 9848，并设置 proxy_timeout 1h。服务端重启后出现一次属正常。'}
@@ -118,7 +123,8 @@ patterns:
       unless: [application]
       title: {en: 'a protobuf message cannot be read', zh: '无法解析 protobuf 消息'}
       cause: {en: 'Sender and receiver have different versions of the message format, or the data in data/protocol is damaged. In a custom client the .proto file is too old or too new.', zh: '收发双方的版本不一致，或从 data/protocol 读出的内容已损坏。自编客户端则是 .proto 文件版本不匹配。'}
-      remedy: {en: 'Bring all nodes to one version. If it happens at the start of one node and most others are healthy, stop it, move data/protocol/raft away and start it.', zh: '让所有节点使用同一版本。若某个节点启动时出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动。'}
+      remedy: {en: 'Bring all nodes to one version.', zh: '让所有节点使用同一版本。'}
+      last-resort: {risk: raft-node, en: 'If only one node still logs this', zh: '若只有一个节点仍报此错'}
     source: {class: 'gRPC, protobuf', versions: 'all'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: INTERNAL: Invalid protobuf byte sequence'
@@ -137,6 +143,7 @@ patterns:
       title: {en: '{node} failed while it handled a message over gRPC', zh: '{node} 处理 gRPC 消息时出错'}
       cause: {en: 'The exception in the next lines says why. The client gets no answer to that one request.', zh: '后续几行的异常说明原因。客户端的该次请求没有得到应答。'}
       remedy: {en: 'Check the last "Caused by" below it. If there is none, read the next line.', zh: '查看下方最后一个 Caused by；若没有，则为紧随其后的一行。'}
+      unless: [unattributed]
     source: {class: 'gRPC', versions: '>=1.3.0'}
     samples:
       - line: 'SEVERE: Exception while executing runnable io.grpc.internal.ServerImpl$JumpToApplicationThreadServerStreamListener$1HalfClosed@1a2b3c'
@@ -223,7 +230,7 @@ patterns:
       unless: [application]
       title: {en: 'the private key for TLS has a format that Nacos cannot read', zh: 'TLS 私钥格式无法识别'}
       cause: {en: 'Netty needs PKCS #8: the file begins with BEGIN PRIVATE KEY, not with BEGIN RSA PRIVATE KEY.', zh: 'Netty 需要 PKCS #8 格式：文件以 BEGIN PRIVATE KEY 开头，而不是 BEGIN RSA PRIVATE KEY。'}
-      remedy: {en: 'Convert it: openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8 and set nacos.remote.server.rpc.tls.certPrivateKey to the new file.', zh: '转换格式：openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8，并把 nacos.remote.server.rpc.tls.certPrivateKey 指向新文件。'}
+      remedy: {en: 'Convert it: openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8 and set nacos.remote.server.rpc.tls.certPrivateKey to the new file, written as file:/home/nacos/conf/server.pk8.', zh: '转换格式：openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8，并把 nacos.remote.server.rpc.tls.certPrivateKey 指向新文件，写作 file:/home/nacos/conf/server.pk8。'}
     source: {class: 'Netty, DefaultTlsContextBuilder', versions: '>=2.2.1'}
     samples:
       - line: 'java.security.KeyException: could not find a PKCS #8 private key in input stream (see https://netty.io/wiki/sslcontextbuilder-and-private-key.html for more information)'
@@ -249,8 +256,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'Nacos cannot open the file that the TLS setting {name} names', zh: '无法打开 TLS 配置 {name} 指定的文件'}
-      cause: {en: 'The path is wrong or the user of Nacos may not read the file.', zh: '路径错误，或运行 Nacos 的用户无权读取。'}
-      remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
+      cause: {en: 'A path without file: in front is looked up in the class path. Or the path is wrong, or the user of Nacos may not read the file.', zh: '不带 file: 前缀的路径会在类路径中查找。也可能是路径错误，或运行 Nacos 的用户无权读取。'}
+      remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
     source: {class: 'DefaultTlsContextBuilder', versions: '>=2.2.1'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: certChainFile load fail'
@@ -282,7 +289,8 @@ patterns:
       severity: warning
       title: {en: 'the server wants a certificate from the client and gets none', zh: '服务端要求客户端证书，但客户端没有提供'}
       cause: {en: 'Mutual TLS is on at the server and not set up in the client.', zh: '服务端开启了双向 TLS，而客户端没有配置。'}
-      remedy: {en: 'In the client set nacos.remote.client.rpc.tls.mutualAuth=true, certChainFile and certPrivateKey. Or on the server set nacos.remote.server.rpc.tls.mutualAuthEnable=false and restart.', zh: '客户端设置 nacos.remote.client.rpc.tls.mutualAuth=true、certChainFile 和 certPrivateKey；或在服务端设置 nacos.remote.server.rpc.tls.mutualAuthEnable=false 并重启。'}
+      remedy: {en: 'In the client set nacos.remote.client.rpc.tls.mutualAuth=true, certChainFile and certPrivateKey.', zh: '客户端设置 nacos.remote.client.rpc.tls.mutualAuth=true、certChainFile 和 certPrivateKey。'}
+      last-resort: {risk: security, en: 'set nacos.remote.server.rpc.tls.mutualAuthEnable=false on the server and restart; it then accepts clients without a certificate.', zh: '在服务端设置 nacos.remote.server.rpc.tls.mutualAuthEnable=false 并重启，此后没有证书的客户端也能连接。'}
     source: {class: 'JSSE, Netty', versions: '>=2.2.1'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: Empty client certificate chain'
@@ -311,6 +319,7 @@ patterns:
       title: {en: 'a proxy or server broke off a request over gRPC', zh: '代理或服务端中断了 gRPC 请求'}
       cause: {en: 'Something between client and Nacos changes or limits HTTP/2: a gateway, a mesh or a load balancer of layer 7.', zh: '客户端与 Nacos 之间有设备修改或限制了 HTTP/2：网关、服务网格或七层负载均衡。'}
       remedy: {en: 'Connect to a Nacos node directly to compare. Then forward port 9848 as plain TCP (layer 4).', zh: '先直连 Nacos 节点进行对比，然后把 9848 端口改为四层 TCP 转发。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception$StreamException: Maximum active streams violated for this endpoint.'
@@ -336,6 +345,7 @@ patterns:
       title: {en: 'the data changed while Nacos was writing them out', zh: 'Nacos 输出数据时内容正好发生变化'}
       cause: {en: 'A node reported itself while its own entry was being updated. The next report, two seconds later, goes through.', zh: '节点上报自身信息时，该信息恰好在更新。两秒后的下一次上报会成功。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
+      unless: [unattributed]
     source: {class: 'Jackson', versions: '2.0.x'}
     samples:
       - line: 'caused: errCode: 100, errMsg: Nacos serialize for class [com.alibaba.nacos.core.cluster.Member] failed.  ;caused: (was java.util.ConcurrentModificationException) (through reference chain: com.alibaba.nacos.core.cluster.Member["extendInfo"]);'
@@ -374,6 +384,7 @@ patterns:
       title: {en: 'the gRPC port of {node} could not read a request, usually ordinary HTTP from a health check or browser', zh: '{node} 的 gRPC 端口无法解析请求，通常是健康检查或浏览器发来的普通 HTTP 请求'}
       cause: {en: 'Older versions of gRPC write an exception for each of them. The server continues.', zh: '旧版 gRPC 会为每次请求输出异常，服务端继续运行。'}
       remedy: {en: 'Change the health check of the load balancer on 9848 and 9849 to plain TCP.', zh: '把负载均衡对 9848、9849 的健康检查改为 TCP。'}
+      unless: [unattributed]
       see: https://github.com/grpc/grpc-java/issues/10364
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
@@ -385,7 +396,7 @@ patterns:
     reason: '^.*(?:UNAUTHENTICATED|PERMISSION_DENIED|INTERNAL|UNKNOWN): HTTP status code (?<status>[1-5]\d\d)\b'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, unattributed]
       title: {en: 'a proxy in front of the gRPC port answers with HTTP status {status}', zh: 'gRPC 端口前的代理返回了 HTTP 状态 {status}'}
       cause: {en: 'The request never reached Nacos. 401 and 403: the proxy wants its own login. 400: it does not forward HTTP/2.', zh: '请求没有到达 Nacos。401、403 表示代理自身要求登录，400 表示代理没有转发 HTTP/2。'}
       remedy: {en: 'Forward port 9848 (main port + 1000) as plain TCP, in nginx by a "stream" block, and without a login at the proxy.', zh: '以 TCP 方式转发 9848 端口（主端口 +1000），nginx 使用 stream 块，并取消代理上的登录要求。'}

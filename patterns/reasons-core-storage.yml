@@ -8,7 +8,9 @@ patterns:
       lasting: true
       title: {en: '{node} cannot clean up raft data that an older version wrote', zh: '{node} 无法整理旧版本写下的 raft 数据'}
       cause: {en: 'The newer RocksDB counts deleted entries in another way than the one that made these files. It then refuses to write, and that raft group stops on this node.', zh: '新版 RocksDB 对已删除记录的计数方式与旧版不同，校验不通过后拒绝写入，该 raft 组在本节点停止工作。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. Do one node after the other, never most of them at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。逐个节点处理，切勿同时处理多数节点。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart {node}.', zh: '重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14699
     source: {class: 'RocksDB', versions: '>=2.4'}
     samples:
@@ -22,7 +24,9 @@ patterns:
       lasting: true
       title: {en: 'a bug in the raft library stopped a raft group on {node}', zh: 'raft 库的缺陷使 {node} 上的一个 raft 组停止'}
       cause: {en: 'The node had log entries that the new leader does not know. When it dropped all of them, the library asked its storage for something impossible.', zh: '节点上有新 leader 不认识的日志。全部删除这些日志时，该库向存储发出了无效的请求。'}
-      remedy: {en: 'Restart {node}. If the line comes back and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader.', zh: '重启 {node}。若再次出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。'}
+      remedy: {en: 'Restart {node}.', zh: '重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/sofastack/sofa-jraft/issues/1187
     source: {class: 'JRaft, RocksDB', versions: '2.2.3–3.x'}
     samples:
@@ -35,7 +39,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} were written by a newer version of Nacos', zh: '{node} 的 raft 数据由更高版本的 Nacos 写入'}
       cause: {en: 'The server was downgraded to an older version, and its RocksDB cannot read what the newer one left in data/protocol/raft.', zh: '服务端被回退到旧版本，旧版 RocksDB 无法读取新版留在 data/protocol/raft 中的文件。'}
-      remedy: {en: 'Go back to the newer version. To stay with the older one, on a single server or while most other nodes are healthy: stop {node}, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '恢复为较新的版本。若要留在旧版本，且为单机或多数其他节点正常：停止 {node}，移走 data/protocol/raft 后启动。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Go back to the newer version.', zh: '恢复为较新的版本。'}
+      last-resort: {risk: raft-node, en: 'If that is not possible', zh: '若无法做到'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Unknown Footer version. Maybe this file was created with newer version of RocksDB?'
@@ -52,6 +58,7 @@ patterns:
       title: {en: 'the file system of {node} cannot lock files, so raft does not start', zh: '{node} 的文件系统不支持文件锁，raft 无法启动'}
       cause: {en: 'data/ is on a network drive (NFS, EFS, OSS, SMB) without a lock service. It can also mean that another Nacos process on this host still runs.', zh: 'data/ 位于没有锁服务的网络存储（NFS、EFS、OSS、SMB）上。也可能是本机仍有另一个 Nacos 进程在运行。'}
       remedy: {en: 'Put data/ on a local disk or block storage, one directory for each node. With NFS start the lock service (rpcbind, nfs-lock) and do not mount with nolock. "ps -ef | grep nacos" shows other processes.', zh: '把 data/ 放到本地磁盘或块存储，每个节点使用单独目录。若必须用 NFS，请启动锁服务（rpcbind、nfs-lock），挂载时不要使用 nolock。用 ps -ef | grep nacos 检查其他进程。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: lock : /home/nacos/data/protocol/raft/nacos_config/log/LOCK: No locks available'
@@ -71,6 +78,7 @@ patterns:
       title: {en: 'another process on this Windows host uses the raft data: {name}', zh: '本机另一个进程正在使用 raft 数据：{name}'}
       cause: {en: 'A Nacos server that was started before still runs, often after its window was closed or an IDE was ended. Two servers cannot share one data directory.', zh: '之前启动的 Nacos 仍在运行，常见于关闭窗口或结束 IDE 之后。两个服务不能共用同一个 data 目录。'}
       remedy: {en: 'Run "jps -l", end the old one with taskkill /F /PID NUMBER, and start again. A second server on the same host needs its own directory: -Dnacos.home=D:\nacos2', zh: '执行 jps -l，用 taskkill /F /PID 进程号 结束旧进程后重新启动。同一主机上的第二个服务需要单独的目录：-Dnacos.home=D:\nacos2'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Failed to create lock file: C:\nacos\data\protocol\raft\naming_persistent_service_v2\log\LOCK: 另一个程序正在使用此文件，进程无法访问。'
@@ -85,6 +93,7 @@ patterns:
       title: {en: '{node} cannot create the directory for its raft data', zh: '{node} 无法创建 raft 数据目录'}
       cause: {en: 'data/ belongs to another user, is mounted read-only, or has characters in its path that RocksDB cannot handle on Windows.', zh: 'data/ 属于其他用户、以只读方式挂载，或路径中含有 RocksDB 在 Windows 上无法处理的字符。'}
       remedy: {en: 'On Windows, move Nacos to a path without Chinese characters or spaces. Elsewhere try as the user of Nacos: mkdir -p data/protocol/raft/test. If it is refused, correct the owner (chown -R) or the mount. In Kubernetes set securityContext.fsGroup.', zh: 'Windows 上请把 Nacos 移到不含中文和空格的路径。其他系统以运行 Nacos 的用户执行 mkdir -p data/protocol/raft/test 测试。若被拒绝，修正目录属主（chown -R）或挂载方式；Kubernetes 中设置 securityContext.fsGroup。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While mkdir if missing: /home/nacos/data/protocol/raft/nacos_config/log: Read-only file system'
@@ -102,6 +111,7 @@ patterns:
       title: {en: '{node} is not allowed to write to its raft data', zh: '{node} 没有写入 raft 数据的权限'}
       cause: {en: 'Nacos was once started as another user (often root), or the disk was mounted read-only after an error.', zh: 'Nacos 曾以其他用户（常为 root）启动，或磁盘出错后被重新挂载为只读。'}
       remedy: {en: 'Check "ls -l data/protocol/raft" and "mount | grep ro,". Give the files to the user of Nacos (chown -R USER data) and restart {node}.', zh: '检查 ls -l data/protocol/raft 和 mount | grep ro,。把文件属主改为运行 Nacos 的用户（chown -R 用户 data），然后重启 {node}。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While open a file for appending: /home/nacos/data/protocol/raft/nacos_config/log/000005.dbtmp: Permission denied'
@@ -116,7 +126,9 @@ patterns:
       lasting: true
       title: {en: 'the disk of {node} is full, so raft cannot write', zh: '{node} 的磁盘已满，raft 无法写入'}
       cause: {en: 'A raft group stops permanently when it cannot write, even if there is room again later.', zh: 'raft 组写入失败后会停止工作，即使之后磁盘有了空间也不会自行恢复。'}
-      remedy: {en: 'See "df -h" and "df -i". Make room, e.g. delete old files in logs/, then restart {node}. If raft then reports damaged files and most other nodes are healthy, move data/protocol/raft away and start again. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '用 df -h 和 df -i 检查。清理空间（如 logs/ 中的旧日志）后重启 {node}。若随后提示 raft 文件损坏且多数其他节点正常，移走 data/protocol/raft 后再启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "df -h" and "df -i". Make room, e.g. delete old files in logs/, then restart {node}.', zh: '用 df -h 和 df -i 检查。清理空间（如 logs/ 中的旧日志）后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While appending to file: /home/nacos/data/protocol/raft/naming_persistent_service/log/000045.log: No space left on device'
@@ -133,6 +145,7 @@ patterns:
       title: {en: '{node} cannot open enough files for its raft data', zh: '{node} 可打开的文件数不足，无法读写 raft 数据'}
       cause: {en: 'The system allows this process too few open files; connections of clients count too.', zh: '系统允许该进程打开的文件数过少，客户端连接也计算在内。'}
       remedy: {en: '"cat /proc/PID/limits" shows the limit. Raise it to 65535: ulimit -n 65535 before the start, LimitNOFILE=65535 in a systemd unit, --ulimit nofile=65535 in Docker. Then restart {node}.', zh: '用 cat /proc/PID/limits 查看限制，并调到 65535：启动前执行 ulimit -n 65535，systemd 使用 LimitNOFILE=65535，Docker 使用 --ulimit nofile=65535。然后重启 {node}。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While open a file for appending: /home/nacos/data/protocol/raft/nacos_config/log/000005.dbtmp: Too many open files'
@@ -144,7 +157,9 @@ patterns:
       lasting: true
       title: {en: 'files of the raft data of {node} are missing', zh: '{node} 的 raft 数据文件缺失'}
       cause: {en: 'They were deleted while Nacos ran or copied in part: by a clean-up job, a restored backup, or a second server that uses the same directory. It also happens after a downgrade.', zh: '文件在运行期间被删除或只复制了一部分：清理任务、恢复备份，或另一个服务使用了同一目录。回退到旧版本后也会出现。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move the whole directory data/protocol/raft away and start it. In a cluster it fetches everything from the leader. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走整个 data/protocol/raft 目录后启动；集群节点会从 leader 重新获取数据。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that the data volume is mounted and that no cleanup job removes files below data/, then restart {node}.', zh: '确认数据卷已挂载，且没有清理任务删除 data/ 下的文件，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12881
     source: {class: 'RocksDB', versions: 'all'}
     samples:
@@ -169,7 +184,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are damaged', zh: '{node} 的 raft 数据已损坏'}
       cause: {en: 'The host lost its power, the process was killed while it wrote, or the disk has errors.', zh: '断电、写入时进程被强制结束或磁盘故障。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. "dmesg | grep -i error" shows errors of the disk. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。用 dmesg | grep -i error 检查磁盘错误。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Look for disk errors with "dmesg", then restart {node}.', zh: '用 dmesg 检查磁盘错误，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: block checksum mismatch: stored = 1234, computed = 5678 in /home/nacos/data/protocol/raft/nacos_config/log/000010.sst offset 0 size 100'
@@ -186,7 +203,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are incomplete or do not belong to Nacos', zh: '{node} 的 raft 数据不完整，或不是 Nacos 的数据'}
       cause: {en: 'The first start ended before the files were complete, or another program keeps its data in the same directory.', zh: '首次启动在文件写完之前中断，或其他程序把数据放在了同一目录。'}
-      remedy: {en: 'If most other nodes are healthy or the server is new, stop {node}, move data/protocol/raft away and start it. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，或这是新装的服务，停止 {node}，移走 data/protocol/raft 后启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that {node} uses its own data directory, and restart it.', zh: '确认 {node} 使用的是自己的数据目录，然后重启。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Column family not found: Configuration'
@@ -230,7 +249,8 @@ patterns:
       lasting: true
       title: {en: '{node} cannot read an entry of its raft log', zh: '{node} 无法读取 raft 日志中的记录'}
       cause: {en: 'The log in data/protocol/raft is damaged, usually after a power failure, a full disk, or on a network drive.', zh: 'data/protocol/raft 中的日志已损坏，多因断电、磁盘写满或使用网络存储。'}
-      remedy: {en: 'If most other nodes are healthy, stop {node}, move data/protocol/raft away and start it: it fetches everything from the leader. If the leader itself writes this, restart it first, so that another node takes over. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。若输出该行的正是 leader，先重启它，让其他节点接任。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart {node}. If it is the leader, another node then takes over.', zh: '重启 {node}。若它是 leader，其他节点会接任。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Bad log entry format for index=45, the log data is: 00ab.'
@@ -265,7 +285,8 @@ patterns:
       severity: critical
       title: {en: '{node} cannot read or create its file raft_meta, so raft does not start', zh: '{node} 无法读取或创建 raft_meta 文件，raft 没有启动'}
       cause: {en: 'data/protocol/raft/*/meta-data belongs to another user, or the file is empty after a full disk or a power failure.', zh: 'data/protocol/raft/*/meta-data 属于其他用户，或磁盘写满、断电后文件为空。'}
-      remedy: {en: 'See "ls -l data/protocol/raft/*/meta-data" and correct the owner. If a file has 0 bytes and most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '查看 ls -l data/protocol/raft/*/meta-data 并修正属主。若文件为 0 字节且多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "ls -l data/protocol/raft/*/meta-data" and correct the owner.', zh: '查看 ls -l data/protocol/raft/*/meta-data 并修正属主。'}
+      last-resort: {risk: raft-node, en: 'If a file has 0 bytes', zh: '若文件为 0 字节'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Fail to load raft meta storage'
@@ -282,7 +303,8 @@ patterns:
       lasting: true
       title: {en: 'the raft data of {node} contradict those of the leader', zh: '{node} 的 raft 数据与 leader 不一致'}
       cause: {en: 'data/protocol/raft was deleted or restored from a backup on one or more nodes, so the leader has fewer entries than this node has already applied.', zh: '某些节点的 data/protocol/raft 被删除或从备份恢复，leader 上的数据比本节点已执行的还少。'}
-      remedy: {en: 'Decide which node has the right data: compare the persistent services in the consoles of all nodes. Stop {node}, move its data/protocol/raft away and start it: it copies the leader''s data.', zh: '先确定哪个节点的数据正确：在各节点控制台比较持久化服务。停止 {node}，移走其 data/protocol/raft 后启动，它会采用 leader 的数据。'}
+      remedy: {en: 'Decide which node has the right data: compare the persistent services in the consoles of all nodes.', zh: '先确定哪个节点的数据正确：在各节点控制台比较持久化服务。'}
+      last-resort: {risk: raft-node, en: 'If the leader has the right data', zh: '若 leader 的数据正确'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR FATAL ERROR: Can''t truncate logs before appliedId=LogId [index=5, term=1], lastIndexKept=4'
@@ -341,6 +363,7 @@ patterns:
       title: {en: 'Nacos could not load its storage library, RocksDB', zh: 'Nacos 无法加载存储库 RocksDB'}
       cause: {en: 'The temporary directory is full, not writable, or does not allow programs to run from it (noexec).', zh: '临时目录已满、不可写，或不允许从中执行程序（noexec）。'}
       remedy: {en: 'Use another directory: create /home/nacos/tmp and start with JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh', zh: '改用其他目录：先创建 /home/nacos/tmp，再以 JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh 启动。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: Unable to load the RocksDB shared libraryjava.io.IOException: No space left on device'
@@ -352,7 +375,8 @@ patterns:
       severity: warning
       title: {en: '{node} cannot open its own snapshot of raft', zh: '{node} 无法打开自身的 raft 快照'}
       cause: {en: 'The directory data/protocol/raft/*/snapshot was cleaned up, or belongs to another user. Nodes that join get no data from this one.', zh: 'data/protocol/raft/*/snapshot 目录被清理，或属于其他用户。新加入的节点无法从本节点获取数据。'}
-      remedy: {en: 'See "ls -l data/protocol/raft/*/snapshot". If most other nodes are healthy, stop {node}, move data/protocol/raft away and start it: it fetches everything from the leader. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '查看 ls -l data/protocol/raft/*/snapshot。若多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "ls -l data/protocol/raft/*/snapshot".', zh: '查看 ls -l data/protocol/raft/*/snapshot。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EINVAL<1015>: open SnapshotReader failed]'

@@ -40,6 +40,7 @@ patterns:
       title: {en: '{node} could not process a request to its web port', zh: '{node} 处理 Web 请求时出错'}
       cause: {en: 'The exception after this line says why. Other requests are not affected.', zh: '该行之后的异常说明原因，其他请求不受影响。'}
       remedy: {en: 'Check the last "Caused by" below it. If it names OutOfMemoryError, restart the server with more memory (-Xmx).', zh: '查看下方最后一个 Caused by。若为 OutOfMemoryError，增大内存（-Xmx）后重启。'}
+      unless: [application]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Servlet.service() for servlet [dispatcherServlet] in context with path [/nacos] threw exception [Request processing failed] with root cause'
@@ -169,6 +170,7 @@ patterns:
       title: {en: 'the web port of {node} has no thread left for further requests', zh: '{node} 的 Web 端口线程已用尽'}
       cause: {en: 'Requests wait for something: another node that does not answer, the database, or a long garbage collection.', zh: '请求在等待其他资源：无响应的节点、数据库，或长时间 GC。'}
       remedy: {en: 'Run "jstack PID" three times and check what the threads http-nio-8848-exec wait for. Restart the node that does not answer. More threads: server.tomcat.threads.max=500 (up to 2.1.1: server.tomcat.max-threads).', zh: '连续执行三次 jstack PID，查看 http-nio-8848-exec 线程在等待什么，并重启无响应的节点。增加线程：server.tomcat.threads.max=500（2.1.1 及以前为 server.tomcat.max-threads）。'}
+      unless: [unattributed]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: 'All threads (200) are currently busy, waiting. Increase maxThreads (200) or check the servlet status'
@@ -244,7 +246,8 @@ patterns:
       severity: critical
       title: {en: 'Spring was to open a file whose location is not set, often the keystore for HTTPS', zh: 'Spring 要打开的文件没有配置路径，常见于 HTTPS 的密钥库'}
       cause: {en: 'server.ssl.enabled=true needs server.ssl.key-store.', zh: 'server.ssl.enabled=true 需要同时配置 server.ssl.key-store。'}
-      remedy: {en: 'The frames below say which file. If they name SSL: set server.ssl.key-store=file:/home/nacos/conf/server.p12 and server.ssl.key-store-password, or server.ssl.enabled=false.', zh: '下方堆栈指出是哪个文件。若与 SSL 有关：设置 server.ssl.key-store=file:/home/nacos/conf/server.p12 和 server.ssl.key-store-password，或 server.ssl.enabled=false。'}
+      remedy: {en: 'The frames below say which file. If they name SSL: set server.ssl.key-store=file:/home/nacos/conf/server.p12 and server.ssl.key-store-password.', zh: '下方堆栈指出是哪个文件。若与 SSL 有关：设置 server.ssl.key-store=file:/home/nacos/conf/server.p12 和 server.ssl.key-store-password。'}
+      last-resort: {risk: security, en: 'server.ssl.enabled=false turns HTTPS off.', zh: '设置 server.ssl.enabled=false 关闭 HTTPS。'}
     source: {class: 'Spring Boot, Tomcat', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Resource location must not be null'

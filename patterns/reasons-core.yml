@@ -43,6 +43,7 @@ patterns:
       title: {en: '{node} cannot find out its own address', zh: '{node} 无法获取自身地址'}
       cause: {en: 'The host has no network card except lo, or its name is not in /etc/hosts.', zh: '主机除 lo 外没有可用网卡，或主机名不在 /etc/hosts 中。'}
       remedy: {en: 'Start Nacos with -Dnacos.server.ip=IP (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -Dnacos.server.ip=IP（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
+      unless: [application]
     source: {class: 'InetUtils', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Cannot get first non-loopback address'
@@ -67,6 +68,7 @@ patterns:
       title: {en: 'nacos.core.snowflake.worker-id is {name}, but must be between 0 and {size}', zh: 'nacos.core.snowflake.worker-id 为 {name}，允许范围是 0 到 {size}'}
       cause: {en: 'The number is part of the ids that this node generates.', zh: '该数字用于本节点生成的 ID。'}
       remedy: {en: 'Remove the line from conf/application.properties, or give each node another number between 0 and {size}.', zh: '从 conf/application.properties 删除该行，或为每个节点设置 0 到 {size} 之间互不相同的数字。'}
+      unless: [unattributed]
     source: {class: 'SnowFlowerIdGenerator', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: worker Id can''t be greater than 1023 or less than 0, current workId 5000'
@@ -105,7 +107,7 @@ patterns:
       title: {en: 'Nacos could not save a namespace in its embedded database', zh: 'Nacos 未能把命名空间保存到内嵌数据库'}
       cause: {en: 'Its raft group nacos_config has no leader or stopped after an error.', zh: 'raft 组 nacos_config 没有 leader，或出错后已停止。'}
       remedy: {en: 'Check that most nodes run, and look for the first ERROR in logs/alipay-jraft.log. Then try again.', zh: '确认多数节点在运行，查看 logs/alipay-jraft.log 中的第一个 ERROR，然后重试。'}
-    source: {class: 'EmbeddedNamespacePersistServiceImpl', versions: '>=2.2'}
+    source: {class: 'EmbeddedNamespacePersistServiceImpl', versions: '>=1.3.2'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: Namespace creation failed'
       - line: 'Namespace update failed'
@@ -230,7 +232,8 @@ patterns:
       severity: critical
       title: {en: 'somebody tried to run their own code inside Nacos', zh: '有人试图在 Nacos 中执行外来程序'}
       cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 raft 组 nacos_config 停止。'}
-      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes. If the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
+      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
+      last-resort: {risk: data, en: 'if the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
       see: https://github.com/alibaba/nacos/issues/14001
     source: {class: 'Derby', versions: '1.3–2.3.x'}
     samples:

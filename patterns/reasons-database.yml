@@ -48,6 +48,7 @@ patterns:
       title: {en: 'the setting {name} of the database is missing', zh: '缺少数据库配置 {name}'}
       cause: {en: 'Nacos is set to use an external database, but conf/application.properties does not say which. In cluster mode it needs one, unless it starts with -p embedded.', zh: 'Nacos 需要使用外部数据库，但 conf/application.properties 中没有配置。集群模式必须配置，除非以 -p embedded 启动。'}
       remedy: {en: 'Start a single server with -m standalone: then it needs no database. To use one, set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '单机运行时请以 -m standalone 启动，无需外部数据库。若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
+      in-cluster: {en: 'Set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
     source: {class: 'ExternalDataSourceProperties', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: db.num is null'
@@ -66,6 +67,7 @@ patterns:
       title: {en: 'the column {name} of the database needs a value, and the program sends none', zh: '数据库的列 {name} 必须有值，而程序没有提供'}
       cause: {en: 'The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.', zh: '表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。'}
       remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。在 Nacos 服务端，对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/10712
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -92,7 +94,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'a value is too long for its column in the database ({name})', zh: '写入的内容超过数据库列的长度（{name}）'}
-      cause: {en: 'A configuration, a user name or the list of addresses is longer than the column allows, often because the tables are old.', zh: '配置内容、用户名或地址列表超出列长度，常见原因是表结构较旧。'}
+      cause: {en: 'The program writes a longer value than the column allows. The table may come from an older version of the program.', zh: '程序写入的值超出了列的长度。表结构可能来自该程序的旧版本。'}
       remedy: {en: 'Widen the column, or shorten what is written. On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
@@ -123,7 +125,7 @@ patterns:
       severity: critical
       until: [client-reached.database]
       title: {en: 'the database has no free connection left', zh: '数据库连接数已用尽'}
-      cause: {en: 'Nacos and other programs together opened as many connections as the database allows.', zh: 'Nacos 与其他程序打开的连接总数已达数据库上限。'}
+      cause: {en: 'All programs that use this database together opened as many connections as it allows.', zh: '使用该数据库的各程序合计占满了它允许的连接数。'}
       remedy: {en: 'Check who holds the connections (SHOW PROCESSLIST) and close those that are not needed, or raise max_connections. Each Nacos node opens up to 20; db.pool.config.maximumPoolSize lowers that.', zh: '用 SHOW PROCESSLIST 查看占用者，结束不需要的连接，或提高 max_connections。每个 Nacos 节点最多打开 20 个连接，可用 db.pool.config.maximumPoolSize 降低。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
@@ -166,7 +168,8 @@ patterns:
       unless: [application]
       title: {en: 'the driver is too old to log in to this database', zh: '驱动过旧，无法登录该版本的数据库'}
       cause: {en: 'The database requires a newer login method (caching_sha2_password, SCRAM) than the driver knows.', zh: '数据库要求较新的登录方式（caching_sha2_password、SCRAM），驱动不支持。'}
-      remedy: {en: 'Put a newer driver into plugins/ (2.2 and later), or let the user log in the old way: ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''.', zh: '把较新的驱动放入 plugins/（2.2 及以后），或让该用户使用旧方式登录：ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''。'}
+      remedy: {en: 'Put a newer driver into plugins/ (2.2 and later).', zh: '把较新的驱动放入 plugins/（2.2 及以后）。'}
+      last-resort: {risk: security, en: 'use the weaker old login: ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''.', zh: '改用较弱的旧登录方式：ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'Unable to load authentication plugin'
@@ -265,6 +268,7 @@ patterns:
       title: {en: 'the database refuses a statement because of its size', zh: '数据库因语句过大而拒绝执行'}
       cause: {en: 'A configuration is larger than max_allowed_packet of the database. A wrong port in db.url.0 causes the same error.', zh: '配置内容超过数据库的 max_allowed_packet。db.url.0 中端口写错时也会出现该错误。'}
       remedy: {en: 'Raise it in the database: SET GLOBAL max_allowed_packet=67108864, and in my.cnf. Or make the configuration smaller.', zh: '在数据库中调大：SET GLOBAL max_allowed_packet=67108864，并写入 my.cnf；或缩小配置内容。'}
+      unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.PacketTooBigException: Packet for query is too large (5,242,880 > 4,194,304).'
@@ -288,6 +292,7 @@ patterns:
       title: {en: 'the database is read-only', zh: '数据库处于只读状态'}
       cause: {en: 'Nacos is connected to a replica, or the database was switched to read-only, e.g. after a failover or because its disk is full.', zh: 'Nacos 连接的是从库，或数据库被切换为只读，例如主从切换后或磁盘已满。'}
       remedy: {en: 'Point db.url.0 to the primary, then restart the nodes one after the other. In an application the address is spring.datasource.url; for "read-only transaction" first check that the write does not run under @Transactional(readOnly = true).', zh: '把 db.url.0 指向主库，然后逐个重启节点。应用中的地址为 spring.datasource.url；若报 read-only transaction，先确认写操作不在 @Transactional(readOnly = true) 之下。'}
+      unless: [unattributed]
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: The MySQL server is running with the --read-only option so it cannot execute this statement'
@@ -352,7 +357,8 @@ patterns:
       severity: critical
       title: {en: 'database and driver do not agree on how to encrypt', zh: '数据库与驱动的加密方式不一致'}
       cause: {en: 'Newer versions of Java refuse TLS 1.0 and 1.1, and old databases support nothing newer.', zh: '较新的 Java 禁用了 TLS 1.0 和 1.1，而旧数据库只支持它们。'}
-      remedy: {en: 'Add useSSL=false to db.url.0 if you trust the network (PostgreSQL: sslmode=disable), or enable TLS 1.2 in the database. In an application the address is spring.datasource.url. If the stack trace names a mail client or another library, set that to TLSv1.2.', zh: '网络可信时在 db.url.0 中加上 useSSL=false（PostgreSQL 为 sslmode=disable），否则让数据库支持 TLS 1.2。应用中的地址为 spring.datasource.url。若堆栈中是邮件客户端或其他库，请把它的协议设为 TLSv1.2。'}
+      remedy: {en: 'Enable TLS 1.2 in the database. If the stack trace names a mail client or another library, set that to TLSv1.2.', zh: '让数据库支持 TLS 1.2。若堆栈中是邮件客户端或其他库，请把它的协议设为 TLSv1.2。'}
+      last-resort: {risk: security, en: 'go without encryption: add useSSL=false (PostgreSQL: sslmode=disable) to db.url.0, in an application to spring.datasource.url.', zh: '放弃加密：在 db.url.0（应用中为 spring.datasource.url）中加上 useSSL=false（PostgreSQL 为 sslmode=disable）。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: No appropriate protocol (protocol is disabled or cipher suites are inappropriate)'

@@ -58,6 +58,7 @@ patterns:
       title: {en: 'an error came up in the embedded database of Nacos (Derby)', zh: 'Nacos 的内嵌数据库（Derby）中出现错误'}
       cause: {en: 'These lines do not say why. A statement may have failed. If Nacos does not start, usually another one still runs in the same directory, or data/ is not writable.', zh: '这些行没有说明原因，可能只是某条语句失败。若 Nacos 无法启动，通常是同一目录下另一个 Nacos 仍在运行，或 data/ 不可写。'}
       remedy: {en: 'Read the last "Caused by" and derby.log. If Nacos does not start, see "jps -l" and "ls -ld data". Keep data/derby-data: it holds all configurations and users. If you meant to use MySQL, set spring.sql.init.platform=mysql.', zh: '查看最后一个 Caused by 和 derby.log。若 Nacos 无法启动，用 jps -l 和 ls -ld data 检查。请保留 data/derby-data：其中保存着全部配置和用户。若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。'}
+      unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'at org.apache.derby.impl.jdbc.SQLExceptionFactory.getSQLException(Unknown Source)'
@@ -113,7 +114,9 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot open RocksDB, in which raft keeps its log', zh: 'Nacos 无法打开保存 raft 日志的 RocksDB'}
       cause: {en: 'The files in data/protocol/raft are damaged, not writable, or in use by another Nacos. On Windows a path with Chinese characters fails too.', zh: 'data/protocol/raft 中的文件损坏、不可写，或被另一个 Nacos 占用；Windows 上路径含中文也会失败。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory, that it is writable, and that its path is plain ASCII. Then read the message of the RocksDBException. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录、目录可写且路径不含中文，然后查看 RocksDBException 的消息。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory, that it is writable, and that its path is plain ASCII. Then read the message of the RocksDBException.', zh: '确认没有其他 Nacos 使用该数据目录、目录可写且路径不含中文，然后查看 RocksDBException 的消息。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'at org.rocksdb.RocksDB.open(Native Method)'
@@ -127,6 +130,7 @@ patterns:
       title: {en: 'Nacos cannot load RocksDB, in which raft keeps its log', zh: 'Nacos 无法加载保存 raft 日志的 RocksDB'}
       cause: {en: 'The system lacks a library (Alpine, Windows without the Visual C++ runtime), Java is 32-bit, or an old version runs on arm64.', zh: '系统缺少依赖库（Alpine、未安装 Visual C++ 运行库的 Windows）、Java 为 32 位，或在 arm64 上运行旧版本。'}
       remedy: {en: 'Use a 64-bit Java. On Windows install the Visual C++ Redistributable (x64). On Linux use the official image or a system with glibc.', zh: '使用 64 位 Java。Windows 请安装 Visual C++ Redistributable（x64）；Linux 请使用官方镜像或带 glibc 的系统。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'at org.rocksdb.RocksDB.loadLibrary(RocksDB.java:66)'
@@ -155,6 +159,7 @@ patterns:
       title: {en: 'the start of Nacos failed while it set up the list of its nodes', zh: 'Nacos 在初始化节点列表时启动失败'}
       cause: {en: 'These lines do not say why. Usually it was started as a cluster (startup.sh does that without -m standalone), and conf/cluster.conf is missing or has a mistake.', zh: '这些行没有说明原因。通常是以集群模式启动（startup.sh 不带 -m standalone 时即为集群），而 conf/cluster.conf 缺失或有误。'}
       remedy: {en: 'Read the last "Caused by" first. For a single server use bin/startup.sh -m standalone (Windows: startup.cmd -m standalone, containers MODE=standalone). In a cluster write one IP:8848 per line into conf/cluster.conf.', zh: '先查看最后一个 Caused by。单机请执行 bin/startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群请在 conf/cluster.conf 中逐行写入 IP:8848。'}
+      in-cluster: {en: 'Read the last "Caused by" first. In a cluster write one IP:8848 per line into conf/cluster.conf.', zh: '先查看最后一个 Caused by。集群请在 conf/cluster.conf 中逐行写入 IP:8848。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'at com.alibaba.nacos.core.cluster.ServerMemberManager.initAndStartLookup(ServerMemberManager.java:201)'

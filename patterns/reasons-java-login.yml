@@ -31,7 +31,8 @@ patterns:
       severity: warning
       title: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}
       cause: {en: 'The token is missing or expired. In calls between services Feign does not pass it on by itself.', zh: '令牌缺失或过期。服务间调用时 Feign 不会自动传递令牌。'}
-      remedy: {en: 'Add the header Authorization in a RequestInterceptor, or allow the path with permitAll. For /actuator give the monitoring a user.', zh: '在 RequestInterceptor 中添加 Authorization 请求头，或用 permitAll 放行该路径。/actuator 需为监控配置用户。'}
+      remedy: {en: 'Add the header Authorization in a RequestInterceptor. For /actuator give the monitoring a user.', zh: '在 RequestInterceptor 中添加 Authorization 请求头。/actuator 需为监控配置用户。'}
+      last-resort: {risk: security, en: 'open the path to everybody with permitAll.', zh: '用 permitAll 对所有人放行该路径。'}
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'org.springframework.security.authentication.InsufficientAuthenticationException: Full authentication is required to access this resource'
@@ -115,7 +116,8 @@ patterns:
       severity: warning
       title: {en: 'a request lacks the token against forged requests (CSRF)', zh: '请求缺少 CSRF 令牌'}
       cause: {en: 'Spring Security requires it for every POST, PUT and DELETE. With Spring Boot Admin the registration of applications fails for this reason.', zh: 'Spring Security 要求 POST、PUT、DELETE 携带它。Spring Boot Admin 中会导致应用注册失败。'}
-      remedy: {en: 'For an API with tokens switch it off: http.csrf(c -> c.disable()). For Spring Boot Admin exempt /instances and /actuator/**.', zh: '使用令牌的接口可关闭：http.csrf(c -> c.disable())。Spring Boot Admin 需放行 /instances 和 /actuator/**。'}
+      remedy: {en: 'Send the CSRF token with the request.', zh: '在请求中带上 CSRF 令牌。'}
+      last-resort: {risk: security, en: 'exempt /instances and /actuator/** for Spring Boot Admin, or for an API without cookies use http.csrf(c -> c.disable()).', zh: '为 Spring Boot Admin 放行 /instances 和 /actuator/**，或对不使用 Cookie 的接口设置 http.csrf(c -> c.disable())。'}
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'Invalid CSRF token found for http://localhost:9100/instances'
@@ -145,7 +147,8 @@ patterns:
       severity: critical
       title: {en: 'a service refuses a call because it did not come through the gateway', zh: '服务拒绝了不是来自网关的调用'}
       cause: {en: 'The Same-Token, which services use to identify each other, is missing or differs.', zh: '服务间校验用的 Same-Token 缺失或不一致。'}
-      remedy: {en: 'Call through the gateway. All services have to use the same Redis database. Set sa-token.check-same-token=false for tests only.', zh: '通过网关访问。所有服务需使用同一个 Redis 库；sa-token.check-same-token=false 仅限测试时使用。'}
+      remedy: {en: 'Call through the gateway. All services have to use the same Redis database.', zh: '通过网关访问。所有服务需使用同一个 Redis 库。'}
+      last-resort: {risk: security, en: 'set sa-token.check-same-token=false for tests only.', zh: 'sa-token.check-same-token=false 仅限测试时使用。'}
     source: {class: 'Sa-Token', versions: 'all'}
     samples:
       - line: 'cn.dev33.satoken.exception.SameTokenInvalidException: 无效Same-Token：null'

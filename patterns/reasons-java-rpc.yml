@@ -265,6 +265,7 @@ patterns:
       title: {en: 'the application cannot reach ZooKeeper', zh: '应用无法连接 ZooKeeper'}
       cause: {en: 'This is not a Nacos error: a setting still names a ZooKeeper address.', zh: '这不是 Nacos：仍有配置指向 ZooKeeper。'}
       remedy: {en: 'To use Nacos set dubbo.registry.address=nacos://HOST:8848 and remove the ZooKeeper libraries. Otherwise test: nc -vz HOST 2181', zh: '若要使用 Nacos，设置 dubbo.registry.address=nacos://HOST:8848 并去掉 ZooKeeper 依赖；否则测试 nc -vz HOST 2181'}
+      unless: [unattributed]
     source: {class: 'ZooKeeper', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: zookeeper not connected'

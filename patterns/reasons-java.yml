@@ -58,7 +58,7 @@ patterns:
     reason: '^.*(?:no available server, currentServerAddr ?: ?(?<peer>\S{1,128})|(?:^|ConnectException: )no available server|ERR-CODE: \[NACOS-0002\]|\[NACOS ConnectException httpGet\]\W{0,8}$|(?<!.)get changed dataId exception\W{0,8}$|maximum number of tolerable server reconnection\W{0,8}$)'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, thrown]
       follows: [reasons-client.own-host, client-naming.http-failed]
       title: {en: 'the client tried all its Nacos servers without success', zh: '客户端依次尝试了所有 Nacos 服务端，均失败'}
       cause: {en: 'The exception next to this line says why. "Connection refused" or "connect timed out": the server is down or the address is wrong. "Read timed out": the server accepted the connection and answered too late.', zh: '原因见相邻的异常。“Connection refused” 或 “connect timed out”：服务端未运行或地址有误；“Read timed out”：连接已建立，但响应太慢。'}
@@ -82,7 +82,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the client gave up after several failed requests to Nacos', zh: '客户端多次请求 Nacos 失败后放弃'}
       cause: {en: 'Every try ended with an error or without an answer.', zh: '每次尝试都出错或没有响应。'}
-      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848/nacos/v1/console/health/readiness', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848/nacos/v1/console/health/readiness'}
+      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:
       - line: 'NACOS HTTP-POST ... error'
@@ -220,7 +220,7 @@ patterns:
     reason: '^.*UNAVAILABLE: Channel shutdown(?:Now)? invoked'
     trouble:
       severity: notice
-      unless: [reconnected]
+      unless: [reconnected, unattributed]
       title: {en: 'a request came while the connection to Nacos was being closed', zh: '请求到达时与 Nacos 的连接正在关闭'}
       cause: {en: 'The client was switching to another server, or the application was shutting down.', zh: '客户端正在切换服务端，或应用正在退出。'}
       remedy: {en: 'It is harmless if it happens once. If it happens again and again, look for "Client not connected" and test port 9848.', zh: '偶尔出现可以忽略。若反复出现，查找 “Client not connected” 并测试 9848 端口。'}
@@ -727,6 +727,7 @@ patterns:
       title: {en: 'a value that the code needs is missing; with nacos-config-spring-boot-starter it is often the dataId', zh: '代码需要的某个值缺失；使用 nacos-config-spring-boot-starter 时常是 dataId'}
       cause: {en: 'That starter reads nacos.config.server-addr and data-id from application.yml. It does not know bootstrap.yml or spring.cloud.nacos.', zh: '该 starter 从 application.yml 读取 nacos.config.server-addr 和 data-id，不识别 bootstrap.yml 和 spring.cloud.nacos。'}
       remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: nacos.config.server-addr=HOST:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 nacos.config.server-addr=HOST:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-boot-project/issues/247
     source: {class: 'nacos-spring-boot-project', versions: 'all'}
     samples:

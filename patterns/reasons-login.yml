@@ -89,6 +89,7 @@ patterns:
       title: {en: 'the server does not know who sent the request', zh: '服务端无法识别请求者'}
       cause: {en: 'The login has expired, or it did not come along when a console or a load balancer passed the request on.', zh: '登录已过期，或控制台、负载均衡转发请求时没有带上登录信息。'}
       remedy: {en: 'Log in again. If that does not help, do it at one node directly; with a separate 3.x console use the API of the server, or upgrade both.', zh: '请重新登录。若无效，请直接在某个节点上操作；独立部署的 3.x 控制台可改用服务端 API，或同时升级两者。'}
+      unless: [thrown]
     source: {class: 'UserController', versions: 'all'}
     samples:
       - line: 'status=401: session expired!'
@@ -128,6 +129,7 @@ patterns:
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The client sends no login or a wrong one: its settings are not loaded, a placeholder is not filled in, or special characters are not escaped. Or the server has no such user. Its login request may also have failed; that goes to the main port, over plain HTTP unless the client is set up for HTTPS.', zh: '客户端没有带账号或账号有误：配置未加载、占位符未替换，或特殊字符没有转义；或者服务端没有该用户。也可能是登录请求本身失败了；登录走主端口，未配置 HTTPS 时使用 HTTP。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password). If the console refuses them too, the server may lack that user. A new server of 2.4 or later has none until you set the admin password in the console; after a move to a new database, look at the tables users and roles. Every other client in the program needs them too: Seata (below both registry.nacos and config.nacos), Dubbo, Sentinel, and a ConfigService or NamingService that your code creates. If all have them, check that they are really loaded, and look for an earlier login error in the log of the client.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password）。若控制台也无法登录，服务端可能没有该用户：2.4 起的新服务端需先在控制台设置管理员密码；换过数据库时请检查 users 和 roles 表。程序中的其他客户端也要各自配置：Seata（registry.nacos 和 config.nacos 下都要）、Dubbo、Sentinel，以及代码中自行创建的 ConfigService 或 NamingService。若都已配置，确认它们确实生效，并在客户端日志中查找更早的登录错误。'}
+      unless: [thrown]
       see: https://github.com/alibaba/nacos/issues/13573
     source: {class: 'AbstractAuthenticationManager, NacosAuthManager', versions: 'all'}
     samples:
@@ -160,6 +162,7 @@ patterns:
       title: {en: 'Nacos does not allow this request, usually because the user lacks a permission', zh: 'Nacos 不允许该请求，通常是用户缺少权限'}
       cause: {en: 'The role has no permission for the namespace, or the client sends no login. Nacos gives the same answer to a change of password when it does not know who asks.', zh: '角色没有该命名空间的权限，或客户端没有发送登录信息。修改密码时若 Nacos 无法确认请求者，也会给出同样的响应。'}
       remedy: {en: 'For a client: give the role of its user read and write permission for the namespace (by its id), and check that it sets username, password and that namespace. For a change of password in the console: log in at one node directly, without the load balancer, as that user or as administrator; 2.1 keeps this login on one node only.', zh: '客户端：给其用户的角色授予该命名空间（按 ID）的读写权限，并确认客户端设置了用户名、密码和该命名空间。若是在控制台改密时出现，请绕过负载均衡，以本人或管理员身份直接登录某个节点；2.1 只在单个节点上保存该登录状态。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/177
     source: {class: 'NacosAuthPluginService, nacos-sdk-python', versions: 'all'}
     samples:
@@ -176,6 +179,7 @@ patterns:
       title: {en: 'Nacos refused the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The client prints this for every 403. It may send no login (nacos-sdk-python before 0.1.16 leaves it out of some requests), the login may be wrong, or the role may lack permission for the namespace.', zh: '客户端对所有 403 都输出这句话。可能是没有携带登录信息（0.1.16 之前的 nacos-sdk-python 在部分请求中不携带）、账号密码有误，或角色没有该命名空间的权限。'}
       remedy: {en: 'Give the client a username and password that work in the console. In Python use nacos-sdk-python 0.1.16 or later: older versions do not always send them. If it still fails, give the role of the user read and write permission for the namespace.', zh: '为客户端配置能登录控制台的用户名和密码。Python 请使用 nacos-sdk-python 0.1.16 及以上版本，旧版本不一定会发送账号。若仍失败，给该用户的角色授予命名空间的读写权限。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/141
     source: {class: 'nacos-sdk-python, nacos-sdk-go', versions: 'all'}
     samples:

@@ -52,6 +52,7 @@ patterns:
       title: {en: 'a proxy in front of the server does not forward gRPC', zh: '服务端前的代理没有转发 gRPC'}
       cause: {en: 'Something that speaks plain HTTP answered on the port of gRPC (8848 + 1000).', zh: 'gRPC 端口（8848 + 1000）上的应答来自普通 HTTP 程序。'}
       remedy: {en: 'Forward port 9848 as a TCP stream (in nginx "stream", not "http"), and keep it 1000 above the public port, as 9848 is above 8848.', zh: '以 TCP 方式转发 9848（nginx 用 stream 而不是 http），对外端口也要保持比主端口大 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: UNIMPLEMENTED: HTTP status code 404'
@@ -105,7 +106,7 @@ patterns:
       severity: warning
       title: {en: 'the server closes connections because clients test them too often', zh: '客户端探活过于频繁，服务端关闭了连接'}
       cause: {en: 'The client sends keepalive pings more often than the server permits.', zh: '客户端发送 keepalive 的间隔小于服务端允许的值。'}
-      remedy: {en: 'Set nacos.remote.server.grpc.sdk.permit-keep-alive-time on the servers to less than the clients'' ping interval, or raise that interval.', zh: '把服务端的 nacos.remote.server.grpc.sdk.permit-keep-alive-time 设得小于客户端的间隔，或调大客户端的间隔。'}
+      remedy: {en: 'Set nacos.remote.server.grpc.sdk.permit-keep-alive-time (2.2.1 and later) on the servers to less than the clients'' ping interval, or raise that interval.', zh: '把服务端的 nacos.remote.server.grpc.sdk.permit-keep-alive-time（2.2.1 起）设得小于客户端的间隔，或调大客户端的间隔。'}
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: UNAVAILABLE: Bandwidth exhausted, debug data: too_many_pings'
@@ -169,6 +170,7 @@ patterns:
       title: {en: 'a proxy answers 502: it got no usable answer from the server behind it', zh: '代理返回 502：它没有从后端服务得到可用的响应'}
       cause: {en: 'Nacos itself never answers 502. The proxy cannot reach Nacos, or the client uses a system proxy on its own host by mistake.', zh: 'Nacos 自身不会返回 502。代理无法访问 Nacos，或客户端误用了本机的系统代理。'}
       remedy: {en: 'If the request went to another service, check that it runs. If it went to Nacos: exclude the address of Nacos from the proxy (NO_PROXY, the settings of the system), or fix its connection to port 8848. Try from the host of the client: curl -v http://HOST:8848/nacos/', zh: '若请求发往其他服务，请确认该服务在运行。若发往 Nacos：让 Nacos 的地址不经过代理（NO_PROXY 或系统代理设置），或修复代理到 8848 端口的访问。在客户端主机上测试：curl -v http://HOST:8848/nacos/'}
+      unless: [unattributed]
     source: {class: 'HTTP proxies', versions: 'all'}
     samples:
       - line: '[NACOS ConnectException] currentServerAddr: http://nacos:8848, httpCode: BadGateway'

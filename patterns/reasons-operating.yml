@@ -21,6 +21,7 @@ patterns:
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image takes the address of the database from it.', zh: '镜像通过该变量获取数据库地址。'}
       remedy: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。'}
+      in-cluster: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。'}
       see: https://github.com/alibaba/nacos/issues/3581
     source: {class: 'nacos-docker', versions: 'all'}
     samples:
@@ -61,6 +62,7 @@ patterns:
       title: {en: 'conf/cluster.conf is missing: Nacos was started as one node of a cluster', zh: '缺少 conf/cluster.conf：Nacos 以集群模式启动'}
       cause: {en: 'If no mode is given, Nacos starts in cluster mode and needs the list of all nodes.', zh: '不指定模式时 Nacos 按集群启动，需要集群节点列表。'}
       remedy: {en: 'For a single server: bash startup.sh -m standalone (on Windows startup.cmd -m standalone, in containers MODE=standalone). For a cluster write the address and port of each node into conf/cluster.conf, one per line.', zh: '单机启动：bash startup.sh -m standalone（Windows 用 startup.cmd -m standalone，容器中为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个节点的 IP:端口。'}
+      in-cluster: {en: 'For a cluster write the address and port of each node into conf/cluster.conf, one per line.', zh: '集群：在 conf/cluster.conf 中每行写一个节点的 IP:端口。'}
     source: {class: 'EnvUtil', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /opt/nacos/conf/cluster.conf (No such file or directory)'
@@ -271,6 +273,7 @@ patterns:
       title: {en: 'Nacos is not allowed to write to its own directory', zh: 'Nacos 没有权限写入自己的目录'}
       cause: {en: 'The directory belongs to another user. In containers it is the directory on the host, and SELinux (CentOS, Red Hat) may forbid it even if the owner is right.', zh: '目录属于其他用户。容器中是宿主机的目录，在 CentOS、Red Hat 上即使属主正确，SELinux 也可能禁止写入。'}
       remedy: {en: 'Give it to the user that runs Nacos (chown -R), and add :Z to the volume in Docker: -v /opt/nacos/logs:/home/nacos/logs:Z', zh: '把目录属主改为运行 Nacos 的用户（chown -R），并在 Docker 卷后加 :Z：-v /opt/nacos/logs:/home/nacos/logs:Z。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-docker/issues/24
     source: {class: 'coreutils, bash, SELinux', versions: 'all'}
     samples:
@@ -476,7 +479,8 @@ patterns:
       severity: critical
       title: {en: 'the program is not allowed to start threads; most often Docker is too old for the image', zh: '程序无权创建线程，通常是 Docker 版本对该镜像来说太旧'}
       cause: {en: 'Docker before 20.10.10 forbids a system call that newer images use. Memory is not the problem, even if the next lines say so.', zh: '20.10.10 以前的 Docker 禁止了新镜像使用的系统调用。后面提示的内存不足并不是真正原因。'}
-      remedy: {en: 'Run "docker version". If it is older than 20.10.10, update Docker; until then start the container with --security-opt seccomp=unconfined. If it is newer, update runc and libseccomp, or check the seccomp profile of the container.', zh: '执行 docker version。低于 20.10.10 则升级 Docker，升级前可用 --security-opt seccomp=unconfined 启动容器。若版本较新，升级 runc 和 libseccomp，或检查容器的 seccomp 配置。'}
+      remedy: {en: 'Run "docker version". If it is older than 20.10.10, update Docker. If it is newer, update runc and libseccomp, or check the seccomp profile of the container.', zh: '执行 docker version。低于 20.10.10 则升级 Docker。若版本较新，升级 runc 和 libseccomp，或检查容器的 seccomp 配置。'}
+      last-resort: {risk: security, en: 'start the container with --security-opt seccomp=unconfined, which allows it all system calls.', zh: '用 --security-opt seccomp=unconfined 启动容器，容器的系统调用将不再受限。'}
       see: https://github.com/adoptium/temurin-build/issues/2976
     source: {class: 'JVM, Docker', versions: 'all'}
     samples:
@@ -787,6 +791,7 @@ patterns:
       title: {en: 'there are fewer machines than Nacos pods, and each pod wants its own', zh: '节点数少于 Nacos 副本数，而每个 Pod 要求独占一个节点'}
       cause: {en: 'podAntiAffinity in the YAML file of nacos-k8s forbids two pods on one machine.', zh: 'nacos-k8s 的 YAML 中 podAntiAffinity 禁止两个 Pod 在同一节点。'}
       remedy: {en: 'Add machines or lower replicas. For a test take podAntiAffinity out of the YAML file.', zh: '增加节点或减少 replicas。测试环境可去掉 YAML 中的 podAntiAffinity。'}
+      unless: [unattributed]
     source: {class: 'kube-scheduler', versions: 'all'}
     samples:
       - line: '0/2 nodes are available: 2 node(s) didn''t match pod anti-affinity rules.'
@@ -985,6 +990,7 @@ patterns:
       title: {en: 'there is no such image or tag', zh: '镜像或标签不存在'}
       cause: {en: 'Tags of Nacos begin with one v today: v2.5.1, not 2.5.1 or vv2.5.1. A mirror may also lack an image that exists.', zh: 'Nacos 现在的镜像标签以一个 v 开头：是 v2.5.1，而不是 2.5.1 或 vv2.5.1。镜像加速站也可能缺少实际存在的镜像。'}
       remedy: {en: 'Correct name and tag, e.g. nacos/nacos-server:v2.5.1. An image of your own registry may need "docker login" first.', zh: '修正镜像名和标签，例如 nacos/nacos-server:v2.5.1。私有仓库的镜像可能需要先 docker login。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12445
     source: {class: 'Docker', versions: 'all'}
     samples:
@@ -1033,7 +1039,8 @@ patterns:
       severity: critical
       title: {en: 'a container named {name} already exists', zh: '名为 {name} 的容器已存在'}
       cause: {en: 'A stopped container still keeps its name.', zh: '该容器可能已停止，但名称仍被占用。'}
-      remedy: {en: 'Start the old one again (docker start {name}), or remove it first (docker rm -f {name}). Data that is not on a volume is then lost.', zh: '重新启动旧容器（docker start {name}），或先删除它（docker rm -f {name}）。删除后没有放在卷上的数据会丢失。'}
+      remedy: {en: 'Start the old one again (docker start {name}).', zh: '重新启动旧容器（docker start {name}）。'}
+      last-resort: {risk: data, en: 'remove it with all data that is not on a volume (docker rm -f {name}).', zh: '删除它及其未放在卷上的数据（docker rm -f {name}）。'}
     source: {class: 'Docker', versions: 'all'}
     samples:
       - line: 'docker: Error response from daemon: Conflict. The container name "/nacos" is already in use by container "4f1b".'
@@ -1252,6 +1259,7 @@ patterns:
       title: {en: 'Nacos does not run as a Windows service in this way', zh: 'Nacos 无法以这种方式作为 Windows 服务运行'}
       cause: {en: 'startup.cmd does not communicate with the service manager of Windows (1053), or it ended at once (1067).', zh: 'startup.cmd 不会响应 Windows 服务管理器（1053），或启动后立即退出（1067）。'}
       remedy: {en: 'Let WinSW or NSSM run: java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar. Their log says why Java ended.', zh: '用 WinSW 或 NSSM 运行 java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar，Java 退出的原因在其日志中。'}
+      unless: [unattributed]
     source: {class: 'Windows', versions: 'all'}
     samples:
       - line: 'Error 1053: The service did not respond to the start or control request in a timely fashion.'

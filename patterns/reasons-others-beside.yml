@@ -125,7 +125,7 @@ patterns:
       severity: warning
       title: {en: 'Spring Boot Admin cannot read the state of an application, so it shows it as offline', zh: 'Spring Boot Admin 无法读取应用状态，因此显示离线'}
       cause: {en: 'It asks the address in Nacos for /actuator/health. The application has another management port or path, does not show these pages, or answers too late.', zh: '它访问 Nacos 中地址的 /actuator/health。应用使用了不同的管理端口或路径、没有开放端点，或响应过慢。'}
-      remedy: {en: 'In the application set management.endpoints.web.exposure.include=*. With another port or path also spring.cloud.nacos.discovery.metadata.management.context-path=/PATH/actuator. Try: curl http://INSTANCE/actuator/health', zh: '在应用中设置 management.endpoints.web.exposure.include=*。路径不同时再设置 spring.cloud.nacos.discovery.metadata.management.context-path=/路径/actuator。用 curl http://实例/actuator/health 测试。'}
+      remedy: {en: 'In the application set management.endpoints.web.exposure.include=health,info. With another port or path also spring.cloud.nacos.discovery.metadata.management.context-path=/PATH/actuator. Try: curl http://INSTANCE/actuator/health', zh: '在应用中设置 management.endpoints.web.exposure.include=health,info。路径不同时再设置 spring.cloud.nacos.discovery.metadata.management.context-path=/路径/actuator。用 curl http://实例/actuator/health 测试。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/41
     source: {class: 'Spring Boot Admin', versions: 'all'}
     samples:

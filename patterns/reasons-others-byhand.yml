@@ -8,6 +8,7 @@ patterns:
       title: {en: 'an HTTP request went to the gRPC port of Nacos', zh: 'HTTP 请求发到了 Nacos 的 gRPC 端口'}
       cause: {en: 'The port answers, so the network is fine. But 9848 and 9849 do not speak HTTP as a browser does.', zh: '端口有响应，说明网络正常；但 9848 和 9849 不使用普通 HTTP。'}
       remedy: {en: 'For web pages and the HTTP API use port 8848. In the settings of a client write 8848, too: it finds 9848 by itself.', zh: '网页和 HTTP 接口使用 8848 端口。客户端配置也填 8848，它会自动使用 9848。'}
+      unless: [unattributed]
     source: {class: 'curl, HTTP clients', versions: 'all'}
     samples:
       - line: 'curl: (1) Received HTTP/0.9 when not allowed'
@@ -50,6 +51,7 @@ patterns:
       title: {en: 'the server closed the connection without an answer', zh: '服务端没有响应就关闭了连接'}
       cause: {en: 'Nacos was just restarted, a proxy without a server behind it answered, or the port expects something other than HTTP (9848: gRPC, 443: https).', zh: 'Nacos 刚刚重启、代理后没有可用后端，或端口不是 HTTP（9848 为 gRPC，443 为 https）。'}
       remedy: {en: 'Try the same address: curl -v http://HOST:8848/nacos/. If it only happens now and then, the proxy ends idle connections earlier than the client: raise its keepalive time.', zh: '用 curl -v http://HOST:8848/nacos/ 测试同一地址。若偶尔出现，是代理比客户端更早断开空闲连接：调大代理的 keepalive 时间。'}
+      unless: [unattributed]
     source: {class: 'Go, Python, Node.js', versions: 'all'}
     samples:
       - line: 'Post "http://10.0.0.2:8848/nacos/v1/ns/instance": EOF'
@@ -103,6 +105,7 @@ patterns:
       title: {en: 'Nacos cannot be asked with grpcurl, but its gRPC port answers', zh: 'Nacos 不支持 grpcurl 查询，但其 gRPC 端口正常'}
       cause: {en: 'The tool wants a list of methods that Nacos does not give. The port is reachable.', zh: '该工具需要 Nacos 不提供的方法列表，说明端口已连通。'}
       remedy: {en: 'The port that was asked is open. If a client still fails, check that it uses the main port (8848) in its address, and read its own error.', zh: '所测端口是通的。若客户端仍然失败，确认其地址写的是主端口（8848），并查看客户端自身的报错。'}
+      unless: [unattributed]
     source: {class: 'grpcurl', versions: 'all'}
     samples:
       - line: 'Failed to list services: server does not support the reflection API'

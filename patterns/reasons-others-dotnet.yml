@@ -98,6 +98,7 @@ patterns:
       title: {en: 'a request of the .NET application was cancelled before an answer came', zh: '.NET 应用的请求在收到响应前被取消'}
       cause: {en: 'The time that the program allows is over, or it is stopping. DefaultTimeOut of the Nacos client counts in milliseconds: 10 or 15 is far too short.', zh: '超过了允许的时间，或程序正在停止。Nacos 客户端的 DefaultTimeOut 单位为毫秒，填 10 或 15 会太短。'}
       remedy: {en: 'Set DefaultTimeOut to 15000. Then try from the same host: curl -i http://HOST:8848/nacos/', zh: '把 DefaultTimeOut 设为 15000，再在同一主机测试 curl -i http://HOST:8848/nacos/'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-csharp/issues/342
     source: {class: '.NET, nacos-sdk-csharp', versions: 'all'}
     samples:
@@ -124,6 +125,7 @@ patterns:
       title: {en: 'a configuration for a .NET application is not valid JSON', zh: '.NET 应用的配置不是有效的 JSON'}
       cause: {en: 'The .NET client reads configurations as JSON by default. The line below says where the mistake is.', zh: '.NET 客户端默认按 JSON 解析配置，下面一行指出了错误位置。'}
       remedy: {en: 'Correct the content in the console. For YAML or INI add the package nacos-sdk-csharp.YamlParser or nacos-sdk-csharp.IniParser and name it as "parser" in UseNacosConfig.', zh: '在控制台修正内容。YAML 或 INI 需引入 nacos-sdk-csharp.YamlParser 或 nacos-sdk-csharp.IniParser，并在 UseNacosConfig 的 parser 参数中指定。'}
+      unless: [unattributed]
     source: {class: '.NET', versions: 'all'}
     samples:
       - line: 'System.FormatException: Could not parse the JSON file.'
@@ -178,6 +180,7 @@ patterns:
       title: {en: 'the server closed the connection of the .NET application before it had answered', zh: '服务端在返回完整响应前关闭了 .NET 应用的连接'}
       cause: {en: 'The address has the gRPC port (9848) where plain HTTP is sent, or a proxy or the server was just restarted.', zh: '把普通 HTTP 请求发到了 gRPC 端口（9848），也可能代理或服务端刚刚重启。'}
       remedy: {en: 'Check that ServerAddresses has the main port, 8848. If it has, try curl -i with the same address from this host, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 ServerAddresses 中写的是主端口 8848。若无误，在本机用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
+      unless: [unattributed]
     source: {class: '.NET', versions: 'all'}
     samples:
       - line: 'System.Net.Http.HttpRequestException: The response ended prematurely.'

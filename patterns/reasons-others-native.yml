@@ -107,7 +107,8 @@ patterns:
       severity: warning
       title: {en: 'r-nacos refuses the login because of the captcha', zh: 'r-nacos 因验证码错误拒绝登录'}
       cause: {en: 'The code is mistyped or older than some minutes. If it is refused each time, the nodes of the cluster have no common data: one of them was emptied or is not part of it.', zh: '验证码输错或已过期。若每次都失败，说明集群节点数据不一致：某个节点被清空数据，或没有加入集群。'}
-      remedy: {en: 'Try again with a new code; RNACOS_CONSOLE_ENABLE_CAPTCHA=false switches it off. If a cluster refuses every code, ask each node: curl http://HOST:8848/nacos/v1/raft/metrics. Only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '换一个验证码重试；RNACOS_CONSOLE_ENABLE_CAPTCHA=false 可关闭验证码。若集群每次都拒绝，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
+      remedy: {en: 'Try again with a new code. If a cluster refuses every code, ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '换一个验证码重试。若集群每次都拒绝，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
       see: https://github.com/nacos-group/r-nacos/issues/264
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -189,6 +190,7 @@ patterns:
       title: {en: 'a Rust program stopped because a value that it expects is not there', zh: 'Rust 程序因所需的值不存在而中止'}
       cause: {en: 'A request or an answer lacks a field, for example when client and server come from different projects (Nacos, r-nacos) or versions.', zh: '请求或响应缺少某个字段，例如客户端与服务端来自不同项目（Nacos、r-nacos）或版本不同。'}
       remedy: {en: '"panicked at" names the file. If it belongs to the Nacos client or to r-nacos, it is their bug: update both. In your own code handle the empty case.', zh: 'panicked at 指出了所在文件。若属于 Nacos 客户端或 r-nacos，则是它们的缺陷：请把两者都升级。若是自己的代码，请处理值为空的情况。'}
+      unless: [unattributed]
     source: {class: 'Rust', versions: 'all'}
     samples:
       - line: 'called `Option::unwrap()` on a `None` value'
@@ -319,7 +321,8 @@ patterns:
       severity: critical
       title: {en: 'r-nacos cannot read its own data, so nobody can log in', zh: 'r-nacos 无法读取自身数据，因此无法登录'}
       cause: {en: 'Several nodes write into the same directory: a shared disk (NFS) in Kubernetes gives all pods the same files.', zh: '多个节点写入同一目录：Kubernetes 中的共享存储（NFS）让所有 Pod 使用相同文件。'}
-      remedy: {en: 'Give each node files of its own: a local disk, or in volumeMounts subPathExpr: $(POD_NAME). Then move the files of the broken node away and let it join again.', zh: '让每个节点使用独立目录：本地磁盘，或在 volumeMounts 中设置 subPathExpr: $(POD_NAME)。然后移走故障节点的文件并重新加入集群。'}
+      remedy: {en: 'Give each node files of its own: a local disk, or in volumeMounts subPathExpr: $(POD_NAME).', zh: '让每个节点使用独立目录：本地磁盘，或在 volumeMounts 中设置 subPathExpr: $(POD_NAME)。'}
+      last-resort: {risk: data, en: 'move the files of the broken node away and let it join again.', zh: '移走故障节点的文件并重新加入集群。'}
       see: https://github.com/nacos-group/r-nacos/issues/311
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -347,7 +350,8 @@ patterns:
       wraps: true
       title: {en: 'a request was answered with SYSTEM_ERROR; in r-nacos often the cluster is not healthy', zh: '请求返回 SYSTEM_ERROR；在 r-nacos 中常因集群状态异常'}
       cause: {en: 'No leader is elected, or this node has lost or broken data.', zh: '没有选出 leader，或该节点数据丢失、损坏。'}
-      remedy: {en: 'Read the message beside the code, and the log of the server. In a cluster of r-nacos ask each node: curl http://HOST:8848/nacos/v1/raft/metrics. Only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '查看错误码旁的消息和服务端日志。若是 r-nacos 集群，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
+      remedy: {en: 'Read the message beside the code, and the log of the server. In a cluster of r-nacos ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '查看错误码旁的消息和服务端日志。若是 r-nacos 集群，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
       see: https://github.com/nacos-group/r-nacos/issues/125
     source: {class: 'r-nacos', versions: 'all'}
     samples:

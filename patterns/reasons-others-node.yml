@@ -177,6 +177,7 @@ patterns:
       title: {en: 'the Node.js program reads an address from a value that is not there, often from an empty list of instances', zh: 'Node.js 程序从不存在的值中读取地址，常见于实例列表为空'}
       cause: {en: 'Nacos has no healthy instance of the service under this name, group and namespace.', zh: 'Nacos 中该名称、分组和命名空间下没有健康实例。'}
       remedy: {en: 'Compare the names with the console, and check the length of the list before instances[0].', zh: '与控制台核对名称，并在使用 instances[0] 前检查列表长度。'}
+      unless: [unattributed]
     source: {class: 'Node.js', versions: 'all'}
     samples:
       - line: 'TypeError: Cannot read properties of undefined (reading ''ip'')'
@@ -203,6 +204,7 @@ patterns:
       title: {en: 'the Nacos client is bundled for a browser, where it cannot run', zh: 'Nacos 客户端被打包到了浏览器端，无法运行'}
       cause: {en: 'It needs files and sockets of Node.js.', zh: '它依赖 Node.js 的文件和网络模块。'}
       remedy: {en: 'Import it only in server code and keep it out of the bundle (externals). Let the page ask your own backend.', zh: '只在服务端代码中引入，并用 externals 排除在打包之外。页面请通过自己的后端获取数据。'}
+      unless: [unattributed]
     source: {class: 'webpack', versions: 'all'}
     samples:
       - line: 'Module not found: Error: Can''t resolve ''fs'' in ''/shop/node_modules/nacos-config/lib'''
@@ -217,6 +219,7 @@ patterns:
       title: {en: 'the logger that the client got lacks a method', zh: '传给客户端的 logger 缺少某个方法'}
       cause: {en: 'The Nacos client calls debug, info, warn and error. The logger of NestJS, for one, has no info.', zh: 'Nacos 客户端会调用 debug、info、warn 和 error，而例如 NestJS 的 logger 没有 info。'}
       remedy: {en: 'Create the client with logger: console, or with an object that has all four.', zh: '创建客户端时传入 logger: console，或具备这四个方法的对象。'}
+      unless: [unattributed]
     source: {class: 'nacos-sdk-nodejs', versions: 'all'}
     samples:
       - line: 'TypeError: this.logger.info is not a function'

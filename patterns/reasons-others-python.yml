@@ -58,7 +58,8 @@ patterns:
       severity: critical
       title: {en: 'the client wants an encrypted connection and the server offers none', zh: '客户端要求加密连接，但服务端没有开启 TLS'}
       cause: {en: 'TLS is on in the settings of the client only.', zh: '只有客户端开启了 TLS。'}
-      remedy: {en: 'Switch it off in the client, or on at the server with nacos.remote.server.rpc.tls.enableTls=true, a certificate and a key.', zh: '关闭客户端的 TLS，或在服务端设置 nacos.remote.server.rpc.tls.enableTls=true 并配置证书和私钥。'}
+      remedy: {en: 'Switch TLS on at the server with nacos.remote.server.rpc.tls.enableTls=true, a certificate and a key.', zh: '在服务端设置 nacos.remote.server.rpc.tls.enableTls=true 并配置证书和私钥。'}
+      last-resort: {risk: security, en: 'switch TLS off in the client.', zh: '关闭客户端的 TLS。'}
     source: {class: 'nacos-sdk-python', versions: '>=2.0.0'}
     samples:
       - line: 'current client requires tls encrypted, server must support tls, please check.'
@@ -70,6 +71,7 @@ patterns:
       title: {en: 'the Python program starts an event loop inside of another one', zh: 'Python 程序在已有事件循环中又启动了事件循环'}
       cause: {en: 'Jupyter, FastAPI and other asynchronous programs already run one. The calls of v2.nacos must run in that loop.', zh: 'Jupyter、FastAPI 等异步环境已有事件循环，v2.nacos 的调用应放在其中。'}
       remedy: {en: 'Write "await client.get_config(...)" inside an async function in place of asyncio.run(...) or run_until_complete(...). In Jupyter write "await" directly.', zh: '在 async 函数中写 await client.get_config(...)，不要用 asyncio.run(...) 或 run_until_complete(...)。Jupyter 中可直接写 await。'}
+      unless: [unattributed]
     source: {class: 'Python asyncio', versions: 'all'}
     samples:
       - line: 'RuntimeError: asyncio.run() cannot be called from a running event loop'
@@ -278,6 +280,7 @@ patterns:
       title: {en: 'the Python program continues with a value that is missing (None)', zh: 'Python 程序继续使用了不存在的值（None）'}
       cause: {en: 'get_config gave None: there is no configuration of this data_id and group in the namespace, or Nacos was not reached in time.', zh: 'get_config 返回了 None：命名空间中没有该 data_id 和 group 的配置，或没有及时连上 Nacos。'}
       remedy: {en: 'Compare data_id, group and namespace (its id, "" for public) with the console, and let the program end with a clear message when the answer is None.', zh: '与控制台核对 data_id、group 和 namespace（填 ID，public 留空），并在结果为 None 时给出明确提示。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'TypeError: the JSON object must be str, bytes or bytearray, not NoneType'
@@ -363,6 +366,7 @@ patterns:
       title: {en: 'the answer of Nacos has no field {name}', zh: 'Nacos 的响应中没有 {name} 字段'}
       cause: {en: 'The server sent an error instead, often for a refused login, or its version puts the result below "data".', zh: '服务端返回的是错误（常为登录被拒），或该版本把结果放在 data 之下。'}
       remedy: {en: 'Print the whole answer, or repeat the request with curl. Check user and password, and that the client fits the version of the server.', zh: '打印完整响应，或用 curl 重放请求。检查用户名和密码，并确认客户端与服务端版本配套。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'KeyError: ''accessToken'''

@@ -126,6 +126,7 @@ patterns:
       title: {en: 'the Go program ended because it took an element of an empty list', zh: 'Go 程序读取空列表的元素而退出'}
       cause: {en: 'It takes the first instance of a service for which Nacos has none.', zh: '读取某服务的第一个实例，而 Nacos 中没有实例。'}
       remedy: {en: 'The first line of your own code below "goroutine" shows where it failed. Check len(list) there, and whether the service has healthy instances in the console.', zh: '“goroutine” 下面第一行自己的代码就是出错位置。在那里检查 len(list)，并在控制台确认服务有健康实例。'}
+      unless: [unattributed]
     source: {class: 'Go', versions: 'all'}
     samples:
       - line: 'panic: runtime error: index out of range [0] with length 0'
@@ -180,6 +181,7 @@ patterns:
       title: {en: 'the server answers the Python program with {status}: it does not have what was asked for', zh: '服务端对 Python 程序返回 {status}：没有请求的内容'}
       cause: {en: '404 may be a configuration that does not exist or a wrong context path. Nacos 3.2 and later also gives all three statuses, because it has no API v1 for "import nacos".', zh: '404 可能是配置不存在或上下文路径错误；三者也可能来自 3.2 及以后版本的 Nacos，已没有 import nacos 需要的 v1 接口。'}
       remedy: {en: 'Compare the dataId with the console. With a server of 3.x run pip install -U nacos-sdk-python and use "from v2.nacos import ...".', zh: '与控制台核对 dataId。服务端为 3.x 时执行 pip install -U nacos-sdk-python，并使用 from v2.nacos import ...。'}
+      unless: [unattributed]
     source: {class: 'Python, nacos-sdk-python < 2', versions: 'all'}
     samples:
       - line: 'urllib.error.HTTPError: HTTP Error 404: '
@@ -196,6 +198,7 @@ patterns:
       title: {en: 'the server answers the Python program with {status}', zh: '服务端对 Python 程序返回 {status}'}
       cause: {en: '400: a name, address or port is empty or not allowed. 500: often a wrong namespace, or the other kind of instance. 503: the server is starting.', zh: '400 表示名称、地址或端口为空或不合法；500 常见为命名空间错误或实例类型不符；503 表示服务端正在启动。'}
       remedy: {en: 'Print the parameters before the call and compare them with the console. For 500 look into logs/nacos.log of the server.', zh: '调用前打印参数并与控制台核对。500 时查看服务端的 logs/nacos.log。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'urllib.error.HTTPError: HTTP Error 400: '

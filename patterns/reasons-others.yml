@@ -475,6 +475,7 @@ patterns:
       title: {en: 'the server behind nginx closed the connection without an answer', zh: 'nginx 后端的服务未响应就关闭了连接'}
       cause: {en: 'nginx sends plain HTTP to a port that expects gRPC (9848). Or the server was just restarted.', zh: 'nginx 把普通 HTTP 请求转发到了 gRPC 端口（9848），也可能后端刚刚重启。'}
       remedy: {en: 'Forward 8848 with proxy_pass in "http", and 9848 as TCP in a "stream" block.', zh: '8848 在 http 块中用 proxy_pass 转发，9848 在 stream 块中以 TCP 转发。'}
+      unless: [unattributed]
     source: {class: 'nginx', versions: 'all'}
     samples:
       - line: '2026/01/05 10:00:00 [error] 7#7: *9 upstream prematurely closed connection while reading response header from upstream, client: 10.0.0.9'
@@ -708,7 +709,8 @@ patterns:
       severity: warning
       title: {en: 'one end of the connection encrypts and the other does not', zh: '连接的一端加密，另一端没有加密'}
       cause: {en: 'The address says https or the client has TLS on, and the port is a plain one, or the other way round.', zh: '地址为 https 或客户端开启了 TLS，而端口未加密；或相反。'}
-      remedy: {en: 'If the line says "HTTPS port" or "requires TLS", the server encrypts: write https:// or switch TLS on in the client, or use the plain port. Otherwise write http:// and switch TLS off in the client, or switch it on at the server.', zh: '若该行提示 HTTPS port 或 requires TLS，说明服务端已加密：改用 https:// 或在客户端开启 TLS，或改连明文端口。否则使用 http:// 并关闭客户端 TLS，或在服务端开启 TLS。'}
+      remedy: {en: 'If the line says "HTTPS port" or "requires TLS", the server encrypts: write https:// or switch TLS on in the client, or use the plain port. Otherwise switch TLS on at the server.', zh: '若该行提示 HTTPS port 或 requires TLS，说明服务端已加密：改用 https:// 或在客户端开启 TLS，或改连明文端口。否则在服务端启用 TLS。'}
+      last-resort: {risk: security, en: 'write http:// and switch TLS off in the client.', zh: '改用 http:// 并关闭客户端的 TLS。'}
     source: {class: 'Go, nginx, .NET, Rust, OpenSSL', versions: 'all'}
     samples:
       - line: 'This combination of host and port requires TLS.'
@@ -746,6 +748,7 @@ patterns:
       title: {en: 'a proxy answered the gRPC request, not Nacos', zh: '应答 gRPC 请求的是代理，而不是 Nacos'}
       cause: {en: 'It serves web pages on that port and does not forward gRPC, or it cannot reach Nacos. The status in the line is its own.', zh: '该端口上的代理只提供 HTTP 服务、没有转发 gRPC，或无法访问 Nacos。该行中的状态码来自代理。'}
       remedy: {en: 'Forward port 9848 as a TCP stream, not as HTTP. The public port has to be 1,000 above the one in the address of the client.', zh: '以 TCP 方式转发 9848 端口，不要用 HTTP。对外端口必须比客户端地址中的端口大 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC of .NET, C, Node.js, Rust', versions: 'all'}
     samples:
       - line: 'Status(StatusCode="Unavailable", Detail="Bad gRPC response. HTTP status code: 502")'

@@ -125,7 +125,8 @@ patterns:
       severity: critical
       title: {en: 'a program on Windows cannot connect to itself', zh: 'Windows 上的程序无法连接自身'}
       cause: {en: 'A security program or VPN blocks it, or the user''s name has characters that newer versions of Java cannot use for their temporary files.', zh: '安全软件或 VPN 拦截了本机连接；或用户名含特殊字符，新版 Java 无法使用其临时目录。'}
-      remedy: {en: 'Start Java with -Djdk.net.unixdomain.tmpdir=C:\temp (the directory has to exist). If that does not help, switch the VPN or virus scanner off as a test.', zh: '启动时加 -Djdk.net.unixdomain.tmpdir=C:\temp（目录需存在）。若无效，暂时关闭 VPN 或杀毒软件再试。'}
+      remedy: {en: 'Start Java with -Djdk.net.unixdomain.tmpdir=C:\temp (the directory has to exist).', zh: '启动时加 -Djdk.net.unixdomain.tmpdir=C:\temp（目录需存在）。'}
+      last-resort: {risk: security, en: 'if that does not help, switch the VPN or virus scanner off as a test.', zh: '若无效，暂时关闭 VPN 或杀毒软件再试。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Caused by: java.io.IOException: Unable to establish loopback connection'
@@ -148,6 +149,7 @@ patterns:
       title: {en: 'Nacos refuses the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The server wants a login, and the client sent none or a wrong one.', zh: '服务端要求登录，而客户端没有发送或发送了错误的账号。'}
       remedy: {en: 'Set spring.cloud.nacos.username and .password. The client needs version 1.2 or later for that. If they are set, check that they are loaded: localhost:8848 and an empty namespace in the line are the defaults, and bootstrap.yml needs spring-cloud-starter-bootstrap. Then check the permissions of that user.', zh: '设置 spring.cloud.nacos.username 和 .password。客户端需为 1.2 及以上。若已设置，请确认配置已生效：日志中的 localhost:8848 和空命名空间是默认值，bootstrap.yml 需要 spring-cloud-starter-bootstrap。然后检查该用户的权限。'}
+      unless: [application]
     source: {class: 'NamingProxy', versions: 'all'}
     samples:
       - line: 'code: 403, msg: <html><body><h1>Whitelabel Error Page</h1>'
@@ -539,7 +541,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because raft could not start', zh: 'Nacos 没有启动，最常见的原因是 raft 模块无法启动'}
       cause: {en: 'Port 7848 is taken, data/protocol/raft is damaged or belongs to another address, or RocksDB lacks a library of the system (Alpine, Windows, a faulty image).', zh: '7848 端口被占用、data/protocol/raft 损坏或属于其他地址，或 RocksDB 缺少系统依赖库（Alpine、Windows、有缺陷的镜像）。'}
-      remedy: {en: 'Check that no second Nacos runs (jps -l). For UnsatisfiedLinkError, or in a new container, pull the image again or take the next patch release. Otherwise read the last "Caused by" in logs/nacos.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有另一个 Nacos 在运行（jps -l）。若是 UnsatisfiedLinkError 或新建的容器，请重新拉取镜像或换用下一个补丁版本。否则查看 logs/nacos.log 中最后一个 Caused by。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no second Nacos runs (jps -l). For UnsatisfiedLinkError, or in a new container, pull the image again or take the next patch release. Otherwise read the last "Caused by" in logs/nacos.log.', zh: '确认没有另一个 Nacos 在运行（jps -l）。若是 UnsatisfiedLinkError 或新建的容器，请重新拉取镜像或换用下一个补丁版本。否则查看 logs/nacos.log 中最后一个 Caused by。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'Nacos', versions: '>=1.4.0'}
     samples:
       - line: 'Error creating bean with name ''persistentClientOperationServiceImpl'' defined in URL'
@@ -559,6 +562,7 @@ patterns:
       title: {en: 'Nacos did not start, most often because it could not find out its own address or the members', zh: 'Nacos 没有启动，最常见的原因是无法确定自身地址或集群成员'}
       cause: {en: 'conf/cluster.conf is missing or has a wrong line, or the name of this host cannot be resolved. A single node without "-m standalone" has the same trouble.', zh: '缺少 conf/cluster.conf 或其中有错误的行，或本机主机名无法解析。单机启动时没有加 -m standalone 也会这样。'}
       remedy: {en: 'Read the last "Caused by" first. If there is none: for one node alone start with "sh startup.sh -m standalone" (Docker: MODE=standalone). For a cluster write one line ADDRESS:8848 for each node into conf/cluster.conf, and set nacos.inetutils.ip-address to the address of this one.', zh: '请先看最后一个 Caused by。若没有：单机请用 sh startup.sh -m standalone 启动（Docker 为 MODE=standalone）。集群在 conf/cluster.conf 中每个节点写一行 地址:8848，并把 nacos.inetutils.ip-address 设为本节点地址。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'Error creating bean with name ''serverMemberManager'' defined in URL'

@@ -20,7 +20,7 @@ patterns:
     reason: '^.*(?:Waited \d{1,9} milliseconds .{0,80}but future completed as timeout expired|Waited \d{1,9} milliseconds .{0,80}for com\.alibaba\.nacos\.shaded\.io\.grpc\.stub\.ClientCalls\$GrpcFuture|Waited \d{1,9} milliseconds\W{0,8}$|Waited \d{1,9} milliseconds\W{3}.{0,40}GrpcFuture)'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, application]
       title: {en: 'the client got no answer in time from the gRPC port of Nacos', zh: '客户端未能按时收到 Nacos gRPC 端口的响应'}
       cause: {en: 'A firewall or cloud rule blocks port 9848 (the main port plus 1000). Other causes: a proxy does not forward gRPC, the client is short of CPU while it starts, DNS is slow, or the server is busy.', zh: '防火墙或安全组拦截了 9848 端口（主端口 +1000）；也可能是代理不转发 gRPC、客户端启动时 CPU 不足、DNS 解析慢，或服务端繁忙。'}
       remedy: {en: 'From that host run nc -vz HOST PORT, with the main port + 1000 (usually 9848). If it hangs, see that the host of Nacos is up, and open the port. If it answers, use the IP of a node (nginx needs a "stream" block and a long proxy_timeout) and see that hostname -i is quick. If it worked before, or other applications there work, check the CPU and garbage collection of this one: jstat -gcutil PID 1000. If it happened only once, do nothing.', zh: '在该主机执行 nc -vz HOST PORT，端口为主端口 + 1000（通常是 9848）。若无响应，确认 Nacos 所在主机已启动，并开放该端口。若能连通，改用节点 IP 直连（nginx 需要 stream 配置和较长的 proxy_timeout），并确认 hostname -i 很快返回。若之前正常，或同一主机上的其他应用正常，检查本应用的 CPU 和垃圾回收：jstat -gcutil PID 1000。若只出现一次，无需处理。'}
@@ -55,7 +55,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 raft 中读取服务数据'}
       cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
-      remedy: {en: 'Read logs/alipay-jraft.log on each node. Only if a node changed its address, stop it, move data/protocol away and start it again; a single server loses its persistent instances that way. Then raise Nacos to 1.4.2 or later.', zh: '查看各节点的 logs/alipay-jraft.log。仅当某节点的地址变过时，才停止它、移走 data/protocol 后再启动；单机这样做会丢失持久化实例。然后把 Nacos 升级到 1.4.2 或更高版本。'}
+      remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 raft 日志。'}
+      last-resort: {risk: raft-node, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/4746
     source: {class: 'Nacos', versions: '1.4'}
     samples:
@@ -164,7 +165,8 @@ patterns:
       severity: warning
       title: {en: 'the answer was 404; in a gateway usually no route fits the request', zh: '响应为 404；在网关中通常是没有匹配的路由'}
       cause: {en: 'No route fits the path, most often because the routes are in a configuration of Nacos that the gateway did not load, or in another namespace or group.', zh: '请求路径没有匹配到任何路由。最常见的原因是路由写在 Nacos 配置中而网关没有加载到它，或命名空间、分组不同。'}
-      remedy: {en: 'Set management.endpoints.web.exposure.include=gateway and open /actuator/gateway/routes of the gateway. If the route is missing, compare the dataId in the start log ("Located property source") with the console. If it is there, compare its Path and StripPrefix with the request.', zh: '设置 management.endpoints.web.exposure.include=gateway 后访问网关的 /actuator/gateway/routes。若没有该路由，核对启动日志（Located property source）中的 dataId 与控制台；若有，核对 Path、StripPrefix 与请求路径。'}
+      remedy: {en: 'Compare the dataId in the start log ("Located property source") with the console, and Path and StripPrefix of the route with the request.', zh: '核对启动日志（Located property source）中的 dataId 与控制台，并核对路由的 Path、StripPrefix 与请求路径。'}
+      last-resort: {risk: security, en: 'set management.endpoints.web.exposure.include=gateway and read /actuator/gateway/routes. Callers can also change routes there.', zh: '设置 management.endpoints.web.exposure.include=gateway 后查看 /actuator/gateway/routes。调用方也能借此修改路由。'}
     source: {class: 'Spring Cloud Gateway', versions: 'all'}
     samples:
       - line: 'org.springframework.web.server.ResponseStatusException: 404 NOT_FOUND'
@@ -559,7 +561,8 @@ patterns:
       severity: info
       title: {en: 'the MySQL driver encrypts without checking the server; it works', zh: 'MySQL 驱动启用了加密但未校验服务端，不影响使用'}
       cause: {en: 'It comes once for each connection with drivers of version 5.', zh: '5.x 驱动每建立一个连接输出一次。'}
-      remedy: {en: 'There is nothing to do. To silence it add useSSL=false to the address of the database, inside a trusted network only.', zh: '无需处理。在可信内网中可给数据库地址加 useSSL=false 消除提示。'}
+      remedy: {en: 'There is nothing to do.', zh: '无需处理。'}
+      last-resort: {risk: security, en: 'to silence it add useSSL=false to the address of the database, inside a trusted network only.', zh: '在可信内网中可给数据库地址加 useSSL=false 消除提示。'}
     source: {class: 'MySQL Connector/J', versions: '5'}
     samples:
       - line: 'WARN: Establishing SSL connection without server''s identity verification is not recommended. According to MySQL 5.5.45+, 5.6.26+ and 5.7.6+ requirements SSL connection must be established by default if explicit option isn''t set.'

@@ -66,7 +66,8 @@ patterns:
       severity: critical
       title: {en: '{node} cannot read its snapshot of raft', zh: '{node} 无法读取 raft 快照'}
       cause: {en: 'A file in data/protocol/raft is damaged or incomplete, usually after a hard stop or a full disk.', zh: 'data/protocol/raft 中的文件已损坏或不完整，多因异常断电或磁盘写满。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. Never do that on most nodes at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。切勿同时在多数节点上这样做。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check free space and the owner of data/, then restart {node}.', zh: '检查磁盘空间和 data/ 的属主，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11959
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -83,7 +84,8 @@ patterns:
       severity: critical
       title: {en: 'the raft log of {node} has a gap, so raft does not start', zh: '{node} 的 raft 日志有缺失，raft 无法启动'}
       cause: {en: 'The log and the snapshot in data/protocol/raft do not match: one of them was deleted or restored without the other.', zh: 'data/protocol/raft 中的日志与快照不匹配：其中一个被单独删除或恢复。'}
-      remedy: {en: 'If most other nodes are healthy, stop {node}, move the whole directory data/protocol/raft away and start it: it fetches everything from the leader. Never do that on most nodes at once. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，停止 {node}，移走整个 data/protocol/raft 目录后启动，它会从 leader 重新获取数据。切勿同时在多数节点上这样做。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that no cleanup job removes files below data/, then restart {node}.', zh: '确认没有清理任务删除 data/ 下的文件，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EIO<1014>: Missing logs in (0, 42)]'
@@ -116,7 +118,8 @@ patterns:
       lasting: true
       title: {en: 'a raft group has stopped on a node; only a restart of that node helps', zh: '某个节点上的一个 raft 组已停止，只有重启该节点才能恢复'}
       cause: {en: 'After an internal error, a raft group stops working on that node. logs/alipay-jraft.log of that node has the first error.', zh: 'raft 组内部出错后，在该节点上不再工作。该节点的 logs/alipay-jraft.log 中有最初的错误。'}
-      remedy: {en: 'Restart that node. If the error comes back and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '重启该节点。若错误再次出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart that node.', zh: '重启该节点。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/6965
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -147,7 +150,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'a raft group of the servers has no leader', zh: '服务端的一个 raft 组没有 leader'}
       cause: {en: 'Most of its members do not run or do not reach each other, or the group still uses old addresses of the nodes.', zh: '多数成员未运行或彼此不通，或该组仍记录着节点以前的地址。'}
-      remedy: {en: 'Just after a start, wait a minute for the election. Then check that most nodes run and reach each other at port 7848 (8848 - 1000). If they do, look for old addresses in logs/alipay-jraft.log. If addresses changed, stop all nodes, move data/protocol away and start them. That loses persistent instances, and with the embedded database all configurations: export them first.', zh: '刚启动时请等待一分钟完成选主，再确认多数节点在运行且 7848 端口（8848 - 1000）互通。若正常，查看 logs/alipay-jraft.log 中是否有旧地址。若地址变过，停止所有节点，移走 data/protocol 后再启动。这会丢失持久化实例，使用内嵌数据库时还会丢失全部配置，请先导出。'}
+      remedy: {en: 'Just after a start, wait a minute for the election. Then check that most nodes run and reach each other at port 7848 (8848 - 1000).', zh: '刚启动时请等待一分钟完成选主，再确认多数节点在运行且 7848 端口（8848 - 1000）互通。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/10514
     source: {class: 'AbstractProcessor, ServerStatusManager', versions: '>=1.3.0'}
     samples:
@@ -171,7 +175,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft does not answer reads at the moment', zh: 'raft 暂时无法响应读请求'}
       cause: {en: 'The group has no leader yet, or the leader did not answer in time. Right after a start that is normal.', zh: '该组尚无 leader，或 leader 未及时响应。刚启动时属正常。'}
-      remedy: {en: 'Wait a minute. If it continues, read logs/alipay-jraft.log of all nodes and restart the one that logs errors there. In a cluster check port 7848 between the nodes. If a single server logs an old address of its own there, stop it, move data/protocol away and start it; it loses its persistent instances and offline states.', zh: '等待一分钟。若持续出现，查看所有节点的 logs/alipay-jraft.log，重启其中报错的节点。集群请检查节点间的 7848 端口。若单机的该日志中出现本机的旧地址，停止后移走 data/protocol 再启动；持久化实例和下线状态会丢失。'}
+      remedy: {en: 'Wait a minute. If it continues, read logs/alipay-jraft.log of all nodes and restart the one that logs errors there. In a cluster check port 7848 between the nodes.', zh: '等待一分钟。若持续出现，查看所有节点的 logs/alipay-jraft.log，重启其中报错的节点。集群请检查节点间的 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'com.alibaba.nacos.consistency.exception.ConsistencyException: The conformance protocol is temporarily unavailable for reading'
@@ -197,6 +202,7 @@ patterns:
       title: {en: 'a node with the embedded database is not ready yet', zh: '使用内嵌数据库的节点尚未就绪'}
       cause: {en: 'The node waits until it has joined the raft group nacos_config and the group has a leader.', zh: '它在等待加入 raft 组 nacos_config 并选出 leader。'}
       remedy: {en: 'Check that most nodes run, reach each other at port 7848 and are in cluster.conf with the address that they announce. Start a server that runs alone with -m standalone.', zh: '确认多数节点在运行、彼此能访问 7848 端口，且 cluster.conf 中的地址与节点宣告的一致。单机运行时以 -m standalone 启动。'}
+      in-cluster: {en: 'Check that most nodes run, reach each other at port 7848 and are in cluster.conf with the address that they announce.', zh: '确认多数节点在运行、彼此能访问 7848 端口，且 cluster.conf 中的地址与节点宣告的一致。'}
     source: {class: 'CircuitFilter', versions: '>=1.3.0'}
     samples:
       - line: '{"status":503,"message":"In the node initialization, unable to process any requests at this time"}'
@@ -270,7 +276,7 @@ patterns:
     reason: '^.*Column ''(?<name>[\w.]{1,64})'' is either not in any table'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database lacks the column {name}', zh: '内嵌数据库缺少列 {name}'}
       cause: {en: 'Its tables were made by an older version, and Nacos does not add this column by itself.', zh: '表由旧版本创建，Nacos 不会自动补上该列。'}
       remedy: {en: 'Add a line at the end of conf/derby-schema.sql (up to 2.1.1 conf/schema.sql), e.g. ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; and the same for his_config_info. Then restart: Nacos runs that file at each start.', zh: '在 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）末尾添加，例如 ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; his_config_info 同样处理。然后重启，Nacos 每次启动都会执行该文件。'}
@@ -287,6 +293,7 @@ patterns:
       title: {en: 'the embedded database cannot read a statement', zh: '内嵌数据库无法解析某条 SQL'}
       cause: {en: 'The statement is written for MySQL. Version 2.4.2 sends such a statement when it lists or creates namespaces; configurations and services still work then.', zh: '该语句为 MySQL 语法。2.4.2 在查询或创建命名空间时有此问题，此时配置和服务不受影响。'}
       remedy: {en: 'Check the version of Nacos. From 2.4.2, update to 2.4.3 or later. Otherwise check whether a script for MySQL was run on the embedded database.', zh: '检查 Nacos 版本。若是 2.4.2，升级到 2.4.3 及以上；否则检查是否在内嵌数据库上执行了 MySQL 脚本。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12625
     source: {class: 'TenantCapacityPersistService', versions: '2.4.2'}
     samples:
@@ -301,7 +308,8 @@ patterns:
       severity: critical
       title: {en: 'the embedded database has no tables', zh: '内嵌数据库中没有表'}
       cause: {en: 'An earlier start ended before the tables were created, or Nacos could not read the schema file.', zh: '上次启动在建表之前中断，或 Nacos 无法读取建表文件。'}
-      remedy: {en: 'Check that conf/derby-schema.sql (up to 2.1.1 conf/schema.sql) exists and is readable. Then stop the node, move data/derby-data away and start it. Keep that directory if Nacos has worked here before: it holds all configurations and users.', zh: '确认 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）存在且可读，然后停止节点，移走 data/derby-data 后启动。若 Nacos 曾在此正常运行，请保留移走的目录：其中有全部配置和用户。'}
+      remedy: {en: 'Check that conf/derby-schema.sql (up to 2.1.1 conf/schema.sql) exists and is readable.', zh: '确认 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）存在且可读。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/2121
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -314,6 +322,7 @@ patterns:
       title: {en: 'MySQL could not create a table: an index is longer than {name} bytes', zh: 'MySQL 建表失败：索引超过 {name} 字节'}
       cause: {en: 'MySQL before 5.7 allows indexes of 767 bytes, and Nacos needs longer ones, above all in the table permissions.', zh: 'MySQL 5.7 以前的索引最长 767 字节，而 Nacos 的表（尤其是 permissions）需要更长的索引。'}
       remedy: {en: 'Use MySQL 5.7 or 8. On 5.6 set innodb_large_prefix=ON and innodb_file_format=Barracuda, and add ROW_FORMAT=DYNAMIC to the statement that creates the table.', zh: '使用 MySQL 5.7 或 8。若为 5.6，设置 innodb_large_prefix=ON、innodb_file_format=Barracuda，并在建表语句中加上 ROW_FORMAT=DYNAMIC。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/3016
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -355,6 +364,7 @@ patterns:
       title: {en: 'the database took too long for a query', zh: '数据库查询超时'}
       cause: {en: 'A Nacos server gives each query 3 seconds. The database is slow, or another transaction holds the table.', zh: 'Nacos 服务端的查询超时为 3 秒。数据库过慢，或其他事务锁住了表。'}
       remedy: {en: 'Check what is running in the database: SHOW FULL PROCESSLIST. Stop the statement that blocks the others. -DQUERYTIMEOUT=10 in JAVA_OPT gives queries 10 seconds.', zh: '在数据库中执行 SHOW FULL PROCESSLIST，结束造成阻塞的语句。在 JAVA_OPT 中加入 -DQUERYTIMEOUT=10 可把超时改为 10 秒。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4446
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -710,8 +720,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the login by OIDC lacks a setting', zh: 'OIDC 登录缺少配置'}
-      cause: {en: 'Nacos does not take the address of the login page from the issuer.', zh: 'Nacos 不会从 issuer 自动获取登录页地址。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.oidc.authorization-endpoint to the authorization_endpoint that ISSUER/.well-known/openid-configuration names.', zh: '把 nacos.core.auth.plugin.oidc.authorization-endpoint 设为 ISSUER/.well-known/openid-configuration 中的 authorization_endpoint。'}
+      cause: {en: 'Nacos takes the address of the login page from the discovery document of the issuer, and could not read it.', zh: 'Nacos 从 issuer 的发现文档获取登录页地址，但未能读取该文档。'}
+      remedy: {en: 'Check nacos.core.auth.plugin.oidc.issuer-uri, and that this node can fetch ISSUER/.well-known/openid-configuration. Look for earlier "OIDC Discovery" errors in its log.', zh: '检查 nacos.core.auth.plugin.oidc.issuer-uri，确认本节点能访问 ISSUER/.well-known/openid-configuration，并在日志中查找更早的 OIDC Discovery 错误。'}
       see: https://github.com/alibaba/nacos/issues/14777
     source: {class: 'AuthorizationCodeHandler', versions: '>=3.2.0'}
     samples:
@@ -721,7 +731,7 @@ patterns:
     reason: '^.*Unprocessed Continuation Reference'
     trouble:
       severity: warning
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the directory (LDAP) refers Nacos to other servers, so the login fails', zh: 'LDAP 返回了转介（referral），导致登录失败'}
       cause: {en: 'Active Directory does so when the search begins at the root of the domain.', zh: '从域的根开始搜索时，Active Directory 会返回转介。'}
       remedy: {en: 'Set nacos.core.auth.ldap.ignore.partial.result.exception=true (2.2.1 and later), or use port 3268 in nacos.core.auth.ldap.url.', zh: '设置 nacos.core.auth.ldap.ignore.partial.result.exception=true（2.2.1 及以后），或在 nacos.core.auth.ldap.url 中使用 3268 端口。'}
@@ -786,7 +796,8 @@ patterns:
       severity: notice
       title: {en: 'the first password of Nacos was set already', zh: 'Nacos 的初始密码已设置过'}
       cause: {en: 'The password can be set only once, while there is no administrator.', zh: '只有在没有管理员时才能设置一次。'}
-      remedy: {en: 'Log in with it. If it is lost, delete that user from the tables users and roles, restart the nodes and set a new one in the console.', zh: '使用该密码登录。若已遗忘，在 users 和 roles 表中删除该用户，重启节点后在控制台重新设置。'}
+      remedy: {en: 'Log in with it.', zh: '使用该密码登录。'}
+      last-resort: {risk: data, en: 'if it is lost, delete that user from the tables users and roles, restart the nodes and set a new one in the console.', zh: '若已遗忘，在 users 和 roles 表中删除该用户，重启节点后在控制台重新设置。'}
     source: {class: 'UserController', versions: '>=2.4.0'}
     samples:
       - line: '{"code":409,"message":"have admin user cannot use it"}'
@@ -811,7 +822,8 @@ patterns:
       unless: [starting]
       title: {en: 'raft did not accept a change that was made in the console', zh: '控制台的操作未能通过 raft 提交'}
       cause: {en: 'Taking an instance offline or editing a service needs a leader in the raft groups naming_instance_metadata and naming_service_metadata.', zh: '下线实例或编辑服务需要 raft 组 naming_instance_metadata 和 naming_service_metadata 有 leader。'}
-      remedy: {en: 'Check that most nodes run and reach each other at port 7848. If a server runs alone and logs/alipay-jraft.log shows an old address of it, stop it, move data/protocol away and start it. Instances that were taken offline then come back online, and persistent ones are lost.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。若是单机且 logs/alipay-jraft.log 中出现其旧地址，可停止后移走 data/protocol 再启动，此前下线的实例会恢复为上线，持久化实例会丢失。'}
+      remedy: {en: 'Check that most nodes run and reach each other at port 7848.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/12666
     source: {class: 'NamingMetadataOperateService', versions: '>=2.0.0'}
     samples:
@@ -836,7 +848,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the instance because its metadata is too long', zh: '实例的元数据过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers limit all keys and values together, by default to 1024 characters. Dubbo interfaces with many methods often exceed that.', zh: '2.3 起服务端限制所有 key 和 value 的总长度，默认 1024 个字符。方法较多的 Dubbo 接口经常超限。'}
-      remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.5 and later). On older servers nacos.core.param.check.enabled=false turns the check off.', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.5 及以上）。旧版本可用 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.4.1 and later).', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.4.1 及以上）。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
       see: https://github.com/alibaba/nacos/issues/12466
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
@@ -849,7 +862,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the parameter {name}: it is too long', zh: '参数 {name} 过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check the length of names.', zh: '2.3 起服务端会校验名称长度。'}
-      remedy: {en: 'Shorten it to the length at the end of the line. Until then, nacos.core.param.check.enabled=false on all servers turns the check off.', zh: '缩短到该行末尾给出的长度以内。在此之前可在所有服务端设置 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Shorten it to the length at the end of the line.', zh: '缩短到该行末尾给出的长度以内。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'Param ''namespaceId/tenant'' is illegal, the param length should not exceed 64.'
@@ -873,7 +887,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the parameter {name}: it has characters that are not allowed', zh: '参数 {name} 含有不允许的字符，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check names. Chinese characters and spaces are never allowed; groups, dataIds and clusters allow letters, digits, - and _. Groups and dataIds also allow . and :', zh: '2.3 起服务端会检查名称。不允许中文和空格；group、dataId 和 cluster 只能包含字母、数字、- 和 _，前两者还可以包含 . 和 :。'}
-      remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it. Until then, nacos.core.param.check.enabled=false on all servers turns the check off.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。在此之前可在所有服务端设置 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'errMsg: Param ''serviceName'' is illegal, illegal characters should not appear in the param.'
@@ -924,6 +939,7 @@ patterns:
       title: {en: 'Nacos could not import the file', zh: 'Nacos 无法导入该文件'}
       cause: {en: '3.x takes only exports with the hidden file .metadata.yml. A zip that was packed again often lacks it or has a folder around the groups. The console shows this for errors of the server, too.', zh: '3.x 只接受带隐藏文件 .metadata.yml 的导出包。重新打包的 zip 常缺少它，或多了一层目录。服务端出错时控制台也会这样提示。'}
       remedy: {en: 'From 2.x export with the button for the new version (新版导出). To pack again, run inside the folder: zip -r ../configs.zip . If an unchanged export fails, read logs/nacos.log; upgrade 2.3.0, which has a bug here in clusters with the embedded database.', zh: '从 2.x 导出时选择“新版导出”。若需重新打包，在目录内执行：zip -r ../configs.zip . 若原样导入仍失败，查看 logs/nacos.log；2.3.0 的内嵌数据库集群在此处有缺陷，请升级。'}
+      unless: [application]
     source: {class: 'ConfigController', versions: 'all'}
     samples:
       - line: 'The imported metadata file is illegal'
@@ -1089,6 +1105,7 @@ patterns:
       title: {en: '{node} refuses requests over gRPC: their queue is full, though no thread works', zh: '{node} 的 gRPC 队列已满而拒绝请求，但没有线程在工作'}
       cause: {en: 'The threads have stopped taking requests from the queue, or very many requests came in one instant.', zh: '线程不再从队列中取请求，或同一瞬间涌入了大量请求。'}
       remedy: {en: 'Compare "completed tasks" in two such lines some seconds apart. If it stays the same, the pool is stuck and a longer queue does not help: save "jstack PID", restart the node, and update Java and Nacos to their latest patch releases. If it grows, it was a burst: add -Dremote.executor.queue.size=65536 to JAVA_OPT.', zh: '比较相隔几秒的两行中的 completed tasks。若不变，说明线程池已卡住，加大队列无济于事：先保存 jstack PID 的输出，再重启节点，并把 Java 和 Nacos 升级到最新补丁版本。若在增长，则是突发流量：在 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536。'}
+      unless: [unattributed]
     source: {class: 'GlobalExecutor', versions: '>=2.0.0'}
     samples:
       - line: 'java.util.concurrent.RejectedExecutionException: Task io.grpc.internal.SerializingExecutor@1a2b rejected from java.util.concurrent.ThreadPoolExecutor@3c4d[Running, pool size = 128, active threads = 0, queued tasks = 16384, completed tasks = 42]'
@@ -1100,6 +1117,7 @@ patterns:
       title: {en: '{node} refuses requests over gRPC: their queue is full', zh: '{node} 的 gRPC 线程池队列已满，拒绝请求'}
       cause: {en: 'Very many connections sent something at the same moment, or all threads wait for something slow. The refused requests also use up memory outside the heap.', zh: '大量连接同时发送请求，或所有线程都在等待缓慢的操作。被拒绝的请求还会占用堆外内存。'}
       remedy: {en: 'If "active threads" equals "pool size", see in "jstack PID" what the threads nacos-grpc-executor wait for, such as the database or raft. If it is far lower, it was a burst: start all nodes with -Dremote.executor.queue.size=65536 in JAVA_OPT, more than the number of connections. 3.1 and later spread the checks between nodes over time.', zh: '若 active threads 等于 pool size，用 jstack PID 查看 nacos-grpc-executor 线程在等待什么（如数据库或 raft）。若远小于它，则是突发流量：在所有节点的 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536，其值应大于连接数。3.1 及以后版本会把节点间的校验分散执行。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12792
     source: {class: 'GlobalExecutor', versions: '>=2.0.0'}
     samples:
@@ -1210,7 +1228,8 @@ patterns:
       severity: critical
       title: {en: 'encryption (TLS) is on, but its certificates are not set', zh: '已开启 TLS，但没有配置证书'}
       cause: {en: 'Server and clients need the paths of their files.', zh: '服务端和客户端都需要配置证书文件路径。'}
-      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients nacos.remote.client.rpc.tls.trustCollectionChainPath. Or switch TLS off on both sides.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 nacos.remote.client.rpc.tls.trustCollectionChainPath；或在两端都关闭 TLS。'}
+      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients nacos.remote.client.rpc.tls.trustCollectionChainPath.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 nacos.remote.client.rpc.tls.trustCollectionChainPath。'}
+      last-resort: {risk: security, en: 'switch TLS off on both sides; all traffic is then readable.', zh: '在两端关闭 TLS，此后流量均为明文。'}
     source: {class: 'DefaultTlsContextBuilder, GrpcClient', versions: '>=2.2.1'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Server certChainFile or certPrivateKey must be not null'

@@ -8,6 +8,7 @@ patterns:
       title: {en: '{node} cannot use a network address that it was given', zh: '{node} 无法使用所配置的网络地址'}
       cause: {en: 'server.address or nacos.inetutils.ip-address names an address that no interface of this host or container has. If an outgoing connection fails with this error, all local ports are in use.', zh: 'server.address 或 nacos.inetutils.ip-address 指定的地址不在本机或容器的网卡上。若出现在建立连接时，则是本地端口已用尽。'}
       remedy: {en: 'If it happens at the start, compare the address to listen on with "ip addr"; in containers leave server.address empty. If it happens on connecting, check the target (localhost in a container, 0.0.0.0) and whether local ports have run out (ss -s).', zh: '若发生在启动时，用 ip addr 核对监听地址；容器中请将 server.address 留空。若发生在发起连接时，检查目标地址（容器中的 localhost、0.0.0.0），以及本地端口是否耗尽（ss -s）。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.BindException: Cannot assign requested address (Bind failed)'
@@ -129,6 +130,7 @@ patterns:
       title: {en: 'Java cannot reserve a heap of that size', zh: 'Java 无法保留这么大的堆'}
       cause: {en: 'A 32-bit Java cannot have a heap of 2 GB, which the start scripts ask for in cluster mode. Or the host has too little memory.', zh: '32 位 Java 无法分配 2 GB 的堆，而启动脚本在集群模式下要求这么多。也可能是主机内存不足。'}
       remedy: {en: 'Run "java -version": if it does not say 64-Bit, install a 64-bit JDK and point JAVA_HOME at it. Otherwise lower -Xms, -Xmx and -Xmn in the start script (in containers JVM_XMS, JVM_XMX, JVM_XMN). A single server started with -m standalone needs only 512 MB.', zh: '执行 "java -version"：若没有显示 64-Bit，请安装 64 位 JDK 并让 JAVA_HOME 指向它。否则调低启动脚本中的 -Xms、-Xmx、-Xmn（容器中为 JVM_XMS、JVM_XMX、JVM_XMN）。单机用 -m standalone 启动只需 512 MB。'}
+      in-cluster: {en: 'Run "java -version": if it does not say 64-Bit, install a 64-bit JDK and point JAVA_HOME at it. Otherwise lower -Xms, -Xmx and -Xmn in the start script (in containers JVM_XMS, JVM_XMX, JVM_XMN).', zh: '执行 "java -version"：若没有显示 64-Bit，请安装 64 位 JDK 并让 JAVA_HOME 指向它。否则调低启动脚本中的 -Xms、-Xmx、-Xmn（容器中为 JVM_XMS、JVM_XMX、JVM_XMN）。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Error: Could not reserve enough space for 2097152KB object heap'
@@ -187,6 +189,7 @@ patterns:
       title: {en: 'Windows lacks a library that Nacos needs', zh: 'Windows 缺少 Nacos 所需的运行库'}
       cause: {en: 'RocksDB, in which raft keeps its log, needs the runtime of Visual C++.', zh: 'raft 用来保存日志的 RocksDB 依赖 Visual C++ 运行库。'}
       remedy: {en: 'Install the Microsoft Visual C++ Redistributable for Visual Studio 2015 to 2022 (x64), then start Nacos again with a 64-bit Java.', zh: '安装 Microsoft Visual C++ Redistributable 2015-2022（x64），然后用 64 位 Java 重新启动 Nacos。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12791
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -204,6 +207,7 @@ patterns:
       title: {en: 'the system lacks a library that the program needs', zh: '系统缺少程序所需的库'}
       cause: {en: 'RocksDB, in which raft keeps its log, needs glibc and libstdc++. Alpine and other small images have neither, and old systems have versions that are too old.', zh: 'raft 用来保存日志的 RocksDB 依赖 glibc 和 libstdc++。Alpine 等精简镜像没有，老系统的版本过低。'}
       remedy: {en: 'Install the library that the line names. On Alpine, on which some official images are built too: apk add libstdc++ gcompat. Or take a newer image, or one with glibc (Debian, Ubuntu).', zh: '安装该行指出的库。Alpine（部分官方镜像也基于它）上执行 apk add libstdc++ gcompat；或换用更新的镜像，或带 glibc 的镜像（Debian、Ubuntu）。'}
+      unless: [application]
       see: https://github.com/nacos-group/nacos-docker/pull/452
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -223,6 +227,7 @@ patterns:
       title: {en: 'Nacos is not allowed to load a library from /tmp', zh: 'Nacos 无法执行 /tmp 中的库文件'}
       cause: {en: 'At its start it unpacks the library of RocksDB there, but the directory is mounted noexec, or the system does not allow new files to run.', zh: '启动时会把 RocksDB 的库解压到该目录，但它以 noexec 挂载，或系统禁止执行新文件。'}
       remedy: {en: 'Start it with -Djava.io.tmpdir=/home/nacos/tmp (add it to JAVA_OPT), a directory from which programs may run. Or: mount -o remount,exec /tmp. In a container also check its security settings (SELinux, seccomp).', zh: '在 JAVA_OPT 中加入 -Djava.io.tmpdir=/home/nacos/tmp，指向允许执行程序的目录；或执行 mount -o remount,exec /tmp。容器中还需检查安全设置（SELinux、seccomp）。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/9057
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -258,6 +263,7 @@ patterns:
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'This build of RocksDB uses an instruction that the CPU lacks (EXCEPTION_ILLEGAL_INSTRUCTION). Old processors and virtual machines are affected.', zh: '该版本的 RocksDB 使用了 CPU 不支持的指令（EXCEPTION_ILLEGAL_INSTRUCTION），常见于较旧的处理器和虚拟机。'}
       remedy: {en: 'Use another version of Nacos, which brings another RocksDB, or a machine with a newer CPU. In a virtual machine pass the CPU features of the host through. Another Java does not help.', zh: '换一个 Nacos 版本（自带的 RocksDB 不同），或换用 CPU 更新的机器；虚拟机请开启 CPU 直通。更换 Java 无效。'}
+      unless: [application]
     source: {class: 'HotSpot', versions: 'all'}
     samples:
       - line: '# C  [librocksdbjni1234.dll+0x1a2b]'
@@ -270,6 +276,7 @@ patterns:
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'After SIGILL, the CPU lacks an instruction that this build uses. After SIGSEGV, the library usually does not match the system (Alpine, or an image for another processor). After SIGBUS, a disk or /tmp is usually full.', zh: 'SIGILL 表示 CPU 不支持该版本使用的指令；SIGSEGV 多为该库与系统不匹配（Alpine，或镜像与处理器架构不符）；SIGBUS 多为磁盘或 /tmp 已满。'}
       remedy: {en: 'Run Nacos on a system with glibc, or in the official image for this processor, and check df -h /tmp. After SIGILL use another version of Nacos or a newer CPU; in a virtual machine pass the CPU features of the host through.', zh: '在带 glibc 的系统或与处理器架构一致的官方镜像中运行，并检查 df -h /tmp。若为 SIGILL，请换一个 Nacos 版本或更新的 CPU；虚拟机请开启 CPU 直通。'}
+      unless: [application]
     source: {class: 'HotSpot', versions: 'all'}
     samples:
       - line: '# C  [librocksdbjni1234.so+0x1a2b]'
@@ -299,6 +306,7 @@ patterns:
       title: {en: 'another process uses the raft data of this node', zh: '另一个进程正在使用本节点的 raft 数据'}
       cause: {en: 'An old server still runs, two servers on one host have the same nacos.home, or two containers share one volume.', zh: '旧的服务进程仍在运行、同一主机上两个服务端的 nacos.home 相同，或两个容器共用一个卷。'}
       remedy: {en: 'End the other process (jps -l shows it), then start the node again. Each node needs a data/ directory of its own, on a disk that can lock files: some NFS cannot.', zh: '结束另一个进程（用 jps -l 查看），再启动节点。每个节点需要独立的 data/ 目录，且所在磁盘支持文件锁（部分 NFS 不支持）。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/8806
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -311,7 +319,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are damaged or cannot be accessed', zh: '{node} 的 raft 数据损坏或无法访问'}
       cause: {en: 'The host lost power or was forced off, its disk was full, or an older version of Nacos opened the data of a newer one.', zh: '主机异常断电、磁盘写满，或用旧版本打开了新版本的数据。'}
-      remedy: {en: 'For "IO error", first check free space, permissions and the path in the line. Then, on a single server or if most other nodes are healthy, stop it, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader; never do that on most nodes at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为 IO error，先检查磁盘空间、权限和该行中的路径。之后，若为单机或多数其他节点正常，停止本节点，移走 data/protocol/raft 后启动。集群节点会从 leader 重新获取数据，切勿同时处理多数节点。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'For "IO error", first check free space, permissions and the path in the line.', zh: '若为 IO error，先检查磁盘空间、权限和该行中的路径。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12881
     source: {class: 'RocksDB, JRaft', versions: '>=1.3.0'}
     samples:
@@ -333,6 +343,7 @@ patterns:
       title: {en: 'the system limit for watched files is reached', zh: '系统的文件监视数量已达上限'}
       cause: {en: 'Nacos watches conf/ for changes. Other programs on this host used up the inotify {name}.', zh: 'Nacos 需要监视 conf/ 目录，而本机其他程序已用尽 inotify {name}。'}
       remedy: {en: 'Run on the host: sysctl -w fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=524288', zh: '在宿主机执行：sysctl -w fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=524288'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.IOException: User limit of inotify instances reached or too many open files'
@@ -453,6 +464,7 @@ patterns:
       title: {en: 'the node runs in cluster mode without conf/cluster.conf, and gets no member list from an address server', zh: '节点以集群模式运行但没有 conf/cluster.conf，也未能从地址服务器取得成员列表'}
       cause: {en: 'Nacos starts as a cluster by default. Without cluster.conf it asks an address server, by default one that exists only inside Alibaba. The network error follows from that.', zh: 'Nacos 默认以集群模式启动。没有 cluster.conf 时会访问地址服务器，默认地址只存在于阿里内部。网络错误由此而来。'}
       remedy: {en: 'For a single server start with bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). For a cluster list all nodes in conf/cluster.conf. Only if you run an address server, check address.server.domain and address.server.port.', zh: '单机请用 bash startup.sh -m standalone 启动（Windows：startup.cmd -m standalone；容器：MODE=standalone，IDE：-Dnacos.standalone=true）。集群请在 conf/cluster.conf 中列出所有节点。只有自建了地址服务器时，才需检查 address.server.domain 与 address.server.port。'}
+      in-cluster: {en: 'For a cluster list all nodes in conf/cluster.conf. Only if you run an address server, check address.server.domain and address.server.port.', zh: '集群请在 conf/cluster.conf 中列出所有节点。只有自建了地址服务器时，才需检查 address.server.domain 与 address.server.port。'}
     source: {class: 'AddressServerMemberLookup', versions: '>=1.3.0'}
     samples:
       - line: '[serverlist] exception, error : caused: Read timed out;'
@@ -471,6 +483,7 @@ patterns:
       title: {en: 'no server address is set, so Nacos uses Alibaba''s default address server', zh: '没有配置服务端地址，因此访问了阿里内部的默认地址'}
       cause: {en: 'A node without cluster.conf, or a client without a server address, asks http://jmenv.tbsite.net:8080, which exists only inside Alibaba.', zh: '没有 cluster.conf 的节点，或没有配置服务端地址的客户端，会访问 http://jmenv.tbsite.net:8080，而它只存在于阿里内部。'}
       remedy: {en: 'On a server list all nodes in conf/cluster.conf, or start it with bash startup.sh -m standalone (sh may not do). In a client set serverAddr (spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr).', zh: '服务端：在 conf/cluster.conf 中列出所有节点，或用 bash startup.sh -m standalone 启动（用 sh 可能无效）。客户端：设置 serverAddr（spring.cloud.nacos.discovery.server-addr 与 spring.cloud.nacos.config.server-addr）。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'AddressServerMemberLookup', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: jmenv.tbsite.net'
@@ -497,6 +510,7 @@ patterns:
       title: {en: 'RocksDB has no library for this processor or this Java', zh: 'RocksDB 没有适用于该处理器或该 Java 的库'}
       cause: {en: 'Java has 32 bits, or the RocksDB of this Nacos was not built for this processor.', zh: 'Java 是 32 位的，或该 Nacos 自带的 RocksDB 不支持此处理器。'}
       remedy: {en: 'See "java -version", and point JAVA_HOME to a 64-bit JDK. On ARM use a current Nacos.', zh: '查看 java -version，并让 JAVA_HOME 指向 64 位 JDK。ARM 平台请使用较新的 Nacos。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'java.lang.UnsupportedOperationException: Cannot determine JNI library name for ARCH=''x86'' OS=''windows 10'''

@@ -81,6 +81,7 @@ patterns:
       title: {en: 'Nacos did not start: it failed while it set up the list of its nodes', zh: 'Nacos 未能启动：建立节点列表时失败'}
       cause: {en: 'conf/cluster.conf is missing or empty, so it looks for an address server. A single server may have been started without -m standalone.', zh: 'conf/cluster.conf 缺失或为空，因此去访问地址服务器。单机部署时多为没有指定单机模式。'}
       remedy: {en: 'Single server: bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '单机：bash startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      in-cluster: {en: 'Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/12428
     source: {class: 'ServerMemberManager', versions: '>=1.3.0'}
     samples:

@@ -9,6 +9,7 @@ patterns:
       title: {en: 'this user of the console is not allowed to read or write that namespace', zh: '该控制台用户没有此命名空间的读写权限'}
       cause: {en: 'Its role has no permission for the namespace, or only "read". The console also says this when nobody is logged in or the login has expired.', zh: '其角色没有该命名空间的权限，或只有只读权限。未登录或登录过期时控制台也会这样提示。'}
       remedy: {en: 'Log in again (before 3.0 at /nacos/#/login). If it stays, log in as administrator. Under authority control bind the user to a role, and give that role the namespace with "read and write" (读写). If the administrator is refused too, check that the table roles gives that user ROLE_ADMIN.', zh: '先重新登录（3.0 以前访问 /nacos/#/login）。若仍如此，以管理员登录，在权限控制中为用户绑定角色，并授予该角色对应命名空间的“读写”权限。若管理员也被拒绝，检查 roles 表中该用户是否有 ROLE_ADMIN。'}
+      unless: [application]
     source: {class: 'console-ui', versions: 'all'}
     samples:
       - line: '发布失败，请检查是否有权限'
@@ -39,6 +40,7 @@ patterns:
       title: {en: 'the console got no usable answer from its server', zh: '控制台没有得到服务端的有效应答'}
       cause: {en: 'The server is down or restarts, a proxy in front of it ended the request, or the browser has an old page in its cache.', zh: '服务端停止或正在重启、前面的代理中断了请求，或浏览器缓存了旧页面。'}
       remedy: {en: 'Press F12, open "Network" and do it again: the red line has the real status. Try Ctrl+Shift+R, then the address of a node itself without the proxy.', zh: '按 F12 打开“网络”后重试，红色请求中有真实状态码。先按 Ctrl+Shift+R 刷新，再绕过代理直接访问某个节点。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-k8s/issues/102
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -51,7 +53,9 @@ patterns:
       severity: warning
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
-      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). If it is forgotten, first delete the user from the tables users and roles. An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。忘记密码时，先从 users 和 roles 表中删除该用户，再执行同样操作。也可能是页面缓存，按 Ctrl+Shift+R。'}
+      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
+      last-resort: {risk: data, en: 'if the password is forgotten, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14612
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -79,6 +83,7 @@ patterns:
       title: {en: 'the console refuses the id of a new namespace', zh: '控制台拒绝了新命名空间的 ID'}
       cause: {en: 'The id already exists, is longer than 128 characters, or has characters other than letters, digits, "-" and "_".', zh: '该 ID 已存在、超过 128 个字符，或包含字母、数字、“-”和“_”以外的字符。'}
       remedy: {en: 'Choose another id, or leave the field empty: Nacos generates one.', zh: '换一个 ID，或留空由 Nacos 自动生成。'}
+      unless: [application]
     source: {class: 'console-ui', versions: 'all'}
     samples:
       - line: 'namespaceId格式不正确/namespaceId长度大于128/namespaceId已存在'
@@ -121,6 +126,7 @@ patterns:
       title: {en: 'the browser reaches the host, but nothing listens at that port', zh: '浏览器能访问主机，但该端口没有程序监听'}
       cause: {en: 'Nacos does not run or is still starting, or the port is another one: the console of Nacos 3 is at 8080, of older versions at 8848.', zh: 'Nacos 没有运行或仍在启动，或端口不对：Nacos 3 的控制台在 8080，旧版本在 8848。'}
       remedy: {en: 'On the host run: curl -I http://127.0.0.1:8848/nacos/ and curl -I http://127.0.0.1:8080/. If one answers there, publish that port (Docker -p, security group, firewall). If none does, read the end of logs/start.out or logs/startup.log.', zh: '在主机上执行 curl -I http://127.0.0.1:8848/nacos/ 和 curl -I http://127.0.0.1:8080/。若本机有响应，开放该端口（Docker -p、安全组、防火墙）；若都没有，查看 logs/start.out 或 logs/startup.log 的末尾。'}
+      unless: [application]
     source: {class: 'browsers', versions: 'all'}
     samples:
       - line: 'ERR_CONNECTION_REFUSED'
@@ -147,6 +153,7 @@ patterns:
       title: {en: 'the browser got no usable answer, often because it uses the wrong protocol for this port', zh: '浏览器没有得到可用的响应，常因所用协议与端口不符'}
       cause: {en: '9848, 9849 and 7848 are ports for programs, not for browsers; or https:// was typed where only http:// is served.', zh: '9848、9849、7848 是程序间通信端口，不能用浏览器访问；也可能对仅支持 http 的端口使用了 https://。'}
       remedy: {en: 'Open http://HOST:8848/nacos/, with Nacos 3 http://HOST:8080/.', zh: '打开 http://HOST:8848/nacos/，Nacos 3 为 http://HOST:8080/。'}
+      unless: [unattributed]
     source: {class: 'browsers', versions: 'all'}
     samples:
       - line: 'ERR_EMPTY_RESPONSE'

@@ -7,7 +7,8 @@ patterns:
       severity: warning
       title: {en: 'a program expected JSON and got a web page', zh: '程序期望 JSON，得到的却是网页'}
       cause: {en: 'Something other than Nacos answered: a proxy with its error or login page, or the console port of Nacos 3 (8080).', zh: '应答来自其他程序：代理的错误页或登录页，或 Nacos 3 的控制台端口 8080。'}
-      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848/nacos/v1/console/health/readiness. Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848/nacos/v1/console/health/readiness。客户端应使用主端口 8848。'}
+      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness). Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）。客户端应使用主端口 8848。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4525
     source: {class: 'Jackson', versions: 'all'}
     samples:
@@ -113,6 +114,7 @@ patterns:
       title: {en: 'a number was expected, but the value is "{name}"', zh: '应为数字的位置写成了 “{name}”'}
       cause: {en: 'The port in an address is followed by a space, a semicolon or a path. An empty text means that a setting has no value.', zh: '地址中的端口后多了空格、分号或路径。为空表示某项配置没有值。'}
       remedy: {en: 'Look for the text in the settings. Write server addresses as HOST:8848,HOST:8848. The first line of the stack that is not java.lang names the place. With URLStrParser of Dubbo in the stack, look for #, @ or : in the login inside the registry address.', zh: '在配置中搜索该文本。服务端地址写成 HOST:8848,HOST:8848。堆栈中第一行非 java.lang 的类指出了位置。若堆栈中有 Dubbo 的 URLStrParser，检查注册中心地址里的账号或密码是否含有 #、@ 或 :。'}
+      unless: [unattributed]
     source: {class: 'Java', versions: 'all'}
     samples:
       - line: 'java.lang.NumberFormatException: For input string: "8848;"'
@@ -126,6 +128,7 @@ patterns:
       title: {en: 'Windows does not allow the name of a file, usually because of a ":"', zh: 'Windows 不允许该文件名，通常是因为含有冒号'}
       cause: {en: 'Dubbo creates configurations and services with colons in their names, and Nacos stores copies under these names. A client can do without its copy; a server cannot serve a configuration whose copy is missing.', zh: 'Dubbo 生成的配置名和服务名含有冒号，而 Nacos 用它们作为缓存文件名。客户端缺少缓存不影响读取；服务端缺少该文件时则无法提供对应配置。'}
       remedy: {en: 'If a server logs it, upgrade it to 2.3.0 or later, or run it on Linux. For Dubbo you can also leave out the metadata in Nacos: dubbo.application.metadata-type=local and no dubbo.metadata-report.address.', zh: '若是服务端的日志，请升级到 2.3.0 及以上，或改在 Linux 上运行。Dubbo 也可以不把元数据写入 Nacos：设置 dubbo.application.metadata-type=local，并去掉 dubbo.metadata-report.address。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12198
     source: {class: 'Windows', versions: 'all'}
     samples:
@@ -249,6 +252,7 @@ patterns:
       title: {en: 'Nacos answers "user not found": the login is missing or wrong', zh: 'Nacos 返回 user not found：没有登录或账号有误'}
       cause: {en: 'Nacos says this for a request without a login and for a wrong password, too. A client that has a username logs in even if authentication is off.', zh: '请求未携带登录信息或密码错误时，Nacos 也会这样提示。只要客户端配置了用户名，即使未开启鉴权它也会去登录。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password, for both config and discovery). If authentication should be off, remove them from the client, and check nacos.core.auth.enabled on every node.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password，config 与 discovery 都要生效）。若不打算开启鉴权，从客户端删除这两项，并检查每个节点的 nacos.core.auth.enabled。'}
+      unless: [thrown]
     source: {class: 'AbstractAuthenticationManager', versions: 'all'}
     samples:
       - line: '注册时报错 user not found'

@@ -73,6 +73,7 @@ patterns:
       title: {en: 'the build of Nacos ends because files have no licence header', zh: '部分文件缺少许可证头，Nacos 编译中止'}
       cause: {en: 'The project checks that every file begins with the header. Your own files and those of the IDE do not have it.', zh: '项目会检查每个文件开头的许可证，自己新增的或 IDE 的文件没有。'}
       remedy: {en: 'Add -Drat.skip=true to the command of Maven.', zh: '在 Maven 命令中加上 -Drat.skip=true。'}
+      unless: [unattributed]
     source: {class: 'apache-rat-plugin', versions: 'all'}
     samples:
       - line: 'Failed to execute goal org.apache.rat:apache-rat-plugin:0.12:check (default) on project nacos-all: see RAT report'
@@ -85,6 +86,7 @@ patterns:
       title: {en: 'the build of Nacos ends because the code breaks its style rules', zh: '代码风格检查未通过，Nacos 编译中止'}
       cause: {en: 'The lines above name file and line.', zh: '上方的行指出了文件和行号。'}
       remedy: {en: 'Fix them, or for a build of your own add -Dcheckstyle.skip=true -Dpmd.skip=true.', zh: '按提示修改；若只是自用，加上 -Dcheckstyle.skip=true -Dpmd.skip=true。'}
+      unless: [unattributed]
     source: {class: 'Maven', versions: 'all'}
     samples:
       - line: 'on project nacos-api: You have 1 Checkstyle violation.'
@@ -99,6 +101,7 @@ patterns:
       title: {en: 'the build ends because tests failed', zh: '单元测试失败，编译中止'}
       cause: {en: 'Tests that start an application need its Nacos and its database. Tests of Nacos itself need free ports and much time.', zh: '会启动应用的测试需要能连上它的 Nacos 和数据库。Nacos 自身的测试需要空闲端口和较长时间。'}
       remedy: {en: 'The lines above and target/surefire-reports name the tests. To build without them add -Dmaven.test.skip=true. For Nacos itself: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U', zh: '上方的日志和 target/surefire-reports 列出了失败的测试。要跳过测试，加上 -Dmaven.test.skip=true。构建 Nacos 本身：mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U'}
+      unless: [unattributed]
     source: {class: 'maven-surefire-plugin', versions: 'all'}
     samples:
       - line: 'Failed to execute goal org.apache.maven.plugins:maven-surefire-plugin:2.20:test (default-test) on project nacos-common: There are test failures.'
@@ -126,6 +129,7 @@ patterns:
       title: {en: 'the new console of Nacos 3.2 fails on an entry without a name', zh: 'Nacos 3.2 新版控制台遇到空名称时报错'}
       cause: {en: 'An empty value came from the server, e.g. a namespace without an id; the page cannot show it.', zh: '服务端返回了空值，例如没有 ID 的命名空间，页面无法显示。'}
       remedy: {en: 'Use the old console: the button at the top right, or NACOS_CONSOLE_UI_DEFAULT=legacy for the container. Then update Nacos.', zh: '使用旧版控制台：点击右上角按钮，或为容器设置 NACOS_CONSOLE_UI_DEFAULT=legacy，并升级 Nacos。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14839
     source: {class: 'console-ui', versions: '3.2.x'}
     samples:
@@ -138,6 +142,7 @@ patterns:
       title: {en: 'this browser is too old for the console of Nacos', zh: '浏览器过旧，无法显示 Nacos 控制台'}
       cause: {en: 'It is Internet Explorer, or a browser in its compatibility mode.', zh: '当前是 IE，或浏览器处于兼容模式。'}
       remedy: {en: 'Open the console in Chrome, Edge or Firefox; in 360 and QQ browsers switch to the fast mode (极速模式).', zh: '使用 Chrome、Edge 或 Firefox；360、QQ 浏览器请切换到极速模式。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4484
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -152,6 +157,7 @@ patterns:
       title: {en: 'a proxy cut off files of the console, so the page stays blank', zh: '代理截断了控制台文件，页面空白'}
       cause: {en: 'nginx cannot write its temporary files: its disk is full or the directory belongs to another user.', zh: 'nginx 无法写入临时文件：磁盘已满或目录权限不对。'}
       remedy: {en: 'Read error.log of nginx for "Permission denied" or "No space", and fix the rights of proxy_temp. Or set proxy_max_temp_file_size 0;', zh: '查看 nginx 的 error.log 中是否有 Permission denied 或 No space，修正 proxy_temp 目录权限，或设置 proxy_max_temp_file_size 0;'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4484
     source: {class: 'Chrome', versions: 'all'}
     samples:

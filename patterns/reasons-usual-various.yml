@@ -119,6 +119,7 @@ patterns:
       title: {en: 'systemd waits for a file that Nacos does not write', zh: 'systemd 在等待 Nacos 不会生成的 PID 文件'}
       cause: {en: 'The file never appears, so systemd treats the start as failed and stops Nacos.', zh: '因此它认为启动失败并终止 Nacos。'}
       remedy: {en: 'In the unit keep Type=forking and remove the line PIDFile=. Then run systemctl daemon-reload and start again.', zh: '在 unit 文件中保留 Type=forking，删除 PIDFile= 一行，执行 systemctl daemon-reload 后重新启动。'}
+      unless: [unattributed]
     source: {class: 'systemd', versions: 'all'}
     samples:
       - line: 'nacos.service: PID file /opt/nacos/logs/nacos.pid not readable (yet?) after start: No such file or directory'
@@ -130,6 +131,7 @@ patterns:
       title: {en: 'Nacos was not running when the stop command came', zh: '执行停止时 Nacos 已经退出'}
       cause: {en: 'The process had already exited.', zh: '进程已不存在。'}
       remedy: {en: 'There is nothing to do. If it should have been running, the end of logs/nacos.log says why it ended.', zh: '无需处理。若它本应在运行，查看 logs/nacos.log 末尾了解退出原因。'}
+      unless: [unattributed]
     source: {class: 'shutdown.sh', versions: 'all'}
     samples:
       - line: 'kill: (12345) - No such process'

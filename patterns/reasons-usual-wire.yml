@@ -136,6 +136,7 @@ patterns:
       title: {en: 'the client could not connect to the gRPC port of Nacos', zh: '客户端无法连接 Nacos 的 gRPC 端口'}
       cause: {en: 'The gRPC port (the main port plus 1000, by default 9848) is not open from here. The text after "error" has the reason.', zh: '该端口（主端口加 1000，默认 9848）从本机不可达。“error” 后的内容是原因。'}
       remedy: {en: 'Try from that host: nc -vz HOST 9848 (main port + 1000). Open the port in the firewall, and publish it in Docker: -p 9848:9848.', zh: '在该主机执行 nc -vz HOST 9848（主端口 + 1000）。在防火墙中放行，Docker 需映射 -p 9848:9848。'}
+      unless: [application]
     source: {class: 'GrpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[GrpcClient]Fail to connect to server!,error =java.lang.IllegalStateException'
@@ -267,6 +268,7 @@ patterns:
       title: {en: 'a Go program ended because it used an empty value through reflection', zh: 'Go 程序因通过反射使用空值而退出'}
       cause: {en: 'nacos-sdk-go 2.0 does that while it stores the list of a service.', zh: 'nacos-sdk-go 2.0 在保存服务列表时存在该问题。'}
       remedy: {en: 'If the frames below are in nacos-sdk-go, run: go get github.com/nacos-group/nacos-sdk-go/v2@latest. Otherwise check for nil in the code that they name.', zh: '若下方堆栈位于 nacos-sdk-go，请执行 go get github.com/nacos-group/nacos-sdk-go/v2@latest。否则请在堆栈指出的代码中检查 nil。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-go/issues/472
     source: {class: 'nacos-sdk-go', versions: '2.0.x'}
     samples:
@@ -359,7 +361,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'Nacos cannot read the address of an instance: {name}', zh: 'Nacos 无法解析实例地址 {name}'}
-      cause: {en: 'Old versions (1.x) accept IPv4 addresses only, and no spaces.', zh: '1.x 旧版本仅支持 IPv4，且不能含空格。'}
+      cause: {en: 'Versions before 1.4.1 accept IPv4 addresses only; from 1.4.1 on an IPv6 address needs brackets. Spaces are not allowed.', zh: '1.4.1 之前仅支持 IPv4；1.4.1 起 IPv6 地址须加方括号。地址不能含空格。'}
       remedy: {en: 'Register the instance with its IPv4 address, in Spring Cloud spring.cloud.nacos.discovery.ip, or update the servers to 2.1.2 or later.', zh: '使用 IPv4 地址注册（Spring Cloud 为 spring.cloud.nacos.discovery.ip），或把服务端升级到 2.1.2 及以后版本。'}
       see: https://github.com/alibaba/nacos/issues/978
     source: {class: 'Instance', versions: '1.x'}
@@ -376,6 +378,7 @@ patterns:
       title: {en: 'this node cannot keep up with the health checks of persistent instances', zh: '该节点来不及完成持久化实例的健康检查'}
       cause: {en: 'Each instance has to answer within half a second, every few seconds. With very many instances, or slow ones, healthy ones are shown as unhealthy.', zh: '每个实例需在半秒内响应，每隔几秒检查一次。实例过多或响应过慢时，健康实例也会被标为不健康。'}
       remedy: {en: 'Add Nacos nodes: they share the checks. Or use a TCP check in place of HTTP, or none for services that are watched elsewhere: edit the cluster of the service in the console.', zh: '增加 Nacos 节点以分担检查；或在控制台编辑服务的集群，把 HTTP 检查改为 TCP，已有其他监控的服务可关闭检查。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12068
     source: {class: 'HttpHealthCheckProcessor', versions: 'all'}
     samples:
@@ -402,7 +405,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot delete old versions of configurations, so the table his_config_info grows', zh: 'Nacos 无法清理配置历史，his_config_info 表会持续增长'}
       cause: {en: 'The database refuses the statement or takes too long. With PostgreSQL and others the datasource plugin is mostly too old.', zh: '数据库拒绝了语句或执行超时。使用 PostgreSQL 等数据库时，多为数据源插件过旧。'}
-      remedy: {en: 'The text after it has the reason. Update the plugin; if the table is huge, delete by hand in small parts: DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000 (MySQL).', zh: '其后的内容是原因。升级数据源插件；若表已很大，可手动分批删除：DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000（MySQL）。'}
+      remedy: {en: 'The text after it has the reason. Update the plugin.', zh: '其后的内容是原因。升级数据源插件。'}
+      last-resort: {risk: data, en: 'if the table is huge, delete by hand in small parts: DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000 (MySQL).', zh: '若表已很大，可手动分批删除：DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000（MySQL）。'}
       see: https://github.com/alibaba/nacos/issues/5811
     source: {class: 'HistoryConfigCleaner', versions: 'all'}
     samples:

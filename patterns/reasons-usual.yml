@@ -37,7 +37,8 @@ patterns:
       severity: critical
       title: {en: 'a test version of Nacos 2.0 has a bug in raft', zh: 'Nacos 2.0 的测试版自身的 raft 有缺陷'}
       cause: {en: '2.0.0-ALPHA.1 answers a write with the wrong kind of message.', zh: '2.0.0-ALPHA.1 对写请求返回了错误类型的消息。'}
-      remedy: {en: 'Install a final version, 2.0.4 or later. Move data/protocol away before the start. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '安装 2.0.4 及以后的正式版本，启动前移走 data/protocol。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Install a final version, 2.0.4 or later.', zh: '安装 2.0.4 及以后的正式版本。'}
+      last-resort: {risk: raft-all, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/4557
     source: {class: 'JRaftServer', versions: '2.0.0-ALPHA.1'}
     samples:
@@ -50,6 +51,7 @@ patterns:
       title: {en: 'a value has another type than the code expects; with Dubbo it is often the version of spring-context-support', zh: '值的类型与代码预期不符；使用 Dubbo 时常是 spring-context-support 的版本问题'}
       cause: {en: 'Dubbo and nacos-spring-context both use com.alibaba.spring:spring-context-support. Its version 1.0.11 does not work with code made for 1.0.10 or earlier, and the other way round.', zh: 'Dubbo 和 nacos-spring-context 都依赖 com.alibaba.spring:spring-context-support，1.0.11 与面向 1.0.10 及以前版本编写的代码互不兼容。'}
       remedy: {en: 'The first frames below name the code. If they are in com.alibaba.spring, Dubbo or nacos-spring: run mvn dependency:tree -Dincludes=com.alibaba.spring and set one version for both. In Dubbo 2.7 use 2.7.13 or later: it uses 1.0.11, as nacos-spring-context 1.1 does.', zh: '下方最前面的堆栈指出了相关代码。若位于 com.alibaba.spring、Dubbo 或 nacos-spring：执行 mvn dependency:tree -Dincludes=com.alibaba.spring，并统一版本。Dubbo 2.7 请使用 2.7.13 及以后版本，它与 nacos-spring-context 1.1 一样使用 1.0.11。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-project/issues/258
     source: {class: 'AnnotationNacosInjectedBeanPostProcessor', versions: 'all'}
     samples:
@@ -161,6 +163,7 @@ patterns:
       title: {en: 'the server or a proxy closed an HTTP connection without an answer', zh: '服务端或代理没有应答就关闭了 HTTP 连接'}
       cause: {en: 'A proxy between the client and Nacos ends long requests: a client waits up to 30 seconds for changes of configurations. Or the port is meant for gRPC or HTTPS.', zh: '客户端与 Nacos 之间的代理中断了长请求：客户端监听配置变更时会等待 30 秒。也可能该端口是 gRPC 或 HTTPS 端口。'}
       remedy: {en: 'Check that the client uses the main port of Nacos (8848), with http and not https. If nginx is in between, set proxy_read_timeout 60s (more than 30 seconds). Without a proxy, check whether the server restarted or was overloaded at that time.', zh: '确认客户端使用的是 Nacos 主端口（8848），且协议为 http 而非 https。若中间有 nginx，设置 proxy_read_timeout 60s（须大于 30 秒）。没有代理时，检查服务端当时是否重启或过载。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/9192
     source: {class: 'HttpURLConnection, HttpClient', versions: 'all'}
     samples:
@@ -174,7 +177,8 @@ patterns:
       severity: critical
       title: {en: 'an incomplete embedded database blocks the start', zh: '目录中有一个不完整的内嵌数据库'}
       cause: {en: 'An earlier start was cut short, or another Nacos uses this directory: {name}.', zh: '上次启动中断，或另一个 Nacos 正在使用该目录：{name}。'}
-      remedy: {en: 'Stop every Nacos that uses this directory. Then move {name} away and start again. Give each server on one host its own directory.', zh: '停止使用该目录的所有 Nacos，把 {name} 移走后重新启动。同一主机上的多个服务端应使用各自的目录。'}
+      remedy: {en: 'Stop every Nacos that uses {name}. Give each server on one host its own directory.', zh: '停止使用 {name} 的所有 Nacos。同一主机上的多个服务端应使用各自的目录。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/4551
     source: {class: 'Derby', versions: 'all'}
     samples:

@@ -23,7 +23,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft cannot reach one of its members', zh: 'raft 无法访问某个成员'}
       cause: {en: 'That node is down, or its raft port (main port minus 1000, by default 7848) is closed. Raft also remembers its members in data/protocol, so it keeps calling a node that was removed or has a new address.', zh: '该节点未运行，或其 raft 端口（主端口 -1000，默认 7848）不通。raft 还会把成员记在 data/protocol 中，因此会一直访问已下线或已换地址的节点。'}
-      remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft). As a last resort stop all nodes at once and move data/protocol away, which loses persistent instances and what was set for services in the console. Never do that with the embedded database.', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。最后的办法是同时停止所有节点并移走 data/protocol，这会丢失持久化实例和在控制台为服务做的设置；使用内嵌数据库时切勿这样做。'}
+      remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft).', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。'}
+      last-resort: {risk: raft-all, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/sofastack/sofa-jraft/issues/1146
     source: {class: 'jraft ReplicatorGroupImpl, GrpcClient', versions: 'all'}
     samples:
@@ -52,7 +53,7 @@ patterns:
     trouble:
       severity: notice
       wraps: true
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, application]
       title: {en: 'a node of the cluster does not reach another one', zh: '集群节点之间无法互通'}
       cause: {en: 'The other node is down or paused, a port between them is closed, or cluster.conf has an address that the others do not reach, such as one inside Docker.', zh: '对方节点未运行或停顿、节点间的端口不通，或 cluster.conf 中的地址（如 Docker 内部地址）其他节点访问不到。'}
       remedy: {en: 'From each node test the addresses in cluster.conf with nc -vz, at the ports 8848, 9849 and 7848. For containers on different hosts set NACOS_SERVER_IP to the address of the host, or use --net=host.', zh: '在每个节点上用 nc -vz 测试 cluster.conf 中各地址的 8848、9849 和 7848 端口。容器分布在不同主机时，把 NACOS_SERVER_IP 设为宿主机地址，或使用 --net=host。'}
@@ -206,6 +207,7 @@ patterns:
       title: {en: 'the client cannot fetch the list of servers from its "endpoint"', zh: '客户端无法从 endpoint 获取服务端列表'}
       cause: {en: '"endpoint" names a separate address server, not Nacos itself. It does not answer, or was set by mistake.', zh: 'endpoint 指的是单独的地址服务器，而不是 Nacos 本身。它没有响应，或是误配的。'}
       remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to HOST:8848. Otherwise try its URL with curl from this host.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 HOST:8848；否则在本机用 curl 测试其地址。'}
+      unless: [application]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
       - line: '[SERVER-LIST] failed to update server list.'
@@ -326,6 +328,7 @@ patterns:
       title: {en: 'Python cannot hand its objects to a new process', zh: 'Python 无法把对象传给新进程'}
       cause: {en: 'Old versions of nacos-sdk-python watch configurations (add_config_watcher) in a process of their own. On macOS and Windows that process gets a copy of the client, and its locks cannot be copied. That is a bug of the SDK.', zh: '旧版 nacos-sdk-python 在单独的进程中监听配置（add_config_watcher）。macOS 和 Windows 上该进程需要复制客户端，而其中的锁无法复制。这是 SDK 的缺陷。'}
       remedy: {en: 'Upgrade nacos-sdk-python: version 2 and later need no such process. On macOS you can also call multiprocessing.set_start_method("fork") first. If you start processes yourself, create the client inside each of them.', zh: '升级 nacos-sdk-python：2 及以上版本不再需要该进程。macOS 上也可以先调用 multiprocessing.set_start_method("fork")。若进程是你自己创建的，请在各进程内部创建客户端。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/124
     source: {class: 'nacos-sdk-python', versions: 'all'}
     samples:

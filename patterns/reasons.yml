@@ -10,7 +10,7 @@ patterns:
       cause: {en: '1.x and early 2.0 nodes send data to each other with this client. After an internal error it stops and refuses every request. The node still answers others, so health checks find nothing.', zh: '1.x 与早期 2.0 节点之间通信用的客户端在一次内部错误后终止，此后拒绝所有请求。该节点仍能响应他人，因此健康检查发现不了。'}
       remedy: {en: 'Restart {node}. On 2.1 and later the nodes use gRPC instead.', zh: '重启 {node}。2.1 及以后版本节点之间改用 gRPC。'}
       see: https://github.com/alibaba/nacos/issues/6367
-      unless: [starting]
+      unless: [starting, unattributed]
     source: {class: 'NacosAsyncRestTemplate', versions: '1.4.0–2.0.4'}
     samples:
       - line: 'I O reactor status: STOPPED'
@@ -40,7 +40,8 @@ patterns:
       severity: critical
       title: {en: 'the embedded database (Derby) has no table {name}', zh: '内置数据库（Derby）中没有表 {name}'}
       cause: {en: 'Nacos creates the tables only when it creates data/derby-data. That first start was interrupted, or did not find the schema file.', zh: 'Nacos 只在创建 data/derby-data 时建表。首次启动被中断，或没有找到建表脚本。'}
-      remedy: {en: 'If you meant to use MySQL, set spring.sql.init.platform=mysql. Otherwise check that conf/derby-schema.sql (up to 2.1 conf/schema.sql) is there, and restart. Only if the table is still missing, export what the console shows, stop Nacos, move data/derby-data away and start again; its configurations and users are then gone.', zh: '若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。否则确认 conf/derby-schema.sql（2.1 及以前为 conf/schema.sql）存在后重启。仅当表仍然缺失时，才先导出控制台中的配置，停止 Nacos，移走 data/derby-data 后重新启动；其中的配置和用户将丢失。'}
+      remedy: {en: 'If you meant to use MySQL, set spring.sql.init.platform=mysql. Otherwise check that conf/derby-schema.sql (up to 2.1 conf/schema.sql) is there, and restart.', zh: '若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。否则确认 conf/derby-schema.sql（2.1 及以前为 conf/schema.sql）存在后重启。'}
+      last-resort: {risk: derby, en: 'Only if the table is still missing', zh: '仅当表仍然缺失时'}
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: 'Table/View ''CONFIG_INFO'' does not exist'
@@ -55,6 +56,7 @@ patterns:
       title: {en: 'the table {name} is missing in the database', zh: '数据库中缺少表 {name}'}
       cause: {en: 'The schema was not imported, or is that of an older version: Nacos does not add tables by itself.', zh: '没有导入建表脚本，或导入的是旧版本的脚本：Nacos 不会自动补建表。'}
       remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. Before 2.1.2 the file for MySQL is conf/nacos-mysql.sql. If the table is there, check that the URL names that database and schema. A table that is not in those files belongs to your application.', zh: '按所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。2.1.2 之前 MySQL 的脚本为 conf/nacos-mysql.sql。若表已存在，确认 URL 指向的库和 schema 正确。脚本中没有的表属于应用自身。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13952
     source: {class: 'MySQL, Derby, PostgreSQL', versions: 'all'}
     samples:
@@ -120,7 +122,8 @@ patterns:
       severity: critical
       title: {en: 'the connection to the database needs its public key', zh: '连接数据库需要获取其公钥'}
       cause: {en: 'MySQL 8 encrypts passwords with a key that the driver does not fetch by default.', zh: 'MySQL 8 用公钥加密密码，驱动默认不会获取它。'}
-      remedy: {en: 'Add allowPublicKeyRetrieval=true to db.url.0, or let the connection use TLS. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 allowPublicKeyRetrieval=true，或使用 TLS 连接。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.exceptions.UnableToConnectException: Public Key Retrieval is not allowed'
@@ -160,6 +163,7 @@ patterns:
       title: {en: 'Nacos is already running, or another process uses its embedded database', zh: 'Nacos 已在运行，或另一个进程正在使用其内嵌数据库'}
       cause: {en: 'The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.', zh: '另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。'}
       remedy: {en: 'See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.', zh: '用 jps -l 查看本 Nacos 是否已在运行。若已运行且工作正常，无需再次启动；否则结束另一个进程，再启动节点。多个容器不能共用 data/derby-data。确认没有任何进程或容器使用该目录时，可删除其中的 db.lck 和 dbex.lck。'}
+      unless: [application]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'Another instance of Derby'
@@ -174,7 +178,9 @@ patterns:
       follows: [reasons.derby-taken, reasons.derby-start, reasons-usual.derby-directory, reasons-config-database.derby-]
       title: {en: 'the embedded database could not create its tables', zh: '内嵌数据库无法建表'}
       cause: {en: 'Another Nacos uses data/derby-data, a hard stop left it damaged, or it is not writable. On a slow machine Derby may take longer to start than the pool waits for it.', zh: '另一个 Nacos 正在使用 data/derby-data，或该目录因强制停止而损坏，或不可写。机器较慢时，Derby 的启动时间也可能超过连接池的等待时间。'}
-      remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l). If it still fails, or this is the first start, move data/derby-data away and start again. Keep that copy: it holds your configurations and users, and Nacos starts without them.', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。若仍然失败，或是首次启动，请移走 data/derby-data 后重新启动。请保留这份副本：配置和用户都在其中，重新启动后的 Nacos 是空的。'}
+      remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l).', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。'}
+      last-resort: {risk: derby, en: 'If it still fails, or this is the first start', zh: '若仍然失败，或是首次启动'}
+      unless: [application]
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: 'errCode: 500, errMsg: load derby-schema.sql error.'
@@ -244,7 +250,8 @@ patterns:
       follows: [reasons-database., reasons-config-database., reasons-config-mysql., reasons-server.database-, reasons.database-, reasons.host-unknown]
       title: {en: 'the database failed a check of Nacos', zh: '数据库未通过 Nacos 的检查'}
       cause: {en: 'The database is down or cannot be reached from this node. Nacos tests it every 10 s.', zh: '数据库已停止，或本节点访问不到。Nacos 每 10 秒检查一次。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it; look for the error in logs/config-fatal.log. If configurations can still be published on 2.3.0 or 2.5.1, the check itself is at fault: upgrade.', zh: '确认数据库在运行且本机能访问；在 logs/config-fatal.log 中查找具体错误。若版本为 2.3.0 或 2.5.1 且配置仍能正常发布，则是检查本身有误，升级即可。'}
+      remedy: {en: 'Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
+      unless: [application]
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-error] master db down'
@@ -259,7 +266,9 @@ patterns:
       follows: [reasons-database., reasons-config-database., reasons-config-mysql., reasons-server.database-, reasons.database-, reasons.derby-, reasons.table-missing, reasons.column-missing, reasons.host-unknown]
       title: {en: 'no database could be opened', zh: '没有可用的数据源'}
       cause: {en: 'This line hides the real error. The database was not reachable or not ready when Nacos started, it refused the login, or it lacks the tables. In a container, 127.0.0.1 is the container itself. A database other than MySQL needs its driver and its datasource plugin for this version in plugins/, and db.pool.config.driverClassName.', zh: '这一行掩盖了真正的错误：Nacos 启动时数据库不可达或尚未就绪、登录被拒，或缺少表。容器中的 127.0.0.1 是容器自身。MySQL 以外的数据库需要在 plugins/ 中放入驱动和对应版本的数据源插件，并设置 db.pool.config.driverClassName。'}
-      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/mysql-schema.sql. 3. With MySQL 8 add allowPublicKeyRetrieval=true to the URL: a login without TLS needs it. 4. Set spring.sql.init.platform=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/mysql-schema.sql。3. MySQL 8 需在 URL 中加上 allowPublicKeyRetrieval=true，不走 TLS 的登录需要它。4. 设置 spring.sql.init.platform=mysql，并在数据库就绪后再启动 Nacos。'}
+      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/mysql-schema.sql. 3. Set spring.sql.init.platform=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/mysql-schema.sql。3. 设置 spring.sql.init.platform=mysql，并在数据库就绪后再启动 Nacos。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/8753
     source: {class: 'JdbcTemplate', versions: 'all'}
     samples:
@@ -272,7 +281,8 @@ patterns:
       follows: [reasons.derby-taken, reasons-config-database.derby-damaged, reasons-config-database.derby-newer]
       title: {en: 'the embedded database does not start', zh: '内嵌数据库无法启动'}
       cause: {en: 'Its files in data/derby-data are damaged, or belong to another user. A hard stop or a full disk can cause this.', zh: 'data/derby-data 中的文件已损坏或属于其他用户，常因强制停止或磁盘写满。'}
-      remedy: {en: 'First check that no other Nacos uses this directory (jps -l), that data/ is writable and that the disk has room. If the last "Caused by" says that files are damaged: if the node has no configurations to lose, or other nodes have them, stop it, move data/derby-data away and start it again. Otherwise restore a backup of that directory. A cluster should use an external database.', zh: '先确认没有其他 Nacos 使用该目录（jps -l）、data/ 可写且磁盘有空间。若最后一个 Caused by 提示文件损坏：若没有需要保留的配置，或其他节点已有，停止节点，移走 data/derby-data 后启动；否则恢复该目录的备份。集群应使用外部数据库。'}
+      remedy: {en: 'First check that no other Nacos uses this directory (jps -l), that data/ is writable and that the disk has room.', zh: '先确认没有其他 Nacos 使用该目录（jps -l）、data/ 可写且磁盘有空间。'}
+      last-resort: {risk: derby, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
       see: https://github.com/alibaba/nacos/issues/13407
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -304,6 +314,7 @@ patterns:
       title: {en: '{node} is not allowed to write to a file that it needs', zh: '{node} 没有写入所需文件的权限'}
       cause: {en: 'The nacos directory, or a volume in it, belongs to another user or is mounted read-only.', zh: 'nacos 目录或其中的卷属于其他用户，或以只读方式挂载。'}
       remedy: {en: 'Make the user that runs Nacos the owner of conf/, data/ and logs/, then restart the node. In an application give its user the right to write to the path in the line.', zh: '把 conf/、data/、logs/ 的权限交给运行 Nacos 的用户，然后重启该节点。应用：让其运行用户对该行中的路径有写权限。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/a (Permission denied)'
@@ -431,6 +442,7 @@ patterns:
       title: {en: 'the secret key of the login tokens is too short or not Base64', zh: '登录令牌的密钥过短或不是 Base64'}
       cause: {en: 'Since 2.2.0.1 Nacos has no default key. It needs one of its own, and some versions need it even with authentication off.', zh: '2.2.0.1 起 Nacos 不再提供默认密钥，必须自行配置；部分版本即使未开启鉴权也需要。'}
       remedy: {en: 'Make a key of at least 32 bytes in Base64: openssl rand -base64 32. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes. Set the server identity with it, or the next start may fail over that: nacos.core.auth.server.identity.key and .value (NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE).', zh: '用 openssl rand -base64 32 生成至少 32 字节并经 Base64 编码的密钥。在所有节点上把它写入 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）。同时设置服务端标识，否则下次启动可能因它失败：nacos.core.auth.server.identity.key 和 .value（NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE）。'}
+      unless: [unattributed]
     source: {class: 'JwtTokenManager', versions: '>=2.1.2'}
     samples:
       - line: 'secret key must great than or equal 32 bytes'
@@ -517,7 +529,9 @@ patterns:
       wraps: true
       title: {en: 'a raft group of {node} does not start', zh: '{node} 的 raft 组无法启动'}
       cause: {en: 'The data in data/protocol/raft are damaged, or another Nacos uses the same data directory: an old process, or a container with the same volume.', zh: 'data/protocol/raft 中的数据损坏，或另一个 Nacos（旧进程、挂载同一个卷的容器）在使用同一数据目录。'}
-      remedy: {en: 'logs/alipay-jraft.log has the reason. If a file is locked, end the other Nacos or give each one its own data directory (-Dnacos.home, or its own volume). If the data are damaged, and this is a single server or most other nodes are healthy, stop it, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '原因见 logs/alipay-jraft.log。若文件被锁，结束另一个 Nacos，或为每个实例指定独立的数据目录（-Dnacos.home 或独立的卷）。若数据损坏，且为单机或多数其他节点正常，停止本节点，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'logs/alipay-jraft.log has the reason. If a file is locked, end the other Nacos or give each one its own data directory (-Dnacos.home, or its own volume).', zh: '原因见 logs/alipay-jraft.log。若文件被锁，结束另一个 Nacos，或为每个实例指定独立的数据目录（-Dnacos.home 或独立的卷）。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/11959
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -554,7 +568,8 @@ patterns:
       severity: info
       title: {en: 'the raft group {raftGroup} has no leader', zh: 'raft 组 {raftGroup} 没有 leader'}
       cause: {en: 'None of the members that were asked knew a leader.', zh: '被询问的成员都不知道 leader。'}
-      remedy: {en: 'If the IP of a server changed or its data was copied, raft still has the old address: stop Nacos, move data/protocol away and start it (in a cluster on all nodes). That loses persistent instances, and in a cluster with the embedded database all configurations: export them first. Otherwise check that most members run and reach each other at port 7848, and start once without any -javaagent (SkyWalking).', zh: '若服务端 IP 变过或数据是复制来的，Raft 中仍是旧地址：停止 Nacos，移走 data/protocol 后再启动（集群需所有节点都做）。这会丢失持久化实例，使用内置数据库的集群还会丢失全部配置，请先导出。否则确认多数成员在运行且彼此能访问 7848 端口，并去掉 -javaagent（SkyWalking）启动一次。'}
+      remedy: {en: 'Check that most members run and reach each other at port 7848, and start once without any -javaagent (SkyWalking).', zh: '确认多数成员在运行且彼此能访问 7848 端口，并去掉 -javaagent（SkyWalking）启动一次。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'CliServiceImpl, JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalStateException: Fail to get leader of group naming_instance_metadata, Unknown leader, Unknown leader, Unknown leader'
@@ -660,6 +675,7 @@ patterns:
       title: {en: 'the server refuses the client (403)', zh: '服务端拒绝了客户端（403）'}
       cause: {en: 'The client sends no login or a wrong one. The user may also lack permission for the namespace, the token may have expired, or a proxy may have answered.', zh: '客户端没有配置账号或账号有误；也可能是用户没有该命名空间的权限、token 已过期，或 403 来自代理。'}
       remedy: {en: 'Set a username and password that work in the console (in Spring Cloud spring.cloud.nacos.username and .password; other clients have their own settings). If they are set, check that the user may read and write the namespace. If it begins only after hours, the token expired: upgrade the client, and give all nodes the same token key and lifetime.', zh: '配置能登录控制台的用户名和密码（Spring Cloud 为 spring.cloud.nacos.username 和 .password，其他客户端需各自设置）。若已配置，确认该用户有命名空间的读写权限。若运行数小时后才出现，则是 token 过期：升级客户端，并让所有节点使用相同的 token 密钥和有效期。'}
+      unless: [application]
     source: {class: 'AuthFilter', versions: 'all'}
     samples:
       - line: 'ErrCode:403, ErrMsg:caused: forbidden'
@@ -778,7 +794,7 @@ patterns:
       severity: info
       title: {en: 'the request failed on all servers of the client', zh: '请求在客户端的所有服务端上都失败了'}
       cause: {en: 'The client tried {name} in turn, and each request failed.', zh: '它依次尝试了 {name}。'}
-      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848/nacos/v1/console/health/readiness, and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848/nacos/v1/console/health/readiness，2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
+      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness), and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness），2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance/list after all servers([10.0.0.1:8848]) tried: a'
@@ -1017,6 +1033,7 @@ patterns:
       title: {en: 'the login or the permissions of this user were refused', zh: '该用户的登录状态或权限未通过校验'}
       cause: {en: 'In the Nacos console, usually the login has expired or the user has no role for this namespace.', zh: '在 Nacos 控制台中，通常是登录已过期，或该用户没有此命名空间的角色。'}
       remedy: {en: 'Log out and in again. As administrator, give the user a role with permission for the namespace. If the administrator is refused too, check that the table roles gives that user ROLE_ADMIN.', zh: '退出后重新登录。用管理员为该用户绑定角色并授予命名空间权限。若管理员也被拒绝，检查 roles 表中该用户是否有 ROLE_ADMIN。'}
+      unless: [thrown]
     source: {class: 'console', versions: 'all'}
     samples:
       - line: '权限认证失败'
@@ -1042,6 +1059,7 @@ patterns:
       title: {en: 'Nacos could not finish an action on configurations or namespaces', zh: 'Nacos 未能完成对配置或命名空间的操作'}
       cause: {en: 'This message does not say why. Usually a permission is missing, or the database is down or has the tables of another version.', zh: '该提示没有说明原因。通常是缺少权限、数据库不可用，或表结构与当前版本不符。'}
       remedy: {en: 'Read the answer to the failed request in the browser (F12, Network). For 403, log in again and check the role. For 500, read logs/nacos.log and logs/config-fatal.log on the server.', zh: '在浏览器中查看失败请求的响应（F12，Network）。403 请重新登录并检查角色；500 请查看服务端的 logs/nacos.log 和 logs/config-fatal.log。'}
+      unless: [thrown]
     source: {class: 'console', versions: 'all'}
     samples:
       - line: '导入失败'
@@ -1242,6 +1260,7 @@ patterns:
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}
       cause: {en: 'Clients from 2.0 on use gRPC at the main port plus 1000, and need a server of 2.0 or later.', zh: '2.0 起的客户端通过主端口 +1000 的 gRPC 端口连接，且要求服务端不低于 2.0。'}
       remedy: {en: 'Run on the client host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos, or open or map that port. If it answers, check the server address that the client really uses (config and discovery each have one) and the version of the server.', zh: '在客户端主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos，或开放或映射该端口；能通则检查客户端实际使用的地址（config 和 discovery 各有一个）和服务端版本。'}
+      unless: [thrown]
     source: {class: 'RpcClient', versions: 'all'}
     samples:
       - line: 'The client is not connected'
@@ -1264,6 +1283,7 @@ patterns:
       title: {en: 'Nacos could not set up its database connection', zh: 'Nacos 无法建立数据库连接'}
       cause: {en: 'A setting is missing, or the database refuses or does not answer.', zh: '缺少配置项，或数据库拒绝连接、没有响应。'}
       remedy: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand. Without a database start with -m standalone.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。不使用数据库时请加 -m standalone 启动。'}
+      in-cluster: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-load-error]'
@@ -1301,6 +1321,7 @@ patterns:
       title: {en: 'what was asked for is not there under that name', zh: '该名称下没有所请求的对象'}
       cause: {en: 'The name, the group or the namespace differs from the console.', zh: '名称、分组或命名空间与控制台不一致。'}
       remedy: {en: 'Compare name, group and namespace with the console. Give the namespace by its id, not its name; a dataId includes its extension.', zh: '与控制台核对名称、分组和命名空间。命名空间填 ID 而不是名称，dataId 要带扩展名。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '配置不存在'
@@ -1326,7 +1347,10 @@ patterns:
       wraps: true
       title: {en: 'a server refuses requests: it is starting or DOWN', zh: '服务端拒绝请求：正在启动或处于 DOWN 状态'}
       cause: {en: 'It has not finished its start, or its raft groups have no leader, often after its IP changed.', zh: '尚未启动完成，或 Raft 组没有 Leader，常见于 IP 变化之后。'}
-      remedy: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849. A single server needs -m standalone; if its IP changed, stop it and move data/protocol away (persistent instances are lost).', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。单机需加 -m standalone；若 IP 变过，请停止后移走 data/protocol（持久化实例会丢失）。'}
+      remedy: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849. A single server needs -m standalone.', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。单机需加 -m standalone。'}
+      in-cluster: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849.', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      unless: [thrown]
     source: {class: 'TrafficReviseFilter', versions: 'all'}
     samples:
       - line: 'server is DOWN'
@@ -1473,6 +1497,7 @@ patterns:
       title: {en: 'Nacos cannot load its RocksDB library', zh: 'Nacos 无法加载 RocksDB 库'}
       cause: {en: 'The system lacks a library, or Java is built for another processor.', zh: '系统缺少依赖库，或 Java 与处理器架构不符。'}
       remedy: {en: 'Use a 64-bit JDK. On Windows install the Visual C++ runtime (x64), on Alpine libstdc++. On a Mac with an Apple processor use Nacos 2.2.1 or later.', zh: '使用 64 位 JDK。Windows 请安装 Visual C++ 运行库（x64），Alpine 请安装 libstdc++；Apple 芯片的 Mac 请使用 Nacos 2.2.1 及以上。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'UnsatisfiedLinkError ... rocksdb'
@@ -1485,6 +1510,7 @@ patterns:
       title: {en: 'Nacos cannot lock its raft data', zh: 'Nacos 无法锁定 Raft 数据'}
       cause: {en: 'Another Nacos uses the same data directory.', zh: '另一个 Nacos 正在使用同一数据目录。'}
       remedy: {en: 'Find the other process (jps -l) and stop it. Give every node its own data directory.', zh: '用 jps -l 找到另一个进程并停止它。每个节点须使用各自的数据目录。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'RocksDBException ... LOCK'
@@ -1594,6 +1620,7 @@ patterns:
       title: {en: 'the requests are over a limit', zh: '请求超过了限流阈值'}
       cause: {en: 'Nacos, its client or a gateway between them limits the rate.', zh: 'Nacos、客户端或两者之间的网关做了限流。'}
       remedy: {en: 'Look for code that asks or publishes in a loop, and use a listener instead. If the rate is needed, raise the limit.', zh: '检查是否有代码在循环查询或发布，改用监听器。若确实需要该频率，请调高限制。'}
+      unless: [unattributed]
     source: {class: 'HTTP', versions: 'all'}
     samples:
       - line: 'Too Many Requests'

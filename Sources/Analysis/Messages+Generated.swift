@@ -150,6 +150,7 @@ enum LayoutWords {
 enum PatternWords {
   static var `severity`: Bilingual { ("severity", "严重程度") }
   static var `condition`: Bilingual { ("condition", "条件") }
+  static var `risk`: Bilingual { ("risk", "风险") }
   static func `usedID`(id: some CustomStringConvertible, place: some CustomStringConvertible) -> Bilingual { ("the id '\(id)' is already used at \(place); choose another, or add 'override: true'", "id '\(id)' 已在 \(place) 使用；请换一个，或加上 'override: true'") }
   static func `notAnID`(id: some CustomStringConvertible) -> Bilingual { ("'\(id)' is not an id; write letters, digits, '.' and '-', such as 'raft.leader-changed'", "'\(id)' 不能作为 id；只能用字母、数字、'.' 和 '-'，例如 'raft.leader-changed'") }
   static var `level`: Bilingual { ("level", "日志级别") }
@@ -254,7 +255,8 @@ enum ErrorWords {
   static var `unwitnessed`: Bilingual { ("The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:", "未读到最后一次启动后的 raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：") }
   static func `itself`(says: Bilingual) -> Bilingual { ("\(says.en), which is this standalone server itself", "\(says.zh)（即这台单机服务端自己）") }
   static var `missesItself`: Bilingual { ("It calls itself at the address that it had when it started, and meanwhile its clients miss changes of configurations. If the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise look for a proxy, a firewall or a VPN on this machine.", "它按启动时的地址访问自己，失败期间客户端收不到配置变更。若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址；否则请检查本机的代理、防火墙或 VPN。") }
-  static var `leadsItself`: Bilingual { ("A standalone server is its own leader, at the address that its raft data names. If the machine or container has another address now, give it the old one back (nacos.inetutils.ip-address), or stop it, move data/protocol/raft away and start it; it then loses its persistent instances and offline states. Otherwise see that it reaches its own port 7848.", "单机服务端以其 Raft 数据中记录的地址担任自己的 Leader。若机器或容器的地址已变，请恢复原地址（nacos.inetutils.ip-address），或停机后移走 data/protocol/raft 再启动，但会丢失持久化实例和下线状态。否则请确认它能访问自己的 7848 端口。") }
+  static var `leadsItself`: Bilingual { ("A standalone server is its own leader, at the address that its raft data names. If the machine or container has another address now, give it the old one back (nacos.inetutils.ip-address). Otherwise see that it reaches its own port 7848.", "单机服务端以其 Raft 数据中记录的地址担任自己的 Leader。若机器或容器的地址已变，请恢复原地址（nacos.inetutils.ip-address）。否则请确认它能访问自己的 7848 端口。") }
+  static var `addressGone`: Bilingual { ("If the old address is gone", "若无法恢复原地址") }
   static func `notStarted`(exception: some CustomStringConvertible) -> Bilingual { ("The program did not start: \(exception)", "程序启动失败：\(exception)") }
   static var `dayUnknown`: Bilingual { ("Its last line has no date, so this may be over: see when its file was last written. If not:", "该行没有日期，问题可能已经消失：请查看其文件的最后修改时间。否则：") }
   static var `untried`: Bilingual { ("No line shows whether it was mended. If it still fails:", "日志没有显示它是否已经修复。若仍然失败：") }
@@ -264,6 +266,17 @@ enum ErrorWords {
   static func `endedEarlier`(node: some CustomStringConvertible) -> Bilingual { ("The logs of \(node) end more than a day before the others, so this may be over. If not:", "\(node) 的日志比其他日志早结束一天以上，问题可能已经消失。否则：") }
   static func `mayBeOlder`(node: some CustomStringConvertible) -> Bilingual { ("The line has no date, and the last start in the logs worked. If \(node) still starts, there is nothing to do. If not:", "该行没有日期，而日志中的最后一次启动是成功的。若 \(node) 现在仍能启动，则无需处理。否则：") }
   static func `ownAddress`(node: some CustomStringConvertible) -> Bilingual { ("That is its own address: check that \(node) still has it, can resolve its own name and reaches that port. If the machine got a new address, restart \(node) and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.", "这是它自己的地址：请确认 \(node) 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 \(node) 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。") }
+}
+
+enum RiskWords {
+  static func `data`(step: Bilingual) -> Bilingual { ("Last resort, which loses data (back it up first): \(step.en)", "最后的办法（会丢失数据，请先备份）：\(step.zh)") }
+  static func `security`(step: Bilingual) -> Bilingual { ("Last resort, which weakens security: \(step.en)", "最后的办法（会降低安全性）：\(step.zh)") }
+  static func `derby`(condition: Bilingual) -> Bilingual { ("\(condition.en), reset the embedded database. The node loses all configurations, namespaces and users that no other node has, so export what you can. Then stop it, move data/derby-data away (keep it) and start it.", "\(condition.zh)，可重置内置数据库。其他节点上没有的配置、命名空间和用户会全部丢失，请尽量先导出。然后停止节点，移走 data/derby-data（请保留）后启动。") }
+  static var `raftLoss`: Bilingual { ("loses persistent instances and weights, and offline instances come back online", "会丢失持久化实例和权重，已下线的实例会重新上线") }
+  static var `raftReset`: Bilingual { ("Stop Nacos, move data/protocol/raft away and start it.", "停止 Nacos，移走 data/protocol/raft 后再启动。") }
+  static func `raftNode`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { ("\(condition.en), reset raft on that node. It gets its data back only from a healthy majority of other nodes; without one it \(loss.en). Never reset most nodes of a cluster: an embedded database loses its configurations. \(reset.en)", "\(condition.zh)，可重置该节点的 raft。只有多数其他节点正常时才能取回数据，否则\(loss.zh)。切勿重置集群的多数节点：内置数据库会丢失配置。\(reset.zh)") }
+  static func `raftAll`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { ("\(condition.en), reset raft on all nodes at once. That \(loss.en); a cluster with the embedded database also loses its configurations, so export them first. \(reset.en)", "\(condition.zh)，可同时重置所有节点的 raft。这\(loss.zh)；使用内置数据库的集群还会丢失配置，请先导出。\(reset.zh)") }
+  static func `raftStandalone`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { ("\(condition.en), a single server can reset raft. It \(loss.en). \(reset.en)", "\(condition.zh)，单机可重置 raft。这\(loss.zh)。\(reset.zh)") }
 }
 
 extension FailureText.Family {

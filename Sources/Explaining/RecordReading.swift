@@ -20,6 +20,8 @@ final class RecordReading {
   private var neighbours: PatternNeighbours?
   /// The log whose patterns knew the last line: of the next ones most are of the same.
   private var latest = LogKind.namingServer
+  /// The writer of the record that is being explained.
+  private var source = NacosEvidence.Source.excerpt
   private static let node = NodeID(1)
 
   init(_ plan: ExtractionPlan) {
@@ -166,6 +168,7 @@ final class RecordReading {
       layout: Layout(ofLine: piece.bytes.span), level: piece.record.level,
       stamp: piece.record.stamp, zoneMinutes: piece.record.zoneMinutes)
     var tried = log != .unknown ? log : hint
+    source = log.isOfServer ? .server : .excerpt
     var found = matches(piece, tried)
     if found.isEmpty, log == .unknown, tried != .unknown {
       tried = .unknown
@@ -282,13 +285,16 @@ final class RecordReading {
   }
 
   /// What a record says of why something failed; nil where no line of it does.
-  ///
-  /// `isOpen` says that no pattern explains it to the letter.
-  private func reason(of piece: Piece, isOpen: Bool = true) -> Explanation.Reading? {
+  private func reason(of piece: Piece, matching pattern: PatternDefinition? = nil) -> Explanation
+    .Reading?
+  {
+    let isOpen = pattern.map { $0.trouble == nil && $0.tellsFault } ?? true
     let lines = ByteRange(Int(piece.record.message.start), piece.bytes.count)
     let isTyped = isOpen && piece.record.stamp == Record.noStamp
     guard let reason = matcher.reason(in: lines, of: piece.bytes.span, isTyped: isTyped),
-      let fault = plan.patterns[reason].trouble
+      let fault = plan.patterns[reason].trouble,
+      NacosEvidence.supports(
+        fault, for: piece.record, matching: pattern, from: source, in: piece.bytes.span)
     else { return nil }
     let fields = fields(of: reason, piece)
     let told = Explanation.Told(fault: fault, fields: fields)
@@ -312,7 +318,7 @@ final class RecordReading {
     made.fault = (made.pattern.trouble ?? (isError ? made.pattern.fault : nil))
       .map { Explanation.Told(fault: $0, fields: made.fields) }
     made.reason =
-      reason(of: piece, isOpen: made.pattern.trouble == nil && made.pattern.tellsFault)?.fault
+      reason(of: piece, matching: made.pattern)?.fault
   }
 
   /// The events of a record, as the extractor makes them; what it absorbs as routine is made visible.

@@ -329,8 +329,8 @@ raft-no-leader:
       en: 'During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.'
       zh: '在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。'
     stored:
-      en: 'Raft stores its members in data/protocol/raft. If their addresses have changed (also on a standalone server), stop all nodes, move that folder away and start them. This deletes offline states, weights and persistent instances.'
-      zh: 'Raft 会把成员地址保存在 data/protocol/raft。若地址已改变（单机模式也一样），请停止所有节点，移走该目录后再启动：其中的下线状态、权重和持久化实例会随之丢失。'
+      en: 'Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.'
+      zh: 'Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。'
   says:
     # Most members say so.
     main:

@@ -198,6 +198,7 @@ LayoutWords:
 PatternWords:
   severity: {en: 'severity', zh: '严重程度'}
   condition: {en: 'condition', zh: '条件'}
+  risk: {en: 'risk', zh: '风险'}
   usedID:
     en: 'the id ''{id}'' is already used at {place}; choose another, or add ''override: true'''
     zh: 'id ''{id}'' 已在 {place} 使用；请换一个，或加上 ''override: true'''
@@ -317,8 +318,9 @@ ErrorWords:
     en: 'It calls itself at the address that it had when it started, and meanwhile its clients miss changes of configurations. If the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise look for a proxy, a firewall or a VPN on this machine.'
     zh: '它按启动时的地址访问自己，失败期间客户端收不到配置变更。若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址；否则请检查本机的代理、防火墙或 VPN。'
   leadsItself:
-    en: 'A standalone server is its own leader, at the address that its raft data names. If the machine or container has another address now, give it the old one back (nacos.inetutils.ip-address), or stop it, move data/protocol/raft away and start it; it then loses its persistent instances and offline states. Otherwise see that it reaches its own port 7848.'
-    zh: '单机服务端以其 Raft 数据中记录的地址担任自己的 Leader。若机器或容器的地址已变，请恢复原地址（nacos.inetutils.ip-address），或停机后移走 data/protocol/raft 再启动，但会丢失持久化实例和下线状态。否则请确认它能访问自己的 7848 端口。'
+    en: 'A standalone server is its own leader, at the address that its raft data names. If the machine or container has another address now, give it the old one back (nacos.inetutils.ip-address). Otherwise see that it reaches its own port 7848.'
+    zh: '单机服务端以其 Raft 数据中记录的地址担任自己的 Leader。若机器或容器的地址已变，请恢复原地址（nacos.inetutils.ip-address）。否则请确认它能访问自己的 7848 端口。'
+  addressGone: {en: 'If the old address is gone', zh: '若无法恢复原地址'}
   notStarted:
     en: 'The program did not start: {exception}'
     zh: '程序启动失败：{exception}'
@@ -347,6 +349,33 @@ ErrorWords:
   ownAddress:
     en: 'That is its own address: check that {node} still has it, can resolve its own name and reaches that port. If the machine got a new address, restart {node} and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.'
     zh: '这是它自己的地址：请确认 {node} 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 {node} 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。'
+
+# The `last-resort` of a pattern, by its risk. The warning precedes the action, because alerts cut long advice off.
+RiskWords:
+  data:
+    en: 'Last resort, which loses data (back it up first): {step.en}'
+    zh: '最后的办法（会丢失数据，请先备份）：{step.zh}'
+  security:
+    en: 'Last resort, which weakens security: {step.en}'
+    zh: '最后的办法（会降低安全性）：{step.zh}'
+  derby:
+    en: '{condition.en}, reset the embedded database. The node loses all configurations, namespaces and users that no other node has, so export what you can. Then stop it, move data/derby-data away (keep it) and start it.'
+    zh: '{condition.zh}，可重置内置数据库。其他节点上没有的配置、命名空间和用户会全部丢失，请尽量先导出。然后停止节点，移走 data/derby-data（请保留）后启动。'
+  raftLoss:
+    en: 'loses persistent instances and weights, and offline instances come back online'
+    zh: '会丢失持久化实例和权重，已下线的实例会重新上线'
+  raftReset:
+    en: 'Stop Nacos, move data/protocol/raft away and start it.'
+    zh: '停止 Nacos，移走 data/protocol/raft 后再启动。'
+  raftNode:
+    en: '{condition.en}, reset raft on that node. It gets its data back only from a healthy majority of other nodes; without one it {loss.en}. Never reset most nodes of a cluster: an embedded database loses its configurations. {reset.en}'
+    zh: '{condition.zh}，可重置该节点的 raft。只有多数其他节点正常时才能取回数据，否则{loss.zh}。切勿重置集群的多数节点：内置数据库会丢失配置。{reset.zh}'
+  raftAll:
+    en: '{condition.en}, reset raft on all nodes at once. That {loss.en}; a cluster with the embedded database also loses its configurations, so export them first. {reset.en}'
+    zh: '{condition.zh}，可同时重置所有节点的 raft。这{loss.zh}；使用内置数据库的集群还会丢失配置，请先导出。{reset.zh}'
+  raftStandalone:
+    en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
+    zh: '{condition.zh}，单机可重置 raft。这{loss.zh}。{reset.zh}'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension FailureText.Family:

@@ -14,6 +14,15 @@ extension World {
   /// Whether no node that was read belongs to a cluster.
   var isStandalone: Bool { allNodes.allSatisfy { standalone($0) != nil } }
 
+  /// Whether the logs come from several members of a cluster, or list several.
+  package var showsCluster: Bool {
+    let members = allNodes.count { node in
+      standalone(node) == nil
+        && LogKind.allCases.contains { $0.isOfServer && begin(of: $0, on: node) < .distantFuture }
+    }
+    return members > 1 || members == 1 && membership.mostMembers > 1
+  }
+
   /// `NodeState.restarts`, without a copy of the state.
   func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
 

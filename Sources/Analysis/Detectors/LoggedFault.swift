@@ -37,6 +37,8 @@ package struct LoggedFault: Sendable {
   var isOfItself = false
   /// Whether a standalone node wrote it, which is the only member that it has.
   var isAlone = false
+  /// Whether the logs show a cluster, so that advice for a single server does not apply.
+  package var isInCluster = false
   /// The peer that it or its reason names, as written; "" for none.
   var peer = ""
   /// What parts it from others that say no more than what the line says.
@@ -226,21 +228,22 @@ package struct LoggedFault: Sendable {
     var advice = isOfItself ? [ErrorWords.ownAddress(node: "{node}")] : []
     if missesItself { advice.append(ErrorWords.missesItself) }
     if isAlone, event == .raftNoLeader, !hasReason || reason?.excuses.contains(.disturbed) == true {
-      advice.append(ErrorWords.leadsItself)
+      let reset = LastResort(risk: .raftStandalone, text: Fault.Text(ErrorWords.addressGone))
+      advice.append(Self.joined([ErrorWords.leadsItself, reset.words]))
     }
     // A last resort knows less than a stack trace that says whose code failed.
     let isPlaced = isQuoted && places[LoggedFields.place] != nil
     if let reason,
       hasReason || !(isPlaced && isWrapper || isQuoted && isOfHistory && family != .other)
     {
-      advice.append(Self.named(reason.remedy))
+      advice.append(Self.named(remedy(of: reason)))
     }
     // Who knows why needs no general advice.
-    if !hasReason { advice.append(isQuoted ? general : trouble.remedy.both) }
+    if !hasReason { advice.append(isQuoted ? general : remedy(of: trouble).both) }
     // How the connection failed matters less than to which server.
     if isOfHistory, isOfConnection, reason?.severity != .critical, places["ip"] != nil || !hasReason
     {
-      advice = [trouble.remedy.both]
+      advice = [remedy(of: trouble).both]
     }
     if isOfClient, !isPasted, endOfStart != nil { advice = [ErrorWords.endedStart] }
     if let port = unusualPort, let first = advice.first,
@@ -255,6 +258,10 @@ package struct LoggedFault: Sendable {
     if let doubt { advice[0] = Self.joined([doubt, advice[0]]) }
     let fixed = [trouble, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }
+  }
+
+  private func remedy(of fault: Fault) -> Fault.Text {
+    fault.remedy(inCluster: isInCluster && !isAlone)
   }
 
   /// A remedy without its end, where that is for a Nacos server.

@@ -799,7 +799,7 @@ text: ("For {leaderlessMs} nothing could be written to {detail}. On 2.x and late
 advice: [
 ("Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.", "请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。"),
 ("On 3.2.4 and later raft also needs the same nacos.core.auth.server.identity.key and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 nacos.core.auth.server.identity.key 和 .value 一致。"),
-("Raft stores its members in data/protocol/raft. If their addresses have changed (also on a standalone server), stop all nodes, move that folder away and start them. This deletes offline states, weights and persistent instances.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变（单机模式也一样），请停止所有节点，移走该目录后再启动：其中的下线状态、权重和持久化实例会随之丢失。"),]),
+("Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。"),]),
 "alone": RuleWords(
 title: ("{affected} knew no leader of the raft group {detail}", "{affected} 不知道 Raft 组 {detail} 的 Leader"),
 text: ("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
@@ -810,7 +810,7 @@ title: ("{affected} could not join its raft groups: they had no leader", "{affec
 text: ("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
 advice: [
 ("Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
-("Raft stores its members in data/protocol/raft. If their addresses have changed (also on a standalone server), stop all nodes, move that folder away and start them. This deletes offline states, weights and persistent instances.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变（单机模式也一样），请停止所有节点，移走该目录后再启动：其中的下线状态、权重和持久化实例会随之丢失。"),]),
+("Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。"),]),
 "old": RuleWords(
 title: ("{affected} found no raft leader", "{affected} 找不到 Raft Leader"),
 text: ("There was no leader for {leaderlessMs}. During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.", "持续 {leaderlessMs}。在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。"),

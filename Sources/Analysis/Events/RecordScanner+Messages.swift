@@ -125,7 +125,15 @@ extension RecordScanner {
     let isOpen = isAsked && !isTrouble && Undated.isOrder(record.stamp)
     let isTyped = isOpen && (pattern < 0 || mayBeFault(record, pattern, in: buffer))
     var reason = matcher.reason(in: lines, of: buffer, isTyped: isTyped)
-    if let found = reason, !applies(found, to: record, in: buffer) { reason = nil }
+    if let candidate = reason, !applies(candidate, to: record, matching: pattern, in: buffer) {
+      reason = nil
+      // A pasted error is quoted even if it has no level and no word for a failure.
+      if isOpen, record.level == .none, !mayBeFault(record, pattern, in: buffer) {
+        found.work.append(ScannedBatch.Work(.stray, record: index, place: found.ranges.count))
+        found.ranges.append(record.message)
+        return
+      }
+    }
     if let reason {
       add(reason.rawValue, at: index, into: &found)
       capture(plan.entries[Int(reason.rawValue)], into: &found)
@@ -137,11 +145,15 @@ extension RecordScanner {
     }
   }
 
-  /// Whether what is said of a reason holds for whoever wrote the record; of a few pasted lines that may be a server.
-  private func applies(_ reason: PatternIndex, to record: Record, in buffer: Span<UInt8>) -> Bool {
-    kind != .client || isAsked || Undated.isOrder(record.stamp)
-      || plan.patterns[reason].trouble?.excuses.contains(.application) != true
-      || Scan.find("alibaba.nacos", in: buffer, range: record.bytes) != nil
+  /// Whether a reason holds for the program that wrote the record.
+  private func applies(
+    _ reason: PatternIndex, to record: Record, matching pattern: Int32 = -1, in buffer: Span<UInt8>
+  ) -> Bool {
+    guard let fault = plan.patterns[reason].trouble else { return true }
+    let isExcerpt = isAsked || !kind.isOfServer && Undated.isOrder(record.stamp)
+    return NacosEvidence.supports(
+      fault, for: record, matching: pattern < 0 ? nil : plan.patterns[PatternIndex(Int(pattern))],
+      from: isExcerpt ? .excerpt : kind == .client ? .application : .server, in: buffer)
   }
 
   /// Notes the first line from `start` on that says that something failed, if somebody asks about these very lines.
@@ -214,6 +226,7 @@ extension RecordScanner {
     // Spring writes only the time while a start fails before logging is set up; what logback says of itself is no such failure.
     let isStatus = isTimed && Scan.hasPrefix(" |-", in: buffer, from: Int(record.bytes.start) + 12)
     if !isStatus, let reason = matcher.reason(in: ByteRange(start, end), of: buffer),
+      applies(reason, to: record, in: buffer),
       !isTimed || plan.patterns[reason].trouble?.severity == .critical
     {
       add(reason.rawValue, at: index, into: &found)

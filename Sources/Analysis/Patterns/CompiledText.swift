@@ -121,6 +121,15 @@ struct CompiledText {
     if bytes.count != count.magnitude { isBroken = true }
   }
 
+  /// An optional value, as a list of at most one.
+  mutating func pass<Value>(
+    optional: inout Value?, of blank: Value, _ value: (inout CompiledText, inout Value) -> Void
+  ) {
+    var list = optional.map { [$0] } ?? []
+    pass(&list, of: blank, value)
+    optional = list.first
+  }
+
   /// A list, behind the number of its elements.
   mutating func pass<Element>(
     _ list: inout [Element], of blank: Element,

@@ -23,6 +23,10 @@ package struct Fault: Equatable, Sendable {
     case offered
     /// The reason stands in the log of an application, outside its Nacos client: what is said of servers does not hold there.
     case application
+    /// Any program may write this reason, and nothing shows that Nacos did.
+    case unattributed
+    /// The reason is a reply of Nacos in everyday words, but here another program throws or logs it.
+    case thrown
   }
 
   /// A text in both languages.
@@ -35,6 +39,9 @@ package struct Fault: Equatable, Sendable {
     var title = Text()
     var cause = Text()
     var remedy = Text()
+    /// Replaces `remedy` when the logs show a cluster.
+    var clusterRemedy: Text?
+    var lastResort: LastResort?
   }
 
   /// Versions that write the line though nothing is wrong, and what it means there: a notice.
@@ -47,7 +54,7 @@ package struct Fault: Equatable, Sendable {
   var words = Words()
   package var title: Text { words.title }
   package var cause: Text { words.cause }
-  package var remedy: Text { words.remedy }
+  package var remedy: Text { remedy(inCluster: false) }
   /// Lines from which on it counts.
   package var count = 1
   /// Seconds from the first line to the last from which on it counts.
@@ -90,6 +97,15 @@ package struct Fault: Equatable, Sendable {
     return fault
   }
 
+  /// The harmless steps, then the last resort; `inCluster` leaves out advice for a single server.
+  func remedy(inCluster: Bool) -> Text {
+    let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
+    guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {
+      return steps
+    }
+    return Text(en: steps.en + " " + last.words.en, zh: steps.zh + last.words.zh)
+  }
+
   /// What it is where the node runs `version`; "" where none is known.
   package func written(by version: String) -> Fault {
     let version = version.hasPrefix("v") ? String(version.dropFirst()) : version
@@ -128,19 +144,27 @@ package struct Fault: Equatable, Sendable {
 }
 
 extension Fault.Words {
-  fileprivate var texts: [Fault.Text] { [title, cause, remedy] }
+  fileprivate var texts: [Fault.Text] {
+    [title, cause, remedy, clusterRemedy ?? .init(), lastResort?.text ?? .init()]
+  }
 
   fileprivate mutating func pass(through text: inout CompiledText) {
-    for part in [\Self.title, \.cause, \.remedy] {
-      text.pass(&self[keyPath: part].en)
-      text.pass(&self[keyPath: part].zh)
-    }
+    text.pass(optional: &clusterRemedy, of: Fault.Text()) { $1.pass(through: &$0) }
+    text.pass(optional: &lastResort, of: LastResort()) { $1.pass(through: &$0) }
+    title.pass(through: &text)
+    cause.pass(through: &text)
+    remedy.pass(through: &text)
   }
 }
 
 extension Fault.Text {
   init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
   var both: Bilingual { (en, zh) }
+
+  mutating func pass(through text: inout CompiledText) {
+    text.pass(&en)
+    text.pass(&zh)
+  }
 
   /// What stands in braces in it.
   var places: [String] {

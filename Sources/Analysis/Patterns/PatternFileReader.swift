@@ -129,8 +129,10 @@ extension PatternFileReader {
       && text.utf8.allSatisfy { $0.isKeySign && $0 != UInt8(ascii: "_") }
   }
 
-  func text(inBothLanguages node: YamlNode) throws(YamlFileError) -> Fault.Text {
-    try file.check(keysOf: node, ["en", "zh"])
+  func text(inBothLanguages node: YamlNode, otherKeys: [String] = []) throws(YamlFileError)
+    -> Fault.Text
+  {
+    try file.check(keysOf: node, ["en", "zh"] + otherKeys)
     return Fault.Text(
       en: try file.text(file.value("en", in: node)), zh: try file.text(file.value("zh", in: node)))
   }
@@ -186,7 +188,7 @@ extension PatternFileReader {
 extension PatternFileReader {
   private static let troubleKeys = [
     "severity", "after", "about", "unless", "lasting", "wraps", "title", "cause", "remedy",
-    "follows", "until", "mistaken", "fixed", "see",
+    "follows", "until", "mistaken", "fixed", "see", "in-cluster", "last-resort",
   ]
 
   /// The fault of a pattern that captures these fields.
@@ -197,6 +199,15 @@ extension PatternFileReader {
     var fault = Fault()
     fault.severity = Fault.Severity.allCases.first { "\($0)" == severity } ?? .warning
     fault.words = try words(node, naming: fields)
+    if node["in-cluster"] != nil {
+      fault.words.clusterRemedy = try text("in-cluster", in: node, naming: fields)
+    }
+    if let last = node["last-resort"] {
+      let text = try text("last-resort", in: node, naming: fields, otherKeys: ["risk"])
+      let risks = LastResort.Risk.allCases.map(\.rawValue)
+      let risk = try name(file.value("risk", in: last), of: risks, PatternWords.risk)
+      fault.words.lastResort = LastResort(risk: .init(rawValue: risk) ?? .data, text: text)
+    }
     if let after = node["after"] {
       try file.check(keysOf: after, ["count", "seconds"])
       if let count = after["count"] { fault.count = try small(count) }
@@ -242,10 +253,10 @@ extension PatternFileReader {
 
   /// A text in both languages, in whose braces stand only these names and `node`.
   private func text(
-    _ key: String, in node: YamlNode, naming fields: [String]
+    _ key: String, in node: YamlNode, naming fields: [String], otherKeys: [String] = []
   ) throws(YamlFileError) -> Fault.Text {
     let value = try file.value(key, in: node)
-    let text = try text(inBothLanguages: value)
+    let text = try text(inBothLanguages: value, otherKeys: otherKeys)
     for place in text.places { try check(field: place, of: fields + ["node"], at: value) }
     return text
   }

@@ -1,6 +1,6 @@
 extension PatternSet {
   /// The version of the layout of `compiledText`.
-  private static var layout: Int { 5 }
+  private static var layout: Int { 6 }
 
   /// Everything that matching needs, as text that `init(compiledText:hash:)` reads in a twentieth of the time that the
   /// files take; class, versions, samples and places in the files are left out.

@@ -1625,7 +1625,8 @@ patterns:
       lasting: true
       title: {en: 'the address of {node} changed: its raft groups know {name}, and it now calls itself {address}', zh: '{node} 的地址变了：raft 组中记录的是 {name}，而它现在自称 {address}'}
       cause: {en: 'With the new address the node cannot vote, so there is no leader. Nobody can take an instance offline or online, or change its weight; ephemeral instances still register.', zh: '因此它不能投票，也就没有 leader：无法对实例上下线或修改权重；临时实例仍可注册。'}
-      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000). On a single server you can also stop it, move data/protocol away and start it, but it then loses persistent instances and offline states.', zh: '修复之前 raft 选不出 leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 raft 端口 + 1000）。单机模式也可以停止后移走 data/protocol 再启动，但会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000).', zh: '修复之前 raft 选不出 leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 raft 端口 + 1000）。'}
+      last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
@@ -4418,6 +4419,7 @@ patterns:
       title: {en: '{node} cannot read its cluster.conf', zh: '{node} 无法读取 cluster.conf'}
       cause: {en: 'The file is missing, or has a line that is not an address, so the node has no members but itself. It says: {name}', zh: '文件不存在，或某一行不是有效地址，因此该节点除自己外没有其他成员。日志原文：{name}'}
       remedy: {en: 'List all nodes in conf/cluster.conf, one HOST:8848 per line and nothing else. Use the same file on each node. To run a single server start it with -m standalone.', zh: '在 conf/cluster.conf 中每行写一个 HOST:8848，列出所有节点，各节点保持一致。单机运行请以 -m standalone 启动。'}
+      in-cluster: {en: 'List all nodes in conf/cluster.conf, one HOST:8848 per line and nothing else. Use the same file on each node.', zh: '在 conf/cluster.conf 中每行写一个 HOST:8848，列出所有节点，各节点保持一致。'}
     source: {class: 'FileConfigMemberLookup', versions: '>=1.3.0'}
     samples:
       - line: 'nacos-XXXX [serverlist] failed to get serverlist from disk!, error : The IPv4 address("10.0.0.1.8848") is incorrect.'
@@ -5547,7 +5549,8 @@ patterns:
       severity: critical
       title: {en: '{node} does not start: configurations of the public namespace exist twice', zh: '{node} 无法启动：public 命名空间的配置存在两份'}
       cause: {en: 'Up to 2.x the public namespace had no id in the database. Since 3.0 its id is public. Configurations with the same name exist under both ids with different content, and Nacos does not choose between them.', zh: '2.x 及以前 public 命名空间在数据库中的 ID 为空，3.0 起为 public。两处有同名但内容不同的配置，Nacos 不会自行取舍。'}
-      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. Delete the one that is out of date, then start {node} again. Or set nacos.config.namespace.compatible.mode=false: then only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录，删除过期的一条后重新启动 {node}。也可设置 nacos.config.namespace.compatible.mode=false，此时只使用 public 下的配置。'}
+      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. With nacos.config.namespace.compatible.mode=false only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录。设置 nacos.config.namespace.compatible.mode=false 后只使用 public 下的配置。'}
+      last-resort: {risk: data, en: 'delete the row that is out of date, and start {node} again.', zh: '删除过期的一条后重新启动 {node}。'}
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
     samples:
       - line: '[migrate] config_info conflict count=2'
@@ -7109,7 +7112,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot reach {peer}', zh: '{node} 无法访问 {peer}'}
       cause: {en: 'A request to it failed: it is down, overloaded, or cut off.', zh: '发往它的请求失败：它未运行、过载或网络不通。'}
-      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848/nacos/v1/console/health/readiness', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848/nacos/v1/console/health/readiness'}
+      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
     source: {class: 'HttpClient', versions: 'all'}
     samples:
       - line: 'Exception while request: http://10.77.0.3:8848/nacos/v1/ns/instance, caused: {}'
@@ -7805,6 +7808,7 @@ patterns:
       title: {en: '{node} is not in its own member list: it now calls itself {peer}', zh: '{node} 不在自己的成员列表中：它现在的地址是 {peer}'}
       cause: {en: 'The machine got another address while Nacos ran, or the address that it announces is not in cluster.conf: it belongs to another network card, or the entry is written differently.', zh: 'Nacos 运行期间机器地址变了，或它通告的地址不在 cluster.conf 中：该地址属于另一块网卡，或写法不同。'}
       remedy: {en: 'A single server only needs a restart; a fixed address in nacos.inetutils.ip-address keeps this from happening again. In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '单机模式重启即可；用 nacos.inetutils.ip-address 固定地址可避免再次发生。集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
+      in-cluster: {en: 'In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
     source: {class: 'ServerListManager', versions: '<=2.1.2'}
     samples:
       - line: 'local ip is not in serverlist, ip: 10.0.0.2:8848, serverlist: [10.0.0.1:8848, 10.0.0.2:8848]'
@@ -8202,6 +8206,7 @@ patterns:
       title: {en: '{node} has no other member: its list is empty', zh: '{node} 没有其他成员：成员列表为空'}
       cause: {en: 'It runs in cluster mode and cluster.conf, or the variable that fills it, lists no other node. It does not receive instances from other nodes or send them any.', zh: '它以集群模式运行，但 cluster.conf（或填充它的环境变量）没有列出其他成员。它既不会从其他节点获得实例，也不会同步给其他节点。'}
       remedy: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), or start a single server with -m standalone.', zh: '在每个节点的 conf/cluster.conf 中列出所有成员（容器中为 NACOS_SERVERS），或以 -m standalone 启动单机。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'DistroLoadDataTask', versions: '>=1.4.0'}
     samples:
       - line: '[DISTRO-INIT] waiting server list init...'
@@ -8256,6 +8261,7 @@ patterns:
       title: {en: '{node} still has no copy of the registered instances', zh: '{node} 仍未加载已注册实例'}
       cause: {en: 'It started without the data of its peers and answers clients with incomplete lists.', zh: '它启动后没有得到对端数据，返回给客户端的列表不完整。'}
       remedy: {en: 'Check that a peer runs and is reachable at its ports 8848 and 9849. A single server without peers can be started with -m standalone.', zh: '确认有对端在运行且其 8848 与 9849 端口可达。没有对端的单机可以 -m standalone 启动。'}
+      in-cluster: {en: 'Check that a peer runs and is reachable at its ports 8848 and 9849.', zh: '确认有对端在运行且其 8848 与 9849 端口可达。'}
     source: {class: 'DistroVerifyTimedTask', versions: '>=2.0.0'}
     samples:
       - line: 'data storage DistroDataStorageImpl has not finished initial step, do not send verify data'
@@ -8421,7 +8427,8 @@ patterns:
       follows: [alipay-jraft.not-a-member]
       title: {en: '{node} cannot join a raft group', zh: '{node} 无法加入 raft 组'}
       cause: {en: 'The group has no leader, or this node is not a member of it. The node tries again every second. Until it joins, it cannot change the offline state, weight or metadata of an instance.', zh: '该节点每秒重试。在该组没有 leader 或本节点未加入期间，无法经本节点修改实例的上下线状态、权重或元数据。'}
-      remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all. If members moved to new addresses, stop all nodes, move data/protocol/raft away on each, and start them. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。若成员地址已变更：停止所有节点，移走各自的 data/protocol/raft，再启动。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'Failed to join the cluster, retry...'
@@ -8441,7 +8448,9 @@ patterns:
       follows: [alipay-jraft.not-a-member]
       title: {en: '{node} knows no leader of the raft group {raftGroup}', zh: '{node} 不知道 raft 组 {raftGroup} 的 leader'}
       cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, this node cannot change the offline state, weight or metadata of an instance, or register a persistent instance.', zh: '该组成员没有选出 leader，或本节点无法访问它们。期间无法经本节点修改实例的上下线状态、权重、元数据，也不能注册永久实例。'}
-      remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone. If its address changed, stop it, move data/protocol/raft away and start it; it loses its persistent instances and offline states.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动；若其地址已变更，请停止服务，移走 data/protocol/raft 后再启动（会丢失持久化实例和下线状态）。'}
+      remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动。'}
+      in-cluster: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'Fail to refresh route configuration for group : nacos_config, status is : Status[UNKNOWN<-1>: Fail to get leader of group nacos_config]'
@@ -8485,7 +8494,8 @@ patterns:
       about: raftGroup
       title: {en: 'a raft group of {node} is dead until the node is restarted', zh: '{node} 的一个 raft 组已失效，需重启该节点'}
       cause: {en: 'This node could not apply an entry that the group had agreed on. From then on this node gets no offline state, weight or metadata of that group: its instance lists differ from those of its peers.', zh: '该组已提交的一条日志在本节点应用失败。此后该组的上下线状态、权重、元数据不再到达本节点，它显示的实例会与其他节点不同。'}
-      remedy: {en: 'Restart this node. If it fails again and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it loads a copy from the leader. A single server would lose its persistent instances and offline states that way.', zh: '重启该节点。若再次失败且多数其他节点正常，停止它，移走 data/protocol/raft 后启动：它会从 leader 加载副本。单机这样做会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Restart this node.', zh: '重启该节点。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'NacosStateMachine', versions: '>=1.3.0'}
     samples:
       - line: 'processor : com.alibaba.nacos.naming.core.v2.metadata.InstanceMetadataProcessor@1b2c3d, stateMachine meet critical error: {}.'
@@ -9137,6 +9147,7 @@ patterns:
       title: {en: 'the client could not read an answer of the server', zh: '客户端无法解析服务端的应答'}
       cause: {en: 'The answer came, but a class to read it failed. In a native image the class was not declared at build time. Otherwise two versions of protobuf or of the Nacos client are in the application.', zh: '应答已收到，但解析所需的类出错。native image 中是构建时未声明该类；其他情况多为应用中存在两个版本的 protobuf 或 nacos-client。'}
       remedy: {en: 'Read the "Caused by:" below. Check with "mvn dependency:tree" that there is one nacos-client. For a native image take a client of 2.4 or later.', zh: '查看下面的 Caused by。用 mvn dependency:tree 确认只有一个 nacos-client。native image 请使用 2.4 及以后版本的客户端。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/3656
     source: {class: 'ClientCalls', versions: '>=2.0'}
     samples:
@@ -9276,7 +9287,8 @@ patterns:
       severity: critical
       title: {en: 'SQL Server and its driver do not agree on encryption', zh: 'SQL Server 与驱动的加密设置不一致'}
       cause: {en: 'The database has a certificate that nobody signed, or supports only old TLS versions, which Java has switched off.', zh: '数据库使用自签名证书，或只支持已被 Java 禁用的旧版 TLS。'}
-      remedy: {en: 'Add encrypt=true;trustServerCertificate=true to the database address (encrypt=false where that is allowed) and restart.', zh: '在数据库连接串中加上 encrypt=true;trustServerCertificate=true（允许时也可用 encrypt=false），然后重启。'}
+      remedy: {en: 'Import the certificate of the database into the trust store of Java (keytool -importcert -cacerts -file FILE) and restart.', zh: '把数据库的证书导入 Java 信任库（keytool -importcert -cacerts -file 文件），然后重启。'}
+      last-resort: {risk: security, en: 'add encrypt=true;trustServerCertificate=true to the database address, which accepts any certificate.', zh: '在连接串中加上 encrypt=true;trustServerCertificate=true，此后任何证书都会被接受。'}
     source: {class: 'SQL Server', versions: 'all'}
     samples:
       - line: 'com.microsoft.sqlserver.jdbc.SQLServerException: The driver could not establish a secure connection to SQL Server by using Secure Sockets Layer (SSL) encryption. Error: "PKIX path building failed"'
@@ -9591,6 +9603,7 @@ patterns:
       title: {en: 'the Python program calls asynchronous code outside a task of asyncio', zh: 'Python 程序在 asyncio 任务之外调用了异步代码'}
       cause: {en: 'The Nacos client then gives up before it connects. Often nest_asyncio or gevent changed the event loop, or a function of the client runs in a thread without its own loop.', zh: 'Nacos 客户端因此在建立连接之前就放弃了。常见原因是 nest_asyncio 或 gevent 改变了事件循环，或在没有自己事件循环的线程中调用了客户端。'}
       remedy: {en: 'Create and use the client in one function that asyncio.run(main()) starts, and take nest_asyncio.apply() out. From other threads call asyncio.run_coroutine_threadsafe(..., loop).', zh: '在由 asyncio.run(main()) 启动的同一个函数中创建并使用客户端，去掉 nest_asyncio.apply()。其他线程通过 asyncio.run_coroutine_threadsafe(..., loop) 调用。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/316
     source: {class: 'nacos-sdk-python', versions: '>=2.0'}
     samples:
@@ -9669,7 +9682,8 @@ patterns:
       severity: warning
       title: {en: 'the raft log of this r-nacos node does not match the leader''s log', zh: '该 r-nacos 节点的 raft 日志与 leader 不一致'}
       cause: {en: 'The directory nacos_db came from a backup or from another node, or the node was away for long.', zh: 'nacos_db 目录来自备份或其他节点，或该节点离线过久。'}
-      remedy: {en: 'Compare last_log_index and membership_config of all nodes: curl http://NODE:8848/nacos/v1/raft/metrics. If most agree, stop this node, move its nacos_db away, start it and let it join: curl -X POST http://LEADER:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[ID,"NODE:9848"]''. Export the configurations first.', zh: '对比各节点的 last_log_index 和 membership_config：curl http://节点:8848/nacos/v1/raft/metrics。若多数一致，停止该节点，移走 nacos_db 后启动，再让它加入：curl -X POST http://主节点:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[节点号,"节点:9848"]''。请先导出配置。'}
+      remedy: {en: 'Compare last_log_index and membership_config of all nodes: curl http://NODE:8848/nacos/v1/raft/metrics.', zh: '对比各节点的 last_log_index 和 membership_config：curl http://节点:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'if most agree, stop this node, move its nacos_db away, start it and let it join: curl -X POST http://LEADER:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[ID,"NODE:9848"]''. Export the configurations first.', zh: '若多数一致，停止该节点，移走 nacos_db 后启动，再让它加入：curl -X POST http://主节点:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[节点号,"节点:9848"]''。请先导出配置。'}
       see: https://github.com/nacos-group/r-nacos/issues/322
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -9778,6 +9792,7 @@ patterns:
       title: {en: 'Python code calls update() with too many arguments, as a bug in nacos-sdk-python 0.1.9 does', zh: 'Python 代码调用 update() 时参数过多，nacos-sdk-python 0.1.9 有此缺陷'}
       cause: {en: 'That version builds its headers wrongly. Configurations then come from the old copy in nacos-data/snapshot, if there is one.', zh: '该版本构造请求头的方式有误。之后的配置只能来自 nacos-data/snapshot 中的旧副本（如果有）。'}
       remedy: {en: 'If the last frame is in nacos/client.py, run: pip install "nacos-sdk-python>=0.1.12,<1". Otherwise correct the call that the last frame names.', zh: '若最后一帧在 nacos/client.py，请执行 pip install "nacos-sdk-python>=0.1.12,<1"。否则请修正最后一帧指出的调用。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/122
     source: {class: 'nacos-sdk-python', versions: '0.1.9'}
     samples:
@@ -9841,7 +9856,7 @@ patterns:
       severity: critical
       title: {en: 'the list of actuator endpoints in the configuration has a wrong character', zh: '配置中的 actuator 端点列表含有非法字符'}
       cause: {en: 'management.endpoints.web.exposure.include or exclude takes names such as health, separated by commas, or "*" alone. Quotes, brackets and spaces inside are read as part of a name.', zh: 'management.endpoints.web.exposure.include 或 exclude 只接受以逗号分隔的端点名（如 health），或单独的 "*"。其中的引号、括号和空格会被当作名称的一部分。'}
-      remedy: {en: 'In YAML write include: "*" with quotes, in properties include=* without. Read all configurations that the application takes from Nacos, the shared ones too.', zh: 'YAML 中写 include: "*"（带引号），properties 中写 include=*（不带引号）。检查应用从 Nacos 读取的所有配置，包括共享配置。'}
+      remedy: {en: 'List the endpoints that you need, without quotes: include=health,info. Read all configurations that the application takes from Nacos, the shared ones too.', zh: '列出所需的端点，不要加引号：include=health,info。检查应用从 Nacos 读取的所有配置，包括共享配置。'}
       see: https://blog.gitcode.com/0720010170b55e0e02140a7f8a0b4146.html
     source: {class: 'Spring Boot', versions: '>=2.0'}
     samples:
@@ -10010,7 +10025,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the raft group {name} of Nacos has no leader, so nothing can be taken offline or changed', zh: 'Nacos 的 raft 组 {name} 没有 leader，无法执行下线或修改'}
       cause: {en: 'During a start the election may simply not be over. Later on, in a cluster, most nodes are down or do not reach port 7848. On a single server its address has usually changed (another network, a new container), and raft still waits for the old one.', zh: '启动期间可能只是选主尚未完成。若持续出现，集群中多为多数节点未运行或 7848 端口不通；单机多为 IP 变化（换了网络、重建了容器），而 raft 仍在等待旧地址。'}
-      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Then look for old addresses in logs/alipay-jraft.log. Only if there are some: stop the server (in a cluster all nodes), move data/protocol away, set nacos.inetutils.ip-address to a fixed address and start again. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。再查看 logs/alipay-jraft.log 中是否有旧地址。仅当有旧地址时：停止服务（集群为所有节点），移走 data/protocol，把 nacos.inetutils.ip-address 设为固定地址后启动。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Give each node a fixed address with nacos.inetutils.ip-address.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。用 nacos.inetutils.ip-address 固定各节点的地址。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/JavaLionLi/plus-doc
     source: {class: 'JRaftServer', versions: '>=1.4.0'}
     samples:
@@ -10051,6 +10067,7 @@ patterns:
       title: {en: 'a form was sent to a port that does not take forms, such as the gRPC port of Nacos', zh: '表单被发往不接受表单的端口，例如 Nacos 的 gRPC 端口'}
       cause: {en: 'Port 9848 speaks gRPC and does not accept forms. A proxy sends everything there, or the address of the server has that port. The password is not the problem.', zh: '9848 端口只支持 gRPC，不接受表单。可能是代理把所有请求都转到该端口，或服务端地址写成了该端口。与密码无关。'}
       remedy: {en: 'If it is the login of a Nacos client, write the address with port 8848; let a proxy forward /nacos/ to 8848, and its own port + 1000 as plain TCP to 9848. If it is a request to your application, send JSON with Content-Type: application/json.', zh: '若是 Nacos 客户端的登录请求，地址应使用 8848 端口；代理应把 /nacos/ 转发到 8848，把自身端口 + 1000 以 TCP 转发到 9848。若是发往应用的请求，请以 Content-Type: application/json 发送 JSON。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-csharp/issues/339
     source: {class: 'GrpcServer', versions: '>=2.0.0'}
     samples:
@@ -10148,6 +10165,7 @@ patterns:
       title: {en: 'this Nacos has no library for the processor of a new Mac (M1 and later)', zh: '该版本 Nacos 没有适用于新款 Mac 处理器（M1 及以后）的库'}
       cause: {en: 'The library that stores the raft log (RocksDB) is made for Intel in versions before 2.2.1.', zh: '2.2.1 以前的版本中，保存 raft 日志的库（RocksDB）只支持 Intel 处理器。'}
       remedy: {en: 'Use Nacos 2.2.1 or later. To keep the old version, start it with a Java for Intel (x64): macOS runs it through Rosetta. "java -XshowSettings:properties -version" shows os.arch.', zh: '使用 Nacos 2.2.1 及以后版本。若需保留旧版本，请用 Intel（x64）版 Java 启动，macOS 会通过 Rosetta 运行。用 java -XshowSettings:properties -version 查看 os.arch。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/7152
     source: {class: 'RocksDB', versions: '1.3.0–2.2.0'}
     samples:
@@ -10242,6 +10260,7 @@ patterns:
       title: {en: 'a Nacos 1.x cluster could not save a change, usually because it has no leader', zh: 'Nacos 1.x 集群未能保存变更，通常是没有 leader'}
       cause: {en: 'Most of its nodes do not run, or they do not reach each other at port 8848.', zh: '多数节点未运行，或节点间无法访问 8848 端口。'}
       remedy: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all. A single server needs "-m standalone".', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。单机请用 -m standalone 启动。'}
+      in-cluster: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all.', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。'}
       see: https://github.com/alibaba/nacos/issues/181
     source: {class: 'RaftCore, RaftPeerSet', versions: '1.x'}
     samples:
@@ -10270,7 +10289,8 @@ patterns:
       severity: critical
       title: {en: 'a file in data/naming is empty or damaged, so Nacos does not start', zh: 'data/naming 中的文件为空或损坏，Nacos 无法启动'}
       cause: {en: 'Nacos 1.x keeps its persistent data there. A hard stop or a full disk leaves half a file behind.', zh: 'Nacos 1.x 将持久化数据保存在该目录，异常断电或磁盘写满会留下不完整的文件。'}
-      remedy: {en: 'See "df -h". Find empty files: find data/naming -type f -size 0. Move them away and start Nacos. If it still fails and other nodes are healthy, move the whole data/naming of this node away: it gets the data from the leader.', zh: '先用 df -h 检查磁盘。用 find data/naming -type f -size 0 找出空文件，移走后启动。若仍失败且其他节点正常，移走本节点整个 data/naming，它会从 leader 获取数据。'}
+      remedy: {en: 'See "df -h". Find empty files: find data/naming -type f -size 0. Move them away and start Nacos.', zh: '先用 df -h 检查磁盘。用 find data/naming -type f -size 0 找出空文件，移走后启动。'}
+      last-resort: {risk: data, en: 'if it still fails and other nodes are healthy, move the whole data/naming of this node away: it gets the data from the leader.', zh: '若仍失败且其他节点正常，移走本节点整个 data/naming，它会从 leader 获取数据。'}
     source: {class: 'RaftStore', versions: '1.x'}
     samples:
       - line: 'Error creating bean with name ''raftCore'': Invocation of init method failed; nested exception is com.alibaba.fastjson.JSONException: syntax error, expect {, actual error, pos 0, fastjson-version 1.2.47'
@@ -10282,7 +10302,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos failed while it updated the instances of a service, usually because one has no port', zh: 'Nacos 更新服务的实例时出错，通常是某个实例没有端口'}
       cause: {en: 'Nacos 1.x fails on a service in which one host is registered both with port 0 and with a real port.', zh: '同一主机既以端口 0 又以真实端口注册时，Nacos 1.x 处理该服务会失败。'}
-      remedy: {en: 'The line above names the service. Delete it in the console; its applications register again within seconds. Give the application that registers port 0 its real port (spring.cloud.nacos.discovery.port).', zh: '上一行给出了服务名。在控制台删除该服务，应用会在数秒内重新注册。为以端口 0 注册的应用设置真实端口（spring.cloud.nacos.discovery.port）。'}
+      remedy: {en: 'Give the application that registers port 0 its real port (spring.cloud.nacos.discovery.port).', zh: '为以端口 0 注册的应用设置真实端口（spring.cloud.nacos.discovery.port）。'}
+      last-resort: {risk: data, en: 'delete the service that the line above names. Its applications register again, but its settings and offline states are gone.', zh: '在控制台删除上一行给出的服务。应用会重新注册，但服务的设置和下线状态会丢失。'}
       see: https://github.com/alibaba/nacos/issues/3888
     source: {class: 'Cluster', versions: '1.x'}
     samples:
@@ -10347,6 +10368,7 @@ patterns:
       title: {en: 'the node that was asked could not process the request, and does not say why', zh: '被访问的节点处理请求时出错，且没有返回原因'}
       cause: {en: 'A node handles some services itself and forwards the rest to other nodes. One of these two steps failed.', zh: '节点自行处理一部分服务，其余转交其他节点，其中某一步失败。'}
       remedy: {en: 'Read logs/naming-server.log and logs/nacos.log of that node at the same time. All nodes need the same version and the same conf/cluster.conf. With 1.2.0 update to 1.2.1 or later.', zh: '查看该节点同一时刻的 logs/naming-server.log 和 logs/nacos.log。所有节点的版本和 conf/cluster.conf 必须一致。1.2.0 请升级到 1.2.1 及以后版本。'}
+      unless: [thrown]
       see: https://github.com/alibaba/nacos/issues/2452
     source: {class: 'DistroFilter', versions: 'all'}
     samples:
@@ -10360,6 +10382,7 @@ patterns:
       title: {en: 'a request to Nacos lacks the parameter {name}', zh: '发往 Nacos 的请求缺少参数 {name}'}
       cause: {en: 'The caller does not send it. This happens with a third-party client, a very different client version, or a JSON body where Nacos expects a form.', zh: '调用方没有发送该参数。常见于其他厂商或版本差异很大的客户端，或把表单参数放进了 JSON 请求体。'}
       remedy: {en: 'With curl, send it in the URL or as a form: -d "{name}=…". With a client, use the version that the server recommends; for a hosted service (EDAS, MSE) see its manual.', zh: '用 curl 时放在地址中或以表单发送：-d "{name}=…"。使用客户端时采用与服务端匹配的版本；托管服务（EDAS、MSE）以其手册为准。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/1860
     source: {class: 'WebUtils', versions: 'all'}
     samples:
@@ -10395,6 +10418,7 @@ patterns:
       title: {en: 'the protobuf compiler refused a file, so the build of Nacos stops', zh: 'protobuf 编译器拒绝了文件，Nacos 编译中止'}
       cause: {en: 'The lines with "PROTOC FAILED" name the file. On Windows mostly the path is too long or has special characters. Otherwise target/ has files left from another version.', zh: 'PROTOC FAILED 所在行给出了文件名。Windows 上多因路径过长或含非英文字符，否则是 target/ 中残留了其他版本的文件。'}
       remedy: {en: 'Move the source code to a short path such as D:\nacos. In its top directory run: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U.', zh: '把源码移到较短的路径，例如 D:\nacos，并在根目录执行 mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12461
     source: {class: 'protobuf-maven-plugin', versions: 'all'}
     samples:
@@ -10407,7 +10431,8 @@ patterns:
       severity: critical
       title: {en: 'HTTPS is switched on, and no keystore is named, so the program does not start', zh: '已启用 HTTPS，但没有指定密钥库，程序无法启动'}
       cause: {en: 'The setting server.ssl.key-store is missing or misspelt; there is no server.ssl.key-store-file.', zh: '缺少 server.ssl.key-store 配置或名称写错；不存在 server.ssl.key-store-file。'}
-      remedy: {en: 'Set server.ssl.key-store=file:/PATH/nacos.jks, server.ssl.key-store-type (JKS or PKCS12) and server.ssl.key-store-password. To go without HTTPS set server.ssl.enabled=false.', zh: '设置 server.ssl.key-store=file:/路径/nacos.jks、server.ssl.key-store-type（JKS 或 PKCS12）和 server.ssl.key-store-password。不用 HTTPS 时设 server.ssl.enabled=false。'}
+      remedy: {en: 'Set server.ssl.key-store=file:/PATH/nacos.jks, server.ssl.key-store-type (JKS or PKCS12) and server.ssl.key-store-password.', zh: '设置 server.ssl.key-store=file:/路径/nacos.jks、server.ssl.key-store-type（JKS 或 PKCS12）和 server.ssl.key-store-password。'}
+      last-resort: {risk: security, en: 'to go without HTTPS set server.ssl.enabled=false.', zh: '不用 HTTPS 时设 server.ssl.enabled=false。'}
       see: https://github.com/alibaba/nacos/issues/12528
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -10458,7 +10483,9 @@ patterns:
       severity: warning
       title: {en: 'a configuration is longer than the 32,700 characters that this embedded database accepts', zh: '配置超过该内嵌数据库允许的 32700 个字符'}
       cause: {en: 'data/derby-data was made by Nacos 0.x. A database made by 1.0.0 or later has no such limit.', zh: 'data/derby-data 由 Nacos 0.x 创建。1.0.0 及以后创建的数据库没有此限制。'}
-      remedy: {en: 'Export all configurations in the console, stop Nacos, move data/derby-data away, start Nacos and import them. Users and namespaces have to be made again. Or change to MySQL.', zh: '在控制台导出全部配置，停止 Nacos，移走 data/derby-data，启动后重新导入。用户和命名空间需要重新创建。也可改用 MySQL。'}
+      remedy: {en: 'Shorten the configuration, or change to MySQL.', zh: '缩短配置，或改用 MySQL。'}
+      last-resort: {risk: derby, en: 'To get the wider column', zh: '若要使用加宽后的列'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/1763
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -10471,6 +10498,7 @@ patterns:
       title: {en: 'MySQL refuses the login of Nacos (error 1045)', zh: 'MySQL 拒绝用户名或密码（错误 1045）'}
       cause: {en: 'The password is wrong, or the user may not log in from this host. A # or $ in it can get lost in env files.', zh: '该用户不允许从本机登录，或密码不正确。密码中的 # 或 $ 在环境变量文件中可能丢失。'}
       remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h HOST. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/6994
     source: {class: 'MySQL driver', versions: 'all'}
     samples:
@@ -10483,6 +10511,7 @@ patterns:
       title: {en: 'Nacos answered with an error where the client expected data', zh: 'Nacos 返回了错误信息，而客户端期望的是数据'}
       cause: {en: 'The answer begins with "caused:", which is how a server reports an internal error.', zh: '返回内容以 caused: 开头，这是服务端报告自身错误的格式。'}
       remedy: {en: 'Read on after "Source:" in the next line, or in logs/naming-server.log and logs/nacos.log of the server at the same time.', zh: '查看下一行 Source: 之后的内容，或服务端同一时刻的 logs/naming-server.log 和 logs/nacos.log。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/4525
     source: {class: 'JacksonUtils', versions: '1.x'}
     samples:
@@ -10552,7 +10581,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'a request of an old client failed, usually because the server or a proxy answered with an error and no text', zh: '旧版客户端的请求失败，通常是服务端或代理返回了没有内容的错误'}
       cause: {en: 'nacos-client before 1.3.2 cannot cope with that and reports a NullPointerException instead of the HTTP status.', zh: '1.3.2 以前的 nacos-client 无法处理这种响应，报出 NullPointerException 而不是 HTTP 状态码。'}
-      remedy: {en: 'See the real status: curl -i http://HOST:8848/nacos/v1/console/health/readiness from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848/nacos/v1/console/health/readiness 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
+      remedy: {en: 'See the real status: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness) from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness） 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
       see: https://github.com/alibaba/nacos/issues/10503
     source: {class: 'HttpSimpleClient', versions: '<1.3.2'}
     samples:
@@ -10579,7 +10608,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the other node closes the connection to its port 9849 at once', zh: '对端节点立即关闭到其 9849 端口的连接'}
       cause: {en: 'The port is open. Usually that node accepts only encrypted connections, and this one sends plain ones.', zh: '端口是通的。通常是对端只接受 TLS 连接，而本节点使用明文。'}
-      remedy: {en: 'Set nacos.remote.server.rpc.tls.compatibility=true on all nodes, or switch TLS on everywhere, and restart them one after the other.', zh: '在所有节点设置 nacos.remote.server.rpc.tls.compatibility=true，或全部启用 TLS，然后逐个重启。'}
+      remedy: {en: 'Switch TLS on for all nodes, and restart them one after the other.', zh: '在所有节点启用 TLS，然后逐个重启。'}
+      last-resort: {risk: security, en: 'accept plain connections too, with nacos.remote.peer.rpc.tls.compatibility=true (before 2.4.0 nacos.remote.server.rpc.tls.compatibility) on all nodes.', zh: '在所有节点设置 nacos.remote.peer.rpc.tls.compatibility=true（2.4.0 之前为 nacos.remote.server.rpc.tls.compatibility），同时接受明文连接。'}
       see: https://github.com/alibaba/nacos/issues/11456
     source: {class: 'GrpcClient', versions: '>=2.2.0'}
     samples:
@@ -10593,6 +10623,7 @@ patterns:
       title: {en: 'the library spring-ldap-core is missing', zh: '缺少 spring-ldap-core'}
       cause: {en: 'The LDAP login needs it, and Nacos 3.2 does not bring it along.', zh: 'LDAP 登录需要该库，而 Nacos 3.2 没有自带。'}
       remedy: {en: 'Put the jar of org.springframework.ldap:spring-ldap-core into plugins/ of each node (in containers mount it) and restart. In an application add it as a dependency.', zh: '把 org.springframework.ldap:spring-ldap-core 的 jar 放入各节点的 plugins/（容器中挂载进去）并重启。应用中请添加该依赖。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14911
     source: {class: 'LdapAuthPluginConfig', versions: '>=3.2.0'}
     samples:
@@ -10675,6 +10706,7 @@ patterns:
       title: {en: 'Guava or Reflections has a version that does not fit a library, often nacos-client 2.0', zh: 'Guava 或 Reflections 的版本与某个依赖不匹配，常见于 nacos-client 2.0'}
       cause: {en: 'It needs Guava 20 or later and Reflections 0.9.11. Another library brought other versions.', zh: '它需要 Guava 20 以上和 Reflections 0.9.11，而其他依赖引入了别的版本。'}
       remedy: {en: 'Use nacos-client 2.1.0 or later, which needs neither. Otherwise set Guava to 20.0 or later in dependencyManagement.', zh: '使用 nacos-client 2.1.0 或更高版本，它不再依赖这两个库；否则在 dependencyManagement 中把 Guava 指定为 20.0 以上。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/5935
     source: {class: 'PayloadRegistry', versions: '2.0.0–2.0.4'}
     samples:
@@ -12098,6 +12130,7 @@ patterns:
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'serverAddr is empty, or the configuration that holds it is not read.', zh: 'serverAddr 为空，或它所在的配置没有被读取。'}
       remedy: {en: 'Set serverAddr to HOST:8848 (separate several with commas): in Spring Cloud spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr. If it is set, it may be read too late: put it into the same file and profile as spring.config.import. bootstrap.yml is read only with spring-cloud-starter-bootstrap. If you use endpoint instead, check that the address server returns a list, and use nacos-client 2.2.0 or later. An application that keeps no configuration in Nacos can drop the starter nacos-config.', zh: '把 serverAddr 设为 HOST:8848（多个用逗号分隔）；Spring Cloud 中为 spring.cloud.nacos.discovery.server-addr 和 spring.cloud.nacos.config.server-addr。若已设置，可能是读取得太晚：请与 spring.config.import 写在同一个文件、同一个 profile 中；bootstrap.yml 需要引入 spring-cloud-starter-bootstrap 才会读取。若使用的是 endpoint，请确认地址服务器能返回列表，并使用 2.2.0 及以上的 nacos-client。若应用不在 Nacos 中保存配置，可去掉 nacos-config 依赖。'}
+      unless: [thrown]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: endpoint is blank'
@@ -12124,6 +12157,7 @@ patterns:
       title: {en: 'dataId, group or namespace contains characters that Nacos does not allow', zh: 'dataId、group 或命名空间含有不允许的字符'}
       cause: {en: 'Only letters, digits and . : - _ are allowed.', zh: '只允许字母、数字以及 . : - _。'}
       remedy: {en: 'Rename it. If the client built the name itself, check that no placeholder was left in it.', zh: '修改名称。若名称由客户端拼接，确认其中没有残留的占位符。'}
+      unless: [thrown]
     source: {class: 'ParamUtils', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: dataId invalid'
@@ -12341,6 +12375,7 @@ patterns:
       title: {en: 'a server refuses requests: it has not got the instances from any other node', zh: '服务端拒绝请求：它尚未从任何其他节点获取到实例数据'}
       cause: {en: 'In cluster mode a node refuses all requests until it has received the instances from another member.', zh: '集群模式下，节点从其他成员获取到实例数据之前不提供服务。'}
       remedy: {en: 'On the server compare conf/cluster.conf with the nodes that run, and open port 9849 between them; logs/protocol-distro.log shows which nodes it asks. A server that runs alone has to be started with -m standalone (MODE=standalone).', zh: '在服务端核对 conf/cluster.conf 与实际运行的节点，并放通节点间的 9849 端口；logs/protocol-distro.log 记录了它在请求谁。单机运行时须以 -m standalone（MODE=standalone）启动。'}
+      in-cluster: {en: 'On the server compare conf/cluster.conf with the nodes that run, and open port 9849 between them; logs/protocol-distro.log shows which nodes it asks.', zh: '在服务端核对 conf/cluster.conf 与实际运行的节点，并放通节点间的 9849 端口；logs/protocol-distro.log 记录了它在请求谁。'}
     source: {class: 'ServerStatusManager', versions: 'all'}
     samples:
       - line: 'server is DOWN ... Distro protocol'
@@ -12354,7 +12389,9 @@ patterns:
       unless: [starting]
       title: {en: 'a server refuses requests: it says that it is {state}', zh: '某个服务端拒绝请求，其状态为 {state}'}
       cause: {en: 'STARTING: it is not ready yet. DOWN for longer than a minute: it could not load its data, often because its raft groups have no leader.', zh: 'STARTING 表示尚未就绪。DOWN 持续超过一分钟，说明它无法加载数据，常因 raft 组没有 leader。'}
-      remedy: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848. A single server needs -m standalone; if its IP changed, stop it and move data/protocol away (persistent instances are lost).', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。单机需使用 -m standalone；若 IP 变过，停机后移走 data/protocol（持久化实例会丢失）。'}
+      remedy: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848. A single server needs -m standalone.', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。单机需使用 -m standalone。'}
+      in-cluster: {en: 'If the server has just started, wait a minute. Otherwise read its logs/alipay-jraft.log and logs/naming-raft.log. In a cluster most nodes must run and reach each other at port 7848.', zh: '服务端刚启动则稍等一分钟，否则查看其 logs/alipay-jraft.log 和 logs/naming-raft.log。集群需多数节点运行且 7848 端口互通。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'TrafficReviseFilter', versions: 'all'}
     samples:
       - line: 'failed to req API:/nacos/v1/ns/instance. code:503 msg: server is DOWN now, please try again later!'
@@ -12639,6 +12676,7 @@ patterns:
       title: {en: 'there is no such page on this port', zh: '该端口没有此页面'}
       cause: {en: 'In Nacos 3.x the console has its own port: http://HOST:8080 without /nacos. Port 8848 is only for clients. In 2.x the path /nacos is needed.', zh: 'Nacos 3.x 的控制台使用单独端口：http://主机:8080，路径不带 /nacos；8848 只供客户端使用。2.x 则必须带 /nacos。'}
       remedy: {en: 'For the console of Nacos 3.x: open http://HOST:8080 (in containers publish it: -p 8080:8080). 2.x: open http://HOST:8848/nacos. If the page belongs to your own application, compare the path with its controllers and context path, and with the routes of the gateway.', zh: 'Nacos 控制台：3.x 访问 http://主机:8080（容器需发布端口：-p 8080:8080）；2.x 访问 http://主机:8848/nacos。若是自己应用的页面，请核对路径与 Controller、context-path 以及网关路由是否一致。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13324
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -12657,6 +12695,7 @@ patterns:
       title: {en: 'the server refuses the request: the login is missing or not enough', zh: '服务端拒绝请求：没有登录或权限不足'}
       cause: {en: 'Logins are switched on there. The caller sent no username and password, an old token, or a user without rights on this namespace.', zh: '服务端开启了鉴权，而请求没有带用户名和密码、令牌过期，或用户没有该命名空间的权限。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password; Seata and Dubbo have their own settings). If they are set, try a password without special characters: old clients do not encode them. In the console log in again, and give the role rw on the namespace.', zh: '客户端设置用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password；Seata、Dubbo 需各自设置）。若已设置，尝试不含特殊字符的密码，因为旧版客户端不会对其编码。控制台请重新登录，并为角色授予该命名空间的读写权限。'}
+      unless: [unattributed]
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'There was an unexpected error (type=Forbidden, status=403).'
@@ -12772,6 +12811,7 @@ patterns:
       title: {en: 'a page opened by https calls Nacos by http, which the browser refuses', zh: 'https 页面以 http 调用 Nacos，被浏览器拒绝'}
       cause: {en: 'The proxy in front does not tell Nacos that the browser uses https.', zh: '前端代理没有告知 Nacos 用户使用的是 https。'}
       remedy: {en: 'In nginx: proxy_set_header X-Forwarded-Proto $scheme; and proxy_set_header Host $http_host; In Nacos server.forward-headers-strategy=native, then restart.', zh: 'nginx 中加入 proxy_set_header X-Forwarded-Proto $scheme; 和 proxy_set_header Host $http_host;，Nacos 设置 server.forward-headers-strategy=native 并重启。'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'Mixed Content: The page at ''https://nacos.example.com/'' was loaded over HTTPS, but requested an insecure XMLHttpRequest endpoint'
@@ -12794,6 +12834,7 @@ patterns:
       title: {en: 'proxy and Nacos send the browser back and forth', zh: '代理与 Nacos 之间循环跳转'}
       cause: {en: 'The proxy redirects to a path that Nacos redirects again, often because /nacos is added twice or a slash is missing.', zh: '代理跳转到的路径又被 Nacos 跳转，常因重复添加 /nacos 或缺少结尾斜杠。'}
       remedy: {en: 'In nginx use the same path on both sides: location /nacos/ with proxy_pass http://HOST:8848/nacos/. For the console of 3.x: location / with proxy_pass http://HOST:8080', zh: 'nginx 两侧使用相同路径：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/；3.x 控制台为 location / 中写 proxy_pass http://主机:8080'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'ERR_TOO_MANY_REDIRECTS'
@@ -12805,6 +12846,7 @@ patterns:
       title: {en: 'the console stays empty: the proxy answers its scripts with a web page', zh: '控制台空白：代理对脚本请求返回了网页'}
       cause: {en: 'Paths like /js/main.js do not reach Nacos, because the proxy forwards only some of them.', zh: '/js/main.js 等路径没有转发到 Nacos，代理只转发了部分路径。'}
       remedy: {en: 'Forward everything below the path of the console, with the slash at its end: location /nacos/ with proxy_pass http://HOST:8848/nacos/', zh: '转发控制台路径下的所有请求，并保留结尾斜杠：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'Refused to execute script from ''http://nacos.example.com/js/main.js'' because its MIME type (''text/html'') is not executable'
@@ -12829,6 +12871,7 @@ patterns:
       title: {en: 'Nacos refuses requests to this host name: it has an underscore or another character that names must not have', zh: 'Nacos 拒绝该主机名的请求：名称含有下划线或其他非法字符'}
       cause: {en: 'The name comes from the caller: the service name of Docker Compose, or "upstream" in nginx. Tomcat answers with status 400.', zh: '主机名来自调用方：Docker Compose 的服务名，或 nginx 的 upstream 名称。Tomcat 会返回 400。'}
       remedy: {en: 'Rename the service, e.g. nacos-server. In nginx: proxy_set_header Host $http_host;', zh: '改名，例如 nacos-server。nginx 中加入 proxy_set_header Host $http_host;'}
+      unless: [unattributed]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: 'The host [nacos_server:8848] is not valid'
@@ -12842,6 +12885,7 @@ patterns:
       title: {en: 'Tomcat refused the request with 400 before the program saw it', zh: '请求在到达程序之前就被 Tomcat 以 400 拒绝'}
       cause: {en: 'A header or the address is not valid. Between Nacos nodes it is usually the server identity: its key is sent as the name of a header. Other causes are a host name with an underscore and headers that are too large.', zh: '请求头或地址不合法。Nacos 节点之间通常是服务端身份标识的问题：其 key 会作为请求头名称发送。其他原因还有主机名含下划线、请求头过大。'}
       remedy: {en: 'In a cluster let nacos.core.auth.server.identity.key (NACOS_AUTH_IDENTITY_KEY) have only letters and digits, no "=" or space, the same on all nodes. Try an IP address in place of the host name. The server that answered logs the exact reason, often only the first time (Nacos: logs/nacos.log).', zh: '集群中 nacos.core.auth.server.identity.key（NACOS_AUTH_IDENTITY_KEY）只用字母和数字，不要含 = 或空格，且各节点一致。试用 IP 代替主机名。返回响应的服务端会记录具体原因，通常只记录第一次（Nacos：logs/nacos.log）。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/12782
     source: {class: 'Tomcat ErrorReportValve', versions: 'all'}
     samples:
@@ -12867,6 +12911,7 @@ patterns:
       title: {en: 'the browser cannot reach the console', zh: '浏览器无法访问控制台'}
       cause: {en: 'Nacos does not run or still starts, the port is not published or blocked by a firewall. The console of 3.x is at port 8080, not 8848.', zh: 'Nacos 没有运行或仍在启动、端口未发布或被防火墙拦截。3.x 的控制台端口是 8080 而不是 8848。'}
       remedy: {en: 'On the host: curl -I http://127.0.0.1:8848/nacos (3.x: curl -I http://127.0.0.1:8080). If that works, open the port: firewall-cmd --add-port=8848/tcp, the security group of the cloud, or docker run -p.', zh: '在服务器上执行 curl -I http://127.0.0.1:8848/nacos（3.x 为 curl -I http://127.0.0.1:8080）。若正常，请开放端口：firewall-cmd --add-port=8848/tcp、云安全组，或 docker run -p。'}
+      unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'net::ERR_CONNECTION_REFUSED'
@@ -12881,6 +12926,7 @@ patterns:
       title: {en: 'a button of the console does nothing: a bug in Nacos 2.2.2', zh: '控制台按钮无响应：Nacos 2.2.2 的缺陷'}
       cause: {en: 'Its page calls a function that it does not have.', zh: '页面调用了不存在的函数。'}
       remedy: {en: 'Update to Nacos 2.2.3 or later. After an update load the page by Ctrl+F5.', zh: '升级到 Nacos 2.2.3 及以后，升级后按 Ctrl+F5 刷新页面。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/10318
     source: {class: 'Nacos console', versions: '2.2.x'}
     samples:
@@ -12893,6 +12939,7 @@ patterns:
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The username or password is wrong, or nobody has set the first password yet. Since 2.4.0 there is no default one.', zh: '用户名或密码错误，或尚未设置初始密码。2.4.0 起没有默认密码。'}
       remedy: {en: 'Open the console: if it asks for a first password, set it there. To set a new one in the database write its bcrypt form into users.password.', zh: '打开控制台，若提示初始化密码则按提示设置。忘记密码时，可把 bcrypt 格式的新密码写入数据库 users.password。'}
+      unless: [unattributed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":401,"message":"Login failed","data":null}'
@@ -12904,6 +12951,7 @@ patterns:
       title: {en: 'the request has no login, and this API wants one', zh: '请求没有登录信息，而该接口要求登录'}
       cause: {en: 'In Nacos 3.x the APIs for administration (/v3/admin, /v3/console) want one even if nacos.core.auth.enabled is false.', zh: 'Nacos 3.x 的管理接口（/v3/admin、/v3/console）即使 nacos.core.auth.enabled 为 false 也要求登录。'}
       remedy: {en: 'Get a token by /nacos/v3/auth/user/login and send it as header accessToken. Or use /nacos/v3/client, which clients use.', zh: '通过 /nacos/v3/auth/user/login 获取令牌，并放入请求头 accessToken；或改用客户端接口 /nacos/v3/client。'}
+      unless: [unattributed]
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: '{"status":401,"error":"Unauthorized","path":"/nacos/v3/admin/core/cluster/node/list"}'
@@ -13456,6 +13504,7 @@ patterns:
       title: {en: 'PostgreSQL refuses a text where it wants a time or a number', zh: 'PostgreSQL 拒绝用文本写入时间或数字列'}
       cause: {en: 'Nacos passes values in the form that MySQL accepts. PostgreSQL and Kingbase are stricter.', zh: 'Nacos 按 MySQL 的习惯传值，PostgreSQL 和 Kingbase 更严格。'}
       remedy: {en: 'Add stringtype=unspecified to db.url.0, e.g. jdbc:postgresql://HOST:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
+      unless: [unattributed]
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: column "gmt_modified" is of type timestamp without time zone but expression is of type character varying'
@@ -13469,6 +13518,7 @@ patterns:
       title: {en: 'the text holds a zero byte, which PostgreSQL does not store', zh: '文本中含有零字节，PostgreSQL 无法保存'}
       cause: {en: 'A binary file, or one in UTF-16, was pasted or imported as a configuration.', zh: '把二进制文件或 UTF-16 文件当作配置粘贴或导入。'}
       remedy: {en: 'Save the file as UTF-8 and publish it again. To keep binary data, encode them first: base64 FILE', zh: '把文件另存为 UTF-8 后重新发布。若要保存二进制数据，先编码：base64 文件'}
+      unless: [unattributed]
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: invalid byte sequence for encoding "UTF8": 0x00'
@@ -13538,6 +13588,7 @@ patterns:
       title: {en: 'the database generates the ids of new rows itself and refuses the id from the program', zh: '数据库自动生成编号，拒绝程序传入的值'}
       cause: {en: 'The column is an identity column, and the statement sets it. The datasource plugin or its tables are of another version than Nacos.', zh: '该列为自增列，而语句为其赋值。数据源插件或其表结构与 Nacos 版本不符。'}
       remedy: {en: 'Use plugin and schema file of this Nacos version. When you copy data by hand, run SET IDENTITY_INSERT config_info ON before.', zh: '使用与 Nacos 版本对应的插件和建表脚本。手工导入数据时，先执行 SET IDENTITY_INSERT config_info ON。'}
+      unless: [application]
     source: {class: 'Dameng, SQL Server', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 仅当指定列列表，且SET IDENTITY_INSERT为ON时，才能对自增列赋值'
@@ -13550,6 +13601,7 @@ patterns:
       title: {en: 'a text is too long for its column in the database', zh: '文本超出数据库列的长度'}
       cause: {en: 'Name, description or content of a configuration is longer than the table allows. Oracle and Dameng may count bytes: a Chinese character takes three.', zh: '配置的名称、描述或内容超出表定义的长度。Oracle 和达梦可能按字节计算，一个汉字占三个字节。'}
       remedy: {en: 'Shorten it, or make the column wider as in conf/mysql-schema.sql (data_id 255, c_desc 256, content without a limit: CLOB). For the database of an application use its own SQL script.', zh: '缩短内容，或按 conf/mysql-schema.sql 加宽列（data_id 为 255，c_desc 为 256，content 不限长度，用 CLOB）。若是应用的数据库，以应用自己的 SQL 脚本为准。'}
+      unless: [unattributed]
     source: {class: 'Dameng, Oracle, SQL Server, Derby', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 列[CONTENT]长度超出定义'
@@ -13656,7 +13708,8 @@ patterns:
       severity: critical
       title: {en: 'Oracle refuses requests: it is down or its archive is full', zh: 'Oracle 不可用：未启动或归档空间已满'}
       cause: {en: 'ORA-00257 means that the disk for archived logs is full, ORA-01034 that the instance is not started.', zh: 'ORA-00257 表示归档日志空间已满，ORA-01034 表示实例没有启动。'}
-      remedy: {en: 'On the host of the database: sqlplus / as sysdba, then STARTUP; for a full archive, back it up and then run in rman: DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7''', zh: '在数据库主机执行 sqlplus / as sysdba 后 STARTUP；归档已满时先备份，再在 rman 中执行 DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7'''}
+      remedy: {en: 'On the host of the database: sqlplus / as sysdba, then STARTUP.', zh: '在数据库主机执行 sqlplus / as sysdba 后 STARTUP。'}
+      last-resort: {risk: data, en: 'for a full archive, back it up and then run in rman: DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7''', zh: '归档已满时先备份，再在 rman 中执行 DELETE ARCHIVELOG ALL COMPLETED BEFORE ''SYSDATE-7'''}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'ORA-01034: ORACLE not available'
@@ -13749,7 +13802,8 @@ patterns:
       unless: [application]
       title: {en: 'the directory of the embedded database is incomplete', zh: '内嵌数据库的目录不完整'}
       cause: {en: 'A first start was broken off, files were deleted, or an empty directory is mounted at data/derby-data. Derby wants to create that directory itself.', zh: '首次启动被中断、文件被删除，或把空目录挂载到了 data/derby-data。该目录必须由 Derby 自己创建。'}
-      remedy: {en: 'Stop Nacos, move data/derby-data away and start it. In a container mount data/, not data/derby-data. If Nacos had configurations here, restore a backup of that directory instead.', zh: '停止 Nacos，移走 data/derby-data 后再启动。容器中请挂载 data/，而不是 data/derby-data。若这里原本有配置，请改为恢复该目录的备份。'}
+      remedy: {en: 'In a container mount data/, not data/derby-data. If Nacos had configurations here, restore a backup of that directory.', zh: '容器中请挂载 data/，而不是 data/derby-data。若这里原本有配置，请恢复该目录的备份。'}
+      last-resort: {risk: derby, en: 'Otherwise', zh: '否则'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'ERROR XBM0A: The database directory ''/opt/nacos/data/derby-data'' exists.'
@@ -13759,7 +13813,7 @@ patterns:
     reason: '^.*(?:Directory (?<name>\S{1,200}) cannot be created|ERROR XBM0H)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database cannot make its directory', zh: '内嵌数据库无法创建数据目录'}
       cause: {en: 'The directory data/ of Nacos belongs to another user, is read-only, or is a mounted volume in which this user may not write.', zh: 'Nacos 的 data/ 目录属于其他用户、只读，或是当前用户无写权限的挂载卷。'}
       remedy: {en: 'See "ls -ld data" and give it to the user of Nacos: chown -R nacos data. With Docker "docker exec CONTAINER id" names the user to whom the mounted directory has to belong.', zh: '用 ls -ld data 查看，并把所有者改为运行 Nacos 的用户：chown -R nacos data。Docker 中用 docker exec 容器 id 查看运行用户，并把挂载目录改为该用户所有。'}
@@ -13773,10 +13827,11 @@ patterns:
     reason: '^.*(?:has an incompatible format with the current version of the software|ERROR XSLAN)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the data of the embedded database were written by a newer Nacos', zh: '内嵌数据库的数据由更新版本的 Nacos 写入'}
       cause: {en: 'This version was installed in place of a newer one, and its Derby cannot read them.', zh: '版本回退后，旧版 Derby 无法读取这些数据。'}
-      remedy: {en: 'Go back to the newer version, export the configurations in the console, then move data/derby-data away, start the older one and import them.', zh: '先恢复新版本并在控制台导出配置，再移走 data/derby-data，启动旧版本后导入。'}
+      remedy: {en: 'Go back to the newer version.', zh: '恢复为较新的版本。'}
+      last-resort: {risk: derby, en: 'If you need the older one', zh: '若必须使用旧版本'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Database at /home/nacos/data/derby-data has an incompatible format with the current version of the software. The database was created by or upgraded by version 10.14.'
@@ -13804,7 +13859,8 @@ patterns:
       unless: [application]
       title: {en: 'the data of the embedded database are damaged', zh: '内嵌数据库的数据已损坏'}
       cause: {en: 'The host lost power or was forced off, the disk was full, or two servers used the same data/ directory.', zh: '主机异常断电、磁盘写满，或两个服务端共用了 data/ 目录。'}
-      remedy: {en: 'See "df -h": if the disk is full, make room and restart. If the error stays, stop the node, move data/derby-data away and start it. In a cluster with embedded storage it fetches the data from the others. A single server loses all configurations, namespaces and users that way: restore a backup of the directory or import your last export.', zh: '先用 df -h 检查：若磁盘已满，清理后重启。若仍报错，停止节点，移走 data/derby-data 后启动。内嵌存储集群会从其他节点同步数据；单机会因此丢失全部配置、命名空间和用户，需恢复该目录的备份或导入上次导出的文件。'}
+      remedy: {en: 'See "df -h": if the disk is full, make room and restart.', zh: '先用 df -h 检查：若磁盘已满，清理后重启。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'ERROR XSDG2: Invalid checksum'
@@ -13828,7 +13884,7 @@ patterns:
     reason: '^.*Connection authentication failure occurred'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database refuses the login of Nacos', zh: '内嵌数据库拒绝 Nacos 登录'}
       cause: {en: 'Nacos always uses "nacos" for it, as user name and as password. A derby.properties beside the start script, or a setting db.pool.config.*, asks for others.', zh: 'Nacos 固定使用 nacos 作为用户名和密码。启动目录下的 derby.properties 或 db.pool.config.* 设置要求了其他账号。'}
       remedy: {en: 'Move derby.properties away. Delete db.pool.config.username and db.pool.config.password in conf/application.properties.', zh: '移走 derby.properties，并从 conf/application.properties 中删除 db.pool.config.username 和 .password。'}
@@ -13843,6 +13899,7 @@ patterns:
       title: {en: 'the embedded database got a statement that was made for MySQL', zh: '内嵌数据库收到了为 MySQL 编写的语句'}
       cause: {en: 'The kind of the database is set to mysql, but Nacos opened Derby because the address of MySQL is missing or it runs with -p embedded.', zh: '数据库类型设为 mysql，但因缺少 MySQL 地址或使用了 -p embedded，Nacos 打开的是 Derby。'}
       remedy: {en: 'Set both: spring.sql.init.platform=mysql and db.num, db.url.0, db.user.0, db.password.0. For Derby take all of them out.', zh: '两者都要设置：spring.sql.init.platform=mysql 以及 db.num、db.url.0、db.user.0、db.password.0。若使用 Derby，则全部去掉。'}
+      unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Syntax error: Encountered "`" at line 1, column 8.'
@@ -13855,7 +13912,8 @@ patterns:
       severity: critical
       title: {en: 'Nacos could not make the tables of its embedded database', zh: 'Nacos 无法创建内嵌数据库的表'}
       cause: {en: 'The database did not open, or the schema file cannot be read. The line "Caused by" below says which.', zh: '数据库无法打开，或建表文件无法读取，下方的 Caused by 行会说明。'}
-      remedy: {en: 'Most often an old server still runs or data/ is not writable: see "jps -l" and "ls -ld data". Then read the last "Caused by". If the files are damaged, as after a hard stop, stop Nacos and move data/derby-data away. Keep that directory: it holds all configurations and users, and Nacos starts without them.', zh: '最常见的是旧进程仍在运行或 data/ 不可写：用 jps -l 和 ls -ld data 检查，再看最后一个 Caused by。若文件已损坏（如异常终止后），停止 Nacos 并移走 data/derby-data。请保留该目录：其中有全部配置和用户，Nacos 启动后将没有这些数据。'}
+      remedy: {en: 'Most often an old server still runs or data/ is not writable: see "jps -l" and "ls -ld data". Then read the last "Caused by".', zh: '最常见的是旧进程仍在运行或 data/ 不可写：用 jps -l 和 ls -ld data 检查，再看最后一个 Caused by。'}
+      last-resort: {risk: derby, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
       wraps: true
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -13933,6 +13991,7 @@ patterns:
       title: {en: 'a name is too long for this Oracle', zh: '名称超过该 Oracle 版本的长度限制'}
       cause: {en: 'Oracle before 12.2 allows 30 characters, and some indexes of Nacos have more.', zh: 'Oracle 12.2 以前名称最长 30 个字符，而 Nacos 的部分索引名更长。'}
       remedy: {en: 'Shorten the name in the schema file; names of indexes do not matter to Nacos.', zh: '在建表脚本中缩短索引名即可，Nacos 不依赖索引名称。'}
+      unless: [unattributed]
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'ORA-00972: identifier is too long'
@@ -13944,7 +14003,8 @@ patterns:
       unless: [application]
       title: {en: 'the embedded database {name} does not exist', zh: '内嵌数据库 {name} 不存在'}
       cause: {en: 'Derby looks below the directory where the program was started, and makes a database only if it is told to.', zh: 'Derby 在程序启动目录下查找，且只有在指定时才会创建数据库。'}
-      remedy: {en: 'If Nacos wrote this at its start, stop it, move an empty or incomplete data/derby-data away and check that data/ is writable. In a database tool write the whole path: jdbc:derby:/opt/nacos/data/derby-data. User and password are both nacos; create=true makes a new, empty database.', zh: '若是 Nacos 启动时报错：停止 Nacos，移走空的或不完整的 data/derby-data，并确认 data/ 可写。若是数据库工具：写完整路径 jdbc:derby:/opt/nacos/data/derby-data，用户名和密码均为 nacos；加 create=true 会新建一个空库。'}
+      remedy: {en: 'If Nacos wrote this, check that data/ is writable. In a database tool write the whole path: jdbc:derby:/opt/nacos/data/derby-data. User and password are both nacos.', zh: '若是 Nacos 报错，确认 data/ 可写。若是数据库工具，写完整路径 jdbc:derby:/opt/nacos/data/derby-data，用户名和密码均为 nacos。'}
+      last-resort: {risk: derby, en: 'If that directory is empty or incomplete', zh: '若该目录为空或不完整'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Database ''derby-data'' not found.'
@@ -13965,14 +14025,16 @@ patterns:
         fields: {name: '2'}
   - id: reasons-config-database.no-number-given
     says: {en: 'the database gives new rows no number: the column is not made for it', zh: '数据库没有为新行自动编号：该列不是自增列'}
-    reason: '^.*违反列\[n?id\]非空约束'
+    reason: '^.*违反列\[(?:n?id|ID)\]非空约束'
     trouble:
       severity: critical
       title: {en: 'the database generates no id for new rows: the column is not set up for it', zh: '数据库没有为新行自动编号：该列不是自增列'}
       cause: {en: 'The tables were converted from MySQL, and AUTO_INCREMENT was lost.', zh: '表由 MySQL 转换而来，丢失了自增属性。'}
-      remedy: {en: 'Make them again with the schema file of the datasource plugin; the columns id and nid have to be IDENTITY(1,1).', zh: '用数据源插件自带的建表脚本重新建表，id 和 nid 列应为 IDENTITY(1,1)。'}
+      remedy: {en: 'Change the columns id and nid to IDENTITY(1,1), as in the schema file of the datasource plugin.', zh: '参照数据源插件的建表脚本，把 id 和 nid 列改为 IDENTITY(1,1)。'}
+      last-resort: {risk: data, en: 'create the tables again from that file, which empties them, and import your data.', zh: '用该脚本重新建表（表会被清空），再导入数据。'}
     source: {class: 'Dameng', versions: 'all'}
     samples:
+      - line: 'dm.jdbc.driver.DMException: 违反列[ID]非空约束'
       - line: 'dm.jdbc.driver.DMException: 违反列[nid]非空约束'
       - line: 'caused: 违反列[id]非空约束;'
   - id: reasons-config-database.derby-slow
@@ -13981,10 +14043,11 @@ patterns:
     trouble:
       severity: critical
       follows: [reasons.derby-taken]
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database did not open in time', zh: '内嵌数据库未能及时打开'}
       cause: {en: 'The disk may be slow, often a folder that is mounted into a container. Or another Nacos holds the database, or it repairs itself after a hard stop.', zh: '可能是磁盘过慢（常见于挂载进容器的目录），也可能被另一个 Nacos 占用，或异常终止后正在自我修复。'}
-      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set db.pool.config.connectionTimeout=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data. As a last step move data/derby-data away and keep it: Nacos then starts without its configurations and users.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 db.pool.config.connectionTimeout=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。最后的办法是移走 data/derby-data 并保留备份：Nacos 启动后将没有原来的配置和用户。'}
+      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set db.pool.config.connectionTimeout=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 db.pool.config.connectionTimeout=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/9742
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -14027,6 +14090,7 @@ patterns:
       title: {en: 'a name is too long for the disk', zh: '文件名超过磁盘允许的长度'}
       cause: {en: 'A file name may have 255 bytes, and a Chinese character takes three. Nacos makes files named after Data ID and group.', zh: '文件名最长 255 字节，一个汉字占三个字节，而 Nacos 会以 Data ID 和分组命名文件。'}
       remedy: {en: 'Shorten the Data ID, or write it without Chinese characters.', zh: '缩短 Data ID，或避免使用中文。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/config-data/DEFAULT_GROUP/a (File name too long)'
@@ -14065,6 +14129,7 @@ patterns:
       title: {en: 'Nacos does not reach the member {peer}', zh: 'Nacos 无法访问成员 {peer}'}
       cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.', zh: '1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。'}
       remedy: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. A single server checks itself: if the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。单机服务端检查的是自己：若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
+      in-cluster: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
     source: {class: 'ServerListService', versions: 'all'}
     samples:
       - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
@@ -14077,6 +14142,7 @@ patterns:
       title: {en: 'a changed configuration was not announced to {peer}', zh: '配置变更未能通知到 {peer}'}
       cause: {en: 'It is down, starts up, or does not answer on its gRPC port (9849). Clients that are connected to it still get the old text.', zh: '该节点不可用、正在启动，或其 gRPC 端口（9849）没有响应。连接到它的客户端仍会读到旧配置。'}
       remedy: {en: 'A standalone server notifies itself: if its machine got a new address, restart it. In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '单机模式下它通知的是自己：若机器地址已变，请重启。集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
+      in-cluster: {en: 'In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
       unless: [starting, disturbed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -14164,6 +14230,7 @@ patterns:
       title: {en: 'a login by the directory (LDAP) failed', zh: '通过目录服务（LDAP）登录失败'}
       cause: {en: 'The lines below say why: mostly a wrong password, or a wrong nacos.core.auth.ldap.* setting if nobody can log in.', zh: '原因见下方各行：多为密码错误；若所有人都无法登录，则是 nacos.core.auth.ldap.* 配置有误。'}
       remedy: {en: 'Test the same user: ldapsearch -x -H ldap://HOST:389 -D USER-DN -W -b BASE-DN', zh: '用同一用户测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
+      unless: [application]
       wraps: true
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -14251,6 +14318,7 @@ patterns:
       title: {en: 'the disk cannot lock files', zh: '磁盘不支持文件锁'}
       cause: {en: 'The directory is on NFS without a lock service. Raft and Derby need locks.', zh: '目录位于没有锁服务的 NFS 上，而 raft 和 Derby 需要文件锁。'}
       remedy: {en: 'Put data/ on a local disk. Or start rpc-statd on the client and mount with nfsvers=4.', zh: '把 data/ 放到本地磁盘；或在客户端启动 rpc-statd，并以 nfsvers=4 挂载。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.IOException: No locks available'
@@ -14323,7 +14391,7 @@ patterns:
     reason: '^.*a successful bind must be completed on the connection'
     trouble:
       severity: warning
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Nacos searches the directory (LDAP) without having logged in', zh: 'Nacos 未登录就查询目录服务（LDAP）'}
       cause: {en: 'The directory lets nobody search anonymously, and no account for it is set.', zh: '目录服务不允许匿名查询，而没有配置查询所用的账号。'}
       remedy: {en: 'Set nacos.core.auth.ldap.userDn and nacos.core.auth.ldap.password in conf/application.properties to an account that may read, and restart.', zh: '在 conf/application.properties 中填写有读取权限的账号（nacos.core.auth.ldap.userDn 和 nacos.core.auth.ldap.password），然后重启。'}
@@ -14338,6 +14406,7 @@ patterns:
       title: {en: 'the place in the directory (LDAP) where Nacos looks does not exist', zh: 'Nacos 查询的目录（LDAP）节点不存在'}
       cause: {en: 'nacos.core.auth.ldap.basedc is misspelt or names another tree.', zh: 'nacos.core.auth.ldap.basedc 写错或指向其他目录树。'}
       remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://HOST:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
+      unless: [unattributed]
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.NameNotFoundException: [LDAP: error code 32 - No Such Object]'
@@ -14400,6 +14469,7 @@ patterns:
       title: {en: 'the user {name} already exists', zh: '用户 {name} 已存在'}
       cause: {en: 'User names are the same for all namespaces.', zh: '用户名在所有命名空间中唯一。'}
       remedy: {en: 'Choose another name, or change the password of {name} under "User List" in the console.', zh: '换一个用户名，或在控制台“用户列表”中修改 {name} 的密码。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: user ''ops'' already exist!'
@@ -14426,6 +14496,7 @@ patterns:
       title: {en: 'there is no such user in Nacos', zh: 'Nacos 中没有该用户'}
       cause: {en: 'The name is misspelt (case counts), or the user was deleted. With LDAP a person becomes a user of Nacos by the first login.', zh: '用户名写错（区分大小写）或用户已删除。使用 LDAP 时，首次登录后才会成为 Nacos 用户。'}
       remedy: {en: 'See "User List" in the console and make the user first; then give the role. Since 2.4.0 the user nacos exists only after you set its password at the first visit of the console.', zh: '在控制台“用户列表”中先创建用户，再绑定角色。2.4.0 起，首次打开控制台并设置密码后才有 nacos 用户。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: user ''ops'' not found!'
@@ -14466,6 +14537,7 @@ patterns:
       title: {en: 'there is no role {name} in Nacos', zh: 'Nacos 中没有角色 {name}'}
       cause: {en: 'A role exists as long as a user has it.', zh: '角色至少绑定一个用户才存在。'}
       remedy: {en: 'Bind {name} to a user under "Roles" in the console first, then add the permission.', zh: '先在控制台“角色管理”中把 {name} 绑定给用户，再添加权限。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: role dev not found!'
@@ -14489,6 +14561,7 @@ patterns:
       title: {en: 'the old password is wrong, so the new one was not set', zh: '原密码错误，新密码没有生效'}
       cause: {en: 'The console asks for the current password.', zh: '控制台要求输入当前有效的密码。'}
       remedy: {en: 'Try again. If nobody knows it, an administrator sets a new one under "User List".', zh: '重新输入。若已忘记，由管理员在“用户列表”中重设。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":401,"message":"Old password is invalid","data":null}'
@@ -14512,6 +14585,7 @@ patterns:
       title: {en: 'the password is too long', zh: '密码过长'}
       cause: {en: 'Nacos stores passwords by bcrypt, which reads 72 bytes. A Chinese character takes three of them.', zh: 'Nacos 使用 bcrypt 保存密码，最多 72 字节，一个汉字占三个字节。'}
       remedy: {en: 'Choose one of at most 72 letters and digits.', zh: '改用不超过 72 个字母和数字的密码。'}
+      unless: [unattributed]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Password length must not exceed 72 characters'
@@ -14524,6 +14598,7 @@ patterns:
       title: {en: 'a stored password is not in bcrypt form', zh: '存储的密码不是 bcrypt 格式'}
       cause: {en: 'Somebody wrote it there by SQL. Nacos keeps the bcrypt form and cannot log in with anything else.', zh: '有人用 SQL 直接写入了明文。Nacos 只识别 bcrypt 格式。'}
       remedy: {en: 'For Nacos run "htpasswd" -nBC 10 "" | tr -d '':\n'' | sed ''s/$2y/$2a/'' and type the password. Put what it prints in place of ***: UPDATE users SET password=''***'' WHERE username=''nacos''. In your own application store passwords and OAuth2 client secrets as BCryptPasswordEncoder.encode() returns them.', zh: 'Nacos：执行 "htpasswd" -nBC 10 "" | tr -d '':\n'' | sed ''s/$2y/$2a/'' 并输入密码，用输出结果替换 ***，再执行 UPDATE users SET password=''***'' WHERE username=''nacos''。自己的应用：用户密码和 OAuth2 客户端密钥都要保存 BCryptPasswordEncoder.encode() 的结果。'}
+      unless: [unattributed]
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'WARN BCryptPasswordEncoder : Encoded password does not look like BCrypt'
@@ -14648,6 +14723,7 @@ patterns:
       title: {en: 'the identity provider does not know the address of this console', zh: '身份提供方未登记该控制台地址'}
       cause: {en: 'It sends people back only to addresses that are registered. Behind a proxy Nacos may name http:// or a port that nobody sees from outside.', zh: '它只允许跳转到已登记的地址。经过代理时，Nacos 可能给出 http:// 或外部不可见的端口。'}
       remedy: {en: 'Register http(s)://CONSOLE/v1/auth/oidc/callback for the client. Let the proxy forward Host and X-Forwarded-Proto, and set server.forward-headers-strategy=native in Nacos.', zh: '为该客户端登记 http(s)://控制台/v1/auth/oidc/callback。代理需传递 Host 和 X-Forwarded-Proto，并在 Nacos 中设置 server.forward-headers-strategy=native。'}
+      unless: [unattributed]
     source: {class: 'Keycloak', versions: 'all'}
     samples:
       - line: 'Invalid parameter: redirect_uri'
@@ -14753,7 +14829,8 @@ patterns:
       severity: critical
       title: {en: 'the driver is not allowed to fetch the key that encrypts the MySQL password', zh: '驱动无法获取 MySQL 用于接收密码的公钥'}
       cause: {en: 'The user logs in by caching_sha2_password or sha256_password. Without TLS the driver needs the public key of the database.', zh: '该用户的登录方式为 caching_sha2_password（或 sha256_password），未启用 TLS 时驱动需要数据库的公钥。'}
-      remedy: {en: 'Add allowPublicKeyRetrieval=true to db.url.0 (in an application spring.datasource.url) and restart.', zh: '在 db.url.0（应用中为 spring.datasource.url）中加上 allowPublicKeyRetrieval=true 并重启。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: RSA public key is not available client side (option serverRSAPublicKeyFile not set)'
@@ -14815,6 +14892,7 @@ patterns:
       title: {en: 'a namespace with this ID already exists', zh: '已存在该 ID 的命名空间'}
       cause: {en: 'Nacos tried to add {name} a second time. Namespaces may share a name, but not an ID.', zh: 'Nacos 再次添加 {name}。命名空间可以重名，但 ID 不能重复。'}
       remedy: {en: 'Choose another namespace ID, or use the one that is there. See them all: SELECT tenant_id, tenant_name FROM tenant_info', zh: '换一个命名空间 ID，或直接使用已有的。查看全部：SELECT tenant_id, tenant_name FROM tenant_info'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''1-dev'' for key ''tenant_info.uk_tenant_info_kptenantid'''
@@ -14829,6 +14907,7 @@ patterns:
       title: {en: 'two nodes counted the same group at once; harmless', zh: '两个节点同时初始化同一分组的容量计数，无害'}
       cause: {en: 'Both wanted to add the row in which Nacos counts configurations. One of them was first, and the row is there.', zh: '两者都要新增用于统计配置数量的行，其中一个先完成，该行已存在。'}
       remedy: {en: 'There is nothing to do if it happens once for each group or namespace.', zh: '若每个分组或命名空间只出现一次，无需处理。'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''dev'' for key ''tenant_capacity.uk_tenant_id'''
@@ -14840,7 +14919,9 @@ patterns:
       severity: warning
       title: {en: 'a configuration has this label already', zh: '该配置已有相同的标签'}
       cause: {en: 'The same label was given twice, or rows of a deleted configuration were left in config_tags_relation.', zh: '同一标签写了两次，或 config_tags_relation 中残留了已删除配置的数据。'}
-      remedy: {en: 'Name each label once. If that is not it, remove what was left: DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)', zh: '每个标签只写一次。若仍报错，清理残留数据：DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)'}
+      remedy: {en: 'Name each label once.', zh: '每个标签只写一次。'}
+      last-resort: {risk: data, en: 'if that is not it, remove what was left: DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)', zh: '若仍报错，清理残留数据：DELETE FROM config_tags_relation WHERE id NOT IN (SELECT id FROM config_info)'}
+      unless: [application]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLIntegrityConstraintViolationException: Duplicate entry ''77-prod-'' for key ''config_tags_relation.uk_configtagrelation_configidtag'''
@@ -15081,6 +15162,7 @@ patterns:
       title: {en: 'MySQL got a statement that was made for another database', zh: 'MySQL 收到了为其他数据库编写的语句'}
       cause: {en: 'Nacos writes OFFSET … FETCH NEXT for Derby and Oracle. It does so when the kind of its database is not set, or a datasource plugin of another database is in plugins/.', zh: 'Nacos 为 Derby 和 Oracle 生成 OFFSET … FETCH NEXT 语句。数据库类型未设置，或 plugins/ 中有其他数据库的数据源插件时会出现。'}
       remedy: {en: 'Set spring.sql.init.platform=mysql (before 2.3 spring.datasource.platform=mysql) in conf/application.properties, in containers SPRING_DATASOURCE_PLATFORM=mysql, and restart.', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（2.3 以前为 spring.datasource.platform=mysql），容器中为 SPRING_DATASOURCE_PLATFORM=mysql，然后重启。'}
+      unless: [unattributed]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ''OFFSET 0 ROWS FETCH NEXT 10 ROWS ONLY'' at line 1'
@@ -15159,6 +15241,7 @@ patterns:
       title: {en: 'a change in the database took too long and was rolled back', zh: '数据库事务超时，修改已回滚'}
       cause: {en: 'A Nacos server gives a change 5 seconds. The database is slow, or another session holds the rows.', zh: 'Nacos 服务端的事务超时为 5 秒。数据库过慢，或其他会话锁住了数据。'}
       remedy: {en: 'In the database: SHOW FULL PROCESSLIST and SELECT * FROM information_schema.innodb_trx. End what blocks, then publish again.', zh: '在数据库中执行 SHOW FULL PROCESSLIST 和 SELECT * FROM information_schema.innodb_trx，结束造成阻塞的会话后重新发布。'}
+      unless: [unattributed]
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
       - line: 'org.springframework.transaction.TransactionTimedOutException: Transaction timed out: deadline was Thu Jan 02 10:00:00 CST 2025'
@@ -15182,6 +15265,7 @@ patterns:
       title: {en: 'this MySQL is too old for the driver, or something other than MySQL answers', zh: 'MySQL 版本过低，驱动不支持，或响应的不是 MySQL'}
       cause: {en: 'The driver of Nacos (8.x) wants MySQL 5.5.7 or later. A proxy in front of the database causes the same error.', zh: 'Nacos 的驱动（8.x）要求 MySQL 5.5.7 及以后。数据库前的代理也会导致该错误。'}
       remedy: {en: 'Use MySQL 5.7 or 8. See what answers: mysql -h HOST -P 3306 -u USER -p -e ''SELECT VERSION()''', zh: '使用 MySQL 5.7 或 8。查看实际版本：mysql -h 主机 -P 3306 -u 用户 -p -e ''SELECT VERSION()'''}
+      unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLNonTransientConnectionException: CLIENT_PLUGIN_AUTH is required'
@@ -15232,6 +15316,7 @@ patterns:
       title: {en: 'a statement is larger than MySQL accepts', zh: '语句超过 MySQL 允许的大小'}
       cause: {en: 'A configuration in the imported file is longer than max_allowed_packet.', zh: '导入文件中的某条配置超过 max_allowed_packet。'}
       remedy: {en: 'In MySQL: SET GLOBAL max_allowed_packet=67108864, the same in my.cnf, then import again with mysql --max-allowed-packet=64M', zh: '在 MySQL 中执行 SET GLOBAL max_allowed_packet=67108864 并写入 my.cnf，再用 mysql --max-allowed-packet=64M 重新导入。'}
+      unless: [unattributed]
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1153 (08S01) at line 90: Got a packet bigger than ''max_allowed_packet'' bytes'
@@ -15304,7 +15389,8 @@ patterns:
       severity: critical
       title: {en: 'MySQL does not know the setting {name} and ends', zh: 'MySQL 不认识设置 {name} 而退出'}
       cause: {en: 'It was dropped in this version. default_authentication_plugin e.g. is gone since 8.4.', zh: '该设置在当前版本中已移除，例如 8.4 起没有 default_authentication_plugin。'}
-      remedy: {en: 'Take it out of my.cnf or the start command. If you need the old way to log in, set mysql_native_password to ON (MySQL 8.4).', zh: '从 my.cnf 或启动命令中删除。MySQL 8.4 如需旧的认证方式，启用 mysql_native_password（值为 ON）。'}
+      remedy: {en: 'Take it out of my.cnf or the start command.', zh: '从 my.cnf 或启动命令中删除。'}
+      last-resort: {risk: security, en: 'if you need the old way to log in, set mysql_native_password to ON (MySQL 8.4).', zh: 'MySQL 8.4 如需旧的认证方式，启用 mysql_native_password（值为 ON）。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: '[ERROR] [MY-000067] [Server] unknown variable ''default-authentication-plugin=mysql_native_password''.'
@@ -15402,7 +15488,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos could not start raft, the protocol that keeps its nodes consistent', zh: 'Nacos 无法启动节点之间的 raft 协议'}
       cause: {en: 'The files in data/protocol/raft are damaged or in use by an old process, port 7848 is taken, or RocksDB does not run on this system. The last "Caused by" below says which.', zh: 'data/protocol/raft 中的文件损坏或被旧进程占用、7848 端口被占用，或 RocksDB 无法在该系统运行，下方最后一个 Caused by 会说明。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848. If Nacos has never started here: on Windows install the Visual C++ runtime and a 64-bit Java; on Alpine use the official image. If it ran before, read logs/alipay-jraft.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口。若从未在此启动成功：Windows 上安装 Visual C++ 运行库和 64 位 Java；Alpine 上改用官方镜像。若以前运行正常，请查看 logs/alipay-jraft.log。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848. If Nacos has never started here: on Windows install the Visual C++ runtime and a 64-bit Java; on Alpine use the official image. If it ran before, read logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口。若从未在此启动成功：Windows 上安装 Visual C++ 运行库和 64 位 Java；Alpine 上改用官方镜像。若以前运行正常，请查看 logs/alipay-jraft.log。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'Nacos', versions: '>=1.4.0'}
     samples:
       - line: 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''persistentClientOperationServiceImpl'' defined in URL [jar:file:/D:/nacos/target/nacos-server.jar!/x.class]: Bean instantiation via constructor failed; nested exception is org.springframework.beans.BeanInstantiationException: Failed to instantiate [com.alibaba.nacos.naming.core.v2.service.impl.PersistentClientOperationServiceImpl]: Constructor threw exception; nested exception is java.lang.ExceptionInInitializerError'
@@ -15419,6 +15506,7 @@ patterns:
       title: {en: 'Nacos could not find out its own address or the nodes of its cluster', zh: 'Nacos 无法确定自身地址或集群节点'}
       cause: {en: 'conf/cluster.conf is missing or has a mistake, or the name of this host cannot be resolved.', zh: '缺少 conf/cluster.conf 或内容有误，或本机主机名无法解析。'}
       remedy: {en: 'Single server: bin/startup.sh -m standalone. In a cluster write IP:8848 of each node into conf/cluster.conf, one per line, and the name of the host into /etc/hosts.', zh: '单机请执行 bin/startup.sh -m standalone。集群请在 conf/cluster.conf 中逐行写入各节点的 IP:8848，并把主机名写入 /etc/hosts。'}
+      in-cluster: {en: 'In a cluster write IP:8848 of each node into conf/cluster.conf, one per line, and the name of the host into /etc/hosts.', zh: '集群请在 conf/cluster.conf 中逐行写入各节点的 IP:8848，并把主机名写入 /etc/hosts。'}
     source: {class: 'Nacos', versions: '>=1.3.0'}
     samples:
       - line: 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''serverMemberManager'' defined in URL [jar:x]: Failed to instantiate [com.alibaba.nacos.core.cluster.ServerMemberManager]: Constructor threw exception'
@@ -15503,7 +15591,8 @@ patterns:
       severity: critical
       title: {en: 'MySQL and the program that logs in do not share a way to log in', zh: 'MySQL 与登录程序没有共同的认证方式'}
       cause: {en: 'MySQL 8 uses caching_sha2_password, which old programs do not know; MySQL 8.4 has the old way switched off, and 9 has removed it.', zh: 'MySQL 8 使用 caching_sha2_password，旧程序不支持；MySQL 8.4 默认关闭旧方式，9 已移除。'}
-      remedy: {en: 'Use a newer client or driver (8.x). On MySQL 8.4 the old way comes back when you set mysql_native_password to ON in my.cnf.', zh: '使用更新的客户端或驱动（8.x）。MySQL 8.4 可在 my.cnf 中启用 mysql_native_password（值为 ON），恢复旧方式。'}
+      remedy: {en: 'Use a newer client or driver (8.x).', zh: '使用更新的客户端或驱动（8.x）。'}
+      last-resort: {risk: security, en: 'on MySQL 8.4 the old way comes back when you set mysql_native_password to ON in my.cnf.', zh: 'MySQL 8.4 可在 my.cnf 中启用 mysql_native_password（值为 ON），恢复旧方式。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1524 (HY000): Plugin ''mysql_native_password'' is not loaded'
@@ -15625,6 +15714,7 @@ patterns:
       title: {en: 'the secret key for logins is not Base64', zh: '登录令牌密钥不是 Base64'}
       cause: {en: 'The start script decodes nacos.core.auth.plugin.nacos.token.secret.key to see how long it is, and that failed.', zh: '启动脚本会解码 nacos.core.auth.plugin.nacos.token.secret.key 以检查长度，但解码失败。'}
       remedy: {en: 'Make one by openssl rand -base64 48 | tr -d ''\n'' and paste it when the script asks, without spaces.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，在脚本询问时粘贴，不含空格。'}
+      unless: [unattributed]
     source: {class: 'base64', versions: 'all'}
     samples:
       - line: 'base64: invalid input'
@@ -15637,6 +15727,7 @@ patterns:
       title: {en: 'JAVA_HOME is not set and there is no JDK, so the start script guesses', zh: '未设置 JAVA_HOME 且没有 JDK，启动脚本只能猜测'}
       cause: {en: 'It looks for javac, which a JRE does not have. Harmless if Nacos starts; some versions stop here.', zh: '脚本通过 javac 查找 Java，而 JRE 中没有它。若 Nacos 正常启动则无害，部分版本会在此停止。'}
       remedy: {en: 'Set it before the start: export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java))))', zh: '启动前设置：export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java))))'}
+      unless: [application]
     source: {class: 'startup.sh', versions: 'all'}
     samples:
       - line: 'which: no javac in (/usr/local/bin:/usr/bin)'
@@ -15722,7 +15813,7 @@ patterns:
     reason: '^.*(?:The input line is too long|命令行太长)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Windows refuses the start command because it is too long', zh: 'Windows 因命令过长拒绝执行启动命令'}
       cause: {en: 'The path of Nacos is long, or startup.cmd was run again and again in one window: PATH and JAVA_OPT grow each time.', zh: 'Nacos 的路径过长，或在同一窗口反复运行 startup.cmd，使 PATH 和 JAVA_OPT 不断变长。'}
       remedy: {en: 'Open a new window and start there. If this continues, unpack Nacos into a short path such as C:\nacos.', zh: '打开新窗口启动。若仍报错，把 Nacos 解压到较短的路径，例如 C:\nacos。'}
@@ -15747,7 +15838,7 @@ patterns:
     reason: '^(?!.*\berr: ?open ).*(?<!\()(?<!log: )(?:The system cannot find the path specified|系统找不到指定的路径|The filename, directory name, or volume label syntax is incorrect|文件名、目录名或卷标语法不正确)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'Windows does not find a path of the start command', zh: 'Windows 找不到启动命令中的路径'}
       cause: {en: 'JAVA_HOME points to a Java that is gone, or the path of Nacos has a space, a bracket or Chinese characters in it.', zh: 'JAVA_HOME 指向的 Java 已不存在，或 Nacos 的路径含有空格、括号或中文。'}
       remedy: {en: 'See "echo %JAVA_HOME%": that directory must contain bin\java.exe. Set it without quotes, unpack Nacos into a path like C:\nacos and open a new window.', zh: '执行 echo %JAVA_HOME%，其下应有 bin\java.exe。设置时不加引号，把 Nacos 解压到 C:\nacos 之类的路径，并打开新窗口。'}
@@ -16112,6 +16203,7 @@ patterns:
       title: {en: 'the console could not publish a configuration; this message does not say why', zh: '控制台发布配置失败，该提示没有说明原因'}
       cause: {en: 'After an upgrade most often a column is missing in the database (encrypted_data_key since 2.1, config_info_gray since 2.5). Otherwise the database does not answer or is read-only.', zh: '升级之后最常见的原因是数据库缺少列或表（2.1 起 encrypted_data_key，2.5 起 config_info_gray），其次是数据库无响应或只读。'}
       remedy: {en: 'Read the reason on the server: tail -n 100 logs/nacos.log logs/config-fatal.log. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在服务端查看原因：tail -n 100 logs/nacos.log logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      unless: [thrown]
       wraps: true
     source: {class: 'Nacos console', versions: 'all'}
     samples:
@@ -16157,6 +16249,7 @@ patterns:
       title: {en: 'the field "{name}" is too long', zh: '字段 {name} 过长'}
       cause: {en: 'Nacos allows 128 characters for a description or a namespace ID, 64 for a label and 32 for the type.', zh: '描述和命名空间 ID 最长 128 个字符，标签 64 个，类型 32 个。'}
       remedy: {en: 'Shorten it. Longer notes fit into the configuration itself, as comments.', zh: '缩短该字段。较长的说明可以写成配置内容中的注释。'}
+      unless: [application]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: too long tag, over 16'
@@ -16195,6 +16288,7 @@ patterns:
       title: {en: 'a label has characters that Nacos does not allow', zh: '标签中含有 Nacos 不允许的字符'}
       cause: {en: 'Labels take letters, digits and . : _ - only.', zh: '标签只能包含字母、数字和 . : _ -'}
       remedy: {en: 'Write it without spaces and Chinese characters.', zh: '去掉空格和中文。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: invalid tag : 测试'
@@ -16367,7 +16461,8 @@ patterns:
       severity: notice
       title: {en: 'the request to query the embedded database is not allowed here', zh: '当前不允许查询内嵌数据库'}
       cause: {en: 'This API accepts only SELECT, works only where Nacos runs without MySQL, and is off unless it was switched on.', zh: '该接口只接受 SELECT，只在未使用 MySQL 时可用，且默认关闭。'}
-      remedy: {en: 'Set nacos.config.derby.ops.enabled=true, restart, and switch it off again afterwards. With MySQL query the database itself.', zh: '设置 nacos.config.derby.ops.enabled=true 并重启，用完后关闭。使用 MySQL 时请直接查询数据库。'}
+      remedy: {en: 'Use the console or the API. With MySQL query the database itself.', zh: '请使用控制台或 API。使用 MySQL 时请直接查询数据库。'}
+      last-resort: {risk: security, en: 'set nacos.config.derby.ops.enabled=true and restart. Callers can then run SQL and code on the server, so switch it off afterwards.', zh: '设置 nacos.config.derby.ops.enabled=true 并重启。调用方可借此在服务端执行 SQL 和代码，用完后务必关闭。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'Derby ops is disabled, please set `nacos.config.derby.ops.enabled=true` to enabled this feature.'
@@ -16383,6 +16478,7 @@ patterns:
       title: {en: 'data could not be read; in the console of Nacos it is the imported file', zh: '数据解析失败；在 Nacos 控制台中指导入的文件'}
       cause: {en: 'The file is not a zip, is damaged, or was packed by a program that writes file names in another character set.', zh: '文件不是 zip、已损坏，或打包程序使用了其他字符集的文件名。'}
       remedy: {en: 'Import the file that "Export" of the console made, unchanged. To test it: unzip -t FILE.zip', zh: '直接导入控制台“导出”生成的原始文件。可用 unzip -t 文件.zip 检查是否损坏。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":100004,"message":"Failed to parse data","data":null}'
@@ -16654,7 +16750,8 @@ patterns:
       wraps: true
       title: {en: '{node} cannot read a stored persistent service', zh: '{node} 无法读取已保存的持久化服务'}
       cause: {en: 'A file below data/naming/data is empty or damaged, usually after a full disk or a power failure.', zh: 'data/naming/data 下的文件为空或损坏，多因磁盘写满或断电。'}
-      remedy: {en: 'Find files of 0 bytes: find data/naming/data -size 0. Stop the node, move them away and start it: it gets them from the leader. A single server has to register those services again.', zh: '查找 0 字节文件：find data/naming/data -size 0。停止节点，移走这些文件后启动，它会从 leader 获取。单机节点需要重新注册这些服务。'}
+      remedy: {en: 'Find files of 0 bytes: find data/naming/data -size 0.', zh: '查找 0 字节文件：find data/naming/data -size 0。'}
+      last-resort: {risk: data, en: 'stop the node, move them away and start it. Services that no other node has must be registered again.', zh: '停止节点，移走这些文件后启动。其他节点上没有的服务需要重新注册。'}
     source: {class: 'RaftStore, RaftCore', versions: '1.x–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR load datum failed: com.alibaba.nacos.naming.domains.meta.public##DEFAULT_GROUP@@orders'
@@ -16701,6 +16798,7 @@ patterns:
       title: {en: '{node} got a service with an instance that it cannot read', zh: '{node} 收到的服务中含有无法解析的实例'}
       cause: {en: 'A custom program registered it in the wrong format, or nodes run different versions.', zh: '自编程序以错误格式注册，或各节点版本不一致。'}
       remedy: {en: 'Find the service in the exception after this line, and delete and register its instances again.', zh: '从该行之后的异常中找到该服务，删除并重新注册其实例。'}
+      unless: [application]
     source: {class: 'Service, Instance', versions: '1.x–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [NACOS-DOM] received malformed ip: null'
@@ -16752,7 +16850,8 @@ patterns:
       severity: notice
       title: {en: 'the address of a node has a dot at its end, so the cluster may count that node twice', zh: '节点地址末尾多了一个点，集群可能把它当作两个节点'}
       cause: {en: 'The domain of the Kubernetes cluster was given with a dot at the end. To Nacos "…local.:{port}" and "…local:{port}" are two nodes, and votes fail.', zh: 'Kubernetes 集群域名末尾带了点。对 Nacos 来说“…local.:{port}”与“…local:{port}”是两个节点，选举会失败。'}
-      remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all. Only if raft then finds no leader, move data/protocol away on all nodes. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。仅当之后 raft 仍选不出 leader 时，才移走所有节点的 data/protocol。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。'}
+      last-resort: {risk: raft-all, en: 'Only if raft then finds no leader', zh: '仅当之后 raft 仍选不出 leader 时'}
       see: https://github.com/nacos-group/nacos-k8s/issues/320
     source: {class: 'Kubernetes', versions: 'all'}
     samples:
@@ -16858,6 +16957,7 @@ patterns:
       title: {en: '{node} could not remove a member from a raft group', zh: '{node} 未能从 raft 组中移除成员'}
       cause: {en: 'The group has no leader, or the member was not in it.', zh: '该组没有 leader，或该成员本就不在组中。'}
       remedy: {en: 'Check that most nodes run. The address stays in the list of the group. That does harm only if most addresses in the list are dead.', zh: '确认多数节点在运行。该地址会留在组成员列表中，只有当旧地址过多、超过半数失效时才有影响。'}
+      unless: [application]
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Node removal failed : Status[EPERM<1008>: Not leader]'
@@ -16870,6 +16970,7 @@ patterns:
       title: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 raft 组'}
       cause: {en: 'Two requests to join came at the same time.', zh: '同时收到了两次加入请求。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Peer already exists in current configuration'
@@ -16881,7 +16982,8 @@ patterns:
       lasting: true
       title: {en: 'a raft group of {node} did not start', zh: '{node} 上的一个 raft 组没有启动'}
       cause: {en: 'Its data in data/protocol/raft are inconsistent, or the group was started twice in one process.', zh: 'data/protocol/raft 中的数据不匹配，或同一进程中重复启动了该组。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848, and read the first error in logs/alipay-jraft.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口，并查看 logs/alipay-jraft.log 中的第一个错误。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory or port 7848, and read the first error in logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口，并查看 logs/alipay-jraft.log 中的第一个错误。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Node <nacos_config/10.0.0.4:7848> initFSMCaller failed.'
@@ -16900,6 +17002,7 @@ patterns:
       title: {en: 'raft cannot read the address "{address}"', zh: 'raft 无法解析地址“{address}”'}
       cause: {en: 'The address has to be HOST:PORT.', zh: '格式必须为“主机:端口”。'}
       remedy: {en: 'Correct conf/cluster.conf on all nodes (in containers NACOS_SERVERS), one address per line.', zh: '修正所有节点的 conf/cluster.conf（容器中为 NACOS_SERVERS），每行一个地址。'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Illegal format address string [10.0.0.4], must have one COLON[:]!'
@@ -16983,6 +17086,7 @@ patterns:
       title: {en: '{node} cannot read conf/cluster.conf', zh: '{node} 无法读取 conf/cluster.conf'}
       cause: {en: 'The file is missing, or the user of Nacos may not read it.', zh: '文件不存在，或运行 Nacos 的用户无权读取。'}
       remedy: {en: 'For a single server, start with -m standalone. For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '单机请以 -m standalone 启动。集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
+      in-cluster: {en: 'For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
     source: {class: 'NacosCoreStartUp', versions: 'all'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR read cluster conf fail'
@@ -17137,6 +17241,7 @@ patterns:
       title: {en: 'Nacos does not know the instance that a request names', zh: 'Nacos 中没有请求所指的实例'}
       cause: {en: 'The instance is gone (no heartbeat for 30 seconds, or the application ended), or the request uses a group, cluster, port or namespace that differs from the registration.', zh: '实例已下线（30 秒没有心跳或应用已停止），或请求中的分组、集群、端口、命名空间与注册时不同。'}
       remedy: {en: 'Check the service in the console and take groupName, clusterName, ip, port and the id of the namespace from there. For persistent instances add ephemeral=false.', zh: '在控制台查看该服务，按其中的 groupName、clusterName、ip、port 和命名空间 ID 填写。持久化实例需加 ephemeral=false。'}
+      unless: [thrown]
     source: {class: 'InstanceController, ServiceManager', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: no ips found for cluster DEFAULT in service DEFAULT_GROUP@@orders'
@@ -17605,7 +17710,8 @@ patterns:
       unless: [starting]
       title: {en: 'the raft group {raftGroup} finds no leader; on a single server usually because its address changed', zh: 'raft 组 {raftGroup} 没有 leader；若是单机，多因自身地址已变更'}
       cause: {en: 'The group still knows the address of an earlier start, which a container or DHCP has replaced. Registering persistent instances, online, offline and weights fail until then.', zh: '该组仍记录着上次启动时的地址，而容器或 DHCP 已分配了新地址。在此期间，注册持久化实例、上下线和修改权重都会失败。'}
-      remedy: {en: 'One such line during a start is normal. If it continues on a server that runs alone, stop it, move data/protocol away and start it. That loses persistent instances and offline states, not the configurations. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip=IP without containers. If this should be a cluster, check cluster.conf and port 7848 instead.', zh: '启动时出现一次属正常。若单机服务端持续出现：停止服务，移走 data/protocol 后启动。这会丢失持久化实例和下线状态，配置不受影响。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip=IP。若本应是集群，请改为检查 cluster.conf 和 7848 端口。'}
+      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip=IP without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip=IP。集群请检查 cluster.conf 和 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11468
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
@@ -17618,7 +17724,8 @@ patterns:
       severity: critical
       title: {en: 'two nodes are the leader of the same raft group', zh: '同一个 raft 组出现了两个 leader'}
       cause: {en: 'This should never happen. Usually two nodes have the same address or use the same data directory, or data/protocol/raft was copied from one node to another.', zh: '正常情况下不会出现。通常是两个节点地址相同、共用同一 data 目录，或 data/protocol/raft 从一个节点复制到了另一个节点。'}
-      remedy: {en: 'Check that each node has an address and a data/ directory of its own. Stop the node whose directory was copied, move its data/protocol/raft away and start it again.', zh: '确认每个节点都有独立的地址和 data/ 目录。停止使用了复制目录的节点，移走其 data/protocol/raft 后重新启动。'}
+      remedy: {en: 'Check that each node has an address and a data/ directory of its own.', zh: '确认每个节点都有独立的地址和 data/ 目录。'}
+      last-resort: {risk: raft-node, en: 'For a node whose directory was copied', zh: '对于使用了复制目录的节点'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Another peer 10.0.0.5:7848 declares that it is the leader at term 3 which was occupied by leader 10.0.0.4:7848.'
@@ -17661,6 +17768,7 @@ patterns:
       title: {en: 'a request reached a node that was no longer the leader of the raft group', zh: '请求到达的节点已不再是该 raft 组的 leader'}
       cause: {en: 'The leader had just changed, as happens when a node restarts or is paused. Nacos asks the new leader by itself.', zh: 'leader 刚刚变更，常见于节点重启或停顿。Nacos 会自动转向新的 leader。'}
       remedy: {en: 'Nothing to do if it happens now and then. If leaders change all the time, check garbage collection and disk of the nodes, and port 7848 between them.', zh: '偶尔出现无需处理。若 leader 频繁变更，检查各节点的 GC、磁盘以及彼此间的 7848 端口。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/11180
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -17808,7 +17916,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} has no raft group of that name', zh: '{node} 上没有该名称的 raft 组'}
       cause: {en: 'The node is still starting, or raft did not start on it. With -f config or -f naming, or with MySQL as the database, some groups do not exist.', zh: '节点仍在启动，或 raft 未能启动。使用 -f config、-f naming 启动或使用 MySQL 时，某些组不存在。'}
-      remedy: {en: 'Wait until the node has started. If it continues, look for the first ERROR in logs/protocol-raft.log and logs/alipay-jraft.log. If they show old addresses or damaged files on a single server, stop it and move data/protocol away (persistent instances and offline states are lost).', zh: '等待节点启动完成。若持续出现，查看 logs/protocol-raft.log 和 logs/alipay-jraft.log 中的第一个 ERROR。若单机的日志显示旧地址或文件损坏，停机后移走 data/protocol（持久化实例和下线状态会丢失）。'}
+      remedy: {en: 'Wait until the node has started. If it continues, look for the first ERROR in logs/protocol-raft.log and logs/alipay-jraft.log.', zh: '等待节点启动完成。若持续出现，查看 logs/protocol-raft.log 和 logs/alipay-jraft.log 中的第一个 ERROR。'}
+      last-resort: {risk: raft-standalone, en: 'If they show old addresses or damaged files', zh: '若日志显示旧地址或文件损坏'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: No corresponding Raft Group found : nacos_config'
@@ -17823,6 +17932,7 @@ patterns:
       title: {en: 'the raft group has no leader yet', zh: 'raft 组尚未选出 leader'}
       cause: {en: 'The node asked for the leader before one was elected. That is normal right after a start.', zh: '选出 leader 之前就进行了查询，刚启动时属正常。'}
       remedy: {en: 'Wait two minutes. If it continues, check that most nodes of cluster.conf run and reach each other at port 7848.', zh: '等待两分钟。若持续出现，确认 cluster.conf 中的多数节点在运行，且彼此 7848 端口互通。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/3991
     source: {class: 'JRaft', versions: '1.3.x'}
     samples:
@@ -17846,9 +17956,9 @@ patterns:
     trouble:
       severity: notice
       title: {en: 'the raft interface has no command {name}', zh: 'raft 运维接口没有命令 {name}'}
-      cause: {en: 'The valid commands are transferLeader, doSnapshot, removePeer, removePeers, changePeers, resetPeers and restRaftCluster (spelled exactly so).', zh: '支持 transferLeader、doSnapshot、removePeer、removePeers、changePeers、resetPeers 和 restRaftCluster（原样拼写）。'}
+      cause: {en: 'The valid commands are transferLeader, doSnapshot, removePeer, removePeers, changePeers, resetPeers (not in 1.4.2 and 2.0.4) and restRaftCluster (spelled exactly so).', zh: '支持 transferLeader、doSnapshot、removePeer、removePeers、changePeers、resetPeers（1.4.2 和 2.0.4 没有）和 restRaftCluster（原样拼写）。'}
       remedy: {en: 'Send a JSON object with "command", "value" and, for a single group, "groupId". To change the leader: command transferLeader, value 10.0.0.5:7848', zh: '发送包含 command 和 value 的 JSON；只针对一个组时再加 groupId。移交 leader：command 为 transferLeader，value 为 10.0.0.5:7848'}
-    source: {class: 'JRaftMaintainService', versions: '>=1.4.0'}
+    source: {class: 'JRaftMaintainService', versions: '>=1.3.2'}
     samples:
       - line: '{"code":500,"message":"Not support command : changeLeader","data":null}'
         fields: {name: 'changeLeader'}
@@ -17860,6 +17970,7 @@ patterns:
       title: {en: 'raft cannot read the address of a member', zh: 'raft 无法解析成员地址'}
       cause: {en: 'A line in cluster.conf (in containers NACOS_SERVERS) is not "HOST:PORT": it has a space, a comma, http:// or an IPv6 address without brackets.', zh: 'cluster.conf（容器中为 NACOS_SERVERS）中某行不是“主机:端口”格式：含空格、逗号、http://，或 IPv6 地址没有方括号。'}
       remedy: {en: 'Write one node per line, such as 10.0.0.4:8848, the same on all nodes. IPv6 needs brackets: [fd00::4]:8848', zh: '每行写一个节点，例如 10.0.0.4:8848，所有节点保持一致。IPv6 需加方括号：[fd00::4]:8848'}
+      unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Invalid peer str: http://10.0.0.4:7848'
@@ -17882,7 +17993,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft did not carry out a change, and this line does not say why', zh: 'raft 未执行某项变更，该行没有说明原因'}
       cause: {en: 'The leader had just changed or does not answer at port 7848. On a single server its address has often changed, and raft still waits for the old one.', zh: 'leader 刚刚变更，或其 7848 端口没有响应。单机则常因自身地址已变更，而 raft 仍在等待旧地址。'}
-      remedy: {en: 'Repeat the change. If it fails again, read logs/protocol-raft.log and logs/alipay-jraft.log of the leader at that time. If a server runs alone and they show an old address of it, stop it, move data/protocol away and start it. That loses persistent instances and offline states.', zh: '重试该操作。若再次失败，查看 leader 在该时间点的 logs/protocol-raft.log 和 logs/alipay-jraft.log。若是单机且其中出现它的旧地址，可停止后移走 data/protocol 再启动，这会丢失持久化实例和下线状态。'}
+      remedy: {en: 'Repeat the change. If it fails again, read logs/protocol-raft.log and logs/alipay-jraft.log of the leader at that time.', zh: '重试该操作。若再次失败，查看 leader 在该时间点的 logs/protocol-raft.log 和 logs/alipay-jraft.log。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'FailoverClosureImpl', versions: '>=1.3.0'}
     samples:
       - line: 'com.alibaba.nacos.consistency.exception.ConsistencyException: operation failure'
@@ -17891,10 +18003,11 @@ patterns:
     reason: '^.*(?:IOException occurred when Hessian serializer (?:de|en)code|HessianProtocolException: |HessianFieldException: |The current array cannot be serialized to the corresponding object)'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: '{node} does not understand data that another node sent or that an older version stored', zh: '{node} 无法解析其他节点发来或旧版本存储的数据'}
       cause: {en: 'The nodes run different versions, or data/protocol/raft is from a version that is too different.', zh: '各节点版本不一致，或 data/protocol/raft 来自跨度过大的版本。'}
-      remedy: {en: 'Bring all nodes to the same version. If only one node writes this and most others are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader.', zh: '让所有节点使用同一版本。若只有一个节点报错且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。'}
+      remedy: {en: 'Bring all nodes to the same version.', zh: '让所有节点使用同一版本。'}
+      last-resort: {risk: raft-node, en: 'If only one node still logs this', zh: '若只有一个节点仍报此错'}
     source: {class: 'HessianSerializer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.RuntimeException: IOException occurred when Hessian serializer decode!'
@@ -17923,6 +18036,7 @@ patterns:
       title: {en: '{node} cannot reach the raft port of a member', zh: '{node} 无法访问某个成员的 raft 端口'}
       cause: {en: 'The other node does not run, or port 7848 (main port - 1000) is closed between them. This port can be closed even if 8848 answers.', zh: '对方节点未运行，或两者之间的 7848 端口（主端口 -1000）不通。8848 可访问并不能说明该端口正常。'}
       remedy: {en: 'Try from each node to every other node: nc -vz HOST 7848. In Docker publish the port too, and in Kubernetes list it in the headless service. A single server asks itself: if its machine got a new address, restart it.', zh: '在各节点之间互相测试 nc -vz HOST 7848。Docker 需同时映射该端口，Kubernetes 需在 headless service 中列出。单机访问的是它自己：若机器地址已变，请重启。'}
+      in-cluster: {en: 'Try from each node to every other node: nc -vz HOST 7848. In Docker publish the port too, and in Kubernetes list it in the headless service.', zh: '在各节点之间互相测试 nc -vz HOST 7848。Docker 需同时映射该端口，Kubernetes 需在 headless service 中列出。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[UNKNOWN<-1>: Fail to init channel to 10.0.0.5:7848]'
@@ -17964,7 +18078,8 @@ patterns:
       severity: critical
       title: {en: 'a node was taken out of a raft group', zh: '节点已被移出 raft 组'}
       cause: {en: 'That happens when it disappears from the cluster.conf of the others, or by the command removePeer. It then shows old or fewer persistent instances.', zh: '该节点从其他节点的 cluster.conf 中消失，或执行了 removePeer 命令。之后该节点显示的持久化实例会过时或偏少。'}
-      remedy: {en: 'If the node still belongs to the cluster, write it into conf/cluster.conf on all nodes and restart it: it joins by itself. If its data then differ, stop it, move data/protocol/raft away and start it.', zh: '若该节点仍属于集群，在所有节点的 conf/cluster.conf 中写入它并重启，它会自动加入。若之后数据仍不一致，停止它，移走 data/protocol/raft 后启动。'}
+      remedy: {en: 'If the node still belongs to the cluster, write it into conf/cluster.conf on all nodes and restart it: it joins by itself.', zh: '若该节点仍属于集群，在所有节点的 conf/cluster.conf 中写入它并重启，它会自动加入。'}
+      last-resort: {risk: raft-node, en: 'If its data then differ', zh: '若之后其数据仍不一致'}
       see: https://github.com/sofastack/sofa-jraft/issues/1118
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -18016,6 +18131,7 @@ patterns:
       title: {en: 'a client speaks TLS to the gRPC port of {node}, which expects plain text', zh: '客户端以 TLS 访问 {node} 的 gRPC 端口，而该端口为明文'}
       cause: {en: 'TLS is on in the client, or a proxy in front encrypts, and on the server it is off. Scanners cause the same line.', zh: '客户端开启了 TLS 或前置代理做了加密，而服务端没有开启。端口扫描也会产生该行。'}
       remedy: {en: 'Switch TLS on at both ends or at none: nacos.remote.server.rpc.tls.enableTls on the server, nacos.remote.client.rpc.tls.enable in the client. If no client has trouble, it was a scanner.', zh: '两端同时开启或同时关闭 TLS：服务端 nacos.remote.server.rpc.tls.enableTls，客户端 nacos.remote.client.rpc.tls.enable。若客户端均正常，则是端口扫描。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 16030100'
@@ -18027,6 +18143,7 @@ patterns:
       title: {en: 'somebody sent an ordinary HTTP request to the gRPC port of {node}', zh: '有人向 {node} 的 gRPC 端口发送了普通 HTTP 请求'}
       cause: {en: 'A browser, a health check of a load balancer or a client with the wrong port called port 9848 or 9849, which accept only gRPC.', zh: '浏览器、负载均衡的健康检查或端口配置错误的客户端访问了只支持 gRPC 的 9848 或 9849 端口。'}
       remedy: {en: 'Use port 8848 for HTTP. Change health checks on 9848 to plain TCP. In clients, put 8848 in server-addr: they add 1000 themselves.', zh: 'HTTP 请使用 8848 端口。把 9848 的健康检查改为 TCP。客户端的 server-addr 填写 8848，它会自动加 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 474554202f6e61636f73'
@@ -18043,6 +18160,7 @@ patterns:
       title: {en: 'the gRPC port of {node} received data in another protocol', zh: '有人以其他协议访问了 {node} 的 gRPC 端口'}
       cause: {en: 'A port scanner or a health check that sends something, rarely a client that is set to another port. Nacos closes such connections.', zh: '端口扫描或会发送内容的健康检查，少数情况是客户端端口配置错误。Nacos 会关闭这类连接。'}
       remedy: {en: 'Nothing to do if all clients work. A health check on 9848 should only open the port (TCP) and send nothing. Do not open this port to the internet.', zh: '若客户端均正常则无需处理。对 9848 的健康检查应只建立 TCP 连接而不发送内容。不要把该端口暴露到公网。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.netty.handler.codec.http2.Http2Exception: HTTP/2 client preface string missing or corrupt. Hex dump for received bytes: 5353482d322e30'
@@ -18054,6 +18172,7 @@ patterns:
       title: {en: 'the data that arrived at the gRPC port of {node} is not gRPC', zh: '{node} 的 gRPC 端口收到了非 gRPC 数据'}
       cause: {en: 'A proxy in between forwards the port as HTTP/1, or a scanner tried it.', zh: '中间代理以 HTTP/1 方式转发了该端口，或遇到端口扫描。'}
       remedy: {en: 'In nginx forward 9848 in a "stream" block (plain TCP), not with proxy_pass to http://. If all clients work, ignore it. With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'nginx 用 stream 块（TCP）转发 9848，不要用 proxy_pass http://。若客户端均正常可忽略。若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception: Frame of type 84 must be associated with a stream.'
@@ -18067,6 +18186,7 @@ patterns:
       title: {en: 'Nacos cannot listen on its gRPC port {port}', zh: 'Nacos 无法监听 gRPC 端口 {port}'}
       cause: {en: 'Another program uses the port, often a Nacos server that still runs or a second one whose main port is too close. One server uses four ports: main, +1000, +1001 and -1000.', zh: '端口被占用，常见于旧的 Nacos 进程仍在运行，或第二个服务的主端口过近。一个服务端占用四个端口：主端口、+1000、+1001 和 -1000。'}
       remedy: {en: 'See what has the port: ss -lntp | grep {port} (Windows: netstat -ano | findstr {port}). If it is an old Nacos, end it. If Windows shows nothing, it may have reserved the port (netsh interface ipv4 show excludedportrange protocol=tcp): restart the service winnat, or change the main port. Several servers on one host need main ports that differ by 10, such as 8848, 8858, 8868.', zh: '查看占用者：ss -lntp | grep {port}（Windows：netstat -ano | findstr {port}）。若是旧的 Nacos，请结束它。若 Windows 上查不到，端口可能被系统保留（netsh interface ipv4 show excludedportrange protocol=tcp）：重启 winnat 服务或更换主端口。同一主机上的多个服务端主端口应间隔 10，例如 8848、8858、8868。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=1.3.0'}
     samples:
       - line: 'java.io.IOException: Failed to bind to address ::/[0:0:0:0:0:0:0:0]:9848'
@@ -18110,7 +18230,7 @@ patterns:
     reason: '^.*(?:UNAVAILABLE: Keepalive failed|UNAVAILABLE: Connection closed while performing)'
     trouble:
       severity: warning
-      unless: [disturbed, reconnected]
+      unless: [disturbed, reconnected, unattributed]
       title: {en: 'a connection over gRPC was closed from outside', zh: 'gRPC 连接被外部关闭'}
       cause: {en: 'A proxy has no TCP forwarding for port 9848, a firewall drops idle connections, or the other end was restarted.', zh: '连接被中间设备关闭：代理没有以 TCP 方式转发 9848、防火墙清理空闲连接，或对端重启。'}
       remedy: {en: 'Try without the proxy: server-addr with the address of a Nacos node. In nginx forward 9848 in a "stream" block with proxy_timeout 1h. One such line after a server restart is normal.', zh: '绕过代理测试：server-addr 直接填写 Nacos 节点地址。nginx 用 stream 块转发 9848，并设置 proxy_timeout 1h。服务端重启后出现一次属正常。'}
@@ -18126,7 +18246,8 @@ patterns:
       unless: [application]
       title: {en: 'a protobuf message cannot be read', zh: '无法解析 protobuf 消息'}
       cause: {en: 'Sender and receiver have different versions of the message format, or the data in data/protocol is damaged. In a custom client the .proto file is too old or too new.', zh: '收发双方的版本不一致，或从 data/protocol 读出的内容已损坏。自编客户端则是 .proto 文件版本不匹配。'}
-      remedy: {en: 'Bring all nodes to one version. If it happens at the start of one node and most others are healthy, stop it, move data/protocol/raft away and start it.', zh: '让所有节点使用同一版本。若某个节点启动时出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动。'}
+      remedy: {en: 'Bring all nodes to one version.', zh: '让所有节点使用同一版本。'}
+      last-resort: {risk: raft-node, en: 'If only one node still logs this', zh: '若只有一个节点仍报此错'}
     source: {class: 'gRPC, protobuf', versions: 'all'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: INTERNAL: Invalid protobuf byte sequence'
@@ -18145,6 +18266,7 @@ patterns:
       title: {en: '{node} failed while it handled a message over gRPC', zh: '{node} 处理 gRPC 消息时出错'}
       cause: {en: 'The exception in the next lines says why. The client gets no answer to that one request.', zh: '后续几行的异常说明原因。客户端的该次请求没有得到应答。'}
       remedy: {en: 'Check the last "Caused by" below it. If there is none, read the next line.', zh: '查看下方最后一个 Caused by；若没有，则为紧随其后的一行。'}
+      unless: [unattributed]
     source: {class: 'gRPC', versions: '>=1.3.0'}
     samples:
       - line: 'SEVERE: Exception while executing runnable io.grpc.internal.ServerImpl$JumpToApplicationThreadServerStreamListener$1HalfClosed@1a2b3c'
@@ -18231,7 +18353,7 @@ patterns:
       unless: [application]
       title: {en: 'the private key for TLS has a format that Nacos cannot read', zh: 'TLS 私钥格式无法识别'}
       cause: {en: 'Netty needs PKCS #8: the file begins with BEGIN PRIVATE KEY, not with BEGIN RSA PRIVATE KEY.', zh: 'Netty 需要 PKCS #8 格式：文件以 BEGIN PRIVATE KEY 开头，而不是 BEGIN RSA PRIVATE KEY。'}
-      remedy: {en: 'Convert it: openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8 and set nacos.remote.server.rpc.tls.certPrivateKey to the new file.', zh: '转换格式：openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8，并把 nacos.remote.server.rpc.tls.certPrivateKey 指向新文件。'}
+      remedy: {en: 'Convert it: openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8 and set nacos.remote.server.rpc.tls.certPrivateKey to the new file, written as file:/home/nacos/conf/server.pk8.', zh: '转换格式：openssl pkcs8 -topk8 -nocrypt -in server.key -out server.pk8，并把 nacos.remote.server.rpc.tls.certPrivateKey 指向新文件，写作 file:/home/nacos/conf/server.pk8。'}
     source: {class: 'Netty, DefaultTlsContextBuilder', versions: '>=2.2.1'}
     samples:
       - line: 'java.security.KeyException: could not find a PKCS #8 private key in input stream (see https://netty.io/wiki/sslcontextbuilder-and-private-key.html for more information)'
@@ -18257,8 +18379,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'Nacos cannot open the file that the TLS setting {name} names', zh: '无法打开 TLS 配置 {name} 指定的文件'}
-      cause: {en: 'The path is wrong or the user of Nacos may not read the file.', zh: '路径错误，或运行 Nacos 的用户无权读取。'}
-      remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
+      cause: {en: 'A path without file: in front is looked up in the class path. Or the path is wrong, or the user of Nacos may not read the file.', zh: '不带 file: 前缀的路径会在类路径中查找。也可能是路径错误，或运行 Nacos 的用户无权读取。'}
+      remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
     source: {class: 'DefaultTlsContextBuilder', versions: '>=2.2.1'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: certChainFile load fail'
@@ -18290,7 +18412,8 @@ patterns:
       severity: warning
       title: {en: 'the server wants a certificate from the client and gets none', zh: '服务端要求客户端证书，但客户端没有提供'}
       cause: {en: 'Mutual TLS is on at the server and not set up in the client.', zh: '服务端开启了双向 TLS，而客户端没有配置。'}
-      remedy: {en: 'In the client set nacos.remote.client.rpc.tls.mutualAuth=true, certChainFile and certPrivateKey. Or on the server set nacos.remote.server.rpc.tls.mutualAuthEnable=false and restart.', zh: '客户端设置 nacos.remote.client.rpc.tls.mutualAuth=true、certChainFile 和 certPrivateKey；或在服务端设置 nacos.remote.server.rpc.tls.mutualAuthEnable=false 并重启。'}
+      remedy: {en: 'In the client set nacos.remote.client.rpc.tls.mutualAuth=true, certChainFile and certPrivateKey.', zh: '客户端设置 nacos.remote.client.rpc.tls.mutualAuth=true、certChainFile 和 certPrivateKey。'}
+      last-resort: {risk: security, en: 'set nacos.remote.server.rpc.tls.mutualAuthEnable=false on the server and restart; it then accepts clients without a certificate.', zh: '在服务端设置 nacos.remote.server.rpc.tls.mutualAuthEnable=false 并重启，此后没有证书的客户端也能连接。'}
     source: {class: 'JSSE, Netty', versions: '>=2.2.1'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: Empty client certificate chain'
@@ -18319,6 +18442,7 @@ patterns:
       title: {en: 'a proxy or server broke off a request over gRPC', zh: '代理或服务端中断了 gRPC 请求'}
       cause: {en: 'Something between client and Nacos changes or limits HTTP/2: a gateway, a mesh or a load balancer of layer 7.', zh: '客户端与 Nacos 之间有设备修改或限制了 HTTP/2：网关、服务网格或七层负载均衡。'}
       remedy: {en: 'Connect to a Nacos node directly to compare. Then forward port 9848 as plain TCP (layer 4).', zh: '先直连 Nacos 节点进行对比，然后把 9848 端口改为四层 TCP 转发。'}
+      unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception$StreamException: Maximum active streams violated for this endpoint.'
@@ -18344,6 +18468,7 @@ patterns:
       title: {en: 'the data changed while Nacos was writing them out', zh: 'Nacos 输出数据时内容正好发生变化'}
       cause: {en: 'A node reported itself while its own entry was being updated. The next report, two seconds later, goes through.', zh: '节点上报自身信息时，该信息恰好在更新。两秒后的下一次上报会成功。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
+      unless: [unattributed]
     source: {class: 'Jackson', versions: '2.0.x'}
     samples:
       - line: 'caused: errCode: 100, errMsg: Nacos serialize for class [com.alibaba.nacos.core.cluster.Member] failed.  ;caused: (was java.util.ConcurrentModificationException) (through reference chain: com.alibaba.nacos.core.cluster.Member["extendInfo"]);'
@@ -18382,6 +18507,7 @@ patterns:
       title: {en: 'the gRPC port of {node} could not read a request, usually ordinary HTTP from a health check or browser', zh: '{node} 的 gRPC 端口无法解析请求，通常是健康检查或浏览器发来的普通 HTTP 请求'}
       cause: {en: 'Older versions of gRPC write an exception for each of them. The server continues.', zh: '旧版 gRPC 会为每次请求输出异常，服务端继续运行。'}
       remedy: {en: 'Change the health check of the load balancer on 9848 and 9849 to plain TCP.', zh: '把负载均衡对 9848、9849 的健康检查改为 TCP。'}
+      unless: [unattributed]
       see: https://github.com/grpc/grpc-java/issues/10364
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
@@ -18393,7 +18519,7 @@ patterns:
     reason: '^.*(?:UNAUTHENTICATED|PERMISSION_DENIED|INTERNAL|UNKNOWN): HTTP status code (?<status>[1-5]\d\d)\b'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, unattributed]
       title: {en: 'a proxy in front of the gRPC port answers with HTTP status {status}', zh: 'gRPC 端口前的代理返回了 HTTP 状态 {status}'}
       cause: {en: 'The request never reached Nacos. 401 and 403: the proxy wants its own login. 400: it does not forward HTTP/2.', zh: '请求没有到达 Nacos。401、403 表示代理自身要求登录，400 表示代理没有转发 HTTP/2。'}
       remedy: {en: 'Forward port 9848 (main port + 1000) as plain TCP, in nginx by a "stream" block, and without a login at the proxy.', zh: '以 TCP 方式转发 9848 端口（主端口 +1000），nginx 使用 stream 块，并取消代理上的登录要求。'}
@@ -18514,7 +18640,9 @@ patterns:
       lasting: true
       title: {en: '{node} cannot clean up raft data that an older version wrote', zh: '{node} 无法整理旧版本写下的 raft 数据'}
       cause: {en: 'The newer RocksDB counts deleted entries in another way than the one that made these files. It then refuses to write, and that raft group stops on this node.', zh: '新版 RocksDB 对已删除记录的计数方式与旧版不同，校验不通过后拒绝写入，该 raft 组在本节点停止工作。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. Do one node after the other, never most of them at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。逐个节点处理，切勿同时处理多数节点。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart {node}.', zh: '重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14699
     source: {class: 'RocksDB', versions: '>=2.4'}
     samples:
@@ -18528,7 +18656,9 @@ patterns:
       lasting: true
       title: {en: 'a bug in the raft library stopped a raft group on {node}', zh: 'raft 库的缺陷使 {node} 上的一个 raft 组停止'}
       cause: {en: 'The node had log entries that the new leader does not know. When it dropped all of them, the library asked its storage for something impossible.', zh: '节点上有新 leader 不认识的日志。全部删除这些日志时，该库向存储发出了无效的请求。'}
-      remedy: {en: 'Restart {node}. If the line comes back and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader.', zh: '重启 {node}。若再次出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。'}
+      remedy: {en: 'Restart {node}.', zh: '重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/sofastack/sofa-jraft/issues/1187
     source: {class: 'JRaft, RocksDB', versions: '2.2.3–3.x'}
     samples:
@@ -18541,7 +18671,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} were written by a newer version of Nacos', zh: '{node} 的 raft 数据由更高版本的 Nacos 写入'}
       cause: {en: 'The server was downgraded to an older version, and its RocksDB cannot read what the newer one left in data/protocol/raft.', zh: '服务端被回退到旧版本，旧版 RocksDB 无法读取新版留在 data/protocol/raft 中的文件。'}
-      remedy: {en: 'Go back to the newer version. To stay with the older one, on a single server or while most other nodes are healthy: stop {node}, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '恢复为较新的版本。若要留在旧版本，且为单机或多数其他节点正常：停止 {node}，移走 data/protocol/raft 后启动。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Go back to the newer version.', zh: '恢复为较新的版本。'}
+      last-resort: {risk: raft-node, en: 'If that is not possible', zh: '若无法做到'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Unknown Footer version. Maybe this file was created with newer version of RocksDB?'
@@ -18558,6 +18690,7 @@ patterns:
       title: {en: 'the file system of {node} cannot lock files, so raft does not start', zh: '{node} 的文件系统不支持文件锁，raft 无法启动'}
       cause: {en: 'data/ is on a network drive (NFS, EFS, OSS, SMB) without a lock service. It can also mean that another Nacos process on this host still runs.', zh: 'data/ 位于没有锁服务的网络存储（NFS、EFS、OSS、SMB）上。也可能是本机仍有另一个 Nacos 进程在运行。'}
       remedy: {en: 'Put data/ on a local disk or block storage, one directory for each node. With NFS start the lock service (rpcbind, nfs-lock) and do not mount with nolock. "ps -ef | grep nacos" shows other processes.', zh: '把 data/ 放到本地磁盘或块存储，每个节点使用单独目录。若必须用 NFS，请启动锁服务（rpcbind、nfs-lock），挂载时不要使用 nolock。用 ps -ef | grep nacos 检查其他进程。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: lock : /home/nacos/data/protocol/raft/nacos_config/log/LOCK: No locks available'
@@ -18577,6 +18710,7 @@ patterns:
       title: {en: 'another process on this Windows host uses the raft data: {name}', zh: '本机另一个进程正在使用 raft 数据：{name}'}
       cause: {en: 'A Nacos server that was started before still runs, often after its window was closed or an IDE was ended. Two servers cannot share one data directory.', zh: '之前启动的 Nacos 仍在运行，常见于关闭窗口或结束 IDE 之后。两个服务不能共用同一个 data 目录。'}
       remedy: {en: 'Run "jps -l", end the old one with taskkill /F /PID NUMBER, and start again. A second server on the same host needs its own directory: -Dnacos.home=D:\nacos2', zh: '执行 jps -l，用 taskkill /F /PID 进程号 结束旧进程后重新启动。同一主机上的第二个服务需要单独的目录：-Dnacos.home=D:\nacos2'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Failed to create lock file: C:\nacos\data\protocol\raft\naming_persistent_service_v2\log\LOCK: 另一个程序正在使用此文件，进程无法访问。'
@@ -18591,6 +18725,7 @@ patterns:
       title: {en: '{node} cannot create the directory for its raft data', zh: '{node} 无法创建 raft 数据目录'}
       cause: {en: 'data/ belongs to another user, is mounted read-only, or has characters in its path that RocksDB cannot handle on Windows.', zh: 'data/ 属于其他用户、以只读方式挂载，或路径中含有 RocksDB 在 Windows 上无法处理的字符。'}
       remedy: {en: 'On Windows, move Nacos to a path without Chinese characters or spaces. Elsewhere try as the user of Nacos: mkdir -p data/protocol/raft/test. If it is refused, correct the owner (chown -R) or the mount. In Kubernetes set securityContext.fsGroup.', zh: 'Windows 上请把 Nacos 移到不含中文和空格的路径。其他系统以运行 Nacos 的用户执行 mkdir -p data/protocol/raft/test 测试。若被拒绝，修正目录属主（chown -R）或挂载方式；Kubernetes 中设置 securityContext.fsGroup。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While mkdir if missing: /home/nacos/data/protocol/raft/nacos_config/log: Read-only file system'
@@ -18608,6 +18743,7 @@ patterns:
       title: {en: '{node} is not allowed to write to its raft data', zh: '{node} 没有写入 raft 数据的权限'}
       cause: {en: 'Nacos was once started as another user (often root), or the disk was mounted read-only after an error.', zh: 'Nacos 曾以其他用户（常为 root）启动，或磁盘出错后被重新挂载为只读。'}
       remedy: {en: 'Check "ls -l data/protocol/raft" and "mount | grep ro,". Give the files to the user of Nacos (chown -R USER data) and restart {node}.', zh: '检查 ls -l data/protocol/raft 和 mount | grep ro,。把文件属主改为运行 Nacos 的用户（chown -R 用户 data），然后重启 {node}。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While open a file for appending: /home/nacos/data/protocol/raft/nacos_config/log/000005.dbtmp: Permission denied'
@@ -18622,7 +18758,9 @@ patterns:
       lasting: true
       title: {en: 'the disk of {node} is full, so raft cannot write', zh: '{node} 的磁盘已满，raft 无法写入'}
       cause: {en: 'A raft group stops permanently when it cannot write, even if there is room again later.', zh: 'raft 组写入失败后会停止工作，即使之后磁盘有了空间也不会自行恢复。'}
-      remedy: {en: 'See "df -h" and "df -i". Make room, e.g. delete old files in logs/, then restart {node}. If raft then reports damaged files and most other nodes are healthy, move data/protocol/raft away and start again. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '用 df -h 和 df -i 检查。清理空间（如 logs/ 中的旧日志）后重启 {node}。若随后提示 raft 文件损坏且多数其他节点正常，移走 data/protocol/raft 后再启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "df -h" and "df -i". Make room, e.g. delete old files in logs/, then restart {node}.', zh: '用 df -h 和 df -i 检查。清理空间（如 logs/ 中的旧日志）后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While appending to file: /home/nacos/data/protocol/raft/naming_persistent_service/log/000045.log: No space left on device'
@@ -18639,6 +18777,7 @@ patterns:
       title: {en: '{node} cannot open enough files for its raft data', zh: '{node} 可打开的文件数不足，无法读写 raft 数据'}
       cause: {en: 'The system allows this process too few open files; connections of clients count too.', zh: '系统允许该进程打开的文件数过少，客户端连接也计算在内。'}
       remedy: {en: '"cat /proc/PID/limits" shows the limit. Raise it to 65535: ulimit -n 65535 before the start, LimitNOFILE=65535 in a systemd unit, --ulimit nofile=65535 in Docker. Then restart {node}.', zh: '用 cat /proc/PID/limits 查看限制，并调到 65535：启动前执行 ulimit -n 65535，systemd 使用 LimitNOFILE=65535，Docker 使用 --ulimit nofile=65535。然后重启 {node}。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: While open a file for appending: /home/nacos/data/protocol/raft/nacos_config/log/000005.dbtmp: Too many open files'
@@ -18650,7 +18789,9 @@ patterns:
       lasting: true
       title: {en: 'files of the raft data of {node} are missing', zh: '{node} 的 raft 数据文件缺失'}
       cause: {en: 'They were deleted while Nacos ran or copied in part: by a clean-up job, a restored backup, or a second server that uses the same directory. It also happens after a downgrade.', zh: '文件在运行期间被删除或只复制了一部分：清理任务、恢复备份，或另一个服务使用了同一目录。回退到旧版本后也会出现。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move the whole directory data/protocol/raft away and start it. In a cluster it fetches everything from the leader. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走整个 data/protocol/raft 目录后启动；集群节点会从 leader 重新获取数据。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that the data volume is mounted and that no cleanup job removes files below data/, then restart {node}.', zh: '确认数据卷已挂载，且没有清理任务删除 data/ 下的文件，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12881
     source: {class: 'RocksDB', versions: 'all'}
     samples:
@@ -18675,7 +18816,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are damaged', zh: '{node} 的 raft 数据已损坏'}
       cause: {en: 'The host lost its power, the process was killed while it wrote, or the disk has errors.', zh: '断电、写入时进程被强制结束或磁盘故障。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. "dmesg | grep -i error" shows errors of the disk. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。用 dmesg | grep -i error 检查磁盘错误。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Look for disk errors with "dmesg", then restart {node}.', zh: '用 dmesg 检查磁盘错误，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: block checksum mismatch: stored = 1234, computed = 5678 in /home/nacos/data/protocol/raft/nacos_config/log/000010.sst offset 0 size 100'
@@ -18692,7 +18835,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are incomplete or do not belong to Nacos', zh: '{node} 的 raft 数据不完整，或不是 Nacos 的数据'}
       cause: {en: 'The first start ended before the files were complete, or another program keeps its data in the same directory.', zh: '首次启动在文件写完之前中断，或其他程序把数据放在了同一目录。'}
-      remedy: {en: 'If most other nodes are healthy or the server is new, stop {node}, move data/protocol/raft away and start it. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，或这是新装的服务，停止 {node}，移走 data/protocol/raft 后启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that {node} uses its own data directory, and restart it.', zh: '确认 {node} 使用的是自己的数据目录，然后重启。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Column family not found: Configuration'
@@ -18736,7 +18881,8 @@ patterns:
       lasting: true
       title: {en: '{node} cannot read an entry of its raft log', zh: '{node} 无法读取 raft 日志中的记录'}
       cause: {en: 'The log in data/protocol/raft is damaged, usually after a power failure, a full disk, or on a network drive.', zh: 'data/protocol/raft 中的日志已损坏，多因断电、磁盘写满或使用网络存储。'}
-      remedy: {en: 'If most other nodes are healthy, stop {node}, move data/protocol/raft away and start it: it fetches everything from the leader. If the leader itself writes this, restart it first, so that another node takes over. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。若输出该行的正是 leader，先重启它，让其他节点接任。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart {node}. If it is the leader, another node then takes over.', zh: '重启 {node}。若它是 leader，其他节点会接任。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Bad log entry format for index=45, the log data is: 00ab.'
@@ -18771,7 +18917,8 @@ patterns:
       severity: critical
       title: {en: '{node} cannot read or create its file raft_meta, so raft does not start', zh: '{node} 无法读取或创建 raft_meta 文件，raft 没有启动'}
       cause: {en: 'data/protocol/raft/*/meta-data belongs to another user, or the file is empty after a full disk or a power failure.', zh: 'data/protocol/raft/*/meta-data 属于其他用户，或磁盘写满、断电后文件为空。'}
-      remedy: {en: 'See "ls -l data/protocol/raft/*/meta-data" and correct the owner. If a file has 0 bytes and most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '查看 ls -l data/protocol/raft/*/meta-data 并修正属主。若文件为 0 字节且多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "ls -l data/protocol/raft/*/meta-data" and correct the owner.', zh: '查看 ls -l data/protocol/raft/*/meta-data 并修正属主。'}
+      last-resort: {risk: raft-node, en: 'If a file has 0 bytes', zh: '若文件为 0 字节'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Fail to load raft meta storage'
@@ -18788,7 +18935,8 @@ patterns:
       lasting: true
       title: {en: 'the raft data of {node} contradict those of the leader', zh: '{node} 的 raft 数据与 leader 不一致'}
       cause: {en: 'data/protocol/raft was deleted or restored from a backup on one or more nodes, so the leader has fewer entries than this node has already applied.', zh: '某些节点的 data/protocol/raft 被删除或从备份恢复，leader 上的数据比本节点已执行的还少。'}
-      remedy: {en: 'Decide which node has the right data: compare the persistent services in the consoles of all nodes. Stop {node}, move its data/protocol/raft away and start it: it copies the leader''s data.', zh: '先确定哪个节点的数据正确：在各节点控制台比较持久化服务。停止 {node}，移走其 data/protocol/raft 后启动，它会采用 leader 的数据。'}
+      remedy: {en: 'Decide which node has the right data: compare the persistent services in the consoles of all nodes.', zh: '先确定哪个节点的数据正确：在各节点控制台比较持久化服务。'}
+      last-resort: {risk: raft-node, en: 'If the leader has the right data', zh: '若 leader 的数据正确'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR FATAL ERROR: Can''t truncate logs before appliedId=LogId [index=5, term=1], lastIndexKept=4'
@@ -18847,6 +18995,7 @@ patterns:
       title: {en: 'Nacos could not load its storage library, RocksDB', zh: 'Nacos 无法加载存储库 RocksDB'}
       cause: {en: 'The temporary directory is full, not writable, or does not allow programs to run from it (noexec).', zh: '临时目录已满、不可写，或不允许从中执行程序（noexec）。'}
       remedy: {en: 'Use another directory: create /home/nacos/tmp and start with JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh', zh: '改用其他目录：先创建 /home/nacos/tmp，再以 JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh 启动。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: Unable to load the RocksDB shared libraryjava.io.IOException: No space left on device'
@@ -18858,7 +19007,8 @@ patterns:
       severity: warning
       title: {en: '{node} cannot open its own snapshot of raft', zh: '{node} 无法打开自身的 raft 快照'}
       cause: {en: 'The directory data/protocol/raft/*/snapshot was cleaned up, or belongs to another user. Nodes that join get no data from this one.', zh: 'data/protocol/raft/*/snapshot 目录被清理，或属于其他用户。新加入的节点无法从本节点获取数据。'}
-      remedy: {en: 'See "ls -l data/protocol/raft/*/snapshot". If most other nodes are healthy, stop {node}, move data/protocol/raft away and start it: it fetches everything from the leader. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '查看 ls -l data/protocol/raft/*/snapshot。若多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'See "ls -l data/protocol/raft/*/snapshot".', zh: '查看 ls -l data/protocol/raft/*/snapshot。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EINVAL<1015>: open SnapshotReader failed]'
@@ -18953,6 +19103,7 @@ patterns:
       title: {en: '{node} could not process a request to its web port', zh: '{node} 处理 Web 请求时出错'}
       cause: {en: 'The exception after this line says why. Other requests are not affected.', zh: '该行之后的异常说明原因，其他请求不受影响。'}
       remedy: {en: 'Check the last "Caused by" below it. If it names OutOfMemoryError, restart the server with more memory (-Xmx).', zh: '查看下方最后一个 Caused by。若为 OutOfMemoryError，增大内存（-Xmx）后重启。'}
+      unless: [application]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Servlet.service() for servlet [dispatcherServlet] in context with path [/nacos] threw exception [Request processing failed] with root cause'
@@ -19082,6 +19233,7 @@ patterns:
       title: {en: 'the web port of {node} has no thread left for further requests', zh: '{node} 的 Web 端口线程已用尽'}
       cause: {en: 'Requests wait for something: another node that does not answer, the database, or a long garbage collection.', zh: '请求在等待其他资源：无响应的节点、数据库，或长时间 GC。'}
       remedy: {en: 'Run "jstack PID" three times and check what the threads http-nio-8848-exec wait for. Restart the node that does not answer. More threads: server.tomcat.threads.max=500 (up to 2.1.1: server.tomcat.max-threads).', zh: '连续执行三次 jstack PID，查看 http-nio-8848-exec 线程在等待什么，并重启无响应的节点。增加线程：server.tomcat.threads.max=500（2.1.1 及以前为 server.tomcat.max-threads）。'}
+      unless: [unattributed]
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: 'All threads (200) are currently busy, waiting. Increase maxThreads (200) or check the servlet status'
@@ -19157,7 +19309,8 @@ patterns:
       severity: critical
       title: {en: 'Spring was to open a file whose location is not set, often the keystore for HTTPS', zh: 'Spring 要打开的文件没有配置路径，常见于 HTTPS 的密钥库'}
       cause: {en: 'server.ssl.enabled=true needs server.ssl.key-store.', zh: 'server.ssl.enabled=true 需要同时配置 server.ssl.key-store。'}
-      remedy: {en: 'The frames below say which file. If they name SSL: set server.ssl.key-store=file:/home/nacos/conf/server.p12 and server.ssl.key-store-password, or server.ssl.enabled=false.', zh: '下方堆栈指出是哪个文件。若与 SSL 有关：设置 server.ssl.key-store=file:/home/nacos/conf/server.p12 和 server.ssl.key-store-password，或 server.ssl.enabled=false。'}
+      remedy: {en: 'The frames below say which file. If they name SSL: set server.ssl.key-store=file:/home/nacos/conf/server.p12 and server.ssl.key-store-password.', zh: '下方堆栈指出是哪个文件。若与 SSL 有关：设置 server.ssl.key-store=file:/home/nacos/conf/server.p12 和 server.ssl.key-store-password。'}
+      last-resort: {risk: security, en: 'server.ssl.enabled=false turns HTTPS off.', zh: '设置 server.ssl.enabled=false 关闭 HTTPS。'}
     source: {class: 'Spring Boot, Tomcat', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Resource location must not be null'
@@ -19220,6 +19373,7 @@ patterns:
       title: {en: '{node} cannot find out its own address', zh: '{node} 无法获取自身地址'}
       cause: {en: 'The host has no network card except lo, or its name is not in /etc/hosts.', zh: '主机除 lo 外没有可用网卡，或主机名不在 /etc/hosts 中。'}
       remedy: {en: 'Start Nacos with -Dnacos.server.ip=IP (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -Dnacos.server.ip=IP（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
+      unless: [application]
     source: {class: 'InetUtils', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Cannot get first non-loopback address'
@@ -19244,6 +19398,7 @@ patterns:
       title: {en: 'nacos.core.snowflake.worker-id is {name}, but must be between 0 and {size}', zh: 'nacos.core.snowflake.worker-id 为 {name}，允许范围是 0 到 {size}'}
       cause: {en: 'The number is part of the ids that this node generates.', zh: '该数字用于本节点生成的 ID。'}
       remedy: {en: 'Remove the line from conf/application.properties, or give each node another number between 0 and {size}.', zh: '从 conf/application.properties 删除该行，或为每个节点设置 0 到 {size} 之间互不相同的数字。'}
+      unless: [unattributed]
     source: {class: 'SnowFlowerIdGenerator', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: worker Id can''t be greater than 1023 or less than 0, current workId 5000'
@@ -19282,7 +19437,7 @@ patterns:
       title: {en: 'Nacos could not save a namespace in its embedded database', zh: 'Nacos 未能把命名空间保存到内嵌数据库'}
       cause: {en: 'Its raft group nacos_config has no leader or stopped after an error.', zh: 'raft 组 nacos_config 没有 leader，或出错后已停止。'}
       remedy: {en: 'Check that most nodes run, and look for the first ERROR in logs/alipay-jraft.log. Then try again.', zh: '确认多数节点在运行，查看 logs/alipay-jraft.log 中的第一个 ERROR，然后重试。'}
-    source: {class: 'EmbeddedNamespacePersistServiceImpl', versions: '>=2.2'}
+    source: {class: 'EmbeddedNamespacePersistServiceImpl', versions: '>=1.3.2'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: Namespace creation failed'
       - line: 'Namespace update failed'
@@ -19407,7 +19562,8 @@ patterns:
       severity: critical
       title: {en: 'somebody tried to run their own code inside Nacos', zh: '有人试图在 Nacos 中执行外来程序'}
       cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 raft 组 nacos_config 停止。'}
-      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes. If the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
+      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
+      last-resort: {risk: data, en: 'if the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
       see: https://github.com/alibaba/nacos/issues/14001
     source: {class: 'Derby', versions: '1.3–2.3.x'}
     samples:
@@ -19666,6 +19822,7 @@ patterns:
       title: {en: 'the setting {name} of the database is missing', zh: '缺少数据库配置 {name}'}
       cause: {en: 'Nacos is set to use an external database, but conf/application.properties does not say which. In cluster mode it needs one, unless it starts with -p embedded.', zh: 'Nacos 需要使用外部数据库，但 conf/application.properties 中没有配置。集群模式必须配置，除非以 -p embedded 启动。'}
       remedy: {en: 'Start a single server with -m standalone: then it needs no database. To use one, set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '单机运行时请以 -m standalone 启动，无需外部数据库。若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
+      in-cluster: {en: 'Set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
     source: {class: 'ExternalDataSourceProperties', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: db.num is null'
@@ -19684,6 +19841,7 @@ patterns:
       title: {en: 'the column {name} of the database needs a value, and the program sends none', zh: '数据库的列 {name} 必须有值，而程序没有提供'}
       cause: {en: 'The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.', zh: '表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。'}
       remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。在 Nacos 服务端，对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/10712
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -19712,6 +19870,7 @@ patterns:
       title: {en: 'a value is too long for its column in the database ({name})', zh: '写入的内容超过数据库列的长度（{name}）'}
       cause: {en: 'A configuration, a user name or the list of addresses is longer than the column allows, often because the tables are old.', zh: '配置内容、用户名或地址列表超出列长度，常见原因是表结构较旧。'}
       remedy: {en: 'Widen the column, or shorten what is written. On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
+      unless: [unattributed]
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Data too long for column ''content'' at row 1'
@@ -19741,7 +19900,7 @@ patterns:
       severity: critical
       until: [client-reached.database]
       title: {en: 'the database has no free connection left', zh: '数据库连接数已用尽'}
-      cause: {en: 'Nacos and other programs together opened as many connections as the database allows.', zh: 'Nacos 与其他程序打开的连接总数已达数据库上限。'}
+      cause: {en: 'All programs that use this database together opened as many connections as it allows.', zh: '使用该数据库的各程序合计占满了它允许的连接数。'}
       remedy: {en: 'Check who holds the connections (SHOW PROCESSLIST) and close those that are not needed, or raise max_connections. Each Nacos node opens up to 20; db.pool.config.maximumPoolSize lowers that.', zh: '用 SHOW PROCESSLIST 查看占用者，结束不需要的连接，或提高 max_connections。每个 Nacos 节点最多打开 20 个连接，可用 db.pool.config.maximumPoolSize 降低。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
@@ -19784,7 +19943,8 @@ patterns:
       unless: [application]
       title: {en: 'the driver is too old to log in to this database', zh: '驱动过旧，无法登录该版本的数据库'}
       cause: {en: 'The database requires a newer login method (caching_sha2_password, SCRAM) than the driver knows.', zh: '数据库要求较新的登录方式（caching_sha2_password、SCRAM），驱动不支持。'}
-      remedy: {en: 'Put a newer driver into plugins/ (2.2 and later), or let the user log in the old way: ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''.', zh: '把较新的驱动放入 plugins/（2.2 及以后），或让该用户使用旧方式登录：ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''。'}
+      remedy: {en: 'Put a newer driver into plugins/ (2.2 and later).', zh: '把较新的驱动放入 plugins/（2.2 及以后）。'}
+      last-resort: {risk: security, en: 'use the weaker old login: ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''.', zh: '改用较弱的旧登录方式：ALTER USER ''nacos''@''%'' IDENTIFIED WITH mysql_native_password BY ''…''。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'Unable to load authentication plugin'
@@ -19883,6 +20043,7 @@ patterns:
       title: {en: 'the database refuses a statement because of its size', zh: '数据库因语句过大而拒绝执行'}
       cause: {en: 'A configuration is larger than max_allowed_packet of the database. A wrong port in db.url.0 causes the same error.', zh: '配置内容超过数据库的 max_allowed_packet。db.url.0 中端口写错时也会出现该错误。'}
       remedy: {en: 'Raise it in the database: SET GLOBAL max_allowed_packet=67108864, and in my.cnf. Or make the configuration smaller.', zh: '在数据库中调大：SET GLOBAL max_allowed_packet=67108864，并写入 my.cnf；或缩小配置内容。'}
+      unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.PacketTooBigException: Packet for query is too large (5,242,880 > 4,194,304).'
@@ -19906,6 +20067,7 @@ patterns:
       title: {en: 'the database is read-only', zh: '数据库处于只读状态'}
       cause: {en: 'Nacos is connected to a replica, or the database was switched to read-only, e.g. after a failover or because its disk is full.', zh: 'Nacos 连接的是从库，或数据库被切换为只读，例如主从切换后或磁盘已满。'}
       remedy: {en: 'Point db.url.0 to the primary, then restart the nodes one after the other. In an application the address is spring.datasource.url; for "read-only transaction" first check that the write does not run under @Transactional(readOnly = true).', zh: '把 db.url.0 指向主库，然后逐个重启节点。应用中的地址为 spring.datasource.url；若报 read-only transaction，先确认写操作不在 @Transactional(readOnly = true) 之下。'}
+      unless: [unattributed]
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: The MySQL server is running with the --read-only option so it cannot execute this statement'
@@ -19970,7 +20132,8 @@ patterns:
       severity: critical
       title: {en: 'database and driver do not agree on how to encrypt', zh: '数据库与驱动的加密方式不一致'}
       cause: {en: 'Newer versions of Java refuse TLS 1.0 and 1.1, and old databases support nothing newer.', zh: '较新的 Java 禁用了 TLS 1.0 和 1.1，而旧数据库只支持它们。'}
-      remedy: {en: 'Add useSSL=false to db.url.0 if you trust the network (PostgreSQL: sslmode=disable), or enable TLS 1.2 in the database. In an application the address is spring.datasource.url. If the stack trace names a mail client or another library, set that to TLSv1.2.', zh: '网络可信时在 db.url.0 中加上 useSSL=false（PostgreSQL 为 sslmode=disable），否则让数据库支持 TLS 1.2。应用中的地址为 spring.datasource.url。若堆栈中是邮件客户端或其他库，请把它的协议设为 TLSv1.2。'}
+      remedy: {en: 'Enable TLS 1.2 in the database. If the stack trace names a mail client or another library, set that to TLSv1.2.', zh: '让数据库支持 TLS 1.2。若堆栈中是邮件客户端或其他库，请把它的协议设为 TLSv1.2。'}
+      last-resort: {risk: security, en: 'go without encryption: add useSSL=false (PostgreSQL: sslmode=disable) to db.url.0, in an application to spring.datasource.url.', zh: '放弃加密：在 db.url.0（应用中为 spring.datasource.url）中加上 useSSL=false（PostgreSQL 为 sslmode=disable）。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: No appropriate protocol (protocol is disabled or cipher suites are inappropriate)'
@@ -20055,6 +20218,7 @@ patterns:
       title: {en: 'an error came up in the embedded database of Nacos (Derby)', zh: 'Nacos 的内嵌数据库（Derby）中出现错误'}
       cause: {en: 'These lines do not say why. A statement may have failed. If Nacos does not start, usually another one still runs in the same directory, or data/ is not writable.', zh: '这些行没有说明原因，可能只是某条语句失败。若 Nacos 无法启动，通常是同一目录下另一个 Nacos 仍在运行，或 data/ 不可写。'}
       remedy: {en: 'Read the last "Caused by" and derby.log. If Nacos does not start, see "jps -l" and "ls -ld data". Keep data/derby-data: it holds all configurations and users. If you meant to use MySQL, set spring.sql.init.platform=mysql.', zh: '查看最后一个 Caused by 和 derby.log。若 Nacos 无法启动，用 jps -l 和 ls -ld data 检查。请保留 data/derby-data：其中保存着全部配置和用户。若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。'}
+      unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'at org.apache.derby.impl.jdbc.SQLExceptionFactory.getSQLException(Unknown Source)'
@@ -20110,7 +20274,9 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot open RocksDB, in which raft keeps its log', zh: 'Nacos 无法打开保存 raft 日志的 RocksDB'}
       cause: {en: 'The files in data/protocol/raft are damaged, not writable, or in use by another Nacos. On Windows a path with Chinese characters fails too.', zh: 'data/protocol/raft 中的文件损坏、不可写，或被另一个 Nacos 占用；Windows 上路径含中文也会失败。'}
-      remedy: {en: 'Check that no other Nacos uses this data directory, that it is writable, and that its path is plain ASCII. Then read the message of the RocksDBException. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有其他 Nacos 使用该数据目录、目录可写且路径不含中文，然后查看 RocksDBException 的消息。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no other Nacos uses this data directory, that it is writable, and that its path is plain ASCII. Then read the message of the RocksDBException.', zh: '确认没有其他 Nacos 使用该数据目录、目录可写且路径不含中文，然后查看 RocksDBException 的消息。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'at org.rocksdb.RocksDB.open(Native Method)'
@@ -20124,6 +20290,7 @@ patterns:
       title: {en: 'Nacos cannot load RocksDB, in which raft keeps its log', zh: 'Nacos 无法加载保存 raft 日志的 RocksDB'}
       cause: {en: 'The system lacks a library (Alpine, Windows without the Visual C++ runtime), Java is 32-bit, or an old version runs on arm64.', zh: '系统缺少依赖库（Alpine、未安装 Visual C++ 运行库的 Windows）、Java 为 32 位，或在 arm64 上运行旧版本。'}
       remedy: {en: 'Use a 64-bit Java. On Windows install the Visual C++ Redistributable (x64). On Linux use the official image or a system with glibc.', zh: '使用 64 位 Java。Windows 请安装 Visual C++ Redistributable（x64）；Linux 请使用官方镜像或带 glibc 的系统。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'at org.rocksdb.RocksDB.loadLibrary(RocksDB.java:66)'
@@ -20152,6 +20319,7 @@ patterns:
       title: {en: 'the start of Nacos failed while it set up the list of its nodes', zh: 'Nacos 在初始化节点列表时启动失败'}
       cause: {en: 'These lines do not say why. Usually it was started as a cluster (startup.sh does that without -m standalone), and conf/cluster.conf is missing or has a mistake.', zh: '这些行没有说明原因。通常是以集群模式启动（startup.sh 不带 -m standalone 时即为集群），而 conf/cluster.conf 缺失或有误。'}
       remedy: {en: 'Read the last "Caused by" first. For a single server use bin/startup.sh -m standalone (Windows: startup.cmd -m standalone, containers MODE=standalone). In a cluster write one IP:8848 per line into conf/cluster.conf.', zh: '先查看最后一个 Caused by。单机请执行 bin/startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群请在 conf/cluster.conf 中逐行写入 IP:8848。'}
+      in-cluster: {en: 'Read the last "Caused by" first. In a cluster write one IP:8848 per line into conf/cluster.conf.', zh: '先查看最后一个 Caused by。集群请在 conf/cluster.conf 中逐行写入 IP:8848。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'at com.alibaba.nacos.core.cluster.ServerMemberManager.initAndStartLookup(ServerMemberManager.java:201)'
@@ -21159,7 +21327,8 @@ patterns:
       severity: warning
       title: {en: 'a request came without a valid login', zh: '请求没有携带有效登录信息'}
       cause: {en: 'The token is missing or expired. In calls between services Feign does not pass it on by itself.', zh: '令牌缺失或过期。服务间调用时 Feign 不会自动传递令牌。'}
-      remedy: {en: 'Add the header Authorization in a RequestInterceptor, or allow the path with permitAll. For /actuator give the monitoring a user.', zh: '在 RequestInterceptor 中添加 Authorization 请求头，或用 permitAll 放行该路径。/actuator 需为监控配置用户。'}
+      remedy: {en: 'Add the header Authorization in a RequestInterceptor. For /actuator give the monitoring a user.', zh: '在 RequestInterceptor 中添加 Authorization 请求头。/actuator 需为监控配置用户。'}
+      last-resort: {risk: security, en: 'open the path to everybody with permitAll.', zh: '用 permitAll 对所有人放行该路径。'}
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'org.springframework.security.authentication.InsufficientAuthenticationException: Full authentication is required to access this resource'
@@ -21243,7 +21412,8 @@ patterns:
       severity: warning
       title: {en: 'a request lacks the token against forged requests (CSRF)', zh: '请求缺少 CSRF 令牌'}
       cause: {en: 'Spring Security requires it for every POST, PUT and DELETE. With Spring Boot Admin the registration of applications fails for this reason.', zh: 'Spring Security 要求 POST、PUT、DELETE 携带它。Spring Boot Admin 中会导致应用注册失败。'}
-      remedy: {en: 'For an API with tokens switch it off: http.csrf(c -> c.disable()). For Spring Boot Admin exempt /instances and /actuator/**.', zh: '使用令牌的接口可关闭：http.csrf(c -> c.disable())。Spring Boot Admin 需放行 /instances 和 /actuator/**。'}
+      remedy: {en: 'Send the CSRF token with the request.', zh: '在请求中带上 CSRF 令牌。'}
+      last-resort: {risk: security, en: 'exempt /instances and /actuator/** for Spring Boot Admin, or for an API without cookies use http.csrf(c -> c.disable()).', zh: '为 Spring Boot Admin 放行 /instances 和 /actuator/**，或对不使用 Cookie 的接口设置 http.csrf(c -> c.disable())。'}
     source: {class: 'Spring Security', versions: 'all'}
     samples:
       - line: 'Invalid CSRF token found for http://localhost:9100/instances'
@@ -21273,7 +21443,8 @@ patterns:
       severity: critical
       title: {en: 'a service refuses a call because it did not come through the gateway', zh: '服务拒绝了不是来自网关的调用'}
       cause: {en: 'The Same-Token, which services use to identify each other, is missing or differs.', zh: '服务间校验用的 Same-Token 缺失或不一致。'}
-      remedy: {en: 'Call through the gateway. All services have to use the same Redis database. Set sa-token.check-same-token=false for tests only.', zh: '通过网关访问。所有服务需使用同一个 Redis 库；sa-token.check-same-token=false 仅限测试时使用。'}
+      remedy: {en: 'Call through the gateway. All services have to use the same Redis database.', zh: '通过网关访问。所有服务需使用同一个 Redis 库。'}
+      last-resort: {risk: security, en: 'set sa-token.check-same-token=false for tests only.', zh: 'sa-token.check-same-token=false 仅限测试时使用。'}
     source: {class: 'Sa-Token', versions: 'all'}
     samples:
       - line: 'cn.dev33.satoken.exception.SameTokenInvalidException: 无效Same-Token：null'
@@ -21641,6 +21812,7 @@ patterns:
       title: {en: 'the application cannot reach ZooKeeper', zh: '应用无法连接 ZooKeeper'}
       cause: {en: 'This is not a Nacos error: a setting still names a ZooKeeper address.', zh: '这不是 Nacos：仍有配置指向 ZooKeeper。'}
       remedy: {en: 'To use Nacos set dubbo.registry.address=nacos://HOST:8848 and remove the ZooKeeper libraries. Otherwise test: nc -vz HOST 2181', zh: '若要使用 Nacos，设置 dubbo.registry.address=nacos://HOST:8848 并去掉 ZooKeeper 依赖；否则测试 nc -vz HOST 2181'}
+      unless: [unattributed]
     source: {class: 'ZooKeeper', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: zookeeper not connected'
@@ -23834,7 +24006,7 @@ patterns:
     reason: '^.*(?:no available server, currentServerAddr ?: ?(?<peer>\S{1,128})|(?:^|ConnectException: )no available server|ERR-CODE: \[NACOS-0002\]|\[NACOS ConnectException httpGet\]\W{0,8}$|(?<!.)get changed dataId exception\W{0,8}$|maximum number of tolerable server reconnection\W{0,8}$)'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, thrown]
       follows: [reasons-client.own-host, client-naming.http-failed]
       title: {en: 'the client tried all its Nacos servers without success', zh: '客户端依次尝试了所有 Nacos 服务端，均失败'}
       cause: {en: 'The exception next to this line says why. "Connection refused" or "connect timed out": the server is down or the address is wrong. "Read timed out": the server accepted the connection and answered too late.', zh: '原因见相邻的异常。“Connection refused” 或 “connect timed out”：服务端未运行或地址有误；“Read timed out”：连接已建立，但响应太慢。'}
@@ -23858,7 +24030,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the client gave up after several failed requests to Nacos', zh: '客户端多次请求 Nacos 失败后放弃'}
       cause: {en: 'Every try ended with an error or without an answer.', zh: '每次尝试都出错或没有响应。'}
-      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848/nacos/v1/console/health/readiness', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848/nacos/v1/console/health/readiness'}
+      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:
       - line: 'NACOS HTTP-POST ... error'
@@ -23996,7 +24168,7 @@ patterns:
     reason: '^.*UNAVAILABLE: Channel shutdown(?:Now)? invoked'
     trouble:
       severity: notice
-      unless: [reconnected]
+      unless: [reconnected, unattributed]
       title: {en: 'a request came while the connection to Nacos was being closed', zh: '请求到达时与 Nacos 的连接正在关闭'}
       cause: {en: 'The client was switching to another server, or the application was shutting down.', zh: '客户端正在切换服务端，或应用正在退出。'}
       remedy: {en: 'It is harmless if it happens once. If it happens again and again, look for "Client not connected" and test port 9848.', zh: '偶尔出现可以忽略。若反复出现，查找 “Client not connected” 并测试 9848 端口。'}
@@ -24503,6 +24675,7 @@ patterns:
       title: {en: 'a value that the code needs is missing; with nacos-config-spring-boot-starter it is often the dataId', zh: '代码需要的某个值缺失；使用 nacos-config-spring-boot-starter 时常是 dataId'}
       cause: {en: 'That starter reads nacos.config.server-addr and data-id from application.yml. It does not know bootstrap.yml or spring.cloud.nacos.', zh: '该 starter 从 application.yml 读取 nacos.config.server-addr 和 data-id，不识别 bootstrap.yml 和 spring.cloud.nacos。'}
       remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: nacos.config.server-addr=HOST:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 nacos.config.server-addr=HOST:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-boot-project/issues/247
     source: {class: 'nacos-spring-boot-project', versions: 'all'}
     samples:
@@ -24722,6 +24895,7 @@ patterns:
       title: {en: 'the server does not know who sent the request', zh: '服务端无法识别请求者'}
       cause: {en: 'The login has expired, or it did not come along when a console or a load balancer passed the request on.', zh: '登录已过期，或控制台、负载均衡转发请求时没有带上登录信息。'}
       remedy: {en: 'Log in again. If that does not help, do it at one node directly; with a separate 3.x console use the API of the server, or upgrade both.', zh: '请重新登录。若无效，请直接在某个节点上操作；独立部署的 3.x 控制台可改用服务端 API，或同时升级两者。'}
+      unless: [thrown]
     source: {class: 'UserController', versions: 'all'}
     samples:
       - line: 'status=401: session expired!'
@@ -24761,6 +24935,7 @@ patterns:
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The client sends no login or a wrong one: its settings are not loaded, a placeholder is not filled in, or special characters are not escaped. Or the server has no such user. Its login request may also have failed; that goes to the main port, over plain HTTP unless the client is set up for HTTPS.', zh: '客户端没有带账号或账号有误：配置未加载、占位符未替换，或特殊字符没有转义；或者服务端没有该用户。也可能是登录请求本身失败了；登录走主端口，未配置 HTTPS 时使用 HTTP。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password). If the console refuses them too, the server may lack that user. A new server of 2.4 or later has none until you set the admin password in the console; after a move to a new database, look at the tables users and roles. Every other client in the program needs them too: Seata (below both registry.nacos and config.nacos), Dubbo, Sentinel, and a ConfigService or NamingService that your code creates. If all have them, check that they are really loaded, and look for an earlier login error in the log of the client.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password）。若控制台也无法登录，服务端可能没有该用户：2.4 起的新服务端需先在控制台设置管理员密码；换过数据库时请检查 users 和 roles 表。程序中的其他客户端也要各自配置：Seata（registry.nacos 和 config.nacos 下都要）、Dubbo、Sentinel，以及代码中自行创建的 ConfigService 或 NamingService。若都已配置，确认它们确实生效，并在客户端日志中查找更早的登录错误。'}
+      unless: [thrown]
       see: https://github.com/alibaba/nacos/issues/13573
     source: {class: 'AbstractAuthenticationManager, NacosAuthManager', versions: 'all'}
     samples:
@@ -24793,6 +24968,7 @@ patterns:
       title: {en: 'Nacos does not allow this request, usually because the user lacks a permission', zh: 'Nacos 不允许该请求，通常是用户缺少权限'}
       cause: {en: 'The role has no permission for the namespace, or the client sends no login. Nacos gives the same answer to a change of password when it does not know who asks.', zh: '角色没有该命名空间的权限，或客户端没有发送登录信息。修改密码时若 Nacos 无法确认请求者，也会给出同样的响应。'}
       remedy: {en: 'For a client: give the role of its user read and write permission for the namespace (by its id), and check that it sets username, password and that namespace. For a change of password in the console: log in at one node directly, without the load balancer, as that user or as administrator; 2.1 keeps this login on one node only.', zh: '客户端：给其用户的角色授予该命名空间（按 ID）的读写权限，并确认客户端设置了用户名、密码和该命名空间。若是在控制台改密时出现，请绕过负载均衡，以本人或管理员身份直接登录某个节点；2.1 只在单个节点上保存该登录状态。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/177
     source: {class: 'NacosAuthPluginService, nacos-sdk-python', versions: 'all'}
     samples:
@@ -24809,6 +24985,7 @@ patterns:
       title: {en: 'Nacos refused the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The client prints this for every 403. It may send no login (nacos-sdk-python before 0.1.16 leaves it out of some requests), the login may be wrong, or the role may lack permission for the namespace.', zh: '客户端对所有 403 都输出这句话。可能是没有携带登录信息（0.1.16 之前的 nacos-sdk-python 在部分请求中不携带）、账号密码有误，或角色没有该命名空间的权限。'}
       remedy: {en: 'Give the client a username and password that work in the console. In Python use nacos-sdk-python 0.1.16 or later: older versions do not always send them. If it still fails, give the role of the user read and write permission for the namespace.', zh: '为客户端配置能登录控制台的用户名和密码。Python 请使用 nacos-sdk-python 0.1.16 及以上版本，旧版本不一定会发送账号。若仍失败，给该用户的角色授予命名空间的读写权限。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/141
     source: {class: 'nacos-sdk-python, nacos-sdk-go', versions: 'all'}
     samples:
@@ -24887,6 +25064,7 @@ patterns:
       title: {en: 'a proxy in front of the server does not forward gRPC', zh: '服务端前的代理没有转发 gRPC'}
       cause: {en: 'Something that speaks plain HTTP answered on the port of gRPC (8848 + 1000).', zh: 'gRPC 端口（8848 + 1000）上的应答来自普通 HTTP 程序。'}
       remedy: {en: 'Forward port 9848 as a TCP stream (in nginx "stream", not "http"), and keep it 1000 above the public port, as 9848 is above 8848.', zh: '以 TCP 方式转发 9848（nginx 用 stream 而不是 http），对外端口也要保持比主端口大 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: UNIMPLEMENTED: HTTP status code 404'
@@ -24940,7 +25118,7 @@ patterns:
       severity: warning
       title: {en: 'the server closes connections because clients test them too often', zh: '客户端探活过于频繁，服务端关闭了连接'}
       cause: {en: 'The client sends keepalive pings more often than the server permits.', zh: '客户端发送 keepalive 的间隔小于服务端允许的值。'}
-      remedy: {en: 'Set nacos.remote.server.grpc.sdk.permit-keep-alive-time on the servers to less than the clients'' ping interval, or raise that interval.', zh: '把服务端的 nacos.remote.server.grpc.sdk.permit-keep-alive-time 设得小于客户端的间隔，或调大客户端的间隔。'}
+      remedy: {en: 'Set nacos.remote.server.grpc.sdk.permit-keep-alive-time (2.2.1 and later) on the servers to less than the clients'' ping interval, or raise that interval.', zh: '把服务端的 nacos.remote.server.grpc.sdk.permit-keep-alive-time（2.2.1 起）设得小于客户端的间隔，或调大客户端的间隔。'}
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: UNAVAILABLE: Bandwidth exhausted, debug data: too_many_pings'
@@ -25004,6 +25182,7 @@ patterns:
       title: {en: 'a proxy answers 502: it got no usable answer from the server behind it', zh: '代理返回 502：它没有从后端服务得到可用的响应'}
       cause: {en: 'Nacos itself never answers 502. The proxy cannot reach Nacos, or the client uses a system proxy on its own host by mistake.', zh: 'Nacos 自身不会返回 502。代理无法访问 Nacos，或客户端误用了本机的系统代理。'}
       remedy: {en: 'If the request went to another service, check that it runs. If it went to Nacos: exclude the address of Nacos from the proxy (NO_PROXY, the settings of the system), or fix its connection to port 8848. Try from the host of the client: curl -v http://HOST:8848/nacos/', zh: '若请求发往其他服务，请确认该服务在运行。若发往 Nacos：让 Nacos 的地址不经过代理（NO_PROXY 或系统代理设置），或修复代理到 8848 端口的访问。在客户端主机上测试：curl -v http://HOST:8848/nacos/'}
+      unless: [unattributed]
     source: {class: 'HTTP proxies', versions: 'all'}
     samples:
       - line: '[NACOS ConnectException] currentServerAddr: http://nacos:8848, httpCode: BadGateway'
@@ -25035,6 +25214,7 @@ patterns:
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image takes the address of the database from it.', zh: '镜像通过该变量获取数据库地址。'}
       remedy: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。'}
+      in-cluster: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。'}
       see: https://github.com/alibaba/nacos/issues/3581
     source: {class: 'nacos-docker', versions: 'all'}
     samples:
@@ -25075,6 +25255,7 @@ patterns:
       title: {en: 'conf/cluster.conf is missing: Nacos was started as one node of a cluster', zh: '缺少 conf/cluster.conf：Nacos 以集群模式启动'}
       cause: {en: 'If no mode is given, Nacos starts in cluster mode and needs the list of all nodes.', zh: '不指定模式时 Nacos 按集群启动，需要集群节点列表。'}
       remedy: {en: 'For a single server: bash startup.sh -m standalone (on Windows startup.cmd -m standalone, in containers MODE=standalone). For a cluster write the address and port of each node into conf/cluster.conf, one per line.', zh: '单机启动：bash startup.sh -m standalone（Windows 用 startup.cmd -m standalone，容器中为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个节点的 IP:端口。'}
+      in-cluster: {en: 'For a cluster write the address and port of each node into conf/cluster.conf, one per line.', zh: '集群：在 conf/cluster.conf 中每行写一个节点的 IP:端口。'}
     source: {class: 'EnvUtil', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /opt/nacos/conf/cluster.conf (No such file or directory)'
@@ -25285,6 +25466,7 @@ patterns:
       title: {en: 'Nacos is not allowed to write to its own directory', zh: 'Nacos 没有权限写入自己的目录'}
       cause: {en: 'The directory belongs to another user. In containers it is the directory on the host, and SELinux (CentOS, Red Hat) may forbid it even if the owner is right.', zh: '目录属于其他用户。容器中是宿主机的目录，在 CentOS、Red Hat 上即使属主正确，SELinux 也可能禁止写入。'}
       remedy: {en: 'Give it to the user that runs Nacos (chown -R), and add :Z to the volume in Docker: -v /opt/nacos/logs:/home/nacos/logs:Z', zh: '把目录属主改为运行 Nacos 的用户（chown -R），并在 Docker 卷后加 :Z：-v /opt/nacos/logs:/home/nacos/logs:Z。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-docker/issues/24
     source: {class: 'coreutils, bash, SELinux', versions: 'all'}
     samples:
@@ -25490,7 +25672,8 @@ patterns:
       severity: critical
       title: {en: 'the program is not allowed to start threads; most often Docker is too old for the image', zh: '程序无权创建线程，通常是 Docker 版本对该镜像来说太旧'}
       cause: {en: 'Docker before 20.10.10 forbids a system call that newer images use. Memory is not the problem, even if the next lines say so.', zh: '20.10.10 以前的 Docker 禁止了新镜像使用的系统调用。后面提示的内存不足并不是真正原因。'}
-      remedy: {en: 'Run "docker version". If it is older than 20.10.10, update Docker; until then start the container with --security-opt seccomp=unconfined. If it is newer, update runc and libseccomp, or check the seccomp profile of the container.', zh: '执行 docker version。低于 20.10.10 则升级 Docker，升级前可用 --security-opt seccomp=unconfined 启动容器。若版本较新，升级 runc 和 libseccomp，或检查容器的 seccomp 配置。'}
+      remedy: {en: 'Run "docker version". If it is older than 20.10.10, update Docker. If it is newer, update runc and libseccomp, or check the seccomp profile of the container.', zh: '执行 docker version。低于 20.10.10 则升级 Docker。若版本较新，升级 runc 和 libseccomp，或检查容器的 seccomp 配置。'}
+      last-resort: {risk: security, en: 'start the container with --security-opt seccomp=unconfined, which allows it all system calls.', zh: '用 --security-opt seccomp=unconfined 启动容器，容器的系统调用将不再受限。'}
       see: https://github.com/adoptium/temurin-build/issues/2976
     source: {class: 'JVM, Docker', versions: 'all'}
     samples:
@@ -25801,6 +25984,7 @@ patterns:
       title: {en: 'there are fewer machines than Nacos pods, and each pod wants its own', zh: '节点数少于 Nacos 副本数，而每个 Pod 要求独占一个节点'}
       cause: {en: 'podAntiAffinity in the YAML file of nacos-k8s forbids two pods on one machine.', zh: 'nacos-k8s 的 YAML 中 podAntiAffinity 禁止两个 Pod 在同一节点。'}
       remedy: {en: 'Add machines or lower replicas. For a test take podAntiAffinity out of the YAML file.', zh: '增加节点或减少 replicas。测试环境可去掉 YAML 中的 podAntiAffinity。'}
+      unless: [unattributed]
     source: {class: 'kube-scheduler', versions: 'all'}
     samples:
       - line: '0/2 nodes are available: 2 node(s) didn''t match pod anti-affinity rules.'
@@ -25999,6 +26183,7 @@ patterns:
       title: {en: 'there is no such image or tag', zh: '镜像或标签不存在'}
       cause: {en: 'Tags of Nacos begin with one v today: v2.5.1, not 2.5.1 or vv2.5.1. A mirror may also lack an image that exists.', zh: 'Nacos 现在的镜像标签以一个 v 开头：是 v2.5.1，而不是 2.5.1 或 vv2.5.1。镜像加速站也可能缺少实际存在的镜像。'}
       remedy: {en: 'Correct name and tag, e.g. nacos/nacos-server:v2.5.1. An image of your own registry may need "docker login" first.', zh: '修正镜像名和标签，例如 nacos/nacos-server:v2.5.1。私有仓库的镜像可能需要先 docker login。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12445
     source: {class: 'Docker', versions: 'all'}
     samples:
@@ -26047,7 +26232,8 @@ patterns:
       severity: critical
       title: {en: 'a container named {name} already exists', zh: '名为 {name} 的容器已存在'}
       cause: {en: 'A stopped container still keeps its name.', zh: '该容器可能已停止，但名称仍被占用。'}
-      remedy: {en: 'Start the old one again (docker start {name}), or remove it first (docker rm -f {name}). Data that is not on a volume is then lost.', zh: '重新启动旧容器（docker start {name}），或先删除它（docker rm -f {name}）。删除后没有放在卷上的数据会丢失。'}
+      remedy: {en: 'Start the old one again (docker start {name}).', zh: '重新启动旧容器（docker start {name}）。'}
+      last-resort: {risk: data, en: 'remove it with all data that is not on a volume (docker rm -f {name}).', zh: '删除它及其未放在卷上的数据（docker rm -f {name}）。'}
     source: {class: 'Docker', versions: 'all'}
     samples:
       - line: 'docker: Error response from daemon: Conflict. The container name "/nacos" is already in use by container "4f1b".'
@@ -26266,6 +26452,7 @@ patterns:
       title: {en: 'Nacos does not run as a Windows service in this way', zh: 'Nacos 无法以这种方式作为 Windows 服务运行'}
       cause: {en: 'startup.cmd does not communicate with the service manager of Windows (1053), or it ended at once (1067).', zh: 'startup.cmd 不会响应 Windows 服务管理器（1053），或启动后立即退出（1067）。'}
       remedy: {en: 'Let WinSW or NSSM run: java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar. Their log says why Java ended.', zh: '用 WinSW 或 NSSM 运行 java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar，Java 退出的原因在其日志中。'}
+      unless: [unattributed]
     source: {class: 'Windows', versions: 'all'}
     samples:
       - line: 'Error 1053: The service did not respond to the start or control request in a timely fashion.'
@@ -26557,7 +26744,7 @@ patterns:
       severity: warning
       title: {en: 'Spring Boot Admin cannot read the state of an application, so it shows it as offline', zh: 'Spring Boot Admin 无法读取应用状态，因此显示离线'}
       cause: {en: 'It asks the address in Nacos for /actuator/health. The application has another management port or path, does not show these pages, or answers too late.', zh: '它访问 Nacos 中地址的 /actuator/health。应用使用了不同的管理端口或路径、没有开放端点，或响应过慢。'}
-      remedy: {en: 'In the application set management.endpoints.web.exposure.include=*. With another port or path also spring.cloud.nacos.discovery.metadata.management.context-path=/PATH/actuator. Try: curl http://INSTANCE/actuator/health', zh: '在应用中设置 management.endpoints.web.exposure.include=*。路径不同时再设置 spring.cloud.nacos.discovery.metadata.management.context-path=/路径/actuator。用 curl http://实例/actuator/health 测试。'}
+      remedy: {en: 'In the application set management.endpoints.web.exposure.include=health,info. With another port or path also spring.cloud.nacos.discovery.metadata.management.context-path=/PATH/actuator. Try: curl http://INSTANCE/actuator/health', zh: '在应用中设置 management.endpoints.web.exposure.include=health,info。路径不同时再设置 spring.cloud.nacos.discovery.metadata.management.context-path=/路径/actuator。用 curl http://实例/actuator/health 测试。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/41
     source: {class: 'Spring Boot Admin', versions: 'all'}
     samples:
@@ -26689,6 +26876,7 @@ patterns:
       title: {en: 'an HTTP request went to the gRPC port of Nacos', zh: 'HTTP 请求发到了 Nacos 的 gRPC 端口'}
       cause: {en: 'The port answers, so the network is fine. But 9848 and 9849 do not speak HTTP as a browser does.', zh: '端口有响应，说明网络正常；但 9848 和 9849 不使用普通 HTTP。'}
       remedy: {en: 'For web pages and the HTTP API use port 8848. In the settings of a client write 8848, too: it finds 9848 by itself.', zh: '网页和 HTTP 接口使用 8848 端口。客户端配置也填 8848，它会自动使用 9848。'}
+      unless: [unattributed]
     source: {class: 'curl, HTTP clients', versions: 'all'}
     samples:
       - line: 'curl: (1) Received HTTP/0.9 when not allowed'
@@ -26731,6 +26919,7 @@ patterns:
       title: {en: 'the server closed the connection without an answer', zh: '服务端没有响应就关闭了连接'}
       cause: {en: 'Nacos was just restarted, a proxy without a server behind it answered, or the port expects something other than HTTP (9848: gRPC, 443: https).', zh: 'Nacos 刚刚重启、代理后没有可用后端，或端口不是 HTTP（9848 为 gRPC，443 为 https）。'}
       remedy: {en: 'Try the same address: curl -v http://HOST:8848/nacos/. If it only happens now and then, the proxy ends idle connections earlier than the client: raise its keepalive time.', zh: '用 curl -v http://HOST:8848/nacos/ 测试同一地址。若偶尔出现，是代理比客户端更早断开空闲连接：调大代理的 keepalive 时间。'}
+      unless: [unattributed]
     source: {class: 'Go, Python, Node.js', versions: 'all'}
     samples:
       - line: 'Post "http://10.0.0.2:8848/nacos/v1/ns/instance": EOF'
@@ -26784,6 +26973,7 @@ patterns:
       title: {en: 'Nacos cannot be asked with grpcurl, but its gRPC port answers', zh: 'Nacos 不支持 grpcurl 查询，但其 gRPC 端口正常'}
       cause: {en: 'The tool wants a list of methods that Nacos does not give. The port is reachable.', zh: '该工具需要 Nacos 不提供的方法列表，说明端口已连通。'}
       remedy: {en: 'The port that was asked is open. If a client still fails, check that it uses the main port (8848) in its address, and read its own error.', zh: '所测端口是通的。若客户端仍然失败，确认其地址写的是主端口（8848），并查看客户端自身的报错。'}
+      unless: [unattributed]
     source: {class: 'grpcurl', versions: 'all'}
     samples:
       - line: 'Failed to list services: server does not support the reflection API'
@@ -27035,6 +27225,7 @@ patterns:
       title: {en: 'a request of the .NET application was cancelled before an answer came', zh: '.NET 应用的请求在收到响应前被取消'}
       cause: {en: 'The time that the program allows is over, or it is stopping. DefaultTimeOut of the Nacos client counts in milliseconds: 10 or 15 is far too short.', zh: '超过了允许的时间，或程序正在停止。Nacos 客户端的 DefaultTimeOut 单位为毫秒，填 10 或 15 会太短。'}
       remedy: {en: 'Set DefaultTimeOut to 15000. Then try from the same host: curl -i http://HOST:8848/nacos/', zh: '把 DefaultTimeOut 设为 15000，再在同一主机测试 curl -i http://HOST:8848/nacos/'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-csharp/issues/342
     source: {class: '.NET, nacos-sdk-csharp', versions: 'all'}
     samples:
@@ -27061,6 +27252,7 @@ patterns:
       title: {en: 'a configuration for a .NET application is not valid JSON', zh: '.NET 应用的配置不是有效的 JSON'}
       cause: {en: 'The .NET client reads configurations as JSON by default. The line below says where the mistake is.', zh: '.NET 客户端默认按 JSON 解析配置，下面一行指出了错误位置。'}
       remedy: {en: 'Correct the content in the console. For YAML or INI add the package nacos-sdk-csharp.YamlParser or nacos-sdk-csharp.IniParser and name it as "parser" in UseNacosConfig.', zh: '在控制台修正内容。YAML 或 INI 需引入 nacos-sdk-csharp.YamlParser 或 nacos-sdk-csharp.IniParser，并在 UseNacosConfig 的 parser 参数中指定。'}
+      unless: [unattributed]
     source: {class: '.NET', versions: 'all'}
     samples:
       - line: 'System.FormatException: Could not parse the JSON file.'
@@ -27115,6 +27307,7 @@ patterns:
       title: {en: 'the server closed the connection of the .NET application before it had answered', zh: '服务端在返回完整响应前关闭了 .NET 应用的连接'}
       cause: {en: 'The address has the gRPC port (9848) where plain HTTP is sent, or a proxy or the server was just restarted.', zh: '把普通 HTTP 请求发到了 gRPC 端口（9848），也可能代理或服务端刚刚重启。'}
       remedy: {en: 'Check that ServerAddresses has the main port, 8848. If it has, try curl -i with the same address from this host, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 ServerAddresses 中写的是主端口 8848。若无误，在本机用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
+      unless: [unattributed]
     source: {class: '.NET', versions: 'all'}
     samples:
       - line: 'System.Net.Http.HttpRequestException: The response ended prematurely.'
@@ -28637,7 +28830,8 @@ patterns:
       severity: warning
       title: {en: 'r-nacos refuses the login because of the captcha', zh: 'r-nacos 因验证码错误拒绝登录'}
       cause: {en: 'The code is mistyped or older than some minutes. If it is refused each time, the nodes of the cluster have no common data: one of them was emptied or is not part of it.', zh: '验证码输错或已过期。若每次都失败，说明集群节点数据不一致：某个节点被清空数据，或没有加入集群。'}
-      remedy: {en: 'Try again with a new code; RNACOS_CONSOLE_ENABLE_CAPTCHA=false switches it off. If a cluster refuses every code, ask each node: curl http://HOST:8848/nacos/v1/raft/metrics. Only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '换一个验证码重试；RNACOS_CONSOLE_ENABLE_CAPTCHA=false 可关闭验证码。若集群每次都拒绝，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
+      remedy: {en: 'Try again with a new code. If a cluster refuses every code, ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '换一个验证码重试。若集群每次都拒绝，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
       see: https://github.com/nacos-group/r-nacos/issues/264
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -28719,6 +28913,7 @@ patterns:
       title: {en: 'a Rust program stopped because a value that it expects is not there', zh: 'Rust 程序因所需的值不存在而中止'}
       cause: {en: 'A request or an answer lacks a field, for example when client and server come from different projects (Nacos, r-nacos) or versions.', zh: '请求或响应缺少某个字段，例如客户端与服务端来自不同项目（Nacos、r-nacos）或版本不同。'}
       remedy: {en: '"panicked at" names the file. If it belongs to the Nacos client or to r-nacos, it is their bug: update both. In your own code handle the empty case.', zh: 'panicked at 指出了所在文件。若属于 Nacos 客户端或 r-nacos，则是它们的缺陷：请把两者都升级。若是自己的代码，请处理值为空的情况。'}
+      unless: [unattributed]
     source: {class: 'Rust', versions: 'all'}
     samples:
       - line: 'called `Option::unwrap()` on a `None` value'
@@ -28849,7 +29044,8 @@ patterns:
       severity: critical
       title: {en: 'r-nacos cannot read its own data, so nobody can log in', zh: 'r-nacos 无法读取自身数据，因此无法登录'}
       cause: {en: 'Several nodes write into the same directory: a shared disk (NFS) in Kubernetes gives all pods the same files.', zh: '多个节点写入同一目录：Kubernetes 中的共享存储（NFS）让所有 Pod 使用相同文件。'}
-      remedy: {en: 'Give each node files of its own: a local disk, or in volumeMounts subPathExpr: $(POD_NAME). Then move the files of the broken node away and let it join again.', zh: '让每个节点使用独立目录：本地磁盘，或在 volumeMounts 中设置 subPathExpr: $(POD_NAME)。然后移走故障节点的文件并重新加入集群。'}
+      remedy: {en: 'Give each node files of its own: a local disk, or in volumeMounts subPathExpr: $(POD_NAME).', zh: '让每个节点使用独立目录：本地磁盘，或在 volumeMounts 中设置 subPathExpr: $(POD_NAME)。'}
+      last-resort: {risk: data, en: 'move the files of the broken node away and let it join again.', zh: '移走故障节点的文件并重新加入集群。'}
       see: https://github.com/nacos-group/r-nacos/issues/311
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -28877,7 +29073,8 @@ patterns:
       wraps: true
       title: {en: 'a request was answered with SYSTEM_ERROR; in r-nacos often the cluster is not healthy', zh: '请求返回 SYSTEM_ERROR；在 r-nacos 中常因集群状态异常'}
       cause: {en: 'No leader is elected, or this node has lost or broken data.', zh: '没有选出 leader，或该节点数据丢失、损坏。'}
-      remedy: {en: 'Read the message beside the code, and the log of the server. In a cluster of r-nacos ask each node: curl http://HOST:8848/nacos/v1/raft/metrics. Only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '查看错误码旁的消息和服务端日志。若是 r-nacos 集群，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
+      remedy: {en: 'Read the message beside the code, and the log of the server. In a cluster of r-nacos ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '查看错误码旁的消息和服务端日志。若是 r-nacos 集群，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
       see: https://github.com/nacos-group/r-nacos/issues/125
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -29064,6 +29261,7 @@ patterns:
       title: {en: 'the Node.js program reads an address from a value that is not there, often from an empty list of instances', zh: 'Node.js 程序从不存在的值中读取地址，常见于实例列表为空'}
       cause: {en: 'Nacos has no healthy instance of the service under this name, group and namespace.', zh: 'Nacos 中该名称、分组和命名空间下没有健康实例。'}
       remedy: {en: 'Compare the names with the console, and check the length of the list before instances[0].', zh: '与控制台核对名称，并在使用 instances[0] 前检查列表长度。'}
+      unless: [unattributed]
     source: {class: 'Node.js', versions: 'all'}
     samples:
       - line: 'TypeError: Cannot read properties of undefined (reading ''ip'')'
@@ -29090,6 +29288,7 @@ patterns:
       title: {en: 'the Nacos client is bundled for a browser, where it cannot run', zh: 'Nacos 客户端被打包到了浏览器端，无法运行'}
       cause: {en: 'It needs files and sockets of Node.js.', zh: '它依赖 Node.js 的文件和网络模块。'}
       remedy: {en: 'Import it only in server code and keep it out of the bundle (externals). Let the page ask your own backend.', zh: '只在服务端代码中引入，并用 externals 排除在打包之外。页面请通过自己的后端获取数据。'}
+      unless: [unattributed]
     source: {class: 'webpack', versions: 'all'}
     samples:
       - line: 'Module not found: Error: Can''t resolve ''fs'' in ''/shop/node_modules/nacos-config/lib'''
@@ -29104,6 +29303,7 @@ patterns:
       title: {en: 'the logger that the client got lacks a method', zh: '传给客户端的 logger 缺少某个方法'}
       cause: {en: 'The Nacos client calls debug, info, warn and error. The logger of NestJS, for one, has no info.', zh: 'Nacos 客户端会调用 debug、info、warn 和 error，而例如 NestJS 的 logger 没有 info。'}
       remedy: {en: 'Create the client with logger: console, or with an object that has all four.', zh: '创建客户端时传入 logger: console，或具备这四个方法的对象。'}
+      unless: [unattributed]
     source: {class: 'nacos-sdk-nodejs', versions: 'all'}
     samples:
       - line: 'TypeError: this.logger.info is not a function'
@@ -29394,7 +29594,8 @@ patterns:
       severity: critical
       title: {en: 'the client wants an encrypted connection and the server offers none', zh: '客户端要求加密连接，但服务端没有开启 TLS'}
       cause: {en: 'TLS is on in the settings of the client only.', zh: '只有客户端开启了 TLS。'}
-      remedy: {en: 'Switch it off in the client, or on at the server with nacos.remote.server.rpc.tls.enableTls=true, a certificate and a key.', zh: '关闭客户端的 TLS，或在服务端设置 nacos.remote.server.rpc.tls.enableTls=true 并配置证书和私钥。'}
+      remedy: {en: 'Switch TLS on at the server with nacos.remote.server.rpc.tls.enableTls=true, a certificate and a key.', zh: '在服务端设置 nacos.remote.server.rpc.tls.enableTls=true 并配置证书和私钥。'}
+      last-resort: {risk: security, en: 'switch TLS off in the client.', zh: '关闭客户端的 TLS。'}
     source: {class: 'nacos-sdk-python', versions: '>=2.0.0'}
     samples:
       - line: 'current client requires tls encrypted, server must support tls, please check.'
@@ -29406,6 +29607,7 @@ patterns:
       title: {en: 'the Python program starts an event loop inside of another one', zh: 'Python 程序在已有事件循环中又启动了事件循环'}
       cause: {en: 'Jupyter, FastAPI and other asynchronous programs already run one. The calls of v2.nacos must run in that loop.', zh: 'Jupyter、FastAPI 等异步环境已有事件循环，v2.nacos 的调用应放在其中。'}
       remedy: {en: 'Write "await client.get_config(...)" inside an async function in place of asyncio.run(...) or run_until_complete(...). In Jupyter write "await" directly.', zh: '在 async 函数中写 await client.get_config(...)，不要用 asyncio.run(...) 或 run_until_complete(...)。Jupyter 中可直接写 await。'}
+      unless: [unattributed]
     source: {class: 'Python asyncio', versions: 'all'}
     samples:
       - line: 'RuntimeError: asyncio.run() cannot be called from a running event loop'
@@ -29614,6 +29816,7 @@ patterns:
       title: {en: 'the Python program continues with a value that is missing (None)', zh: 'Python 程序继续使用了不存在的值（None）'}
       cause: {en: 'get_config gave None: there is no configuration of this data_id and group in the namespace, or Nacos was not reached in time.', zh: 'get_config 返回了 None：命名空间中没有该 data_id 和 group 的配置，或没有及时连上 Nacos。'}
       remedy: {en: 'Compare data_id, group and namespace (its id, "" for public) with the console, and let the program end with a clear message when the answer is None.', zh: '与控制台核对 data_id、group 和 namespace（填 ID，public 留空），并在结果为 None 时给出明确提示。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'TypeError: the JSON object must be str, bytes or bytearray, not NoneType'
@@ -29699,6 +29902,7 @@ patterns:
       title: {en: 'the answer of Nacos has no field {name}', zh: 'Nacos 的响应中没有 {name} 字段'}
       cause: {en: 'The server sent an error instead, often for a refused login, or its version puts the result below "data".', zh: '服务端返回的是错误（常为登录被拒），或该版本把结果放在 data 之下。'}
       remedy: {en: 'Print the whole answer, or repeat the request with curl. Check user and password, and that the client fits the version of the server.', zh: '打印完整响应，或用 curl 重放请求。检查用户名和密码，并确认客户端与服务端版本配套。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'KeyError: ''accessToken'''
@@ -29872,6 +30076,7 @@ patterns:
       title: {en: 'the Go program ended because it took an element of an empty list', zh: 'Go 程序读取空列表的元素而退出'}
       cause: {en: 'It takes the first instance of a service for which Nacos has none.', zh: '读取某服务的第一个实例，而 Nacos 中没有实例。'}
       remedy: {en: 'The first line of your own code below "goroutine" shows where it failed. Check len(list) there, and whether the service has healthy instances in the console.', zh: '“goroutine” 下面第一行自己的代码就是出错位置。在那里检查 len(list)，并在控制台确认服务有健康实例。'}
+      unless: [unattributed]
     source: {class: 'Go', versions: 'all'}
     samples:
       - line: 'panic: runtime error: index out of range [0] with length 0'
@@ -29926,6 +30131,7 @@ patterns:
       title: {en: 'the server answers the Python program with {status}: it does not have what was asked for', zh: '服务端对 Python 程序返回 {status}：没有请求的内容'}
       cause: {en: '404 may be a configuration that does not exist or a wrong context path. Nacos 3.2 and later also gives all three statuses, because it has no API v1 for "import nacos".', zh: '404 可能是配置不存在或上下文路径错误；三者也可能来自 3.2 及以后版本的 Nacos，已没有 import nacos 需要的 v1 接口。'}
       remedy: {en: 'Compare the dataId with the console. With a server of 3.x run pip install -U nacos-sdk-python and use "from v2.nacos import ...".', zh: '与控制台核对 dataId。服务端为 3.x 时执行 pip install -U nacos-sdk-python，并使用 from v2.nacos import ...。'}
+      unless: [unattributed]
     source: {class: 'Python, nacos-sdk-python < 2', versions: 'all'}
     samples:
       - line: 'urllib.error.HTTPError: HTTP Error 404: '
@@ -29942,6 +30148,7 @@ patterns:
       title: {en: 'the server answers the Python program with {status}', zh: '服务端对 Python 程序返回 {status}'}
       cause: {en: '400: a name, address or port is empty or not allowed. 500: often a wrong namespace, or the other kind of instance. 503: the server is starting.', zh: '400 表示名称、地址或端口为空或不合法；500 常见为命名空间错误或实例类型不符；503 表示服务端正在启动。'}
       remedy: {en: 'Print the parameters before the call and compare them with the console. For 500 look into logs/nacos.log of the server.', zh: '调用前打印参数并与控制台核对。500 时查看服务端的 logs/nacos.log。'}
+      unless: [unattributed]
     source: {class: 'Python', versions: 'all'}
     samples:
       - line: 'urllib.error.HTTPError: HTTP Error 400: '
@@ -30522,6 +30729,7 @@ patterns:
       title: {en: 'the server behind nginx closed the connection without an answer', zh: 'nginx 后端的服务未响应就关闭了连接'}
       cause: {en: 'nginx sends plain HTTP to a port that expects gRPC (9848). Or the server was just restarted.', zh: 'nginx 把普通 HTTP 请求转发到了 gRPC 端口（9848），也可能后端刚刚重启。'}
       remedy: {en: 'Forward 8848 with proxy_pass in "http", and 9848 as TCP in a "stream" block.', zh: '8848 在 http 块中用 proxy_pass 转发，9848 在 stream 块中以 TCP 转发。'}
+      unless: [unattributed]
     source: {class: 'nginx', versions: 'all'}
     samples:
       - line: '2026/01/05 10:00:00 [error] 7#7: *9 upstream prematurely closed connection while reading response header from upstream, client: 10.0.0.9'
@@ -30755,7 +30963,8 @@ patterns:
       severity: warning
       title: {en: 'one end of the connection encrypts and the other does not', zh: '连接的一端加密，另一端没有加密'}
       cause: {en: 'The address says https or the client has TLS on, and the port is a plain one, or the other way round.', zh: '地址为 https 或客户端开启了 TLS，而端口未加密；或相反。'}
-      remedy: {en: 'If the line says "HTTPS port" or "requires TLS", the server encrypts: write https:// or switch TLS on in the client, or use the plain port. Otherwise write http:// and switch TLS off in the client, or switch it on at the server.', zh: '若该行提示 HTTPS port 或 requires TLS，说明服务端已加密：改用 https:// 或在客户端开启 TLS，或改连明文端口。否则使用 http:// 并关闭客户端 TLS，或在服务端开启 TLS。'}
+      remedy: {en: 'If the line says "HTTPS port" or "requires TLS", the server encrypts: write https:// or switch TLS on in the client, or use the plain port. Otherwise switch TLS on at the server.', zh: '若该行提示 HTTPS port 或 requires TLS，说明服务端已加密：改用 https:// 或在客户端开启 TLS，或改连明文端口。否则在服务端启用 TLS。'}
+      last-resort: {risk: security, en: 'write http:// and switch TLS off in the client.', zh: '改用 http:// 并关闭客户端的 TLS。'}
     source: {class: 'Go, nginx, .NET, Rust, OpenSSL', versions: 'all'}
     samples:
       - line: 'This combination of host and port requires TLS.'
@@ -30793,6 +31002,7 @@ patterns:
       title: {en: 'a proxy answered the gRPC request, not Nacos', zh: '应答 gRPC 请求的是代理，而不是 Nacos'}
       cause: {en: 'It serves web pages on that port and does not forward gRPC, or it cannot reach Nacos. The status in the line is its own.', zh: '该端口上的代理只提供 HTTP 服务、没有转发 gRPC，或无法访问 Nacos。该行中的状态码来自代理。'}
       remedy: {en: 'Forward port 9848 as a TCP stream, not as HTTP. The public port has to be 1,000 above the one in the address of the client.', zh: '以 TCP 方式转发 9848 端口，不要用 HTTP。对外端口必须比客户端地址中的端口大 1000。'}
+      unless: [unattributed]
     source: {class: 'gRPC of .NET, C, Node.js, Rust', versions: 'all'}
     samples:
       - line: 'Status(StatusCode="Unavailable", Detail="Bad gRPC response. HTTP status code: 502")'
@@ -31779,7 +31989,8 @@ patterns:
       severity: critical
       title: {en: 'a program on Windows cannot connect to itself', zh: 'Windows 上的程序无法连接自身'}
       cause: {en: 'A security program or VPN blocks it, or the user''s name has characters that newer versions of Java cannot use for their temporary files.', zh: '安全软件或 VPN 拦截了本机连接；或用户名含特殊字符，新版 Java 无法使用其临时目录。'}
-      remedy: {en: 'Start Java with -Djdk.net.unixdomain.tmpdir=C:\temp (the directory has to exist). If that does not help, switch the VPN or virus scanner off as a test.', zh: '启动时加 -Djdk.net.unixdomain.tmpdir=C:\temp（目录需存在）。若无效，暂时关闭 VPN 或杀毒软件再试。'}
+      remedy: {en: 'Start Java with -Djdk.net.unixdomain.tmpdir=C:\temp (the directory has to exist).', zh: '启动时加 -Djdk.net.unixdomain.tmpdir=C:\temp（目录需存在）。'}
+      last-resort: {risk: security, en: 'if that does not help, switch the VPN or virus scanner off as a test.', zh: '若无效，暂时关闭 VPN 或杀毒软件再试。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Caused by: java.io.IOException: Unable to establish loopback connection'
@@ -31802,6 +32013,7 @@ patterns:
       title: {en: 'Nacos refuses the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The server wants a login, and the client sent none or a wrong one.', zh: '服务端要求登录，而客户端没有发送或发送了错误的账号。'}
       remedy: {en: 'Set spring.cloud.nacos.username and .password. The client needs version 1.2 or later for that. If they are set, check that they are loaded: localhost:8848 and an empty namespace in the line are the defaults, and bootstrap.yml needs spring-cloud-starter-bootstrap. Then check the permissions of that user.', zh: '设置 spring.cloud.nacos.username 和 .password。客户端需为 1.2 及以上。若已设置，请确认配置已生效：日志中的 localhost:8848 和空命名空间是默认值，bootstrap.yml 需要 spring-cloud-starter-bootstrap。然后检查该用户的权限。'}
+      unless: [application]
     source: {class: 'NamingProxy', versions: 'all'}
     samples:
       - line: 'code: 403, msg: <html><body><h1>Whitelabel Error Page</h1>'
@@ -32193,7 +32405,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because raft could not start', zh: 'Nacos 没有启动，最常见的原因是 raft 模块无法启动'}
       cause: {en: 'Port 7848 is taken, data/protocol/raft is damaged or belongs to another address, or RocksDB lacks a library of the system (Alpine, Windows, a faulty image).', zh: '7848 端口被占用、data/protocol/raft 损坏或属于其他地址，或 RocksDB 缺少系统依赖库（Alpine、Windows、有缺陷的镜像）。'}
-      remedy: {en: 'Check that no second Nacos runs (jps -l). For UnsatisfiedLinkError, or in a new container, pull the image again or take the next patch release. Otherwise read the last "Caused by" in logs/nacos.log. Only if it says that files are damaged, and this is a single server or most other nodes are healthy: stop the node, move data/protocol/raft away and start it. A single server loses its persistent instances and offline states that way. A cluster with the embedded database keeps its configurations there, so never do it on most nodes.', zh: '确认没有另一个 Nacos 在运行（jps -l）。若是 UnsatisfiedLinkError 或新建的容器，请重新拉取镜像或换用下一个补丁版本。否则查看 logs/nacos.log 中最后一个 Caused by。仅当其中提示文件损坏，且为单机或多数其他节点正常时，才停止该节点、移走 data/protocol/raft 后再启动。单机这样做会丢失持久化实例和下线状态。使用内嵌数据库的集群把配置保存在其中，切勿在多数节点上这样做。'}
+      remedy: {en: 'Check that no second Nacos runs (jps -l). For UnsatisfiedLinkError, or in a new container, pull the image again or take the next patch release. Otherwise read the last "Caused by" in logs/nacos.log.', zh: '确认没有另一个 Nacos 在运行（jps -l）。若是 UnsatisfiedLinkError 或新建的容器，请重新拉取镜像或换用下一个补丁版本。否则查看 logs/nacos.log 中最后一个 Caused by。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
     source: {class: 'Nacos', versions: '>=1.4.0'}
     samples:
       - line: 'Error creating bean with name ''persistentClientOperationServiceImpl'' defined in URL'
@@ -32213,6 +32426,7 @@ patterns:
       title: {en: 'Nacos did not start, most often because it could not find out its own address or the members', zh: 'Nacos 没有启动，最常见的原因是无法确定自身地址或集群成员'}
       cause: {en: 'conf/cluster.conf is missing or has a wrong line, or the name of this host cannot be resolved. A single node without "-m standalone" has the same trouble.', zh: '缺少 conf/cluster.conf 或其中有错误的行，或本机主机名无法解析。单机启动时没有加 -m standalone 也会这样。'}
       remedy: {en: 'Read the last "Caused by" first. If there is none: for one node alone start with "sh startup.sh -m standalone" (Docker: MODE=standalone). For a cluster write one line ADDRESS:8848 for each node into conf/cluster.conf, and set nacos.inetutils.ip-address to the address of this one.', zh: '请先看最后一个 Caused by。若没有：单机请用 sh startup.sh -m standalone 启动（Docker 为 MODE=standalone）。集群在 conf/cluster.conf 中每个节点写一行 地址:8848，并把 nacos.inetutils.ip-address 设为本节点地址。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'Error creating bean with name ''serverMemberManager'' defined in URL'
@@ -32799,7 +33013,7 @@ patterns:
     reason: '^.*(?:Waited \d{1,9} milliseconds .{0,80}but future completed as timeout expired|Waited \d{1,9} milliseconds .{0,80}for com\.alibaba\.nacos\.shaded\.io\.grpc\.stub\.ClientCalls\$GrpcFuture|Waited \d{1,9} milliseconds\W{0,8}$|Waited \d{1,9} milliseconds\W{3}.{0,40}GrpcFuture)'
     trouble:
       severity: warning
-      unless: [reconnected]
+      unless: [reconnected, application]
       title: {en: 'the client got no answer in time from the gRPC port of Nacos', zh: '客户端未能按时收到 Nacos gRPC 端口的响应'}
       cause: {en: 'A firewall or cloud rule blocks port 9848 (the main port plus 1000). Other causes: a proxy does not forward gRPC, the client is short of CPU while it starts, DNS is slow, or the server is busy.', zh: '防火墙或安全组拦截了 9848 端口（主端口 +1000）；也可能是代理不转发 gRPC、客户端启动时 CPU 不足、DNS 解析慢，或服务端繁忙。'}
       remedy: {en: 'From that host run nc -vz HOST PORT, with the main port + 1000 (usually 9848). If it hangs, see that the host of Nacos is up, and open the port. If it answers, use the IP of a node (nginx needs a "stream" block and a long proxy_timeout) and see that hostname -i is quick. If it worked before, or other applications there work, check the CPU and garbage collection of this one: jstat -gcutil PID 1000. If it happened only once, do nothing.', zh: '在该主机执行 nc -vz HOST PORT，端口为主端口 + 1000（通常是 9848）。若无响应，确认 Nacos 所在主机已启动，并开放该端口。若能连通，改用节点 IP 直连（nginx 需要 stream 配置和较长的 proxy_timeout），并确认 hostname -i 很快返回。若之前正常，或同一主机上的其他应用正常，检查本应用的 CPU 和垃圾回收：jstat -gcutil PID 1000。若只出现一次，无需处理。'}
@@ -32834,7 +33048,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 raft 中读取服务数据'}
       cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
-      remedy: {en: 'Read logs/alipay-jraft.log on each node. Only if a node changed its address, stop it, move data/protocol away and start it again; a single server loses its persistent instances that way. Then raise Nacos to 1.4.2 or later.', zh: '查看各节点的 logs/alipay-jraft.log。仅当某节点的地址变过时，才停止它、移走 data/protocol 后再启动；单机这样做会丢失持久化实例。然后把 Nacos 升级到 1.4.2 或更高版本。'}
+      remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 raft 日志。'}
+      last-resort: {risk: raft-node, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/4746
     source: {class: 'Nacos', versions: '1.4'}
     samples:
@@ -32943,7 +33158,8 @@ patterns:
       severity: warning
       title: {en: 'the answer was 404; in a gateway usually no route fits the request', zh: '响应为 404；在网关中通常是没有匹配的路由'}
       cause: {en: 'No route fits the path, most often because the routes are in a configuration of Nacos that the gateway did not load, or in another namespace or group.', zh: '请求路径没有匹配到任何路由。最常见的原因是路由写在 Nacos 配置中而网关没有加载到它，或命名空间、分组不同。'}
-      remedy: {en: 'Set management.endpoints.web.exposure.include=gateway and open /actuator/gateway/routes of the gateway. If the route is missing, compare the dataId in the start log ("Located property source") with the console. If it is there, compare its Path and StripPrefix with the request.', zh: '设置 management.endpoints.web.exposure.include=gateway 后访问网关的 /actuator/gateway/routes。若没有该路由，核对启动日志（Located property source）中的 dataId 与控制台；若有，核对 Path、StripPrefix 与请求路径。'}
+      remedy: {en: 'Compare the dataId in the start log ("Located property source") with the console, and Path and StripPrefix of the route with the request.', zh: '核对启动日志（Located property source）中的 dataId 与控制台，并核对路由的 Path、StripPrefix 与请求路径。'}
+      last-resort: {risk: security, en: 'set management.endpoints.web.exposure.include=gateway and read /actuator/gateway/routes. Callers can also change routes there.', zh: '设置 management.endpoints.web.exposure.include=gateway 后查看 /actuator/gateway/routes。调用方也能借此修改路由。'}
     source: {class: 'Spring Cloud Gateway', versions: 'all'}
     samples:
       - line: 'org.springframework.web.server.ResponseStatusException: 404 NOT_FOUND'
@@ -33338,7 +33554,8 @@ patterns:
       severity: info
       title: {en: 'the MySQL driver encrypts without checking the server; it works', zh: 'MySQL 驱动启用了加密但未校验服务端，不影响使用'}
       cause: {en: 'It comes once for each connection with drivers of version 5.', zh: '5.x 驱动每建立一个连接输出一次。'}
-      remedy: {en: 'There is nothing to do. To silence it add useSSL=false to the address of the database, inside a trusted network only.', zh: '无需处理。在可信内网中可给数据库地址加 useSSL=false 消除提示。'}
+      remedy: {en: 'There is nothing to do.', zh: '无需处理。'}
+      last-resort: {risk: security, en: 'to silence it add useSSL=false to the address of the database, inside a trusted network only.', zh: '在可信内网中可给数据库地址加 useSSL=false 消除提示。'}
     source: {class: 'MySQL Connector/J', versions: '5'}
     samples:
       - line: 'WARN: Establishing SSL connection without server''s identity verification is not recommended. According to MySQL 5.5.45+, 5.6.26+ and 5.7.6+ requirements SSL connection must be established by default if explicit option isn''t set.'
@@ -33549,7 +33766,8 @@ patterns:
       severity: critical
       title: {en: '{node} cannot read its snapshot of raft', zh: '{node} 无法读取 raft 快照'}
       cause: {en: 'A file in data/protocol/raft is damaged or incomplete, usually after a hard stop or a full disk.', zh: 'data/protocol/raft 中的文件已损坏或不完整，多因异常断电或磁盘写满。'}
-      remedy: {en: 'On a single server, or if most other nodes are healthy, stop {node}, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. Never do that on most nodes at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为单机，或集群中多数其他节点正常，停止 {node}，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。切勿同时在多数节点上这样做。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check free space and the owner of data/, then restart {node}.', zh: '检查磁盘空间和 data/ 的属主，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11959
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -33566,7 +33784,8 @@ patterns:
       severity: critical
       title: {en: 'the raft log of {node} has a gap, so raft does not start', zh: '{node} 的 raft 日志有缺失，raft 无法启动'}
       cause: {en: 'The log and the snapshot in data/protocol/raft do not match: one of them was deleted or restored without the other.', zh: 'data/protocol/raft 中的日志与快照不匹配：其中一个被单独删除或恢复。'}
-      remedy: {en: 'If most other nodes are healthy, stop {node}, move the whole directory data/protocol/raft away and start it: it fetches everything from the leader. Never do that on most nodes at once. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '若多数其他节点正常，停止 {node}，移走整个 data/protocol/raft 目录后启动，它会从 leader 重新获取数据。切勿同时在多数节点上这样做。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Check that no cleanup job removes files below data/, then restart {node}.', zh: '确认没有清理任务删除 data/ 下的文件，然后重启 {node}。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EIO<1014>: Missing logs in (0, 42)]'
@@ -33599,7 +33818,8 @@ patterns:
       lasting: true
       title: {en: 'a raft group has stopped on a node; only a restart of that node helps', zh: '某个节点上的一个 raft 组已停止，只有重启该节点才能恢复'}
       cause: {en: 'After an internal error, a raft group stops working on that node. logs/alipay-jraft.log of that node has the first error.', zh: 'raft 组内部出错后，在该节点上不再工作。该节点的 logs/alipay-jraft.log 中有最初的错误。'}
-      remedy: {en: 'Restart that node. If the error comes back and most other nodes are healthy, stop it, move data/protocol/raft away and start it: it fetches everything from the leader. On a single server you can do the same; it loses its persistent instances and offline states, but not its configurations.', zh: '重启该节点。若错误再次出现且多数其他节点正常，停止该节点，移走 data/protocol/raft 后启动，它会从 leader 重新获取数据。单机也可以这样处理，会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'Restart that node.', zh: '重启该节点。'}
+      last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/6965
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -33630,7 +33850,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'a raft group of the servers has no leader', zh: '服务端的一个 raft 组没有 leader'}
       cause: {en: 'Most of its members do not run or do not reach each other, or the group still uses old addresses of the nodes.', zh: '多数成员未运行或彼此不通，或该组仍记录着节点以前的地址。'}
-      remedy: {en: 'Just after a start, wait a minute for the election. Then check that most nodes run and reach each other at port 7848 (8848 - 1000). If they do, look for old addresses in logs/alipay-jraft.log. If addresses changed, stop all nodes, move data/protocol away and start them. That loses persistent instances, and with the embedded database all configurations: export them first.', zh: '刚启动时请等待一分钟完成选主，再确认多数节点在运行且 7848 端口（8848 - 1000）互通。若正常，查看 logs/alipay-jraft.log 中是否有旧地址。若地址变过，停止所有节点，移走 data/protocol 后再启动。这会丢失持久化实例，使用内嵌数据库时还会丢失全部配置，请先导出。'}
+      remedy: {en: 'Just after a start, wait a minute for the election. Then check that most nodes run and reach each other at port 7848 (8848 - 1000).', zh: '刚启动时请等待一分钟完成选主，再确认多数节点在运行且 7848 端口（8848 - 1000）互通。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/10514
     source: {class: 'AbstractProcessor, ServerStatusManager', versions: '>=1.3.0'}
     samples:
@@ -33654,7 +33875,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft does not answer reads at the moment', zh: 'raft 暂时无法响应读请求'}
       cause: {en: 'The group has no leader yet, or the leader did not answer in time. Right after a start that is normal.', zh: '该组尚无 leader，或 leader 未及时响应。刚启动时属正常。'}
-      remedy: {en: 'Wait a minute. If it continues, read logs/alipay-jraft.log of all nodes and restart the one that logs errors there. In a cluster check port 7848 between the nodes. If a single server logs an old address of its own there, stop it, move data/protocol away and start it; it loses its persistent instances and offline states.', zh: '等待一分钟。若持续出现，查看所有节点的 logs/alipay-jraft.log，重启其中报错的节点。集群请检查节点间的 7848 端口。若单机的该日志中出现本机的旧地址，停止后移走 data/protocol 再启动；持久化实例和下线状态会丢失。'}
+      remedy: {en: 'Wait a minute. If it continues, read logs/alipay-jraft.log of all nodes and restart the one that logs errors there. In a cluster check port 7848 between the nodes.', zh: '等待一分钟。若持续出现，查看所有节点的 logs/alipay-jraft.log，重启其中报错的节点。集群请检查节点间的 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'com.alibaba.nacos.consistency.exception.ConsistencyException: The conformance protocol is temporarily unavailable for reading'
@@ -33680,6 +33902,7 @@ patterns:
       title: {en: 'a node with the embedded database is not ready yet', zh: '使用内嵌数据库的节点尚未就绪'}
       cause: {en: 'The node waits until it has joined the raft group nacos_config and the group has a leader.', zh: '它在等待加入 raft 组 nacos_config 并选出 leader。'}
       remedy: {en: 'Check that most nodes run, reach each other at port 7848 and are in cluster.conf with the address that they announce. Start a server that runs alone with -m standalone.', zh: '确认多数节点在运行、彼此能访问 7848 端口，且 cluster.conf 中的地址与节点宣告的一致。单机运行时以 -m standalone 启动。'}
+      in-cluster: {en: 'Check that most nodes run, reach each other at port 7848 and are in cluster.conf with the address that they announce.', zh: '确认多数节点在运行、彼此能访问 7848 端口，且 cluster.conf 中的地址与节点宣告的一致。'}
     source: {class: 'CircuitFilter', versions: '>=1.3.0'}
     samples:
       - line: '{"status":503,"message":"In the node initialization, unable to process any requests at this time"}'
@@ -33753,7 +33976,7 @@ patterns:
     reason: '^.*Column ''(?<name>[\w.]{1,64})'' is either not in any table'
     trouble:
       severity: critical
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the embedded database lacks the column {name}', zh: '内嵌数据库缺少列 {name}'}
       cause: {en: 'Its tables were made by an older version, and Nacos does not add this column by itself.', zh: '表由旧版本创建，Nacos 不会自动补上该列。'}
       remedy: {en: 'Add a line at the end of conf/derby-schema.sql (up to 2.1.1 conf/schema.sql), e.g. ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; and the same for his_config_info. Then restart: Nacos runs that file at each start.', zh: '在 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）末尾添加，例如 ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; his_config_info 同样处理。然后重启，Nacos 每次启动都会执行该文件。'}
@@ -33770,6 +33993,7 @@ patterns:
       title: {en: 'the embedded database cannot read a statement', zh: '内嵌数据库无法解析某条 SQL'}
       cause: {en: 'The statement is written for MySQL. Version 2.4.2 sends such a statement when it lists or creates namespaces; configurations and services still work then.', zh: '该语句为 MySQL 语法。2.4.2 在查询或创建命名空间时有此问题，此时配置和服务不受影响。'}
       remedy: {en: 'Check the version of Nacos. From 2.4.2, update to 2.4.3 or later. Otherwise check whether a script for MySQL was run on the embedded database.', zh: '检查 Nacos 版本。若是 2.4.2，升级到 2.4.3 及以上；否则检查是否在内嵌数据库上执行了 MySQL 脚本。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12625
     source: {class: 'TenantCapacityPersistService', versions: '2.4.2'}
     samples:
@@ -33784,7 +34008,8 @@ patterns:
       severity: critical
       title: {en: 'the embedded database has no tables', zh: '内嵌数据库中没有表'}
       cause: {en: 'An earlier start ended before the tables were created, or Nacos could not read the schema file.', zh: '上次启动在建表之前中断，或 Nacos 无法读取建表文件。'}
-      remedy: {en: 'Check that conf/derby-schema.sql (up to 2.1.1 conf/schema.sql) exists and is readable. Then stop the node, move data/derby-data away and start it. Keep that directory if Nacos has worked here before: it holds all configurations and users.', zh: '确认 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）存在且可读，然后停止节点，移走 data/derby-data 后启动。若 Nacos 曾在此正常运行，请保留移走的目录：其中有全部配置和用户。'}
+      remedy: {en: 'Check that conf/derby-schema.sql (up to 2.1.1 conf/schema.sql) exists and is readable.', zh: '确认 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）存在且可读。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/2121
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -33797,6 +34022,7 @@ patterns:
       title: {en: 'MySQL could not create a table: an index is longer than {name} bytes', zh: 'MySQL 建表失败：索引超过 {name} 字节'}
       cause: {en: 'MySQL before 5.7 allows indexes of 767 bytes, and Nacos needs longer ones, above all in the table permissions.', zh: 'MySQL 5.7 以前的索引最长 767 字节，而 Nacos 的表（尤其是 permissions）需要更长的索引。'}
       remedy: {en: 'Use MySQL 5.7 or 8. On 5.6 set innodb_large_prefix=ON and innodb_file_format=Barracuda, and add ROW_FORMAT=DYNAMIC to the statement that creates the table.', zh: '使用 MySQL 5.7 或 8。若为 5.6，设置 innodb_large_prefix=ON、innodb_file_format=Barracuda，并在建表语句中加上 ROW_FORMAT=DYNAMIC。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/3016
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -33838,6 +34064,7 @@ patterns:
       title: {en: 'the database took too long for a query', zh: '数据库查询超时'}
       cause: {en: 'A Nacos server gives each query 3 seconds. The database is slow, or another transaction holds the table.', zh: 'Nacos 服务端的查询超时为 3 秒。数据库过慢，或其他事务锁住了表。'}
       remedy: {en: 'Check what is running in the database: SHOW FULL PROCESSLIST. Stop the statement that blocks the others. -DQUERYTIMEOUT=10 in JAVA_OPT gives queries 10 seconds.', zh: '在数据库中执行 SHOW FULL PROCESSLIST，结束造成阻塞的语句。在 JAVA_OPT 中加入 -DQUERYTIMEOUT=10 可把超时改为 10 秒。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4446
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -34193,8 +34420,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the login by OIDC lacks a setting', zh: 'OIDC 登录缺少配置'}
-      cause: {en: 'Nacos does not take the address of the login page from the issuer.', zh: 'Nacos 不会从 issuer 自动获取登录页地址。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.oidc.authorization-endpoint to the authorization_endpoint that ISSUER/.well-known/openid-configuration names.', zh: '把 nacos.core.auth.plugin.oidc.authorization-endpoint 设为 ISSUER/.well-known/openid-configuration 中的 authorization_endpoint。'}
+      cause: {en: 'Nacos takes the address of the login page from the discovery document of the issuer, and could not read it.', zh: 'Nacos 从 issuer 的发现文档获取登录页地址，但未能读取该文档。'}
+      remedy: {en: 'Check nacos.core.auth.plugin.oidc.issuer-uri, and that this node can fetch ISSUER/.well-known/openid-configuration. Look for earlier "OIDC Discovery" errors in its log.', zh: '检查 nacos.core.auth.plugin.oidc.issuer-uri，确认本节点能访问 ISSUER/.well-known/openid-configuration，并在日志中查找更早的 OIDC Discovery 错误。'}
       see: https://github.com/alibaba/nacos/issues/14777
     source: {class: 'AuthorizationCodeHandler', versions: '>=3.2.0'}
     samples:
@@ -34204,7 +34431,7 @@ patterns:
     reason: '^.*Unprocessed Continuation Reference'
     trouble:
       severity: warning
-      unless: [application]
+      unless: [unattributed]
       title: {en: 'the directory (LDAP) refers Nacos to other servers, so the login fails', zh: 'LDAP 返回了转介（referral），导致登录失败'}
       cause: {en: 'Active Directory does so when the search begins at the root of the domain.', zh: '从域的根开始搜索时，Active Directory 会返回转介。'}
       remedy: {en: 'Set nacos.core.auth.ldap.ignore.partial.result.exception=true (2.2.1 and later), or use port 3268 in nacos.core.auth.ldap.url.', zh: '设置 nacos.core.auth.ldap.ignore.partial.result.exception=true（2.2.1 及以后），或在 nacos.core.auth.ldap.url 中使用 3268 端口。'}
@@ -34269,7 +34496,8 @@ patterns:
       severity: notice
       title: {en: 'the first password of Nacos was set already', zh: 'Nacos 的初始密码已设置过'}
       cause: {en: 'The password can be set only once, while there is no administrator.', zh: '只有在没有管理员时才能设置一次。'}
-      remedy: {en: 'Log in with it. If it is lost, delete that user from the tables users and roles, restart the nodes and set a new one in the console.', zh: '使用该密码登录。若已遗忘，在 users 和 roles 表中删除该用户，重启节点后在控制台重新设置。'}
+      remedy: {en: 'Log in with it.', zh: '使用该密码登录。'}
+      last-resort: {risk: data, en: 'if it is lost, delete that user from the tables users and roles, restart the nodes and set a new one in the console.', zh: '若已遗忘，在 users 和 roles 表中删除该用户，重启节点后在控制台重新设置。'}
     source: {class: 'UserController', versions: '>=2.4.0'}
     samples:
       - line: '{"code":409,"message":"have admin user cannot use it"}'
@@ -34294,7 +34522,8 @@ patterns:
       unless: [starting]
       title: {en: 'raft did not accept a change that was made in the console', zh: '控制台的操作未能通过 raft 提交'}
       cause: {en: 'Taking an instance offline or editing a service needs a leader in the raft groups naming_instance_metadata and naming_service_metadata.', zh: '下线实例或编辑服务需要 raft 组 naming_instance_metadata 和 naming_service_metadata 有 leader。'}
-      remedy: {en: 'Check that most nodes run and reach each other at port 7848. If a server runs alone and logs/alipay-jraft.log shows an old address of it, stop it, move data/protocol away and start it. Instances that were taken offline then come back online, and persistent ones are lost.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。若是单机且 logs/alipay-jraft.log 中出现其旧地址，可停止后移走 data/protocol 再启动，此前下线的实例会恢复为上线，持久化实例会丢失。'}
+      remedy: {en: 'Check that most nodes run and reach each other at port 7848.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/12666
     source: {class: 'NamingMetadataOperateService', versions: '>=2.0.0'}
     samples:
@@ -34319,7 +34548,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the instance because its metadata is too long', zh: '实例的元数据过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers limit all keys and values together, by default to 1024 characters. Dubbo interfaces with many methods often exceed that.', zh: '2.3 起服务端限制所有 key 和 value 的总长度，默认 1024 个字符。方法较多的 Dubbo 接口经常超限。'}
-      remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.5 and later). On older servers nacos.core.param.check.enabled=false turns the check off.', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.5 及以上）。旧版本可用 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.4.1 and later).', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.4.1 及以上）。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
       see: https://github.com/alibaba/nacos/issues/12466
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
@@ -34332,7 +34562,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the parameter {name}: it is too long', zh: '参数 {name} 过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check the length of names.', zh: '2.3 起服务端会校验名称长度。'}
-      remedy: {en: 'Shorten it to the length at the end of the line. Until then, nacos.core.param.check.enabled=false on all servers turns the check off.', zh: '缩短到该行末尾给出的长度以内。在此之前可在所有服务端设置 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Shorten it to the length at the end of the line.', zh: '缩短到该行末尾给出的长度以内。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'Param ''namespaceId/tenant'' is illegal, the param length should not exceed 64.'
@@ -34356,7 +34587,8 @@ patterns:
       severity: warning
       title: {en: 'Nacos refuses the parameter {name}: it has characters that are not allowed', zh: '参数 {name} 含有不允许的字符，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check names. Chinese characters and spaces are never allowed; groups, dataIds and clusters allow letters, digits, - and _. Groups and dataIds also allow . and :', zh: '2.3 起服务端会检查名称。不允许中文和空格；group、dataId 和 cluster 只能包含字母、数字、- 和 _，前两者还可以包含 . 和 :。'}
-      remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it. Until then, nacos.core.param.check.enabled=false on all servers turns the check off.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。在此之前可在所有服务端设置 nacos.core.param.check.enabled=false 关闭校验。'}
+      remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。'}
+      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'errMsg: Param ''serviceName'' is illegal, illegal characters should not appear in the param.'
@@ -34407,6 +34639,7 @@ patterns:
       title: {en: 'Nacos could not import the file', zh: 'Nacos 无法导入该文件'}
       cause: {en: '3.x takes only exports with the hidden file .metadata.yml. A zip that was packed again often lacks it or has a folder around the groups. The console shows this for errors of the server, too.', zh: '3.x 只接受带隐藏文件 .metadata.yml 的导出包。重新打包的 zip 常缺少它，或多了一层目录。服务端出错时控制台也会这样提示。'}
       remedy: {en: 'From 2.x export with the button for the new version (新版导出). To pack again, run inside the folder: zip -r ../configs.zip . If an unchanged export fails, read logs/nacos.log; upgrade 2.3.0, which has a bug here in clusters with the embedded database.', zh: '从 2.x 导出时选择“新版导出”。若需重新打包，在目录内执行：zip -r ../configs.zip . 若原样导入仍失败，查看 logs/nacos.log；2.3.0 的内嵌数据库集群在此处有缺陷，请升级。'}
+      unless: [application]
     source: {class: 'ConfigController', versions: 'all'}
     samples:
       - line: 'The imported metadata file is illegal'
@@ -34572,6 +34805,7 @@ patterns:
       title: {en: '{node} refuses requests over gRPC: their queue is full, though no thread works', zh: '{node} 的 gRPC 队列已满而拒绝请求，但没有线程在工作'}
       cause: {en: 'The threads have stopped taking requests from the queue, or very many requests came in one instant.', zh: '线程不再从队列中取请求，或同一瞬间涌入了大量请求。'}
       remedy: {en: 'Compare "completed tasks" in two such lines some seconds apart. If it stays the same, the pool is stuck and a longer queue does not help: save "jstack PID", restart the node, and update Java and Nacos to their latest patch releases. If it grows, it was a burst: add -Dremote.executor.queue.size=65536 to JAVA_OPT.', zh: '比较相隔几秒的两行中的 completed tasks。若不变，说明线程池已卡住，加大队列无济于事：先保存 jstack PID 的输出，再重启节点，并把 Java 和 Nacos 升级到最新补丁版本。若在增长，则是突发流量：在 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536。'}
+      unless: [unattributed]
     source: {class: 'GlobalExecutor', versions: '>=2.0.0'}
     samples:
       - line: 'java.util.concurrent.RejectedExecutionException: Task io.grpc.internal.SerializingExecutor@1a2b rejected from java.util.concurrent.ThreadPoolExecutor@3c4d[Running, pool size = 128, active threads = 0, queued tasks = 16384, completed tasks = 42]'
@@ -34583,6 +34817,7 @@ patterns:
       title: {en: '{node} refuses requests over gRPC: their queue is full', zh: '{node} 的 gRPC 线程池队列已满，拒绝请求'}
       cause: {en: 'Very many connections sent something at the same moment, or all threads wait for something slow. The refused requests also use up memory outside the heap.', zh: '大量连接同时发送请求，或所有线程都在等待缓慢的操作。被拒绝的请求还会占用堆外内存。'}
       remedy: {en: 'If "active threads" equals "pool size", see in "jstack PID" what the threads nacos-grpc-executor wait for, such as the database or raft. If it is far lower, it was a burst: start all nodes with -Dremote.executor.queue.size=65536 in JAVA_OPT, more than the number of connections. 3.1 and later spread the checks between nodes over time.', zh: '若 active threads 等于 pool size，用 jstack PID 查看 nacos-grpc-executor 线程在等待什么（如数据库或 raft）。若远小于它，则是突发流量：在所有节点的 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536，其值应大于连接数。3.1 及以后版本会把节点间的校验分散执行。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12792
     source: {class: 'GlobalExecutor', versions: '>=2.0.0'}
     samples:
@@ -34693,7 +34928,8 @@ patterns:
       severity: critical
       title: {en: 'encryption (TLS) is on, but its certificates are not set', zh: '已开启 TLS，但没有配置证书'}
       cause: {en: 'Server and clients need the paths of their files.', zh: '服务端和客户端都需要配置证书文件路径。'}
-      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients nacos.remote.client.rpc.tls.trustCollectionChainPath. Or switch TLS off on both sides.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 nacos.remote.client.rpc.tls.trustCollectionChainPath；或在两端都关闭 TLS。'}
+      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients nacos.remote.client.rpc.tls.trustCollectionChainPath.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 nacos.remote.client.rpc.tls.trustCollectionChainPath。'}
+      last-resort: {risk: security, en: 'switch TLS off on both sides; all traffic is then readable.', zh: '在两端关闭 TLS，此后流量均为明文。'}
     source: {class: 'DefaultTlsContextBuilder, GrpcClient', versions: '>=2.2.1'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Server certChainFile or certPrivateKey must be not null'
@@ -35049,6 +35285,7 @@ patterns:
       title: {en: '{node} cannot use a network address that it was given', zh: '{node} 无法使用所配置的网络地址'}
       cause: {en: 'server.address or nacos.inetutils.ip-address names an address that no interface of this host or container has. If an outgoing connection fails with this error, all local ports are in use.', zh: 'server.address 或 nacos.inetutils.ip-address 指定的地址不在本机或容器的网卡上。若出现在建立连接时，则是本地端口已用尽。'}
       remedy: {en: 'If it happens at the start, compare the address to listen on with "ip addr"; in containers leave server.address empty. If it happens on connecting, check the target (localhost in a container, 0.0.0.0) and whether local ports have run out (ss -s).', zh: '若发生在启动时，用 ip addr 核对监听地址；容器中请将 server.address 留空。若发生在发起连接时，检查目标地址（容器中的 localhost、0.0.0.0），以及本地端口是否耗尽（ss -s）。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.BindException: Cannot assign requested address (Bind failed)'
@@ -35170,6 +35407,7 @@ patterns:
       title: {en: 'Java cannot reserve a heap of that size', zh: 'Java 无法保留这么大的堆'}
       cause: {en: 'A 32-bit Java cannot have a heap of 2 GB, which the start scripts ask for in cluster mode. Or the host has too little memory.', zh: '32 位 Java 无法分配 2 GB 的堆，而启动脚本在集群模式下要求这么多。也可能是主机内存不足。'}
       remedy: {en: 'Run "java -version": if it does not say 64-Bit, install a 64-bit JDK and point JAVA_HOME at it. Otherwise lower -Xms, -Xmx and -Xmn in the start script (in containers JVM_XMS, JVM_XMX, JVM_XMN). A single server started with -m standalone needs only 512 MB.', zh: '执行 "java -version"：若没有显示 64-Bit，请安装 64 位 JDK 并让 JAVA_HOME 指向它。否则调低启动脚本中的 -Xms、-Xmx、-Xmn（容器中为 JVM_XMS、JVM_XMX、JVM_XMN）。单机用 -m standalone 启动只需 512 MB。'}
+      in-cluster: {en: 'Run "java -version": if it does not say 64-Bit, install a 64-bit JDK and point JAVA_HOME at it. Otherwise lower -Xms, -Xmx and -Xmn in the start script (in containers JVM_XMS, JVM_XMX, JVM_XMN).', zh: '执行 "java -version"：若没有显示 64-Bit，请安装 64 位 JDK 并让 JAVA_HOME 指向它。否则调低启动脚本中的 -Xms、-Xmx、-Xmn（容器中为 JVM_XMS、JVM_XMX、JVM_XMN）。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Error: Could not reserve enough space for 2097152KB object heap'
@@ -35228,6 +35466,7 @@ patterns:
       title: {en: 'Windows lacks a library that Nacos needs', zh: 'Windows 缺少 Nacos 所需的运行库'}
       cause: {en: 'RocksDB, in which raft keeps its log, needs the runtime of Visual C++.', zh: 'raft 用来保存日志的 RocksDB 依赖 Visual C++ 运行库。'}
       remedy: {en: 'Install the Microsoft Visual C++ Redistributable for Visual Studio 2015 to 2022 (x64), then start Nacos again with a 64-bit Java.', zh: '安装 Microsoft Visual C++ Redistributable 2015-2022（x64），然后用 64 位 Java 重新启动 Nacos。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12791
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -35245,6 +35484,7 @@ patterns:
       title: {en: 'the system lacks a library that the program needs', zh: '系统缺少程序所需的库'}
       cause: {en: 'RocksDB, in which raft keeps its log, needs glibc and libstdc++. Alpine and other small images have neither, and old systems have versions that are too old.', zh: 'raft 用来保存日志的 RocksDB 依赖 glibc 和 libstdc++。Alpine 等精简镜像没有，老系统的版本过低。'}
       remedy: {en: 'Install the library that the line names. On Alpine, on which some official images are built too: apk add libstdc++ gcompat. Or take a newer image, or one with glibc (Debian, Ubuntu).', zh: '安装该行指出的库。Alpine（部分官方镜像也基于它）上执行 apk add libstdc++ gcompat；或换用更新的镜像，或带 glibc 的镜像（Debian、Ubuntu）。'}
+      unless: [application]
       see: https://github.com/nacos-group/nacos-docker/pull/452
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -35264,6 +35504,7 @@ patterns:
       title: {en: 'Nacos is not allowed to load a library from /tmp', zh: 'Nacos 无法执行 /tmp 中的库文件'}
       cause: {en: 'At its start it unpacks the library of RocksDB there, but the directory is mounted noexec, or the system does not allow new files to run.', zh: '启动时会把 RocksDB 的库解压到该目录，但它以 noexec 挂载，或系统禁止执行新文件。'}
       remedy: {en: 'Start it with -Djava.io.tmpdir=/home/nacos/tmp (add it to JAVA_OPT), a directory from which programs may run. Or: mount -o remount,exec /tmp. In a container also check its security settings (SELinux, seccomp).', zh: '在 JAVA_OPT 中加入 -Djava.io.tmpdir=/home/nacos/tmp，指向允许执行程序的目录；或执行 mount -o remount,exec /tmp。容器中还需检查安全设置（SELinux、seccomp）。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/9057
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -35299,6 +35540,7 @@ patterns:
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'This build of RocksDB uses an instruction that the CPU lacks (EXCEPTION_ILLEGAL_INSTRUCTION). Old processors and virtual machines are affected.', zh: '该版本的 RocksDB 使用了 CPU 不支持的指令（EXCEPTION_ILLEGAL_INSTRUCTION），常见于较旧的处理器和虚拟机。'}
       remedy: {en: 'Use another version of Nacos, which brings another RocksDB, or a machine with a newer CPU. In a virtual machine pass the CPU features of the host through. Another Java does not help.', zh: '换一个 Nacos 版本（自带的 RocksDB 不同），或换用 CPU 更新的机器；虚拟机请开启 CPU 直通。更换 Java 无效。'}
+      unless: [application]
     source: {class: 'HotSpot', versions: 'all'}
     samples:
       - line: '# C  [librocksdbjni1234.dll+0x1a2b]'
@@ -35311,6 +35553,7 @@ patterns:
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'After SIGILL, the CPU lacks an instruction that this build uses. After SIGSEGV, the library usually does not match the system (Alpine, or an image for another processor). After SIGBUS, a disk or /tmp is usually full.', zh: 'SIGILL 表示 CPU 不支持该版本使用的指令；SIGSEGV 多为该库与系统不匹配（Alpine，或镜像与处理器架构不符）；SIGBUS 多为磁盘或 /tmp 已满。'}
       remedy: {en: 'Run Nacos on a system with glibc, or in the official image for this processor, and check df -h /tmp. After SIGILL use another version of Nacos or a newer CPU; in a virtual machine pass the CPU features of the host through.', zh: '在带 glibc 的系统或与处理器架构一致的官方镜像中运行，并检查 df -h /tmp。若为 SIGILL，请换一个 Nacos 版本或更新的 CPU；虚拟机请开启 CPU 直通。'}
+      unless: [application]
     source: {class: 'HotSpot', versions: 'all'}
     samples:
       - line: '# C  [librocksdbjni1234.so+0x1a2b]'
@@ -35340,6 +35583,7 @@ patterns:
       title: {en: 'another process uses the raft data of this node', zh: '另一个进程正在使用本节点的 raft 数据'}
       cause: {en: 'An old server still runs, two servers on one host have the same nacos.home, or two containers share one volume.', zh: '旧的服务进程仍在运行、同一主机上两个服务端的 nacos.home 相同，或两个容器共用一个卷。'}
       remedy: {en: 'End the other process (jps -l shows it), then start the node again. Each node needs a data/ directory of its own, on a disk that can lock files: some NFS cannot.', zh: '结束另一个进程（用 jps -l 查看），再启动节点。每个节点需要独立的 data/ 目录，且所在磁盘支持文件锁（部分 NFS 不支持）。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/8806
     source: {class: 'RocksDB', versions: '>=1.3.0'}
     samples:
@@ -35352,7 +35596,9 @@ patterns:
       severity: critical
       title: {en: 'the raft data of {node} are damaged or cannot be accessed', zh: '{node} 的 raft 数据损坏或无法访问'}
       cause: {en: 'The host lost power or was forced off, its disk was full, or an older version of Nacos opened the data of a newer one.', zh: '主机异常断电、磁盘写满，或用旧版本打开了新版本的数据。'}
-      remedy: {en: 'For "IO error", first check free space, permissions and the path in the line. Then, on a single server or if most other nodes are healthy, stop it, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader; never do that on most nodes at once. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '若为 IO error，先检查磁盘空间、权限和该行中的路径。之后，若为单机或多数其他节点正常，停止本节点，移走 data/protocol/raft 后启动。集群节点会从 leader 重新获取数据，切勿同时处理多数节点。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'For "IO error", first check free space, permissions and the path in the line.', zh: '若为 IO error，先检查磁盘空间、权限和该行中的路径。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12881
     source: {class: 'RocksDB, JRaft', versions: '>=1.3.0'}
     samples:
@@ -35374,6 +35620,7 @@ patterns:
       title: {en: 'the system limit for watched files is reached', zh: '系统的文件监视数量已达上限'}
       cause: {en: 'Nacos watches conf/ for changes. Other programs on this host used up the inotify {name}.', zh: 'Nacos 需要监视 conf/ 目录，而本机其他程序已用尽 inotify {name}。'}
       remedy: {en: 'Run on the host: sysctl -w fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=524288', zh: '在宿主机执行：sysctl -w fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=524288'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.IOException: User limit of inotify instances reached or too many open files'
@@ -35494,6 +35741,7 @@ patterns:
       title: {en: 'the node runs in cluster mode without conf/cluster.conf, and gets no member list from an address server', zh: '节点以集群模式运行但没有 conf/cluster.conf，也未能从地址服务器取得成员列表'}
       cause: {en: 'Nacos starts as a cluster by default. Without cluster.conf it asks an address server, by default one that exists only inside Alibaba. The network error follows from that.', zh: 'Nacos 默认以集群模式启动。没有 cluster.conf 时会访问地址服务器，默认地址只存在于阿里内部。网络错误由此而来。'}
       remedy: {en: 'For a single server start with bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). For a cluster list all nodes in conf/cluster.conf. Only if you run an address server, check address.server.domain and address.server.port.', zh: '单机请用 bash startup.sh -m standalone 启动（Windows：startup.cmd -m standalone；容器：MODE=standalone，IDE：-Dnacos.standalone=true）。集群请在 conf/cluster.conf 中列出所有节点。只有自建了地址服务器时，才需检查 address.server.domain 与 address.server.port。'}
+      in-cluster: {en: 'For a cluster list all nodes in conf/cluster.conf. Only if you run an address server, check address.server.domain and address.server.port.', zh: '集群请在 conf/cluster.conf 中列出所有节点。只有自建了地址服务器时，才需检查 address.server.domain 与 address.server.port。'}
     source: {class: 'AddressServerMemberLookup', versions: '>=1.3.0'}
     samples:
       - line: '[serverlist] exception, error : caused: Read timed out;'
@@ -35512,6 +35760,7 @@ patterns:
       title: {en: 'no server address is set, so Nacos uses Alibaba''s default address server', zh: '没有配置服务端地址，因此访问了阿里内部的默认地址'}
       cause: {en: 'A node without cluster.conf, or a client without a server address, asks http://jmenv.tbsite.net:8080, which exists only inside Alibaba.', zh: '没有 cluster.conf 的节点，或没有配置服务端地址的客户端，会访问 http://jmenv.tbsite.net:8080，而它只存在于阿里内部。'}
       remedy: {en: 'On a server list all nodes in conf/cluster.conf, or start it with bash startup.sh -m standalone (sh may not do). In a client set serverAddr (spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr).', zh: '服务端：在 conf/cluster.conf 中列出所有节点，或用 bash startup.sh -m standalone 启动（用 sh 可能无效）。客户端：设置 serverAddr（spring.cloud.nacos.discovery.server-addr 与 spring.cloud.nacos.config.server-addr）。'}
+      in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'AddressServerMemberLookup', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: jmenv.tbsite.net'
@@ -35538,6 +35787,7 @@ patterns:
       title: {en: 'RocksDB has no library for this processor or this Java', zh: 'RocksDB 没有适用于该处理器或该 Java 的库'}
       cause: {en: 'Java has 32 bits, or the RocksDB of this Nacos was not built for this processor.', zh: 'Java 是 32 位的，或该 Nacos 自带的 RocksDB 不支持此处理器。'}
       remedy: {en: 'See "java -version", and point JAVA_HOME to a 64-bit JDK. On ARM use a current Nacos.', zh: '查看 java -version，并让 JAVA_HOME 指向 64 位 JDK。ARM 平台请使用较新的 Nacos。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'java.lang.UnsupportedOperationException: Cannot determine JNI library name for ARCH=''x86'' OS=''windows 10'''
@@ -35627,6 +35877,7 @@ patterns:
       title: {en: 'Nacos did not start: it failed while it set up the list of its nodes', zh: 'Nacos 未能启动：建立节点列表时失败'}
       cause: {en: 'conf/cluster.conf is missing or empty, so it looks for an address server. A single server may have been started without -m standalone.', zh: 'conf/cluster.conf 缺失或为空，因此去访问地址服务器。单机部署时多为没有指定单机模式。'}
       remedy: {en: 'Single server: bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '单机：bash startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      in-cluster: {en: 'Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/12428
     source: {class: 'ServerMemberManager', versions: '>=1.3.0'}
     samples:
@@ -35672,6 +35923,7 @@ patterns:
       title: {en: 'this user of the console is not allowed to read or write that namespace', zh: '该控制台用户没有此命名空间的读写权限'}
       cause: {en: 'Its role has no permission for the namespace, or only "read". The console also says this when nobody is logged in or the login has expired.', zh: '其角色没有该命名空间的权限，或只有只读权限。未登录或登录过期时控制台也会这样提示。'}
       remedy: {en: 'Log in again (before 3.0 at /nacos/#/login). If it stays, log in as administrator. Under authority control bind the user to a role, and give that role the namespace with "read and write" (读写). If the administrator is refused too, check that the table roles gives that user ROLE_ADMIN.', zh: '先重新登录（3.0 以前访问 /nacos/#/login）。若仍如此，以管理员登录，在权限控制中为用户绑定角色，并授予该角色对应命名空间的“读写”权限。若管理员也被拒绝，检查 roles 表中该用户是否有 ROLE_ADMIN。'}
+      unless: [application]
     source: {class: 'console-ui', versions: 'all'}
     samples:
       - line: '发布失败，请检查是否有权限'
@@ -35702,6 +35954,7 @@ patterns:
       title: {en: 'the console got no usable answer from its server', zh: '控制台没有得到服务端的有效应答'}
       cause: {en: 'The server is down or restarts, a proxy in front of it ended the request, or the browser has an old page in its cache.', zh: '服务端停止或正在重启、前面的代理中断了请求，或浏览器缓存了旧页面。'}
       remedy: {en: 'Press F12, open "Network" and do it again: the red line has the real status. Try Ctrl+Shift+R, then the address of a node itself without the proxy.', zh: '按 F12 打开“网络”后重试，红色请求中有真实状态码。先按 Ctrl+Shift+R 刷新，再绕过代理直接访问某个节点。'}
+      unless: [thrown]
       see: https://github.com/nacos-group/nacos-k8s/issues/102
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -35714,7 +35967,9 @@ patterns:
       severity: warning
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
-      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). If it is forgotten, first delete the user from the tables users and roles. An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。忘记密码时，先从 users 和 roles 表中删除该用户，再执行同样操作。也可能是页面缓存，按 Ctrl+Shift+R。'}
+      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
+      last-resort: {risk: data, en: 'if the password is forgotten, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14612
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -35742,6 +35997,7 @@ patterns:
       title: {en: 'the console refuses the id of a new namespace', zh: '控制台拒绝了新命名空间的 ID'}
       cause: {en: 'The id already exists, is longer than 128 characters, or has characters other than letters, digits, "-" and "_".', zh: '该 ID 已存在、超过 128 个字符，或包含字母、数字、“-”和“_”以外的字符。'}
       remedy: {en: 'Choose another id, or leave the field empty: Nacos generates one.', zh: '换一个 ID，或留空由 Nacos 自动生成。'}
+      unless: [application]
     source: {class: 'console-ui', versions: 'all'}
     samples:
       - line: 'namespaceId格式不正确/namespaceId长度大于128/namespaceId已存在'
@@ -35784,6 +36040,7 @@ patterns:
       title: {en: 'the browser reaches the host, but nothing listens at that port', zh: '浏览器能访问主机，但该端口没有程序监听'}
       cause: {en: 'Nacos does not run or is still starting, or the port is another one: the console of Nacos 3 is at 8080, of older versions at 8848.', zh: 'Nacos 没有运行或仍在启动，或端口不对：Nacos 3 的控制台在 8080，旧版本在 8848。'}
       remedy: {en: 'On the host run: curl -I http://127.0.0.1:8848/nacos/ and curl -I http://127.0.0.1:8080/. If one answers there, publish that port (Docker -p, security group, firewall). If none does, read the end of logs/start.out or logs/startup.log.', zh: '在主机上执行 curl -I http://127.0.0.1:8848/nacos/ 和 curl -I http://127.0.0.1:8080/。若本机有响应，开放该端口（Docker -p、安全组、防火墙）；若都没有，查看 logs/start.out 或 logs/startup.log 的末尾。'}
+      unless: [application]
     source: {class: 'browsers', versions: 'all'}
     samples:
       - line: 'ERR_CONNECTION_REFUSED'
@@ -35810,6 +36067,7 @@ patterns:
       title: {en: 'the browser got no usable answer, often because it uses the wrong protocol for this port', zh: '浏览器没有得到可用的响应，常因所用协议与端口不符'}
       cause: {en: '9848, 9849 and 7848 are ports for programs, not for browsers; or https:// was typed where only http:// is served.', zh: '9848、9849、7848 是程序间通信端口，不能用浏览器访问；也可能对仅支持 http 的端口使用了 https://。'}
       remedy: {en: 'Open http://HOST:8848/nacos/, with Nacos 3 http://HOST:8080/.', zh: '打开 http://HOST:8848/nacos/，Nacos 3 为 http://HOST:8080/。'}
+      unless: [unattributed]
     source: {class: 'browsers', versions: 'all'}
     samples:
       - line: 'ERR_EMPTY_RESPONSE'
@@ -35854,7 +36112,8 @@ patterns:
       severity: warning
       title: {en: 'a program expected JSON and got a web page', zh: '程序期望 JSON，得到的却是网页'}
       cause: {en: 'Something other than Nacos answered: a proxy with its error or login page, or the console port of Nacos 3 (8080).', zh: '应答来自其他程序：代理的错误页或登录页，或 Nacos 3 的控制台端口 8080。'}
-      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848/nacos/v1/console/health/readiness. Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848/nacos/v1/console/health/readiness。客户端应使用主端口 8848。'}
+      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness). Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）。客户端应使用主端口 8848。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4525
     source: {class: 'Jackson', versions: 'all'}
     samples:
@@ -35960,6 +36219,7 @@ patterns:
       title: {en: 'a number was expected, but the value is "{name}"', zh: '应为数字的位置写成了 “{name}”'}
       cause: {en: 'The port in an address is followed by a space, a semicolon or a path. An empty text means that a setting has no value.', zh: '地址中的端口后多了空格、分号或路径。为空表示某项配置没有值。'}
       remedy: {en: 'Look for the text in the settings. Write server addresses as HOST:8848,HOST:8848. The first line of the stack that is not java.lang names the place. With URLStrParser of Dubbo in the stack, look for #, @ or : in the login inside the registry address.', zh: '在配置中搜索该文本。服务端地址写成 HOST:8848,HOST:8848。堆栈中第一行非 java.lang 的类指出了位置。若堆栈中有 Dubbo 的 URLStrParser，检查注册中心地址里的账号或密码是否含有 #、@ 或 :。'}
+      unless: [unattributed]
     source: {class: 'Java', versions: 'all'}
     samples:
       - line: 'java.lang.NumberFormatException: For input string: "8848;"'
@@ -35973,6 +36233,7 @@ patterns:
       title: {en: 'Windows does not allow the name of a file, usually because of a ":"', zh: 'Windows 不允许该文件名，通常是因为含有冒号'}
       cause: {en: 'Dubbo creates configurations and services with colons in their names, and Nacos stores copies under these names. A client can do without its copy; a server cannot serve a configuration whose copy is missing.', zh: 'Dubbo 生成的配置名和服务名含有冒号，而 Nacos 用它们作为缓存文件名。客户端缺少缓存不影响读取；服务端缺少该文件时则无法提供对应配置。'}
       remedy: {en: 'If a server logs it, upgrade it to 2.3.0 or later, or run it on Linux. For Dubbo you can also leave out the metadata in Nacos: dubbo.application.metadata-type=local and no dubbo.metadata-report.address.', zh: '若是服务端的日志，请升级到 2.3.0 及以上，或改在 Linux 上运行。Dubbo 也可以不把元数据写入 Nacos：设置 dubbo.application.metadata-type=local，并去掉 dubbo.metadata-report.address。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12198
     source: {class: 'Windows', versions: 'all'}
     samples:
@@ -36096,6 +36357,7 @@ patterns:
       title: {en: 'Nacos answers "user not found": the login is missing or wrong', zh: 'Nacos 返回 user not found：没有登录或账号有误'}
       cause: {en: 'Nacos says this for a request without a login and for a wrong password, too. A client that has a username logs in even if authentication is off.', zh: '请求未携带登录信息或密码错误时，Nacos 也会这样提示。只要客户端配置了用户名，即使未开启鉴权它也会去登录。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password, for both config and discovery). If authentication should be off, remove them from the client, and check nacos.core.auth.enabled on every node.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password，config 与 discovery 都要生效）。若不打算开启鉴权，从客户端删除这两项，并检查每个节点的 nacos.core.auth.enabled。'}
+      unless: [thrown]
     source: {class: 'AbstractAuthenticationManager', versions: 'all'}
     samples:
       - line: '注册时报错 user not found'
@@ -36209,6 +36471,7 @@ patterns:
       title: {en: 'the build of Nacos ends because files have no licence header', zh: '部分文件缺少许可证头，Nacos 编译中止'}
       cause: {en: 'The project checks that every file begins with the header. Your own files and those of the IDE do not have it.', zh: '项目会检查每个文件开头的许可证，自己新增的或 IDE 的文件没有。'}
       remedy: {en: 'Add -Drat.skip=true to the command of Maven.', zh: '在 Maven 命令中加上 -Drat.skip=true。'}
+      unless: [unattributed]
     source: {class: 'apache-rat-plugin', versions: 'all'}
     samples:
       - line: 'Failed to execute goal org.apache.rat:apache-rat-plugin:0.12:check (default) on project nacos-all: see RAT report'
@@ -36221,6 +36484,7 @@ patterns:
       title: {en: 'the build of Nacos ends because the code breaks its style rules', zh: '代码风格检查未通过，Nacos 编译中止'}
       cause: {en: 'The lines above name file and line.', zh: '上方的行指出了文件和行号。'}
       remedy: {en: 'Fix them, or for a build of your own add -Dcheckstyle.skip=true -Dpmd.skip=true.', zh: '按提示修改；若只是自用，加上 -Dcheckstyle.skip=true -Dpmd.skip=true。'}
+      unless: [unattributed]
     source: {class: 'Maven', versions: 'all'}
     samples:
       - line: 'on project nacos-api: You have 1 Checkstyle violation.'
@@ -36235,6 +36499,7 @@ patterns:
       title: {en: 'the build ends because tests failed', zh: '单元测试失败，编译中止'}
       cause: {en: 'Tests that start an application need its Nacos and its database. Tests of Nacos itself need free ports and much time.', zh: '会启动应用的测试需要能连上它的 Nacos 和数据库。Nacos 自身的测试需要空闲端口和较长时间。'}
       remedy: {en: 'The lines above and target/surefire-reports name the tests. To build without them add -Dmaven.test.skip=true. For Nacos itself: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U', zh: '上方的日志和 target/surefire-reports 列出了失败的测试。要跳过测试，加上 -Dmaven.test.skip=true。构建 Nacos 本身：mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U'}
+      unless: [unattributed]
     source: {class: 'maven-surefire-plugin', versions: 'all'}
     samples:
       - line: 'Failed to execute goal org.apache.maven.plugins:maven-surefire-plugin:2.20:test (default-test) on project nacos-common: There are test failures.'
@@ -36262,6 +36527,7 @@ patterns:
       title: {en: 'the new console of Nacos 3.2 fails on an entry without a name', zh: 'Nacos 3.2 新版控制台遇到空名称时报错'}
       cause: {en: 'An empty value came from the server, e.g. a namespace without an id; the page cannot show it.', zh: '服务端返回了空值，例如没有 ID 的命名空间，页面无法显示。'}
       remedy: {en: 'Use the old console: the button at the top right, or NACOS_CONSOLE_UI_DEFAULT=legacy for the container. Then update Nacos.', zh: '使用旧版控制台：点击右上角按钮，或为容器设置 NACOS_CONSOLE_UI_DEFAULT=legacy，并升级 Nacos。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14839
     source: {class: 'console-ui', versions: '3.2.x'}
     samples:
@@ -36274,6 +36540,7 @@ patterns:
       title: {en: 'this browser is too old for the console of Nacos', zh: '浏览器过旧，无法显示 Nacos 控制台'}
       cause: {en: 'It is Internet Explorer, or a browser in its compatibility mode.', zh: '当前是 IE，或浏览器处于兼容模式。'}
       remedy: {en: 'Open the console in Chrome, Edge or Firefox; in 360 and QQ browsers switch to the fast mode (极速模式).', zh: '使用 Chrome、Edge 或 Firefox；360、QQ 浏览器请切换到极速模式。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4484
     source: {class: 'console-ui', versions: 'all'}
     samples:
@@ -36288,6 +36555,7 @@ patterns:
       title: {en: 'a proxy cut off files of the console, so the page stays blank', zh: '代理截断了控制台文件，页面空白'}
       cause: {en: 'nginx cannot write its temporary files: its disk is full or the directory belongs to another user.', zh: 'nginx 无法写入临时文件：磁盘已满或目录权限不对。'}
       remedy: {en: 'Read error.log of nginx for "Permission denied" or "No space", and fix the rights of proxy_temp. Or set proxy_max_temp_file_size 0;', zh: '查看 nginx 的 error.log 中是否有 Permission denied 或 No space，修正 proxy_temp 目录权限，或设置 proxy_max_temp_file_size 0;'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4484
     source: {class: 'Chrome', versions: 'all'}
     samples:
@@ -36592,6 +36860,7 @@ patterns:
       title: {en: 'systemd waits for a file that Nacos does not write', zh: 'systemd 在等待 Nacos 不会生成的 PID 文件'}
       cause: {en: 'The file never appears, so systemd treats the start as failed and stops Nacos.', zh: '因此它认为启动失败并终止 Nacos。'}
       remedy: {en: 'In the unit keep Type=forking and remove the line PIDFile=. Then run systemctl daemon-reload and start again.', zh: '在 unit 文件中保留 Type=forking，删除 PIDFile= 一行，执行 systemctl daemon-reload 后重新启动。'}
+      unless: [unattributed]
     source: {class: 'systemd', versions: 'all'}
     samples:
       - line: 'nacos.service: PID file /opt/nacos/logs/nacos.pid not readable (yet?) after start: No such file or directory'
@@ -36603,6 +36872,7 @@ patterns:
       title: {en: 'Nacos was not running when the stop command came', zh: '执行停止时 Nacos 已经退出'}
       cause: {en: 'The process had already exited.', zh: '进程已不存在。'}
       remedy: {en: 'There is nothing to do. If it should have been running, the end of logs/nacos.log says why it ended.', zh: '无需处理。若它本应在运行，查看 logs/nacos.log 末尾了解退出原因。'}
+      unless: [unattributed]
     source: {class: 'shutdown.sh', versions: 'all'}
     samples:
       - line: 'kill: (12345) - No such process'
@@ -36830,6 +37100,7 @@ patterns:
       title: {en: 'the client could not connect to the gRPC port of Nacos', zh: '客户端无法连接 Nacos 的 gRPC 端口'}
       cause: {en: 'The gRPC port (the main port plus 1000, by default 9848) is not open from here. The text after "error" has the reason.', zh: '该端口（主端口加 1000，默认 9848）从本机不可达。“error” 后的内容是原因。'}
       remedy: {en: 'Try from that host: nc -vz HOST 9848 (main port + 1000). Open the port in the firewall, and publish it in Docker: -p 9848:9848.', zh: '在该主机执行 nc -vz HOST 9848（主端口 + 1000）。在防火墙中放行，Docker 需映射 -p 9848:9848。'}
+      unless: [application]
     source: {class: 'GrpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[GrpcClient]Fail to connect to server!,error =java.lang.IllegalStateException'
@@ -36961,6 +37232,7 @@ patterns:
       title: {en: 'a Go program ended because it used an empty value through reflection', zh: 'Go 程序因通过反射使用空值而退出'}
       cause: {en: 'nacos-sdk-go 2.0 does that while it stores the list of a service.', zh: 'nacos-sdk-go 2.0 在保存服务列表时存在该问题。'}
       remedy: {en: 'If the frames below are in nacos-sdk-go, run: go get github.com/nacos-group/nacos-sdk-go/v2@latest. Otherwise check for nil in the code that they name.', zh: '若下方堆栈位于 nacos-sdk-go，请执行 go get github.com/nacos-group/nacos-sdk-go/v2@latest。否则请在堆栈指出的代码中检查 nil。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-go/issues/472
     source: {class: 'nacos-sdk-go', versions: '2.0.x'}
     samples:
@@ -37053,7 +37325,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'Nacos cannot read the address of an instance: {name}', zh: 'Nacos 无法解析实例地址 {name}'}
-      cause: {en: 'Old versions (1.x) accept IPv4 addresses only, and no spaces.', zh: '1.x 旧版本仅支持 IPv4，且不能含空格。'}
+      cause: {en: 'Versions before 1.4.1 accept IPv4 addresses only; from 1.4.1 on an IPv6 address needs brackets. Spaces are not allowed.', zh: '1.4.1 之前仅支持 IPv4；1.4.1 起 IPv6 地址须加方括号。地址不能含空格。'}
       remedy: {en: 'Register the instance with its IPv4 address, in Spring Cloud spring.cloud.nacos.discovery.ip, or update the servers to 2.1.2 or later.', zh: '使用 IPv4 地址注册（Spring Cloud 为 spring.cloud.nacos.discovery.ip），或把服务端升级到 2.1.2 及以后版本。'}
       see: https://github.com/alibaba/nacos/issues/978
     source: {class: 'Instance', versions: '1.x'}
@@ -37070,6 +37342,7 @@ patterns:
       title: {en: 'this node cannot keep up with the health checks of persistent instances', zh: '该节点来不及完成持久化实例的健康检查'}
       cause: {en: 'Each instance has to answer within half a second, every few seconds. With very many instances, or slow ones, healthy ones are shown as unhealthy.', zh: '每个实例需在半秒内响应，每隔几秒检查一次。实例过多或响应过慢时，健康实例也会被标为不健康。'}
       remedy: {en: 'Add Nacos nodes: they share the checks. Or use a TCP check in place of HTTP, or none for services that are watched elsewhere: edit the cluster of the service in the console.', zh: '增加 Nacos 节点以分担检查；或在控制台编辑服务的集群，把 HTTP 检查改为 TCP，已有其他监控的服务可关闭检查。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12068
     source: {class: 'HttpHealthCheckProcessor', versions: 'all'}
     samples:
@@ -37096,7 +37369,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot delete old versions of configurations, so the table his_config_info grows', zh: 'Nacos 无法清理配置历史，his_config_info 表会持续增长'}
       cause: {en: 'The database refuses the statement or takes too long. With PostgreSQL and others the datasource plugin is mostly too old.', zh: '数据库拒绝了语句或执行超时。使用 PostgreSQL 等数据库时，多为数据源插件过旧。'}
-      remedy: {en: 'The text after it has the reason. Update the plugin; if the table is huge, delete by hand in small parts: DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000 (MySQL).', zh: '其后的内容是原因。升级数据源插件；若表已很大，可手动分批删除：DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000（MySQL）。'}
+      remedy: {en: 'The text after it has the reason. Update the plugin.', zh: '其后的内容是原因。升级数据源插件。'}
+      last-resort: {risk: data, en: 'if the table is huge, delete by hand in small parts: DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000 (MySQL).', zh: '若表已很大，可手动分批删除：DELETE FROM his_config_info WHERE gmt_modified < NOW() - INTERVAL 30 DAY LIMIT 10000（MySQL）。'}
       see: https://github.com/alibaba/nacos/issues/5811
     source: {class: 'HistoryConfigCleaner', versions: 'all'}
     samples:
@@ -37215,7 +37489,8 @@ patterns:
       severity: critical
       title: {en: 'a test version of Nacos 2.0 has a bug in raft', zh: 'Nacos 2.0 的测试版自身的 raft 有缺陷'}
       cause: {en: '2.0.0-ALPHA.1 answers a write with the wrong kind of message.', zh: '2.0.0-ALPHA.1 对写请求返回了错误类型的消息。'}
-      remedy: {en: 'Install a final version, 2.0.4 or later. Move data/protocol away before the start. That loses persistent instances and offline states; a cluster with the embedded database also loses its configurations, so export them first.', zh: '安装 2.0.4 及以后的正式版本，启动前移走 data/protocol。这会丢失持久化实例和下线状态；使用内嵌数据库的集群还会丢失配置，请先导出。'}
+      remedy: {en: 'Install a final version, 2.0.4 or later.', zh: '安装 2.0.4 及以后的正式版本。'}
+      last-resort: {risk: raft-all, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/4557
     source: {class: 'JRaftServer', versions: '2.0.0-ALPHA.1'}
     samples:
@@ -37228,6 +37503,7 @@ patterns:
       title: {en: 'a value has another type than the code expects; with Dubbo it is often the version of spring-context-support', zh: '值的类型与代码预期不符；使用 Dubbo 时常是 spring-context-support 的版本问题'}
       cause: {en: 'Dubbo and nacos-spring-context both use com.alibaba.spring:spring-context-support. Its version 1.0.11 does not work with code made for 1.0.10 or earlier, and the other way round.', zh: 'Dubbo 和 nacos-spring-context 都依赖 com.alibaba.spring:spring-context-support，1.0.11 与面向 1.0.10 及以前版本编写的代码互不兼容。'}
       remedy: {en: 'The first frames below name the code. If they are in com.alibaba.spring, Dubbo or nacos-spring: run mvn dependency:tree -Dincludes=com.alibaba.spring and set one version for both. In Dubbo 2.7 use 2.7.13 or later: it uses 1.0.11, as nacos-spring-context 1.1 does.', zh: '下方最前面的堆栈指出了相关代码。若位于 com.alibaba.spring、Dubbo 或 nacos-spring：执行 mvn dependency:tree -Dincludes=com.alibaba.spring，并统一版本。Dubbo 2.7 请使用 2.7.13 及以后版本，它与 nacos-spring-context 1.1 一样使用 1.0.11。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-project/issues/258
     source: {class: 'AnnotationNacosInjectedBeanPostProcessor', versions: 'all'}
     samples:
@@ -37339,6 +37615,7 @@ patterns:
       title: {en: 'the server or a proxy closed an HTTP connection without an answer', zh: '服务端或代理没有应答就关闭了 HTTP 连接'}
       cause: {en: 'A proxy between the client and Nacos ends long requests: a client waits up to 30 seconds for changes of configurations. Or the port is meant for gRPC or HTTPS.', zh: '客户端与 Nacos 之间的代理中断了长请求：客户端监听配置变更时会等待 30 秒。也可能该端口是 gRPC 或 HTTPS 端口。'}
       remedy: {en: 'Check that the client uses the main port of Nacos (8848), with http and not https. If nginx is in between, set proxy_read_timeout 60s (more than 30 seconds). Without a proxy, check whether the server restarted or was overloaded at that time.', zh: '确认客户端使用的是 Nacos 主端口（8848），且协议为 http 而非 https。若中间有 nginx，设置 proxy_read_timeout 60s（须大于 30 秒）。没有代理时，检查服务端当时是否重启或过载。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/9192
     source: {class: 'HttpURLConnection, HttpClient', versions: 'all'}
     samples:
@@ -37352,7 +37629,8 @@ patterns:
       severity: critical
       title: {en: 'an incomplete embedded database blocks the start', zh: '目录中有一个不完整的内嵌数据库'}
       cause: {en: 'An earlier start was cut short, or another Nacos uses this directory: {name}.', zh: '上次启动中断，或另一个 Nacos 正在使用该目录：{name}。'}
-      remedy: {en: 'Stop every Nacos that uses this directory. Then move {name} away and start again. Give each server on one host its own directory.', zh: '停止使用该目录的所有 Nacos，把 {name} 移走后重新启动。同一主机上的多个服务端应使用各自的目录。'}
+      remedy: {en: 'Stop every Nacos that uses {name}. Give each server on one host its own directory.', zh: '停止使用 {name} 的所有 Nacos。同一主机上的多个服务端应使用各自的目录。'}
+      last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/4551
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -37440,7 +37718,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft cannot reach one of its members', zh: 'raft 无法访问某个成员'}
       cause: {en: 'That node is down, or its raft port (main port minus 1000, by default 7848) is closed. Raft also remembers its members in data/protocol, so it keeps calling a node that was removed or has a new address.', zh: '该节点未运行，或其 raft 端口（主端口 -1000，默认 7848）不通。raft 还会把成员记在 data/protocol 中，因此会一直访问已下线或已换地址的节点。'}
-      remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft). As a last resort stop all nodes at once and move data/protocol away, which loses persistent instances and what was set for services in the console. Never do that with the embedded database.', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。最后的办法是同时停止所有节点并移走 data/protocol，这会丢失持久化实例和在控制台为服务做的设置；使用内嵌数据库时切勿这样做。'}
+      remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft).', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。'}
+      last-resort: {risk: raft-all, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/sofastack/sofa-jraft/issues/1146
     source: {class: 'jraft ReplicatorGroupImpl, GrpcClient', versions: 'all'}
     samples:
@@ -37469,7 +37748,7 @@ patterns:
     trouble:
       severity: notice
       wraps: true
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, application]
       title: {en: 'a node of the cluster does not reach another one', zh: '集群节点之间无法互通'}
       cause: {en: 'The other node is down or paused, a port between them is closed, or cluster.conf has an address that the others do not reach, such as one inside Docker.', zh: '对方节点未运行或停顿、节点间的端口不通，或 cluster.conf 中的地址（如 Docker 内部地址）其他节点访问不到。'}
       remedy: {en: 'From each node test the addresses in cluster.conf with nc -vz, at the ports 8848, 9849 and 7848. For containers on different hosts set NACOS_SERVER_IP to the address of the host, or use --net=host.', zh: '在每个节点上用 nc -vz 测试 cluster.conf 中各地址的 8848、9849 和 7848 端口。容器分布在不同主机时，把 NACOS_SERVER_IP 设为宿主机地址，或使用 --net=host。'}
@@ -37623,6 +37902,7 @@ patterns:
       title: {en: 'the client cannot fetch the list of servers from its "endpoint"', zh: '客户端无法从 endpoint 获取服务端列表'}
       cause: {en: '"endpoint" names a separate address server, not Nacos itself. It does not answer, or was set by mistake.', zh: 'endpoint 指的是单独的地址服务器，而不是 Nacos 本身。它没有响应，或是误配的。'}
       remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to HOST:8848. Otherwise try its URL with curl from this host.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 HOST:8848；否则在本机用 curl 测试其地址。'}
+      unless: [application]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
       - line: '[SERVER-LIST] failed to update server list.'
@@ -37743,6 +38023,7 @@ patterns:
       title: {en: 'Python cannot hand its objects to a new process', zh: 'Python 无法把对象传给新进程'}
       cause: {en: 'Old versions of nacos-sdk-python watch configurations (add_config_watcher) in a process of their own. On macOS and Windows that process gets a copy of the client, and its locks cannot be copied. That is a bug of the SDK.', zh: '旧版 nacos-sdk-python 在单独的进程中监听配置（add_config_watcher）。macOS 和 Windows 上该进程需要复制客户端，而其中的锁无法复制。这是 SDK 的缺陷。'}
       remedy: {en: 'Upgrade nacos-sdk-python: version 2 and later need no such process. On macOS you can also call multiprocessing.set_start_method("fork") first. If you start processes yourself, create the client inside each of them.', zh: '升级 nacos-sdk-python：2 及以上版本不再需要该进程。macOS 上也可以先调用 multiprocessing.set_start_method("fork")。若进程是你自己创建的，请在各进程内部创建客户端。'}
+      unless: [unattributed]
       see: https://github.com/nacos-group/nacos-sdk-python/issues/124
     source: {class: 'nacos-sdk-python', versions: 'all'}
     samples:
@@ -38004,7 +38285,7 @@ patterns:
       cause: {en: '1.x and early 2.0 nodes send data to each other with this client. After an internal error it stops and refuses every request. The node still answers others, so health checks find nothing.', zh: '1.x 与早期 2.0 节点之间通信用的客户端在一次内部错误后终止，此后拒绝所有请求。该节点仍能响应他人，因此健康检查发现不了。'}
       remedy: {en: 'Restart {node}. On 2.1 and later the nodes use gRPC instead.', zh: '重启 {node}。2.1 及以后版本节点之间改用 gRPC。'}
       see: https://github.com/alibaba/nacos/issues/6367
-      unless: [starting]
+      unless: [starting, unattributed]
     source: {class: 'NacosAsyncRestTemplate', versions: '1.4.0–2.0.4'}
     samples:
       - line: 'I O reactor status: STOPPED'
@@ -38034,7 +38315,8 @@ patterns:
       severity: critical
       title: {en: 'the embedded database (Derby) has no table {name}', zh: '内置数据库（Derby）中没有表 {name}'}
       cause: {en: 'Nacos creates the tables only when it creates data/derby-data. That first start was interrupted, or did not find the schema file.', zh: 'Nacos 只在创建 data/derby-data 时建表。首次启动被中断，或没有找到建表脚本。'}
-      remedy: {en: 'If you meant to use MySQL, set spring.sql.init.platform=mysql. Otherwise check that conf/derby-schema.sql (up to 2.1 conf/schema.sql) is there, and restart. Only if the table is still missing, export what the console shows, stop Nacos, move data/derby-data away and start again; its configurations and users are then gone.', zh: '若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。否则确认 conf/derby-schema.sql（2.1 及以前为 conf/schema.sql）存在后重启。仅当表仍然缺失时，才先导出控制台中的配置，停止 Nacos，移走 data/derby-data 后重新启动；其中的配置和用户将丢失。'}
+      remedy: {en: 'If you meant to use MySQL, set spring.sql.init.platform=mysql. Otherwise check that conf/derby-schema.sql (up to 2.1 conf/schema.sql) is there, and restart.', zh: '若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。否则确认 conf/derby-schema.sql（2.1 及以前为 conf/schema.sql）存在后重启。'}
+      last-resort: {risk: derby, en: 'Only if the table is still missing', zh: '仅当表仍然缺失时'}
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: 'Table/View ''CONFIG_INFO'' does not exist'
@@ -38049,6 +38331,7 @@ patterns:
       title: {en: 'the table {name} is missing in the database', zh: '数据库中缺少表 {name}'}
       cause: {en: 'The schema was not imported, or is that of an older version: Nacos does not add tables by itself.', zh: '没有导入建表脚本，或导入的是旧版本的脚本：Nacos 不会自动补建表。'}
       remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. Before 2.1.2 the file for MySQL is conf/nacos-mysql.sql. If the table is there, check that the URL names that database and schema. A table that is not in those files belongs to your application.', zh: '按所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。2.1.2 之前 MySQL 的脚本为 conf/nacos-mysql.sql。若表已存在，确认 URL 指向的库和 schema 正确。脚本中没有的表属于应用自身。'}
+      unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13952
     source: {class: 'MySQL, Derby, PostgreSQL', versions: 'all'}
     samples:
@@ -38114,7 +38397,8 @@ patterns:
       severity: critical
       title: {en: 'the connection to the database needs its public key', zh: '连接数据库需要获取其公钥'}
       cause: {en: 'MySQL 8 encrypts passwords with a key that the driver does not fetch by default.', zh: 'MySQL 8 用公钥加密密码，驱动默认不会获取它。'}
-      remedy: {en: 'Add allowPublicKeyRetrieval=true to db.url.0, or let the connection use TLS. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 allowPublicKeyRetrieval=true，或使用 TLS 连接。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.exceptions.UnableToConnectException: Public Key Retrieval is not allowed'
@@ -38154,6 +38438,7 @@ patterns:
       title: {en: 'Nacos is already running, or another process uses its embedded database', zh: 'Nacos 已在运行，或另一个进程正在使用其内嵌数据库'}
       cause: {en: 'The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.', zh: '另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。'}
       remedy: {en: 'See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.', zh: '用 jps -l 查看本 Nacos 是否已在运行。若已运行且工作正常，无需再次启动；否则结束另一个进程，再启动节点。多个容器不能共用 data/derby-data。确认没有任何进程或容器使用该目录时，可删除其中的 db.lck 和 dbex.lck。'}
+      unless: [application]
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'Another instance of Derby'
@@ -38168,7 +38453,9 @@ patterns:
       follows: [reasons.derby-taken, reasons.derby-start, reasons-usual.derby-directory, reasons-config-database.derby-]
       title: {en: 'the embedded database could not create its tables', zh: '内嵌数据库无法建表'}
       cause: {en: 'Another Nacos uses data/derby-data, a hard stop left it damaged, or it is not writable. On a slow machine Derby may take longer to start than the pool waits for it.', zh: '另一个 Nacos 正在使用 data/derby-data，或该目录因强制停止而损坏，或不可写。机器较慢时，Derby 的启动时间也可能超过连接池的等待时间。'}
-      remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l). If it still fails, or this is the first start, move data/derby-data away and start again. Keep that copy: it holds your configurations and users, and Nacos starts without them.', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。若仍然失败，或是首次启动，请移走 data/derby-data 后重新启动。请保留这份副本：配置和用户都在其中，重新启动后的 Nacos 是空的。'}
+      remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l).', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。'}
+      last-resort: {risk: derby, en: 'If it still fails, or this is the first start', zh: '若仍然失败，或是首次启动'}
+      unless: [application]
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: 'errCode: 500, errMsg: load derby-schema.sql error.'
@@ -38238,7 +38525,8 @@ patterns:
       follows: [reasons-database., reasons-config-database., reasons-config-mysql., reasons-server.database-, reasons.database-, reasons.host-unknown]
       title: {en: 'the database failed a check of Nacos', zh: '数据库未通过 Nacos 的检查'}
       cause: {en: 'The database is down or cannot be reached from this node. Nacos tests it every 10 s.', zh: '数据库已停止，或本节点访问不到。Nacos 每 10 秒检查一次。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it; look for the error in logs/config-fatal.log. If configurations can still be published on 2.3.0 or 2.5.1, the check itself is at fault: upgrade.', zh: '确认数据库在运行且本机能访问；在 logs/config-fatal.log 中查找具体错误。若版本为 2.3.0 或 2.5.1 且配置仍能正常发布，则是检查本身有误，升级即可。'}
+      remedy: {en: 'Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
+      unless: [application]
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-error] master db down'
@@ -38253,7 +38541,9 @@ patterns:
       follows: [reasons-database., reasons-config-database., reasons-config-mysql., reasons-server.database-, reasons.database-, reasons.derby-, reasons.table-missing, reasons.column-missing, reasons.host-unknown]
       title: {en: 'no database could be opened', zh: '没有可用的数据源'}
       cause: {en: 'This line hides the real error. The database was not reachable or not ready when Nacos started, it refused the login, or it lacks the tables. In a container, 127.0.0.1 is the container itself. A database other than MySQL needs its driver and its datasource plugin for this version in plugins/, and db.pool.config.driverClassName.', zh: '这一行掩盖了真正的错误：Nacos 启动时数据库不可达或尚未就绪、登录被拒，或缺少表。容器中的 127.0.0.1 是容器自身。MySQL 以外的数据库需要在 plugins/ 中放入驱动和对应版本的数据源插件，并设置 db.pool.config.driverClassName。'}
-      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/mysql-schema.sql. 3. With MySQL 8 add allowPublicKeyRetrieval=true to the URL: a login without TLS needs it. 4. Set spring.sql.init.platform=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/mysql-schema.sql。3. MySQL 8 需在 URL 中加上 allowPublicKeyRetrieval=true，不走 TLS 的登录需要它。4. 设置 spring.sql.init.platform=mysql，并在数据库就绪后再启动 Nacos。'}
+      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/mysql-schema.sql. 3. Set spring.sql.init.platform=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/mysql-schema.sql。3. 设置 spring.sql.init.platform=mysql，并在数据库就绪后再启动 Nacos。'}
+      last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/8753
     source: {class: 'JdbcTemplate', versions: 'all'}
     samples:
@@ -38266,7 +38556,8 @@ patterns:
       follows: [reasons.derby-taken, reasons-config-database.derby-damaged, reasons-config-database.derby-newer]
       title: {en: 'the embedded database does not start', zh: '内嵌数据库无法启动'}
       cause: {en: 'Its files in data/derby-data are damaged, or belong to another user. A hard stop or a full disk can cause this.', zh: 'data/derby-data 中的文件已损坏或属于其他用户，常因强制停止或磁盘写满。'}
-      remedy: {en: 'First check that no other Nacos uses this directory (jps -l), that data/ is writable and that the disk has room. If the last "Caused by" says that files are damaged: if the node has no configurations to lose, or other nodes have them, stop it, move data/derby-data away and start it again. Otherwise restore a backup of that directory. A cluster should use an external database.', zh: '先确认没有其他 Nacos 使用该目录（jps -l）、data/ 可写且磁盘有空间。若最后一个 Caused by 提示文件损坏：若没有需要保留的配置，或其他节点已有，停止节点，移走 data/derby-data 后启动；否则恢复该目录的备份。集群应使用外部数据库。'}
+      remedy: {en: 'First check that no other Nacos uses this directory (jps -l), that data/ is writable and that the disk has room.', zh: '先确认没有其他 Nacos 使用该目录（jps -l）、data/ 可写且磁盘有空间。'}
+      last-resort: {risk: derby, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
       see: https://github.com/alibaba/nacos/issues/13407
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -38298,6 +38589,7 @@ patterns:
       title: {en: '{node} is not allowed to write to a file that it needs', zh: '{node} 没有写入所需文件的权限'}
       cause: {en: 'The nacos directory, or a volume in it, belongs to another user or is mounted read-only.', zh: 'nacos 目录或其中的卷属于其他用户，或以只读方式挂载。'}
       remedy: {en: 'Make the user that runs Nacos the owner of conf/, data/ and logs/, then restart the node. In an application give its user the right to write to the path in the line.', zh: '把 conf/、data/、logs/ 的权限交给运行 Nacos 的用户，然后重启该节点。应用：让其运行用户对该行中的路径有写权限。'}
+      unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.FileNotFoundException: /home/nacos/data/a (Permission denied)'
@@ -38425,6 +38717,7 @@ patterns:
       title: {en: 'the secret key of the login tokens is too short or not Base64', zh: '登录令牌的密钥过短或不是 Base64'}
       cause: {en: 'Since 2.2.0.1 Nacos has no default key. It needs one of its own, and some versions need it even with authentication off.', zh: '2.2.0.1 起 Nacos 不再提供默认密钥，必须自行配置；部分版本即使未开启鉴权也需要。'}
       remedy: {en: 'Make a key of at least 32 bytes in Base64: openssl rand -base64 32. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes. Set the server identity with it, or the next start may fail over that: nacos.core.auth.server.identity.key and .value (NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE).', zh: '用 openssl rand -base64 32 生成至少 32 字节并经 Base64 编码的密钥。在所有节点上把它写入 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）。同时设置服务端标识，否则下次启动可能因它失败：nacos.core.auth.server.identity.key 和 .value（NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE）。'}
+      unless: [unattributed]
     source: {class: 'JwtTokenManager', versions: '>=2.1.2'}
     samples:
       - line: 'secret key must great than or equal 32 bytes'
@@ -38511,7 +38804,9 @@ patterns:
       wraps: true
       title: {en: 'a raft group of {node} does not start', zh: '{node} 的 raft 组无法启动'}
       cause: {en: 'The data in data/protocol/raft are damaged, or another Nacos uses the same data directory: an old process, or a container with the same volume.', zh: 'data/protocol/raft 中的数据损坏，或另一个 Nacos（旧进程、挂载同一个卷的容器）在使用同一数据目录。'}
-      remedy: {en: 'logs/alipay-jraft.log has the reason. If a file is locked, end the other Nacos or give each one its own data directory (-Dnacos.home, or its own volume). If the data are damaged, and this is a single server or most other nodes are healthy, stop it, move data/protocol/raft away and start it. In a cluster it fetches everything from the leader. A single server loses its persistent instances and offline states that way, but not its configurations.', zh: '原因见 logs/alipay-jraft.log。若文件被锁，结束另一个 Nacos，或为每个实例指定独立的数据目录（-Dnacos.home 或独立的卷）。若数据损坏，且为单机或多数其他节点正常，停止本节点，移走 data/protocol/raft 后启动；集群节点会从 leader 重新获取数据。单机节点这样做会丢失持久化实例和下线状态，配置不受影响。'}
+      remedy: {en: 'logs/alipay-jraft.log has the reason. If a file is locked, end the other Nacos or give each one its own data directory (-Dnacos.home, or its own volume).', zh: '原因见 logs/alipay-jraft.log。若文件被锁，结束另一个 Nacos，或为每个实例指定独立的数据目录（-Dnacos.home 或独立的卷）。'}
+      last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
+      unless: [application]
       see: https://github.com/alibaba/nacos/issues/11959
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -38548,7 +38843,8 @@ patterns:
       severity: info
       title: {en: 'the raft group {raftGroup} has no leader', zh: 'raft 组 {raftGroup} 没有 leader'}
       cause: {en: 'None of the members that were asked knew a leader.', zh: '被询问的成员都不知道 leader。'}
-      remedy: {en: 'If the IP of a server changed or its data was copied, raft still has the old address: stop Nacos, move data/protocol away and start it (in a cluster on all nodes). That loses persistent instances, and in a cluster with the embedded database all configurations: export them first. Otherwise check that most members run and reach each other at port 7848, and start once without any -javaagent (SkyWalking).', zh: '若服务端 IP 变过或数据是复制来的，Raft 中仍是旧地址：停止 Nacos，移走 data/protocol 后再启动（集群需所有节点都做）。这会丢失持久化实例，使用内置数据库的集群还会丢失全部配置，请先导出。否则确认多数成员在运行且彼此能访问 7848 端口，并去掉 -javaagent（SkyWalking）启动一次。'}
+      remedy: {en: 'Check that most members run and reach each other at port 7848, and start once without any -javaagent (SkyWalking).', zh: '确认多数成员在运行且彼此能访问 7848 端口，并去掉 -javaagent（SkyWalking）启动一次。'}
+      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'CliServiceImpl, JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'java.lang.IllegalStateException: Fail to get leader of group naming_instance_metadata, Unknown leader, Unknown leader, Unknown leader'
@@ -38654,6 +38950,7 @@ patterns:
       title: {en: 'the server refuses the client (403)', zh: '服务端拒绝了客户端（403）'}
       cause: {en: 'The client sends no login or a wrong one. The user may also lack permission for the namespace, the token may have expired, or a proxy may have answered.', zh: '客户端没有配置账号或账号有误；也可能是用户没有该命名空间的权限、token 已过期，或 403 来自代理。'}
       remedy: {en: 'Set a username and password that work in the console (in Spring Cloud spring.cloud.nacos.username and .password; other clients have their own settings). If they are set, check that the user may read and write the namespace. If it begins only after hours, the token expired: upgrade the client, and give all nodes the same token key and lifetime.', zh: '配置能登录控制台的用户名和密码（Spring Cloud 为 spring.cloud.nacos.username 和 .password，其他客户端需各自设置）。若已配置，确认该用户有命名空间的读写权限。若运行数小时后才出现，则是 token 过期：升级客户端，并让所有节点使用相同的 token 密钥和有效期。'}
+      unless: [application]
     source: {class: 'AuthFilter', versions: 'all'}
     samples:
       - line: 'ErrCode:403, ErrMsg:caused: forbidden'
@@ -38772,7 +39069,7 @@ patterns:
       severity: info
       title: {en: 'the request failed on all servers of the client', zh: '请求在客户端的所有服务端上都失败了'}
       cause: {en: 'The client tried {name} in turn, and each request failed.', zh: '它依次尝试了 {name}。'}
-      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848/nacos/v1/console/health/readiness, and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848/nacos/v1/console/health/readiness，2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
+      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness), and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness），2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance/list after all servers([10.0.0.1:8848]) tried: a'
@@ -39011,6 +39308,7 @@ patterns:
       title: {en: 'the login or the permissions of this user were refused', zh: '该用户的登录状态或权限未通过校验'}
       cause: {en: 'In the Nacos console, usually the login has expired or the user has no role for this namespace.', zh: '在 Nacos 控制台中，通常是登录已过期，或该用户没有此命名空间的角色。'}
       remedy: {en: 'Log out and in again. As administrator, give the user a role with permission for the namespace. If the administrator is refused too, check that the table roles gives that user ROLE_ADMIN.', zh: '退出后重新登录。用管理员为该用户绑定角色并授予命名空间权限。若管理员也被拒绝，检查 roles 表中该用户是否有 ROLE_ADMIN。'}
+      unless: [thrown]
     source: {class: 'console', versions: 'all'}
     samples:
       - line: '权限认证失败'
@@ -39036,6 +39334,7 @@ patterns:
       title: {en: 'Nacos could not finish an action on configurations or namespaces', zh: 'Nacos 未能完成对配置或命名空间的操作'}
       cause: {en: 'This message does not say why. Usually a permission is missing, or the database is down or has the tables of another version.', zh: '该提示没有说明原因。通常是缺少权限、数据库不可用，或表结构与当前版本不符。'}
       remedy: {en: 'Read the answer to the failed request in the browser (F12, Network). For 403, log in again and check the role. For 500, read logs/nacos.log and logs/config-fatal.log on the server.', zh: '在浏览器中查看失败请求的响应（F12，Network）。403 请重新登录并检查角色；500 请查看服务端的 logs/nacos.log 和 logs/config-fatal.log。'}
+      unless: [thrown]
     source: {class: 'console', versions: 'all'}
     samples:
       - line: '导入失败'
@@ -39236,6 +39535,7 @@ patterns:
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}
       cause: {en: 'Clients from 2.0 on use gRPC at the main port plus 1000, and need a server of 2.0 or later.', zh: '2.0 起的客户端通过主端口 +1000 的 gRPC 端口连接，且要求服务端不低于 2.0。'}
       remedy: {en: 'Run on the client host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos, or open or map that port. If it answers, check the server address that the client really uses (config and discovery each have one) and the version of the server.', zh: '在客户端主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos，或开放或映射该端口；能通则检查客户端实际使用的地址（config 和 discovery 各有一个）和服务端版本。'}
+      unless: [thrown]
     source: {class: 'RpcClient', versions: 'all'}
     samples:
       - line: 'The client is not connected'
@@ -39258,6 +39558,7 @@ patterns:
       title: {en: 'Nacos could not set up its database connection', zh: 'Nacos 无法建立数据库连接'}
       cause: {en: 'A setting is missing, or the database refuses or does not answer.', zh: '缺少配置项，或数据库拒绝连接、没有响应。'}
       remedy: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand. Without a database start with -m standalone.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。不使用数据库时请加 -m standalone 启动。'}
+      in-cluster: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-load-error]'
@@ -39295,6 +39596,7 @@ patterns:
       title: {en: 'what was asked for is not there under that name', zh: '该名称下没有所请求的对象'}
       cause: {en: 'The name, the group or the namespace differs from the console.', zh: '名称、分组或命名空间与控制台不一致。'}
       remedy: {en: 'Compare name, group and namespace with the console. Give the namespace by its id, not its name; a dataId includes its extension.', zh: '与控制台核对名称、分组和命名空间。命名空间填 ID 而不是名称，dataId 要带扩展名。'}
+      unless: [thrown]
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '配置不存在'
@@ -39320,7 +39622,10 @@ patterns:
       wraps: true
       title: {en: 'a server refuses requests: it is starting or DOWN', zh: '服务端拒绝请求：正在启动或处于 DOWN 状态'}
       cause: {en: 'It has not finished its start, or its raft groups have no leader, often after its IP changed.', zh: '尚未启动完成，或 Raft 组没有 Leader，常见于 IP 变化之后。'}
-      remedy: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849. A single server needs -m standalone; if its IP changed, stop it and move data/protocol away (persistent instances are lost).', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。单机需加 -m standalone；若 IP 变过，请停止后移走 data/protocol（持久化实例会丢失）。'}
+      remedy: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849. A single server needs -m standalone.', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。单机需加 -m standalone。'}
+      in-cluster: {en: 'Just after a start, wait a minute. In a cluster most nodes must run and reach each other at ports 7848 and 9849.', zh: '若刚启动，请等待一分钟。集群中多数节点须在运行，且彼此能访问 7848 和 9849 端口。'}
+      last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      unless: [thrown]
     source: {class: 'TrafficReviseFilter', versions: 'all'}
     samples:
       - line: 'server is DOWN'
@@ -39467,6 +39772,7 @@ patterns:
       title: {en: 'Nacos cannot load its RocksDB library', zh: 'Nacos 无法加载 RocksDB 库'}
       cause: {en: 'The system lacks a library, or Java is built for another processor.', zh: '系统缺少依赖库，或 Java 与处理器架构不符。'}
       remedy: {en: 'Use a 64-bit JDK. On Windows install the Visual C++ runtime (x64), on Alpine libstdc++. On a Mac with an Apple processor use Nacos 2.2.1 or later.', zh: '使用 64 位 JDK。Windows 请安装 Visual C++ 运行库（x64），Alpine 请安装 libstdc++；Apple 芯片的 Mac 请使用 Nacos 2.2.1 及以上。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'UnsatisfiedLinkError ... rocksdb'
@@ -39479,6 +39785,7 @@ patterns:
       title: {en: 'Nacos cannot lock its raft data', zh: 'Nacos 无法锁定 Raft 数据'}
       cause: {en: 'Another Nacos uses the same data directory.', zh: '另一个 Nacos 正在使用同一数据目录。'}
       remedy: {en: 'Find the other process (jps -l) and stop it. Give every node its own data directory.', zh: '用 jps -l 找到另一个进程并停止它。每个节点须使用各自的数据目录。'}
+      unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:
       - line: 'RocksDBException ... LOCK'
@@ -39588,6 +39895,7 @@ patterns:
       title: {en: 'the requests are over a limit', zh: '请求超过了限流阈值'}
       cause: {en: 'Nacos, its client or a gateway between them limits the rate.', zh: 'Nacos、客户端或两者之间的网关做了限流。'}
       remedy: {en: 'Look for code that asks or publishes in a loop, and use a listener instead. If the rate is needed, raise the limit.', zh: '检查是否有代码在循环查询或发布，改用监听器。若确实需要该频率，请调高限制。'}
+      unless: [unattributed]
     source: {class: 'HTTP', versions: 'all'}
     samples:
       - line: 'Too Many Requests'
@@ -41311,5 +41619,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "21ea018a66734d299f2c468ca9d5ba5f834cf4412a9994f45e317dec02939445"
+  package static let hash = "7b0f90ec6c98a42f29b3891b1a016de5c1df6fa36a51fd4a4d17155286f7a380"
 }

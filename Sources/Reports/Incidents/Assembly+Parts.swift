@@ -121,7 +121,9 @@ extension Assembly {
       affected: nodes(finding.affected))
     let key = [finding.rule.rawValue, finding.key, nodes.affected.joined(separator: ",")]
     let card = finding.rule.card
-    let words = finding.logged?.words ?? card.words(finding.variant.rawValue)
+    var logged = finding.logged
+    logged?.isInCluster = world.showsCluster
+    let words = logged?.words ?? card.words(finding.variant.rawValue)
     let places = places(finding, subject, nodes)
     let title = Wording.fill(Report.Text(words.title), places)
     return Report.Finding(
@@ -134,7 +136,9 @@ extension Assembly {
       // Doubt is worded as doubt, also where only the title is read.
       title: finding.verdict == .possible ? Wording.doubted(title) : title,
       text: Wording.fill(Report.Text(words.text), places),
-      advice: words.advice.map { Wording.fill(Report.Text($0), places) },
+      advice: words.advice.map {
+        Advice.fill(Report.Text($0), places, fields: logged?.places ?? [:])
+      },
       alternatives: told(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true, mayBeOver: finding.logged?.doubt != nil,

@@ -1,0 +1,32 @@
+/// A step that loses data or weakens security; it follows the remedy and always carries the warning for its risk.
+struct LastResort: Equatable, Sendable {
+  enum Risk: String, CaseIterable, Sendable {
+    case data, security, derby
+    case raftNode = "raft-node"
+    case raftAll = "raft-all"
+    case raftStandalone = "raft-standalone"
+  }
+
+  var risk = Risk.data
+  /// The step for `data` and `security`; the other risks have a shared procedure, and this is the condition for it.
+  var text = Fault.Text()
+
+  var words: Bilingual {
+    let (text, loss, reset) = (text.both, RiskWords.raftLoss, RiskWords.raftReset)
+    return switch risk {
+    case .data: RiskWords.data(step: text)
+    case .security: RiskWords.security(step: text)
+    case .derby: RiskWords.derby(condition: text)
+    case .raftNode: RiskWords.raftNode(condition: text, loss: loss, reset: reset)
+    case .raftAll: RiskWords.raftAll(condition: text, loss: loss, reset: reset)
+    case .raftStandalone: RiskWords.raftStandalone(condition: text, loss: loss, reset: reset)
+    }
+  }
+
+  mutating func pass(through compiled: inout CompiledText) {
+    var name = risk.rawValue
+    compiled.pass(&name)
+    risk = Risk(rawValue: name) ?? risk
+    text.pass(through: &compiled)
+  }
+}

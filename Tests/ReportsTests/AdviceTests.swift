@@ -1,0 +1,88 @@
+import Testing
+
+@testable import Analysis
+@testable import Reports
+
+@Suite("Advice is safe to follow")
+struct AdviceTests {
+  private static let patterns = Result { try ShippedPatterns.set(vocabulary: .events) }
+
+  private static func faults() throws -> [(id: String, fault: Fault)] {
+    try patterns.get().definitions.compactMap { one in one.trouble.map { (one.id, $0) } }
+  }
+
+  private static let hostile = [
+    "$(evil)", "`evil`", "a;evil", "a|evil", "a&evil", "a>evil", "a<evil", "a'evil", "a\"evil",
+    "a\\evil", "a\nevil", "a\tevil", "evil*", "evil?", "~evil", "!evil", "{evil,a}", "[evil]",
+    "%evil%",
+    "-evil", "evil--", "evil/*", "sleep(evil)", "a’evil", "a;\u{301}evil", "[::1];evil",
+  ]
+
+  @Test("No field of any remedy lets a shell or SQL metacharacter through")
+  func remedies() throws {
+    let remedies = try Self.faults().flatMap {
+      [$0.fault.remedy, $0.fault.words.clusterRemedy, $0.fault.mistaken?.words.remedy]
+    }.compactMap(\.self).filter { $0.en.utf8.contains(0x7B) || $0.zh.utf8.contains(0x7B) }
+    try #require(remedies.count > 100)
+    for remedy in remedies {
+      let names = remedy.places
+      for value in Self.hostile + ["a evil", "(evil)", "evil#"] {
+        let fields = Dictionary(names.map { ($0, value) }) { $1 }
+        let advice = Advice.fill(Report.Text(remedy.both), [:], fields: fields)
+        #expect(!Self.isInfected(advice), "\(advice.en)")
+      }
+    }
+  }
+
+  private static func isInfected(_ advice: Report.Text) -> Bool {
+    Array((advice.en + advice.zh).utf8)[...].holds("evil")
+  }
+
+  @Test("Neither does a name in the advice of a rule", arguments: hostile)
+  func rules(_ value: String) {
+    let advice = Advice.fill(
+      Report.Text("PUT /switches?entry={detail}"), ["detail": Report.Text(value)])
+    #expect(advice.en == "PUT /switches?entry=DETAIL" && advice.zh == advice.en)
+  }
+
+  @Test("Ordinary values stay")
+  func ordinary() {
+    for value in ["http://db-1.prod:8848", "[fe80::1]:7848", "/data/配置", "G@@orders"] {
+      #expect(Advice.field("name", value) == value)
+    }
+    for value in ["10.0.0.1:80 (orders)", "n1, n2 and n3", "n1、n2", "10.0.0.1:80#true"] {
+      #expect(Advice.fill(Report.Text("{a}"), ["a": Report.Text(value)]).en == value)
+    }
+  }
+
+  private static let dangerous = LineExpression(
+    known:
+      #".*?(?:(?i:\bmove) [^.]{0,30}(?:data/(?:protocol|derby-data|naming)|data directory|nacos_db)"#
+      + #"|DELETE (?:FROM|ARCHIVELOG)|DROP (?:TABLE|DATABASE)|\brm -r?f|down -v|from the tables users"#
+      + #"|(?:auth\.enabled|ssl\.enabled|param\.check\.enabled|mutualAuthEnable|encrypt|same-token)=false"#
+      + #"|(?<!instead of )useSSL=false|sslmode=disable|include=\*|unconfined|--privileged|setenforce 0"#
+      + #"|(?:PublicKeyRetrieval|ServerCertificate|trustAll|AuthWhite|ops\.enabled|tls\.compatibility)=true"#
+      + #"|TLS off|permitAll|csrf\(|chmod (?:-R )?777|curl -k|--insecure)"#)
+
+  @Test("A step that loses data or weakens security is a last resort with a warning")
+  func lastResorts() throws {
+    for (id, fault) in try Self.faults() {
+      for steps in [fault.words.remedy, fault.words.clusterRemedy, fault.mistaken?.words.remedy] {
+        #expect(Self.dangerous.match(Array((steps?.en ?? "").utf8)[...]) == nil, "\(id)")
+      }
+      guard let last = fault.words.lastResort?.words else { continue }
+      #expect(fault.remedy.en.hasSuffix(last.en) && fault.remedy.zh.hasSuffix(last.zh), "\(id)")
+      #expect(last.en.contains("loses") || last.en.contains("weakens security"), "\(id)")
+      #expect(last.zh.contains("丢失") || last.zh.contains("降低安全性"), "\(id)")
+    }
+  }
+
+  @Test("No remedy for a cluster addresses a single server")
+  func cluster() throws {
+    let single = LineExpression(known: "(?i).*?(?:single server|standalone server|runs alone)")
+    // That error comes from a mistyped `-m standalone`.
+    for (id, fault) in try Self.faults() where id != "start-out.option-unknown" {
+      #expect(single.match(Array(fault.remedy(inCluster: true).en.utf8)[...]) == nil, "\(id)")
+    }
+  }
+}
