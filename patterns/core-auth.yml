@@ -42,9 +42,9 @@ patterns:
       severity: warning
       after: {count: 2, seconds: 0}
       about: peer
-      title: {en: '{node} refuses requests of {peer}: their server identity differs', zh: '{node} 拒绝了 {peer} 的请求：服务端标识不一致'}
+      title: {en: '{node} does not accept {peer} as a node: its requests lack the right server identity', zh: '{node} 不认可 {peer} 为集群节点：其请求没有正确的服务端身份'}
       cause: {en: 'Nodes identify each other by nacos.core.auth.server.identity.key and .value, which must be the same on all.', zh: '节点通过 nacos.core.auth.server.identity.key 和 .value 互相识别，所有节点必须相同。'}
-      remedy: {en: 'Set both to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '在所有节点上把两者设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
+      remedy: {en: 'If {peer} is not in cluster.conf, it is a client and only needs a login. If it is a member, set nacos.core.auth.server.identity.key and .value to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '若 {peer} 不在 cluster.conf 中，它是客户端，只需登录即可。若它是集群成员，请在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
     source: {class: 'AuthFilter', versions: '1.4.1–2.4.3'}
     samples:
       - line: 'Invalid server identity value for 10.0.0.2:8848 from 10.0.0.2:8848'

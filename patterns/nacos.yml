@@ -21,6 +21,7 @@ patterns:
     log: [nacos, start-out]
     match: '^The server IP list of Nacos is \[(?<members>)\]$'
     event: node-starting
+    set: {b: 1}
     source: {class: 'StartingApplicationListener, NacosCoreStartUp', versions: 'all'}
     samples:
       - line: 'The server IP list of Nacos is []'
@@ -30,6 +31,7 @@ patterns:
     level: INFO
     log: [nacos, start-out]
     match: '^Nacos(?: Server| Server API| Console)? is starting\.\.\.$'
+    event: still-starting
     source: {class: 'StartingApplicationListener, AbstractNacosStartUp', versions: 'all'}
     samples:
       - line: 'Nacos is starting...'

@@ -114,10 +114,26 @@ patterns:
         fields: {client: '10.9.0.1:8080#true'}
       - line: '[processBatchInstanceDistroData] BatchInstanceData is null , clientId is :10.0.1.21:8080#true'
         fields: {client: '10.0.1.21:8080#true'}
+  - id: naming-distro.checksum-removes
+    says: {en: 'this node removes instance lists that the checksums of another node lack', zh: '本节点删除对方校验和中没有的实例列表'}
+    level: INFO
+    match: '^to remove keys: \[(?<removed>(?:com\.alibaba\.nacos\.naming\.iplist\.ephemeral\.)?(?<name>[^,\]]++)[^\]]*+)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
+    event: checksum-repair
+    trouble:
+      severity: notice
+      about: name
+      unless: [starting, disturbed]
+      title: {en: '{node} removed its instance list of {name}, because the checksums of {peer} lack it', zh: '{peer} 的校验和中没有 {name}，{node} 因此删除了该实例列表'}
+      cause: {en: 'The node considers {peer} responsible for the service and drops what that node does not report. The service was deleted, or the two nodes have different lists of healthy members. Removed keys: {removed}.', zh: '本节点认为 {peer} 是该服务的责任节点，并丢弃其未上报的数据。可能是服务已被删除，或两个节点的健康成员列表不同。被删除的键：{removed}。'}
+      remedy: {en: 'If the service should have instances, compare cluster.conf and the lines "healthy server list changed" in naming-server.log on both nodes.', zh: '若该服务应有实例，请比较两个节点的 cluster.conf，以及 naming-server.log 中的 healthy server list changed 日志。'}
+    source: {class: 'DistroConsistencyServiceImpl', versions: '<2.2.0'}
+    samples:
+      - line: 'to remove keys: [com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@new-1], to update keys: [], source: 10.77.0.2:8848'
+        fields: {removed: 'com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@new-1', name: 'public##DEFAULT_GROUP@@new-1', updated: '', peer: '10.77.0.2:8848'}
   - id: naming-distro.checksum
     says: {en: 'a checksum round from another node; keys named here were behind', zh: '收到校验，列出的键落后'}
     level: INFO
-    match: '^to remove keys: \[(?<removed>[^\]]*)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
+    match: '^to remove keys: \[(?<removed>)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
     event: checksum-repair
     source: {class: 'DistroConsistencyServiceImpl', versions: '<2.2.0'}
     samples:

@@ -188,7 +188,7 @@ patterns:
   - id: naming-server.healthy-list-changed
     says: {en: 'the list of healthy nodes as this node sees it was set', zh: '本节点看到的健康节点列表被更新'}
     level: INFO
-    match: '^\[NACOS-DISTRO\] healthy server list changed, old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$'
+    match: '^\[NACOS-DISTRO\] healthy server list changed, (?:disable health check for \d+ ms from now on, )?old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$'
     event: healthy-list-changed
     source: {class: 'DistroMapper', versions: 'all'}
     samples:
@@ -196,6 +196,8 @@ patterns:
         fields: {oldMembers: '10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.2:8848'}
       - line: '[NACOS-DISTRO] healthy server list changed, old: [10.77.0.3:8848], new: [10.77.0.1:8848, 10.77.0.3:8848]'
         fields: {oldMembers: '10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.3:8848'}
+      - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on, old: [10.0.0.1:8848, 10.0.0.2:8848], new: [10.0.0.1:8848, 10.0.0.2:8848]'
+        fields: {oldMembers: '10.0.0.1:8848, 10.0.0.2:8848', members: '10.0.0.1:8848, 10.0.0.2:8848'}
       - line: '[NACOS-DISTRO] healthy server list changed, old: [10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848], new: [10.77.0.1:8848, 10.77.0.3:8848]'
         fields: {oldMembers: '10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.3:8848'}
   - id: naming-server.redirect-refused
@@ -902,11 +904,10 @@ patterns:
   - id: naming-server.healthy-list-changed-v1
     says: {en: 'the list of healthy nodes changed; health checks pause (1.1)', zh: '健康节点列表变化，暂停健康检查（1.1）'}
     level: INFO
-    match: '^\[NACOS-DISTRO\] healthy server list changed, disable health check for .*$'
+    match: '^\[NACOS-DISTRO\] healthy server list changed, disable health check for (?!\d+ ms from now on, old: \[[^\]]*\], new: \[[^\]]*\]$).*$'
     source: {class: 'ServerListManager', versions: '<=1.1.4'}
     samples:
       - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on'
-      - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on, old: [10.0.0.1:8848, 10.0.0.2:8848], new: [10.0.0.1:8848, 10.0.0.2:8848]'
   - id: naming-server.server-status-failed
     says: {en: 'heartbeats between the nodes (1.x): how they are sent, or that sending failed', zh: '节点间心跳（1.x）：发送方式或发送失败'}
     match: '^(?:\[SERVER-STATUS\] Exception while sending server status.*|\[SERVER-STATUS\] target .*|check distro heartbeat\.)$'

@@ -217,6 +217,24 @@ patterns:
     samples:
       - line: '{"timestamp":"2020-03-10T09:46:39.304+0000","status":500,"error":"Internal Server Error","message":"Server failed,","path":"/nacos/v1/ns/instance"}'
       - line: 'Server failed,'
+  - id: reasons-about-servers.internal-parameter-required
+    says: {en: 'a request between nodes lacks a parameter', zh: '节点之间的请求缺少参数'}
+    reason: '^.*[Pp]aram ''(?<name>vote|statuses|serverStatus)'' is required'
+    trouble:
+      severity: warning
+      after: {count: 3, seconds: 30}
+      unless: [starting, disturbed]
+      title: {en: 'a request from another node arrived without the parameter {name}', zh: '来自其他节点的请求缺少参数 {name}'}
+      cause: {en: 'The nodes send this request to each other, and repeat it if it fails. It may fail a few times while they start.', zh: '该请求由节点互相发送，失败后会重试。节点启动期间可能失败几次。'}
+      remedy: {en: 'If it continues, check that all nodes run the same version, and that cluster.conf lists the nodes themselves and no proxy.', zh: '若持续出现，请确认所有节点版本相同，且 cluster.conf 中是节点本身的地址而非代理。'}
+    source: {class: 'RaftController, ServiceController, OperatorController', versions: '<2.2.0'}
+    samples:
+      - line: 'java.lang.IllegalArgumentException: Param ''vote'' is required.'
+        fields: {name: 'vote'}
+      - line: 'java.lang.IllegalArgumentException: Param ''statuses'' is required.'
+        fields: {name: 'statuses'}
+      - line: 'java.lang.IllegalArgumentException: Param ''serverStatus'' is required.'
+        fields: {name: 'serverStatus'}
   - id: reasons-about-servers.parameter-required
     says: {en: 'a request to Nacos lacks a parameter', zh: '发往 Nacos 的请求缺少参数'}
     reason: '^.*[Pp]aram ''(?!serviceName'')(?<name>\w{1,40})'' is required'

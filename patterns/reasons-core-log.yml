@@ -523,16 +523,31 @@ patterns:
         fields: {name: 'pageSize'}
   - id: reasons-core-log.node-refuses
     says: {en: 'a node refuses data of another one', zh: '节点拒绝了另一个节点的数据'}
-    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>\d{3})'
+    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?!50[0234])(?<status>\d{3})'
     trouble:
       severity: warning
       unless: [starting, disturbed]
       title: {en: '{peer} refuses data of another node (HTTP status {status})', zh: '{peer} 拒绝了另一个节点的数据（HTTP 状态 {status}）'}
-      cause: {en: '403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs. 500: an error inside of {peer}.', zh: '403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。500：{peer} 内部出错。'}
+      cause: {en: '403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs.', zh: '403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。'}
       remedy: {en: 'Use the same version, the same nacos.core.auth.server.identity.key and .value, and the same context path on all nodes.', zh: '所有节点使用相同版本、相同的 nacos.core.auth.server.identity.key 和 .value，以及相同的上下文路径。'}
     source: {class: 'NamingProxy', versions: '1.x–2.1.x'}
     samples:
       - line: 'java.io.IOException: failed to req API:http://10.0.0.5:8848/nacos/v1/ns/distro/datum. code:403 msg: unknown user!'
         fields: {peer: '10.0.0.5:8848', status: '403'}
+      - line: 'failed to req API:http://10.0.0.5:8848/nacos/v1/ns/raft/peer. code:404'
+        fields: {peer: '10.0.0.5:8848', status: '404'}
+  - id: reasons-core-log.node-request-failed
+    says: {en: 'a request to another node failed or got no answer', zh: '发往其他节点的请求失败或没有响应'}
+    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>50[0234])'
+    trouble:
+      severity: warning
+      unless: [starting, disturbed]
+      title: {en: 'a request to {peer} failed or got no answer ({status})', zh: '发往 {peer} 的请求失败或没有响应（{status}）'}
+      cause: {en: 'The sender also logs 500 when a request times out or cannot connect. Otherwise {peer} was not ready, or had an internal error.', zh: '请求超时或无法连接时，发送方同样记录 500。否则是 {peer} 尚未就绪，或发生内部错误。'}
+      remedy: {en: 'Check that {peer} runs and that this node reaches its port. If so, read its nacos.log at that time.', zh: '请确认 {peer} 正在运行且本节点能访问其端口。若正常，请查看它同一时间的 nacos.log。'}
+    source: {class: 'NamingProxy, HttpClient', versions: '1.x–2.1.x'}
+    samples:
+      - line: 'java.io.IOException: failed to req API:http://10.77.0.3:8848/nacos/v1/ns/distro/datum. code:500 msg: null'
+        fields: {peer: '10.77.0.3:8848', status: '500'}
       - line: 'failed to req API:http://10.0.0.5:7848//raft/acode:500'
         fields: {peer: '10.0.0.5:7848', status: '500'}

@@ -26,11 +26,11 @@ patterns:
     samples:
       - line: 'errCode: 50001, errMsg: Invalid auth type, Please set `nacos.core.auth.system.type`, detail: see the manual'
   - id: reasons-login.identity-differs
-    says: {en: 'the nodes do not share the same server identity', zh: '节点之间的服务端标识不一致'}
+    says: {en: 'the server identity is not set, or a request did not have the right one', zh: '未设置服务端身份，或请求没有正确的服务端身份'}
     reason: '^.*(?:Invalid server identity key or value|Invalid server identity\W{0,8}$|server identity key or value\W{0,8}$)'
     trouble:
       severity: warning
-      title: {en: 'the nodes do not share the same server identity', zh: '节点之间的服务端标识不一致'}
+      title: {en: 'the server identity is not set, or a request did not have the right one', zh: '未设置服务端身份，或请求没有正确的服务端身份'}
       cause: {en: 'nacos.core.auth.server.identity.key or .value is empty, or differs between the nodes. Since 2.2.1 they have no default.', zh: 'nacos.core.auth.server.identity.key 或 .value 为空，或各节点不一致。自 2.2.1 起它们没有默认值。'}
       remedy: {en: 'Set nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value to the same values on all nodes (3.x: on the console, too), then restart them one after the other.', zh: '在所有节点（3.x 还包括控制台）上把 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value 设为相同的值，然后逐个重启。'}
     source: {class: 'AuthFilter, RemoteRequestAuthFilter', versions: '>=1.4.1'}

@@ -655,7 +655,7 @@ patterns:
         fields: {name: 'com.mysql.cj.jdbc.Driver'}
   - id: reasons-server.pool-connection-closed
     says: {en: 'the database or a firewall closed a connection that was idle', zh: '数据库或防火墙关闭了空闲连接'}
-    reason: '^.*(?:Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:\d{2,3},\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)'
+    reason: '^.*(?:(?<!ago\.\)\. )(?<!link failure\)\. )Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:(?:[3-9]\d|\d{3}),\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)'
     trouble:
       severity: warning
       after: {count: 10, seconds: 3600}
@@ -668,9 +668,14 @@ patterns:
     samples:
       - line: 'The last packet successfully received from the server was 1,820,411 milliseconds ago. The last packet sent successfully to the server was 1,820,466 milliseconds ago.'
       - line: 'The last packet successfully received from the server was 48,411 milliseconds ago.'
+      - line: 'The last packet successfully received from the server was 612,007 milliseconds ago.'
       - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@1a2b (a). Possibly consider using a shorter maxLifetime value.'
       - line: 'java.sql.SQLNonTransientConnectionException: No operations allowed after connection closed.'
       - line: 'Connection.setNetworkTimeout cannot be called on a closed connection'
+    # A connection that worked seconds ago was not idle: the database stopped answering.
+    refuses:
+      - 'The last packet successfully received from the server was 13,003 milliseconds ago.'
+      - 'The last packet sent successfully to the server was 3,004 milliseconds ago.). Possibly consider using a shorter maxLifetime value.'
   - id: reasons-server.plugin-log
     says: {en: 'the log of the datasource plugin keeps a node from starting', zh: '数据源插件的日志功能导致 节点无法启动'}
     reason: '^.*cannot be cast to (?:class )?com\.alibaba\.nacos\.plugin\.datasource\.mapper\.Mapper'

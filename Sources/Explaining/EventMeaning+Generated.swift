@@ -25,7 +25,7 @@ not: ("which instance it was, if the body was not logged, or which nodes show th
 not: ("that the instance is online: a heartbeat cannot put an offline instance online. But it can create a deleted instance again", "不能证明实例处于上线状态：心跳无法启用已被禁用的实例；但可能重建已被删除的实例"))
     case .beatRefused:
       return EventMeaning(
-("a heartbeat was refused: the sender is not logged in, or has no write permission", "心跳被拒绝：发送者未登录，或没有写权限"),
+("a heartbeat was refused: the sender is not logged in or has no write permission (401, 403), or the node does not serve this API", "心跳被拒绝：发送者未登录或没有写权限（401、403），或节点不提供该接口"),
 not: ("that the instance is gone: a node removes it after 30 s without an accepted heartbeat", "不能证明实例已消失：节点在 30 秒内没有收到有效心跳后才会移除它"))
     case .listRead:
       return EventMeaning(
@@ -383,6 +383,10 @@ not: ("that the nodes have the same identity", "不能证明各节点的服务�
       return EventMeaning(
 ("this node ran a task that it runs every 3 s; on a node that lacks CPU this task is often some tens of milliseconds late", "本节点执行了每 3 秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒"),
 not: ("anything about instances", "与实例无关"))
+    case .stillStarting:
+      return EventMeaning(
+("the server has not finished starting", "服务端尚未完成启动"),
+not: ("that the start fails: every node of a cluster writes this until it is up", "不能证明启动失败：集群节点在就绪前都会输出该日志"))
     default: return nil
     }
   }

@@ -70,7 +70,7 @@ struct NodeFactsTests {
 
       """
     let read = EventReading(text, .startOut)
-    #expect(read.kinds == [.version, .nodeStarting, .nodeStarted, .nodeStopping])
+    #expect(read.kinds == [.version, .nodeStarting, .stillStarting, .nodeStarted, .nodeStopping])
     #expect(read.names.text(read.events[0].name) == "2.3.2")
     #expect(read.events[0].peer.isNone)
     #expect(read.events[0].written == read.events[1].written)

@@ -63,6 +63,15 @@ ghost-instance:
         en: '{affected} removed {subject} {count} times in a row because no heartbeat arrived. Each time the removal failed, or something brought the instance back.'
         zh: '{affected} 因没有收到心跳，连续 {count} 次移除 {subject}：每次移除本身失败，或实例又被恢复。'
       advice: main
+    # The node answers its own removal request with 401 or 403.
+    refused:
+      title: {en: '{affected} cannot remove the expired instance {subject}: it refuses its own request', zh: '{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求'}
+      text:
+        en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.'
+        zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。'
+      advice:
+        - en: 'Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.'
+          zh: '在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。'
     # The node cannot: its own HTTP client has stopped.
     deadClient:
       title: {en: '{affected} cannot remove {subject}: its own HTTP client has stopped', zh: '{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止'}
@@ -463,6 +472,10 @@ operation-missed-target:
 
 requests-refused:
   summary: {en: 'A node refuses the heartbeats or registrations of a client', zh: '节点拒绝客户端的心跳或注册'}
+  parts:
+    unserved:
+      en: '{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed.'
+      zh: '{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。'
   says:
     # Its lines name the instance.
     main:
@@ -482,6 +495,29 @@ requests-refused:
         en: '{node} answered {count} heartbeats or registrations from {detail} with {status}. The log does not name the instances. They are removed after 30 s, or never listed.'
         zh: '{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}。涉及哪些实例写在未记录的请求体中；它们会在 30 秒后被移除，或不会出现在列表中。'
       advice: main
+    # The version of the node has no v1 and v2 APIs.
+    404:
+      title: {en: '{node} no longer has the API by which {key} registers ({status})', zh: '{node} 已没有 {key} 注册所用的接口（{status}）'}
+      text:
+        en: '{unserved} Nacos {since:legacyAPIsGone} and later have no v1 and v2 APIs. Clients of 1.x need them.'
+        zh: '{unserved}Nacos {since:legacyAPIsGone} 起没有 v1 和 v2 接口，而 1.x 客户端依赖这些接口。'
+      advice:
+        - en: 'Upgrade the client on {detail} to 2.x or later, or install the plugin nacos-api-legacy-adapter on all nodes.'
+          zh: '请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。'
+    # The old client API is switched off.
+    410:
+      title: {en: '{node} has switched off the API by which {key} registers (410)', zh: '{node} 已停用 {key} 注册所用的接口（410）'}
+      text: {en: '{unserved} The v1 and v2 APIs for clients are switched off.', zh: '{unserved}面向客户端的 v1 和 v2 接口已停用。'}
+      advice:
+        - en: 'Upgrade the client on {detail} to 2.x or later, or set nacos.core.api.compatibility.client.enabled=true on all nodes.'
+          zh: '请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 nacos.core.api.compatibility.client.enabled=true。'
+    # The path is not found, and the version is unknown or should have it.
+    missing:
+      title: {en: '{node} does not serve the path by which {key} registers ({status})', zh: '{node} 不提供 {key} 注册所用的路径（{status}）'}
+      text: {en: '{unserved} The context path is wrong, or the node does not have this API.', zh: '{unserved}上下文路径有误，或节点没有该接口。'}
+      advice:
+        - en: 'Compare the context path of the client on {detail} with that of {node}. If {node} runs {since:legacyAPIsGone} or later, upgrade the client to 2.x or later, or install the plugin nacos-api-legacy-adapter on all nodes.'
+          zh: '请比较 {detail} 上的客户端与 {node} 的上下文路径。若 {node} 为 {since:legacyAPIsGone} 或更高版本，请将客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。'
     # The node fails, and no later registration worked.
     failed:
       title: {en: '{node} could not register {key} ({status})', zh: '{node} 未能注册 {key}（{status}）'}

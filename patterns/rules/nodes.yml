@@ -32,6 +32,15 @@ cluster-misconfigured:
       advice:
         - en: 'Write all members into conf/cluster.conf on every node, one ADDRESS:PORT per line (in the official image: NACOS_SERVERS). If {affected} is the only node, start it standalone (startup.sh -m standalone, in the image MODE=standalone).'
           zh: '把全部成员写入每个节点的 conf/cluster.conf，每行一个 地址:端口（官方镜像使用 NACOS_SERVERS）。若只需要 {affected} 一个节点，请以单机模式启动（startup.sh -m standalone，镜像中为 MODE=standalone）。'
+    # Its list is empty, and its start does not finish.
+    starting:
+      title:
+        en: '{affected} is still starting, in cluster mode and with an empty member list'
+        zh: '{affected} 以集群模式启动但成员列表为空，启动一直未完成'
+      text:
+        en: 'conf/cluster.conf is missing or empty, and no line shows that an address server supplied members. Cluster mode is the default of the start scripts.'
+        zh: 'conf/cluster.conf 不存在或为空，也没有日志表明地址服务器提供了成员。启动脚本默认使用集群模式。'
+      advice: alone
     # Nodes have different lists.
     differing:
       title:

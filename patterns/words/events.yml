@@ -29,7 +29,7 @@ request-checked:
   proves: {en: 'a request reached this node, and authentication is on', zh: '启用鉴权的本节点收到了一个请求'}
   not: {en: 'that the request was allowed: see the next lines', zh: '不能证明请求被允许：以后面的日志为准'}
 beat-refused:
-  proves: {en: 'a heartbeat was refused: the sender is not logged in, or has no write permission', zh: '心跳被拒绝：发送者未登录，或没有写权限'}
+  proves: {en: 'a heartbeat was refused: the sender is not logged in or has no write permission (401, 403), or the node does not serve this API', zh: '心跳被拒绝：发送者未登录或没有写权限（401、403），或节点不提供该接口'}
   not: {en: 'that the instance is gone: a node removes it after 30 s without an accepted heartbeat', zh: '不能证明实例已消失：节点在 30 秒内没有收到有效心跳后才会移除它'}
 beat:
   proves: {en: 'the client of this instance was alive and reached this node in that second', zh: '该秒内此实例的客户端存活，且能访问本节点'}
@@ -311,6 +311,9 @@ raft-apply-failed:
 node-starting:
   proves: {en: 'the server process is starting or has started', zh: '服务进程开始启动或启动完成'}
   not: {en: 'why it had stopped before', zh: '不能证明此前为何停止'}
+still-starting:
+  proves: {en: 'the server has not finished starting', zh: '服务端尚未完成启动'}
+  not: {en: 'that the start fails: every node of a cluster writes this until it is up', zh: '不能证明启动失败：集群节点在就绪前都会输出该日志'}
 node-started:
   proves: node-starting
   not: node-starting

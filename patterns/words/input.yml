@@ -314,6 +314,11 @@ ErrorWords:
     en: 'The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:'
     zh: '未读到最后一次启动后的 raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
   itself: {en: '{says.en}, which is this standalone server itself', zh: '{says.zh}（即这台单机服务端自己）'}
+  outsiderTitle: {en: '{node} got requests from {peer}, which is not a member of its cluster', zh: '{node} 收到 {peer} 的请求，该地址不是其集群成员'}
+  outsiderCause: {en: 'A client has no server identity. The node logs that, and then checks the login as usual.', zh: '客户端没有服务端身份。节点记录这一点后，照常校验其登录信息。'}
+  outsiderRemedy:
+    en: 'Nothing to do if {peer} is one of your clients; do not give it the server identity. If you do not know the address, find out who uses it.'
+    zh: '若 {peer} 是你的客户端则无需处理，不要把服务端身份交给它。若不认识该地址，请查明其使用者。'
   missesItself:
     en: 'It calls itself at the address that it had when it started, and meanwhile its clients miss changes of configurations. If the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise look for a proxy, a firewall or a VPN on this machine.'
     zh: '它按启动时的地址访问自己，失败期间客户端收不到配置变更。若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址；否则请检查本机的代理、防火墙或 VPN。'

@@ -16,6 +16,8 @@ package struct Membership: Sendable {
 
   /// Sorted `ip:port` texts as the node has them now; empty when not known.
   private var lists: [[String]]
+  /// Hosts that any node was ever configured with, healthy or not.
+  private var configuredHosts: Set<Substring> = []
   /// Real changes (old ≠ new), newest last; older than `memory` are dropped.
   package private(set) var changes: [Change] = []
   private let memory: Int64 = 660_000
@@ -27,6 +29,23 @@ package struct Membership: Sendable {
   /// Takes the members a node's `cluster.conf` names.
   package mutating func seed(_ node: NodeID, members: [String]) {
     if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
+    addConfigured(members)
+  }
+
+  mutating func addConfigured(_ members: [String]) {
+    configuredHosts.formUnion(members.map { $0.prefix { $0 != ":" } })
+  }
+
+  /// Whether `address` is certainly no member.
+  ///
+  /// A host name may stand for any address, so only IPv4 addresses are compared.
+  func excludes(_ address: String) -> Bool {
+    func isIPv4(_ host: Substring) -> Bool {
+      host.split(separator: ".").compactMap { UInt8($0) }.count == 4
+    }
+    let host = address.prefix { $0 != ":" }
+    return !configuredHosts.isEmpty && !configuredHosts.contains(host) && isIPv4(host)
+      && configuredHosts.allSatisfy(isIPv4)
   }
 
   package mutating func observe(_ event: Event, _ world: Names) {

@@ -21,6 +21,8 @@ package struct NodeState: Sendable {
   package private(set) var restarts: [Citation] = []
   /// The last line of a start of which nothing has shown yet that it came up or gave up.
   package private(set) var starting: Citation?
+  /// When it last logged that its start is not finished.
+  private var lastStillStarting = Instant.distantPast
   /// Since when it writes without a break that is longer than a start.
   private var writesSince = Instant.distantPast
   package private(set) var stopping: [Citation] = []
@@ -141,13 +143,14 @@ package struct NodeState: Sendable {
       && !stopping.contains { $0.at >= moment && $0.at <= up }
   }
 
-  /// When its last start began, where nacos.log tells of that start and nothing of an end of it.
+  /// When its last start began, if nacos.log or the console shows that start but not its end.
   package var unfinishedStart: Instant? {
     // Who serves is up, and a nacos.log that ends long before the other logs was cut.
     let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
+    let lastEvidence = max(end(of: .nacos), lastStillStarting)
     guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
-      end(of: .nacos) >= firstOfProcess,
-      let lastSeen, lastSeen - end(of: .nacos) <= NodeState.oneStart
+      lastEvidence >= firstOfProcess,
+      let lastSeen, lastSeen - lastEvidence <= NodeState.oneStart
     else { return nil }
     return firstOfProcess
   }
@@ -218,6 +221,7 @@ package struct NodeState: Sendable {
         (self.lastStop, lingers) = (nil, false)
       }
     case .nodeStarting: starting = Citation(event)
+    case .stillStarting: lastStillStarting = event.at
     case .nodeStarted:
       comeUp(Citation(event), isSaid: true)
       // Up to 1.2 no other line says so.
@@ -267,7 +271,7 @@ package struct NodeState: Sendable {
     // A line without a date says nothing of how long it ran.
     guard !Undated.isOrder(event.at.milliseconds) else { return false }
     return (event.log == .access || event.kind == .push) && event.at > start
-      || event.at - max(start, writesSince) > NodeState.longestStart
+      || event.at - max(start, writesSince, lastStillStarting) > NodeState.longestStart
   }
 
   private mutating func comeUp(_ line: Citation, isSaid: Bool) {

@@ -174,6 +174,10 @@ package final class World {
           at: event.at, node: event.node, instance: event.instance, weight: event.weight,
           formerWeight: event.formerWeight, citation: Citation(event)))
     case .version: noteVersion(event)
+    case .nodeStarting, .memberList:
+      if !event.name.isNone {
+        membership.addConfigured(MemberList.addresses(names.text(event.name)))
+      }
     case .memberLookup:
       nodes[node].standalone =
         names.text(event.name).hasPrefix("Standalone") ? Citation(event) : nil

@@ -21,6 +21,8 @@ struct ClusterConfRules: Detector {
     /// Its members, and the line that says so.
     var members: Set<String> = []
     var source: Citation?
+    /// An unfinished start with an empty member list; an address server may still supply members.
+    var emptyStart: Episode?
   }
   private var confs: [Conf] = []
   private var corrected: [(NodeID, Variant, Trouble)] = []
@@ -37,6 +39,7 @@ struct ClusterConfRules: Detector {
     switch event.kind {
     case .memberLookup:
       confs[index].hasLookup = true
+      if isStandalone { confs[index].emptyStart = nil }
       for variant in [Variant.alone, .main] where isStandalone {
         correct(event.node, variant, citation)
       }
@@ -49,7 +52,10 @@ struct ClusterConfRules: Detector {
       guard confs[index].members.count < 2 else { return }
       resume(at: citation, world)
       note(.alone, citation)
+    case .nodeStarting where event.startsWithoutMembers: confs[index].emptyStart = Episode(citation)
+    case .stillStarting: confs[index].emptyStart?.append(citation)
     case .nodeStarted:
+      confs[index].emptyStart = nil
       // It would have said so again.
       if let alone = confs[index].troubles[.alone], citation.at - alone.episode.last > settling {
         correct(event.node, .alone, citation)
@@ -102,6 +108,7 @@ struct ClusterConfRules: Detector {
     }
     correct(node, .unreadable, citation)
     if members.count > 1 { correct(node, .alone, citation) }
+    if isOfStart || members.count > 1 { confs[index].emptyStart = nil }
     let members = Set(members.map { $0.contains(":") ? $0 : "\($0):8848" })
     // A node that is not in its list says so and adds itself, in one breath; it repeats that list whenever a member changes its state.
     if let unlisted = confs[index].troubles[.main], citation.at - unlisted.episode.last > 1_000,
@@ -165,6 +172,8 @@ struct ClusterConfRules: Detector {
         isFinished || alone.episode.last - alone.episode.began >= settling
       {
         all.append(finding([node], .alone, alone, at: now))
+      } else if let start = confs[index].emptyStart, start.last - start.began >= settling {
+        all.append(finding([node], .starting, Trouble(episode: start), at: now))
       }
     }
     let known = Set(all.flatMap(\.affected))

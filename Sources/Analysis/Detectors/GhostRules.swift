@@ -44,8 +44,8 @@ struct GhostRules: Detector {
   private struct Loop: Sendable {
     var service: ServiceID
     var text: String
-    /// The node's own HTTP client has stopped, by which it would remove it.
-    var isClientDead = false
+    /// Why the removal fails; `loop` if no line says so.
+    var variant = Variant.loop
   }
   private var watches: [Watch] = []
   private var place: [InstanceID: Int] = [:]
@@ -75,9 +75,9 @@ struct GhostRules: Detector {
       notice(event)
       removed(event, world)
     case .autoDeleteFailed:
-      guard event.isOwnClientDead else { return }
-      loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.isClientDead =
-        true
+      guard event.isOwnClientDead || event.isOwnRequestRefused else { return }
+      loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.variant =
+        event.isOwnClientDead ? .deadClient : .refused
     case .switchChanged:
       guard event.status == 200,
         world.names.text(event.other) == Variant.check.rawValue
@@ -223,7 +223,7 @@ struct GhostRules: Detector {
     var finding = Finding(
       .ghostInstance, .warning, .proved, episode, at: healed ? episode.last : now,
       subject: Finding.Subject(service: loop.service, instance: key.instance, persistent: false),
-      affected: [key.node], key: loop.text, variant: loop.isClientDead ? .deadClient : .loop)
+      affected: [key.node], key: loop.text, variant: loop.variant)
     finding.healed = healed
     return finding
   }

@@ -58,7 +58,9 @@ extension LoggedErrorRules {
         }
       let isTold = isCaused || others.tell(of: error, logged)
       // A warning that has to last before it counts, and did not, was mended before anybody need know.
-      if logged.isBrief, !logged.isError, error.healed == true {
+      // That needs a pattern for the message: a reason alone does not show that a server's warning was harmless.
+      let isKnownOnlyByReason = logged.isReason && !logged.isOfClient
+      if logged.isBrief, !logged.isError, error.healed == true, !isKnownOnlyByReason {
         if !isTold { settled.excused.insert(logged.pattern) }
         continue
       }

@@ -35,6 +35,8 @@ package struct LoggedErrorRules: Detector {
     var unreached: String
     /// Whether its application has other logs, and wrote into none of them at that time.
     var isUnwitnessed = false
+    /// Whether the line rejects the server identity of a sender that is not a member.
+    var isFromOutsider = false
   }
   /// The versions that each node ran, with the first line that names each.
   private var versions: [NodeID: [(since: Instant, text: String)]] = [:]
@@ -55,6 +57,10 @@ package struct LoggedErrorRules: Detector {
   static let restAfterOne: Int64 = 300_000
   /// So many are told apart by what they are about; of those beyond each pattern has one for each node.
   private static let most = 10_000
+  private static let outsiderWords = Fault.Words(
+    title: Fault.Text(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
+    cause: Fault.Text(ErrorWords.outsiderCause),
+    remedy: Fault.Text(ErrorWords.outsiderRemedy(peer: "{peer}")))
 
   package mutating func observe(_ event: Event, _ world: World) {
     switch event.kind {
@@ -190,7 +196,10 @@ package struct LoggedErrorRules: Detector {
       peerNode: world.node(of: peer) ?? .none,
       isOfItself: unreached.flatMap(world.node(of:)) == event.node,
       isAlone: world.standalone(event.node) != nil, unreached: unreached ?? "",
-      isUnwitnessed: event.log == .client && isUnwitnessed(event))
+      isUnwitnessed: event.log == .client && isUnwitnessed(event),
+      isFromOutsider: definition(key)?.event == EventKind.identityRefused.rawValue
+        && world.node(of: peer) == nil
+        && (world.standalone(event.node) != nil || world.membership.excludes(peer)))
     spells.begin(key, Citation(event), spell)
   }
 
@@ -251,8 +260,12 @@ package struct LoggedErrorRules: Detector {
     let version = (ran.last { $0.since <= episode.last } ?? ran.first)?.text ?? ""
     let definition = definition(key)
     guard let patterns,
-      let trouble = key.pattern < 0 ? .unknown : definition?.fault?.written(by: version)
+      var trouble = key.pattern < 0 ? .unknown : definition?.fault?.written(by: version)
     else { return nil }
+    if spell.isFromOutsider {
+      trouble.severity = .notice
+      trouble.words = Self.outsiderWords
+    }
     // Of lines without any time nobody knows how long they went on: people paste one of many.
     let isPasted = Undated.isOrder(episode.began.milliseconds)
     // A last resort guesses from the message: a mistake in the code below it refutes that guess, and an application knows its own code.

@@ -109,7 +109,7 @@ package struct NodeRules: Detector {
         $0 != index && $0 > 0
           && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index]) - 2_000
       }
-      guard others else { continue }
+      guard others, !isResuming(lives[index], since: last, at: second, world) else { continue }
       let state = world.state(of: node)
       // What a node that starts does not write, and its peers cannot do, belongs to its start.
       let wasStarting =
@@ -119,6 +119,14 @@ package struct NodeRules: Detector {
         hasWitness: hasWitness(node, world),
         wouldTell: state.wouldTellOfCut(at: last.at))
     }
+  }
+
+  /// Whether all nodes stopped writing together, and the others resumed less than one start ago: machines do not wake in step.
+  private func isResuming(_ life: Life, since last: Citation, at second: Instant, _ world: World)
+    -> Bool
+  {
+    let awakeMs = world.rests.awake(from: last.at, to: second)
+    return awakeMs < min(second - last.at, NodeState.longestStart) && !wasMissed(life, since: last)
   }
 
   /// Whether a log of the node was read up to then in which something is written every few seconds.

@@ -1,4 +1,4 @@
-/// `requests-refused`: a client whose heartbeats or registrations are answered 401 or 403, or whose registrations all fail.
+/// `requests-refused`: a client whose heartbeats or registrations are answered 401 or 403 or use a missing API, or whose registrations all fail.
 ///
 /// Its instance is removed 30 s later, or never comes. A client that logs in again when its token has run out is refused once.
 struct RefusalRules: Detector {
@@ -18,6 +18,7 @@ struct RefusalRules: Detector {
   private struct Refused: Sendable {
     var service: ServiceID
     var status: UInt16
+    var variant: Variant
     var began: Instant
     /// Who asks, and the instance, as written.
     var remote: String
@@ -32,7 +33,8 @@ struct RefusalRules: Detector {
     let key = Key(instance: event.instance, remote: event.instance.isNone ? event.name : .none)
     var refused: Refused {
       Refused(
-        service: event.service, status: event.status, began: event.at - Int64(event.took),
+        service: event.service, status: event.status, variant: Self.variant(of: event, world),
+        began: event.at - Int64(event.took),
         remote: world.names.text(event.name),
         text: event.instance.isNone ? "" : world.names.text(world.names.address(event.instance)))
     }
@@ -40,7 +42,7 @@ struct RefusalRules: Detector {
     case 200 where !event.flags.contains(.late):
       refusals.heal(key, by: Citation(event), least: least)
       if !failures.open.isEmpty { failures.open[key] = nil }
-    case 401, 403:
+    case _ where event.status == 401 || event.status == 403 || Self.usesMissingAPI(event):
       if refusals.append(Citation(event), to: key, apart: apart, least: least) { return }
       if refusals.open.count < RefusalRules.most { refusals.begin(key, Citation(event), refused) }
     // The client asks the next node when one starts or stops.
@@ -51,6 +53,19 @@ struct RefusalRules: Detector {
       if failures.open.count < RefusalRules.most { failures.begin(key, Citation(event), refused) }
     default: break
     }
+  }
+
+  /// Clients of 3.x probe v3 paths on older servers, so only the older APIs count.
+  private static func usesMissingAPI(_ event: Event) -> Bool {
+    VersionFact.isGone(event.status) && !event.flags.contains(.v3)
+  }
+
+  private static func variant(of event: Event, _ world: World) -> Variant {
+    if usesMissingAPI(event) {
+      if event.status == VersionFact.operatorAPIsOff.status { return .gone }
+      return world.version(of: event.node)?.has(.legacyAPIsGone) == true ? .legacy : .missing
+    }
+    return event.status >= 500 ? .failed : event.instance.isNone ? .unnamed : .main
   }
 
   mutating func advance(to second: Instant, _ world: World) {
@@ -81,7 +96,7 @@ struct RefusalRules: Detector {
         subject: Finding.Subject(service: refused.service, instance: key.instance),
         affected: [episode.opener.node], measured: ["status": Int64(refused.status)],
         key: refused.text.isEmpty ? refused.remote : refused.text, detail: refused.remote,
-        variant: refused.status >= 500 ? .failed : refused.text.isEmpty ? .unnamed : .main)
+        variant: refused.variant)
       finding.began = refused.began
       finding.operated = episode.opener.node
       // Who is silent since was removed or gave up.

@@ -15,7 +15,7 @@ extension RuleCard {
     events: [
       .clientChange, .datumAdded, .datumRemoved, .beat, .unhealthy, .datumUnhealthy, .deregister,
       .autoDelete, .autoDeleteFailed, .switchChanged,
-    ], variants: [.main, .loop, .deadClient],
+    ], variants: [.main, .loop, .deadClient, .refused],
     limits: [RuleLimit("silent", \GhostRules.silent), RuleLimit("removals", \GhostRules.removals)])
 
   static let healthCheckFailing = RuleCard(
@@ -87,7 +87,8 @@ extension RuleCard {
 
   static let requestsRefused = RuleCard(
     .requestsRefused, about: .instance, severities: [.warning], detector: RefusalRules.self,
-    events: [.beatRefused, .register], variants: [.main, .unnamed, .failed],
+    events: [.beatRefused, .register],
+    variants: [.main, .unnamed, .failed, .legacy, .gone, .missing],
     limits: [RuleLimit("least", \RefusalRules.least), RuleLimit("apart", \RefusalRules.apart)])
 
   static let reregisteredAfterOffline = RuleCard(

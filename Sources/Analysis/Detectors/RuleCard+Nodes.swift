@@ -5,8 +5,9 @@ extension RuleCard {
     detector: ClusterConfRules.self,
     events: [
       .selfUnlisted, .membersUnreadable, .membersAwaited, .strangerReported, .memberList,
-      .memberLookup, .nodeStarting, .nodeStarted,
-    ], role: .reason, variants: [.main, .unreadable, .alone, .differing, .stranger, .standalone],
+      .memberLookup, .nodeStarting, .nodeStarted, .stillStarting,
+    ], role: .reason,
+    variants: [.main, .unreadable, .alone, .differing, .stranger, .standalone, .starting],
     limits: [RuleLimit("settling", \ClusterConfRules.settling)])
 
   static let connectionFlapping = RuleCard(

@@ -56,7 +56,12 @@ advice: [
 title: ("{affected} run standalone, each by itself", "{affected} 各自以单机模式运行"),
 text: ("Standalone nodes do not know each other, even with one database. Each shows only the instances that register with it.", "单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只显示在它上面注册的实例。"),
 advice: [
-("They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).", "它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。"),]),],
+("They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).", "它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。"),]),
+"starting": RuleWords(
+title: ("{affected} is still starting, in cluster mode and with an empty member list", "{affected} 以集群模式启动但成员列表为空，启动一直未完成"),
+text: ("conf/cluster.conf is missing or empty, and no line shows that an address server supplied members. Cluster mode is the default of the start scripts.", "conf/cluster.conf 不存在或为空，也没有日志表明地址服务器提供了成员。启动脚本默认使用集群模式。"),
+advice: [
+("Write all members into conf/cluster.conf on every node, one ADDRESS:PORT per line (in the official image: NACOS_SERVERS). If {affected} is the only node, start it standalone (startup.sh -m standalone, in the image MODE=standalone).", "把全部成员写入每个节点的 conf/cluster.conf，每行一个 地址:端口（官方镜像使用 NACOS_SERVERS）。若只需要 {affected} 一个节点，请以单机模式启动（startup.sh -m standalone，镜像中为 MODE=standalone）。"),]),],
 falsePositives: [
 ("While members are added or replaced, the lists differ until every node has read the new list.", "增加或替换成员期间，在每个节点读到新列表之前，各节点的列表会不同。"),],
 limits: [
@@ -201,7 +206,12 @@ advice: [
 title: ("{affected} cannot remove {subject}: its own HTTP client has stopped", "{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止"),
 text: ("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still call {subject}.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，消费者会继续调用 {subject}。"),
 advice: [
-("Restart {affected}: the client does not start again by itself. An earlier error in the log shows why it stopped, often a lack of memory.", "请重启 {affected}：该客户端不会自行恢复。导致它停止的错误在更早的日志中，常见原因是内存不足。"),]),],
+("Restart {affected}: the client does not start again by itself. An earlier error in the log shows why it stopped, often a lack of memory.", "请重启 {affected}：该客户端不会自行恢复。导致它停止的错误在更早的日志中，常见原因是内存不足。"),]),
+"refused": RuleWords(
+title: ("{affected} cannot remove the expired instance {subject}: it refuses its own request", "{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求"),
+text: ("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。"),
+advice: [
+("Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.", "在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。"),]),],
 falsePositives: [
 ("The Go client puts the parameters of a heartbeat into the request body. If such heartbeats go directly to the responsible node, no line names the instance.", "Go 客户端把心跳参数放在请求体中；这类心跳直接到达责任节点后，日志中便不再出现该实例。"),
 ("An instance can set longer timeouts (preserved.heart.beat.timeout, preserved.ip.delete.timeout). Then it is correct that it stays longer.", "自行设置了更长超时（preserved.heart.beat.timeout、preserved.ip.delete.timeout）的实例，本来就会保留更久。"),],
@@ -863,7 +873,22 @@ advice: [
 title: ("{node} could not register {key} ({status})", "{node} 未能注册 {key}（{status}）"),
 text: ("{node} answered {count} registrations from {detail} with {status}. No later one worked in the logs that were read.", "{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。"),
 advice: [
-("Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.", "请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 leader，或责任节点无响应。之后重新启动该应用。"),]),],
+("Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.", "请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 leader，或责任节点无响应。之后重新启动该应用。"),]),
+"404": RuleWords(
+title: ("{node} no longer has the API by which {key} registers ({status})", "{node} 已没有 {key} 注册所用的接口（{status}）"),
+text: ("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. Nacos 3.2 and later have no v1 and v2 APIs. Clients of 1.x need them.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。Nacos 3.2 起没有 v1 和 v2 接口，而 1.x 客户端依赖这些接口。"),
+advice: [
+("Upgrade the client on {detail} to 2.x or later, or install the plugin nacos-api-legacy-adapter on all nodes.", "请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。"),]),
+"410": RuleWords(
+title: ("{node} has switched off the API by which {key} registers (410)", "{node} 已停用 {key} 注册所用的接口（410）"),
+text: ("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. The v1 and v2 APIs for clients are switched off.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。面向客户端的 v1 和 v2 接口已停用。"),
+advice: [
+("Upgrade the client on {detail} to 2.x or later, or set nacos.core.api.compatibility.client.enabled=true on all nodes.", "请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 nacos.core.api.compatibility.client.enabled=true。"),]),
+"missing": RuleWords(
+title: ("{node} does not serve the path by which {key} registers ({status})", "{node} 不提供 {key} 注册所用的路径（{status}）"),
+text: ("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. The context path is wrong, or the node does not have this API.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。上下文路径有误，或节点没有该接口。"),
+advice: [
+("Compare the context path of the client on {detail} with that of {node}. If {node} runs 3.2 or later, upgrade the client to 2.x or later, or install the plugin nacos-api-legacy-adapter on all nodes.", "请比较 {detail} 上的客户端与 {node} 的上下文路径。若 {node} 为 3.2 或更高版本，请将客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。"),]),],
 falsePositives: [
 ("Somebody may be trying the API by hand, without a login.", "可能有人在未登录的情况下手动调用接口。"),],
 limits: [

@@ -173,6 +173,8 @@ extension Event {
   package var lastBeat: Instant? { a > 0 ? Instant(a) : nil }
   /// Whether a removal failed because the node's own HTTP client has stopped.
   package var isOwnClientDead: Bool { b == 1 }
+  /// Of `autoDeleteFailed`: the node answered its own request with 401 or 403.
+  package var isOwnRequestRefused: Bool { b == 2 }
 }
 
 // Lists of 1.x, members, raft groups, zones
@@ -189,6 +191,8 @@ extension Event {
   @inlinable public var isRepeated: Bool { b == 1 }
   /// Whether a standalone node, which has no other members, says the same.
   @inlinable public var isSaidAlone: Bool { b == 1 }
+  /// Of `nodeStarting`: the node starts in cluster mode with an empty member list.
+  var startsWithoutMembers: Bool { b == 1 }
   /// Whether a leader steps down because its group lost its majority.
   @inlinable public var hasLostMajority: Bool { b == 1 }
   /// Minutes east of UTC.

@@ -16,7 +16,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case update
   /// A heartbeat. Absorbed into `RoutineTable`; never in the merge.
   case beat
-  /// A heartbeat that was answered 401 or 403: of these each is in the merge, too. service, instance.
+  /// A heartbeat that was answered 401 or 403, or whose v1 or v2 API is gone: of these each is in the merge, too. service, instance.
   case beatRefused = "beat-refused"
   /// GET instance/list by a client. Absorbed: counted only.
   case listRead = "list-read"
@@ -56,7 +56,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   /// [AUTO-DELETE-IP]. service, instance; flags.enabled as the JSON says when it says so; a = last beat in epoch ms or 0.
   case autoDelete = "auto-delete"
   /// `[IP-DEAD] failed to delete ip automatically`: it is still there. service, instance, b = 1 because the node's own HTTP
-  /// client has stopped.
+  /// client has stopped, 2 because it refused its own request.
   case autoDeleteFailed = "auto-delete-failed"
   /// {IP-DISABLED}: unhealthy. service, instance; a = last beat in epoch ms or 0, b = 1 where the node probed it.
   case unhealthy
@@ -198,7 +198,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   // Node
   /// Its server is up: `started successfully`. name = `stand alone` where it says so.
   case nodeStarted = "node-started"
-  /// It begins to start (banner, raft starting).
+  /// It begins to start (banner, raft starting). b = 1 in cluster mode with an empty member list.
   case nodeStarting = "node-starting"
   /// It shuts down by itself.
   case nodeStopping = "node-stopping"
@@ -218,6 +218,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   /// A task of the server ran that it begins anew 3 s after its end, from 2.0 on. name = the task as written: `ConnectionMetrics`,
   /// `Connection check task start` or `… end`.
   case timerRan = "timer-ran"
+  /// `Nacos is starting...`, written every second in cluster mode until the start ends.
+  case stillStarting = "still-starting"
 
   /// A source tells its node's zone, first or anew: a = minutes east of UTC, b = 1 from a stamp that names it, 2 from an
   /// epoch inside a record. Made by the extractor, never named in a pattern file.
@@ -238,7 +240,9 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
 
 extension EventKind {
   /// Whether it tells only rules something, that a node lives: no reader asks for these.
-  package var isPulse: Bool { self == .alive || self == .zoneSeen || self == .timerRan }
+  package var isPulse: Bool {
+    self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
+  }
 
   /// Its place in `allCases`, read without a call from other rooms (`==` says why).
   @inline(__always)

@@ -109,7 +109,9 @@ extension Extractor {
   ) {
     tally.beats &+= 1
     let status = found.requests[place].status
-    if status == 401 || status == 403 {
+    if status > 400,
+      status == 401 || status == 403 || VersionFact.isGone(status) && !flags.contains(.v3)
+    {
       emitRefused(
         instance, flags, record, took: found.requests[place].took, in: buffer, names: names,
         into: &events)

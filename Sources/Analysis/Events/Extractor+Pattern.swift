@@ -44,7 +44,10 @@ extension Extractor {
         made.name = Extractor.group(below: record, in: buffer, names)
       }
       fill(&made, in: buffer, names: names)
-      if made.kind == .autoDeleteFailed, Extractor.isClientDead(record, in: buffer) { made.b = 1 }
+      if made.kind == .autoDeleteFailed {
+        if Extractor.isClientDead(record, in: buffer) { made.b = 1 }
+        if Extractor.isRefused(record, in: buffer) { made.b = 2 }
+      }
       if captured.keys.exists {
         // One event for each list of the message: they share evidence and digest.
         let plain = made.flags
@@ -58,6 +61,12 @@ extension Extractor {
         events.append(made)
       }
     }
+  }
+
+  /// The status follows the response body, which may have several lines.
+  private static func isRefused(_ record: Record, in buffer: Span<UInt8>) -> Bool {
+    Scan.find("resp code: 403", in: buffer, range: record.bytes) != nil
+      || Scan.find("resp code: 401", in: buffer, range: record.bytes) != nil
   }
 
   /// Fills an event with what is captured beside the places of a draft.

@@ -225,7 +225,7 @@ extension EventKind {
     case .register, .deregister, .update, .beat, .beatRefused: EventKind.ofRequests
     case .listRead, .catalogRead, .switchChanged, .configFetched, .configChanged: 17
     case .loggedError: 17
-    case .none, .alive, .timerRan: 18
+    case .none, .alive, .timerRan, .stillStarting: 18
     }
   }
 
