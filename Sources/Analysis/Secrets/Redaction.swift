@@ -42,30 +42,28 @@ package enum Redaction {
 /// The secrets of one record, to be taken out of whatever is told of it: a part of it alone may not show what it is.
 package struct RecordSecrets: Sendable {
   /// Each as it reads without encoding; what the record shows elsewhere as well is none: `username=nacos&password=nacos`.
-  private let words: [[UInt8]]
+  private let words: Set<[UInt8]>
+  private let search: WordSearch
 
   /// Shorter ones are hidden only where nothing else is told.
   private static let shortest = 4
 
-  /// - Complexity: O(`record.count`) for each secret
+  /// - Complexity: O(`record.count`)
   package init(_ record: [UInt8]) {
     let text = PlainText(record)
     let secrets = SecretSearch(text).found()
     let shown = Redaction.apply(text.bytes, secrets, with: [0])
-    words = secrets.map { Array(text.bytes[$0]) }.filter { shown.firstRange(of: $0) == nil }
+    words = Set(WordSearch(secrets.map { Array(text.bytes[$0]) }).missing(in: shown))
+    search = WordSearch(Array(words).filter { $0.count >= RecordSecrets.shortest })
   }
 
   /// What is told of the record without its secrets.
   package func apply(_ told: String) -> String {
     let redacted = Redaction.apply(told)
     guard !words.isEmpty else { return redacted }
-    var bytes = [UInt8](redacted.utf8)
-    for word in words {
-      if bytes == word { return Redaction.stars }
-      guard word.count >= RecordSecrets.shortest else { continue }
-      bytes.replace(word, with: Redaction.stars.utf8)
-    }
-    return String(decoding: bytes, as: UTF8.self)
+    let bytes = [UInt8](redacted.utf8)
+    if words.contains(bytes) { return Redaction.stars }
+    return String(decoding: Redaction.apply(bytes, search.ranges(in: bytes)), as: UTF8.self)
   }
 }
 

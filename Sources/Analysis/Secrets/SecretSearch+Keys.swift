@@ -44,12 +44,8 @@ extension SecretSearch {
     if SecretNames.isSecret(key.name) { return true }
     // A configuration's content in a query string or a map; what a server pushes is told as `"data":`.
     if key.name.isLast("data") { return sign == UInt8(ascii: "=") }
-    // `"name":"password","value":"x"`, `<property name="password" value="x"/>`.
-    guard key.name.isLast("value") else { return false }
-    var i = key.start
-    while i > 0, bytes[i - 1] == UInt8(ascii: ",") || bytes[i - 1] == 0x20 { i -= 1 }
-    guard i < key.start, i > 0, bytes[i - 1].isQuote else { return false }
-    return self.key(endingAt: i).map { SecretNames.isSecret($0.name) } ?? false
+    if key.name.isLast("value") { return followsSecretName(key.start) || isBoundSecret(key) }
+    return isChangedSecret(key) || isRedisPassword(key, start)
   }
 
   /// Bytes that the separator at `i` takes; the Chinese colon and equals sign have three.
@@ -207,7 +203,7 @@ extension SecretSearch {
   /// such signs; brackets at its end are not part of it. A header's value, and that of a file's line, runs to its line's end.
   private func valueEnd(_ start: Int, _ level: PlainText.Level, _ key: Key) -> Int {
     if key.isHeader, let end = parametersEnd(start) { return end }
-    let isLine = key.isHeader || level.percent > 0 || isLineOfFile(key)
+    let isLine = key.isHeader || level.percent > 0 || isLineOfFile(key) || isBoundSecret(key)
     var i = start
     scan: while i < bytes.count {
       let byte = bytes[i]

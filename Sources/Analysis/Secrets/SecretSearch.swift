@@ -36,7 +36,8 @@ struct SecretSearch {
     return switch bytes[i] {
     case UInt8(ascii: "="), UInt8(ascii: ":"), UInt8(ascii: ">"), 0xEF:
       keyed(i) ?? authority(i) ?? oracle(i)
-    case 0x20, UInt8(ascii: "+"): i == last ? nil : spoken(i)
+    case 0x20, UInt8(ascii: "+"): i == last ? nil : spoken(i) ?? undefinedAlias(i)
+    case UInt8(ascii: "@"): dataSourcePassword(i, after: last ?? 0)
     case 0xE4, 0xE5: spokenInChinese(i)
     case UInt8(ascii: "-"): commandUser(i) ?? databasePassword(i) ?? privateKey(i)
     case UInt8(ascii: "$"): passwordHash(i)
@@ -54,7 +55,7 @@ struct SecretSearch {
   /// By byte, whether `secret` may find one behind it in the middle of a line.
   private static let announces: [Bool] = {
     var announces = Array(repeating: false, count: 256)
-    for byte in "=:> +-$/BbDdNneALgx".utf8 { announces[Int(byte)] = true }
+    for byte in "=:> +-$/@BbDdNneALgx".utf8 { announces[Int(byte)] = true }
     // The Chinese words and the wide colon.
     for byte in [0xE4, 0xE5, 0xEF] { announces[byte] = true }
     return announces
@@ -103,6 +104,8 @@ enum SecretNames {
     "masterkey", "credential", "credentials", "authorization", "cookie", "sessionid",
     "identity.key", "identity.value", "identitykey", "identityvalue", "serveridentity",
     "password.value", "passwordhash", "token.value", "tokenvalue",
+    "mchkey", "partnerkey", "apiv2key", "apiv3key", "aeskey", "aes.key", "sm4key", "hmackey",
+    "signkey", "requirepass", "masterauth", "redis.auth", "redisauth",
   ]
 
   /// What Chinese texts call a password, a pass phrase, a token, a key.
@@ -233,6 +236,10 @@ extension SecretSearch {
     let name = end(i + 11, most: 40) { $0 != UInt8(ascii: "-") }
     guard bytes[..<name].suffix(11).elementsEqual("PRIVATE KEY".utf8) else { return nil }
     let start = end(name) { $0 == UInt8(ascii: "-") }
+    // The headers of an encrypted key contain dashes.
+    if let next = Scan.find("-----", in: bytes.span, from: start), has("-----end ", next) {
+      return start..<next
+    }
     let end = end(start) { $0 != UInt8(ascii: "-") }
     return start < end ? start..<end : nil
   }
@@ -314,8 +321,14 @@ extension SecretSearch {
 
   /// The part of a chat's web address that lets anybody write there.
   ///
-  /// Source: the incoming webhooks of Slack and Feishu.
+  /// Source: the incoming webhooks of Slack, Feishu and WeCom.
   func webhook(_ i: Int) -> Range<Int>? {
+    if has("/webhook/", i) {
+      let query = end(i + 9) { $0.isKeySign }
+      guard has("?key=", query) else { return nil }
+      let end = end(query + 5) { $0.isKeySign }
+      return end > query + 5 ? query + 5..<end : nil
+    }
     guard
       let path = ["/services/T", "/bot/v2/hook/", "/bot/hook/"].first(where: {
         bytes[i...].starts(with: $0.utf8)

@@ -1,0 +1,81 @@
+/// Secrets in the settings that applications quote in their errors, where the key alone does not show them.
+extension SecretSearch {
+  /// Whether `key` is the `Value:` after `Property: db.password`, in Spring Boot's report of a failed binding.
+  func isBoundSecret(_ key: Key) -> Bool {
+    guard key.name.isLast("value") else { return false }
+    var i = key.start
+    while i > 0, bytes[i - 1] <= 0x20 { i -= 1 }
+    guard let property = self.key(endingAt: i),
+      SecretNames.isSecret(property.name) || property.name.isLast("auth")
+    else { return false }
+    return bytes[..<property.start].suffix(200).split(separator: 0x20).suffix(2).contains {
+      $0.suffix(9).elementsEqual("Property:".utf8)
+    }
+  }
+
+  /// Whether the quoted name of a secret precedes `start`: `"name":"password","value":"x"`, `name="password" value="x"`.
+  func followsSecretName(_ start: Int) -> Bool {
+    var i = start
+    while i > 0, bytes[i - 1] == UInt8(ascii: ",") || bytes[i - 1] == 0x20 { i -= 1 }
+    guard i < start, i > 0, bytes[i - 1].isQuote else { return false }
+    return key(endingAt: i).map { SecretNames.isSecret($0.name) } ?? false
+  }
+
+  /// Whether `key` is one of the values in `ConfigChangeItem{key='db.password', oldValue='x', newValue='y'}`, in either order.
+  func isChangedSecret(_ key: Key) -> Bool {
+    guard key.name.isLast("oldvalue") || key.name.isLast("newvalue") else { return false }
+    if followsSecretName(key.start) { return true }
+    // The other value may be as long as a private key.
+    for i in (max(0, key.start - 8_192)..<key.start).reversed() where "=:".utf8.contains(bytes[i]) {
+      guard let other = self.key(endingAt: i) else { continue }
+      if other.name.isLast("key") { return false }
+      if other.name.isLast("oldvalue") || other.name.isLast("newvalue") {
+        return followsSecretName(other.start)
+      }
+    }
+    return false
+  }
+
+  /// Whether `key` is the `auth` of Redis, with a password at `start`; `auth` is also a word of messages and a name of services.
+  func isRedisPassword(_ key: Key, _ start: Int) -> Bool {
+    guard key.name.isLast("auth"), start < bytes.count,
+      key.start == 0 || " \t\n{,=".utf8.contains(bytes[key.start - 1])
+    else { return false }
+    let end = end(start, most: 200) { $0 > 0x20 }
+    let word = bytes[start..<end]
+    guard !SecretNames.isSaying(SecretSearch.lowercase(word)) else { return false }
+    if bytes[start].isQuote { return true }
+    let endsLine = end == bytes.count || bytes[end] != 0x20
+    let before = max(0, key.start - 200)
+    if endsLine, (before..<start).contains(where: { has("redis", $0) }) { return true }
+    // `auth:8080` is an address.
+    guard bytes[start - 1] == 0x20 else { return false }
+    let startsLine = bytes[before..<key.start].last { $0 != 0x20 } ?? 0x0A == 0x0A
+    return startsLine && endsLine
+      || word.contains(where: \.isDigit) && word.contains(where: \.isLetter)
+  }
+
+  /// The name after the blank at `i` in SnakeYAML's `found undefined alias x`: an unquoted password that begins with `*`.
+  func undefinedAlias(_ i: Int) -> Range<Int>? {
+    guard i >= 21, bytes[i - 1] == UInt8(ascii: "s"), has("found undefined alias", i - 21) else {
+      return nil
+    }
+    let end = end(i + 1) { $0 > 0x20 && $0 != UInt8(ascii: "\"") }
+    return end > i + 1 ? i + 1..<end : nil
+  }
+
+  /// The password before the `@` at `i` in Go's `user:password@tcp(host)/db`; the previous secret ends at `last`.
+  func dataSourcePassword(_ i: Int, after last: Int) -> Range<Int>? {
+    guard has("@tcp(", i) || has("@tcp6(", i) || has("@unix(", i) || has("@(", i) else {
+      return nil
+    }
+    var start = i
+    while start > max(last, i - 200), bytes[start - 1] > 0x20, bytes[start - 1] != 0x22 {
+      start -= 1
+    }
+    guard let colon = bytes[start..<i].firstIndex(of: UInt8(ascii: ":")), colon + 1 < i else {
+      return nil
+    }
+    return colon + 1..<i
+  }
+}
