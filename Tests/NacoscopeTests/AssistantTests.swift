@@ -129,4 +129,21 @@ struct AssistantTests {
       #expect(others.first?.text.contains("a link") == true)
     }
   }
+
+  @Test("a client of revision 2026-07-28 needs no handshake")
+  func stateless() throws {
+    func request(_ method: String, revision: String = "2026-07-28") -> String {
+      let meta = #""_meta":{"io.modelcontextprotocol/protocolVersion":"\#(revision)"}"#
+      return
+        #"{"jsonrpc":"2.0","id":1,"method":"\#(method)","params":{"name":"explain","arguments":{"line":"x"},\#(meta)}}"#
+    }
+    let requests = ["server/discover", "tools/list", "tools/call"].map { request($0) }
+    let answers = try talk(
+      requests + [request("tools/list", revision: "2099-01-01")], in: Self.fixture.directory)
+    try #require(answers.count == 4)
+    #expect(answers[..<3].allSatisfy { $0["result"]?["resultType"]?.string == "complete" })
+    #expect(answers[0]["result"]?["supportedVersions"]?[0]?.string == "2026-07-28")
+    #expect(answers[1]["result"]?["cacheScope"]?.string == "private")
+    #expect(answers[3]["error"]?["code"]?.integer == -32022)
+  }
 }

@@ -5,14 +5,17 @@ import Synchronization
 
 /// `nacoscope mcp DIR…`: answers an assistant on stdin and stdout, about the logs in these directories and no others.
 ///
-/// Source: Model Context Protocol, revision 2025-11-25: "Lifecycle", "Transports" (stdio), "Tools"; JSON-RPC 2.0 for the errors.
+/// Source: Model Context Protocol, revision 2025-11-25: "Lifecycle", "Transports" (stdio), "Tools"; revision 2026-07-28:
+/// "Versioning"; JSON-RPC 2.0 for the errors.
 struct AssistantServer<Reader: Engine> {
   private var roots: [Path] = []
   private let surroundings: Surroundings
   private let engine: Reader
 
-  /// The newest first; what this server uses is the same in all.
-  private let revisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+  /// The revisions that begin with `initialize`, the newest first.
+  private let handshakeRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+  /// From 2026-07-28 on, each request names its revision instead.
+  private var revisions: [String] { ["2026-07-28"] + handshakeRevisions }
   /// Bytes of a request, and characters of the text of `trace` and `explain`.
   private let longestRequest = 1 << 20, longestText = 8_000
 
@@ -83,24 +86,53 @@ struct AssistantServer<Reader: Engine> {
     }
     guard let request else { return fail(-32700, "Parse error") }
     let given = request["params"] ?? .null
-    switch request["method"]?.string {
-    case nil: fail(-32600, "Invalid Request")
-    case "ping": json.object("result") { _ in }
-    case "initialize":
-      json.object("result", given["protocolVersion"]?.string ?? "") { json, asked in
-        json.member("protocolVersion", revisions.contains(asked) ? asked : revisions[0])
-        json.object("capabilities") { $0.object("tools") { _ in } }
-        json.object("serverInfo", Nacoscope.version) { json, version in
-          json.member("name", "nacoscope")
-          json.member("version", version)
+    let method = request["method"]?.string
+    let revision = given["_meta"]?["io.modelcontextprotocol/protocolVersion"]?.string
+    if let revision, !revisions.contains(revision) {
+      return json.object("error") { json in
+        json.member("code", -32022)
+        json.member("message", "Unsupported protocol version")
+        json.object("data") { json in
+          json.member("supported", revisions)
+          json.member("requested", revision)
         }
       }
-    case "tools/list": json.object("result", tools) { $0.objects("tools", $1, describe) }
+    }
+    func succeed(isCacheable: Bool = false, _ body: (inout JsonWriter) -> Void) {
+      json.object("result") { json in
+        body(&json)
+        // Clients of older revisions may reject keys that they do not know.
+        guard revision != nil || method == "server/discover" else { return }
+        json.member("resultType", "complete")
+        json.object("_meta") { $0.object("io.modelcontextprotocol/serverInfo", identify) }
+        guard isCacheable else { return }
+        // The list of tools names the directories of this run.
+        json.member("ttlMs", 0)
+        json.member("cacheScope", "private")
+      }
+    }
+    switch method {
+    case nil: fail(-32600, "Invalid Request")
+    case "ping": succeed { _ in }
+    case "initialize":
+      let agreed = handshakeRevisions.first { $0 == given["protocolVersion"]?.string }
+      succeed { json in
+        json.member("protocolVersion", agreed ?? handshakeRevisions[0])
+        json.object("capabilities") { $0.object("tools") { _ in } }
+        json.object("serverInfo", identify)
+      }
+    case "server/discover":
+      succeed(isCacheable: true) { json in
+        json.member("supportedVersions", revisions)
+        json.object("capabilities") { $0.object("tools") { _ in } }
+      }
+    case "tools/list": succeed(isCacheable: true) { $0.objects("tools", tools, describe) }
     case "tools/call":
       guard let tool = tools.first(where: { $0.name == given["name"]?.string }) else {
         return fail(-32602, "Unknown tool")
       }
-      json.object("result", call(tool, given["arguments"] ?? .null)) { json, result in
+      let result = call(tool, given["arguments"] ?? .null)
+      succeed { json in
         json.objects("content", result.texts) { json, text in
           json.member("type", "text")
           json.member("text", text)
@@ -109,6 +141,11 @@ struct AssistantServer<Reader: Engine> {
       }
     default: fail(-32601, "Method not found")
     }
+  }
+
+  private func identify(_ json: inout JsonWriter) {
+    json.member("name", "nacoscope")
+    json.member("version", Nacoscope.version)
   }
 
   private func describe(_ json: inout JsonWriter, _ tool: Tool) {
