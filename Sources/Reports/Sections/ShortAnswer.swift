@@ -81,13 +81,13 @@ struct ShortAnswer {
   init(_ sections: ReportSections) {
     let contents = AnswerContents(sections)
     header = contents.header()
-    scope =
-      sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause()
     let tasks = sections.tasks
     let toDo = contents.entries(tasks.filter(\.isCertain))
     let toCheck = contents.entries(tasks.filter { !$0.isCertain })
     verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    scope =
+      sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
+      + contents.commonCause() + contents.missingAccessLogs(verdict)
     parts = [
       Part(title: .leftToDo, entries: toDo), Part(title: .toCheck, entries: toCheck),
       Part(title: .happened, entries: contents.happened()),
@@ -166,6 +166,14 @@ struct AnswerContents {
       .compactMap { node, since in
         time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
       }
+  }
+
+  /// A caveat for an all-clear about servers without any access log: only that log shows a request that had no effect.
+  func missingAccessLogs(_ verdict: ShortAnswer.Verdict) -> [Phrase] {
+    guard [.well, .over].contains(verdict.state), !report.hasOnlyApplications else { return [] }
+    let logs = report.nodes.flatMap(\.logs)
+    let hasRequests = logs.contains { $0.log == LogKind.access.name && $0.records > 0 }
+    return hasRequests ? [] : [words(WordingScope.noAccessLog)]
   }
 
   /// Tasks as entries: alike ones are one.
