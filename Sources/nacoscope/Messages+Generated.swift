@@ -61,12 +61,16 @@ enum FetchWords {
   static var `notFollowed`: Bilingual { ("follow reads only local files; run it where the logs are", "follow 只能读取本地文件；请在日志所在的机器上运行") }
   static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { ("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }
   static var `noPods`: Bilingual { ("no pod matches", "没有匹配的 pod") }
+  static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }
+  static func `stoppedContainer`(reason: some CustomStringConvertible, logs: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { ("\(reason); run \"docker cp \(logs) - | nacoscope\" for its files, or \"docker logs \(name) 2>&1 | nacoscope\" for its console", "\(reason)；可用“docker cp \(logs) - | nacoscope”分析其日志文件，或用“docker logs \(name) 2>&1 | nacoscope”分析其控制台输出") }
+  static func `stoppedPod`(reason: some CustomStringConvertible, namespace: some CustomStringConvertible, pod: some CustomStringConvertible) -> Bilingual { ("\(reason); run \"kubectl logs --previous -n \(namespace) \(pod) | nacoscope\" for its console (without --previous if it has not restarted)", "\(reason)；可用“kubectl logs --previous -n \(namespace) \(pod) | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）") }
   static func `notStarted`(program: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("\(program) cannot be started (\(reason))", "无法启动 \(program)（\(reason)）") }
   static func `exited`(program: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("\(program) exited with \(status)", "\(program) 的退出状态为 \(status)") }
   static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
   static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { ("there is more than \(size); use --since to fetch less", "数据超过 \(size)；请用 --since 缩小范围") }
   static func `progress`(size: some CustomStringConvertible, done: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { ("\(size) fetched, \(done) of \(all) done", "已获取 \(size)，已完成 \(done)/\(all)") }
   static var `noArchive`: Bilingual { ("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
+  static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { ("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
   static var `nothingCollected`: Bilingual { ("no log was found, so no file was written", "没有找到日志，未写出文件") }
   static var `secrets`: Bilingual { ("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
 }

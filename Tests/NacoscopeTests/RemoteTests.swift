@@ -11,6 +11,7 @@ private struct Hosts {
   private static let common = #"""
     on() {
       host=$1; shift
+      [ -e "$HOSTS/$host.error" ] && { cat "$HOSTS/$host.error" >&2; exit 1; }
       [ -d "$HOSTS/$host" ] || { echo "connect to host $host: Connection refused" >&2; exit 255; }
       set -- "$1" "$2" "$3" "$4" "$HOSTS/$host${5#/home/nacos}" "$6"
       [ -e "$HOSTS/$host.slow" ] && echo 'Welcome, says a login script' && sleep 1
@@ -19,7 +20,13 @@ private struct Hosts {
     }
     """#
   private static let programs = [
-    "ssh": #"while [ $# -gt 2 ]; do shift; done; host=${1#*@}; eval "set -- $2"; on "$host" "$@""#,
+    "ssh": #"""
+    case "$*" in
+      *RemoteCommand=none*) [ -e "$HOSTS/tmux" ] || { echo 'Bad configuration option' >&2; exit 255; } ;;
+      *) [ -e "$HOSTS/tmux" ] && { echo 'Cannot execute command-line and remote command.' >&2; exit 255; } ;;
+    esac
+    while [ $# -gt 2 ]; do shift; done; host=${1#*@}; eval "set -- $2"; on "$host" "$@"
+    """#,
     "docker": #"shift; on "$@""#,
     "kubectl": #"""
     case "$*" in
@@ -185,6 +192,69 @@ struct RemoteTests {
       }
       #expect(try hosts.shell("tar tzf x.tgz | grep -c dump.bin || true") == "0\n")
       #expect(try hosts.shell("tar xzOf x.tgz manifest.json").contains("dump.bin"))
+    }
+  }
+
+  @Test("access logs in bin/logs are fetched, also from a host with a RemoteCommand")
+  func accessLogsInBin() throws {
+    try Hosts.with { hosts in
+      try hosts.shell(
+        "touch tmux; for n in node?; do mkdir -p $n/bin/logs; mv $(find $n -name 'access_log*') $n/bin/logs; done"
+      )
+      let (report, _) = try hosts.report([
+        "ssh://node1", "ssh://node2/home/nacos/logs", "docker://node3",
+      ])
+      #expect(report.all("findings", "id") == findings && report.all("troubles", "source") == [])
+    }
+  }
+
+  @Test("stored configurations and keys are neither fetched nor collected")
+  func privateFiles() throws {
+    try Hosts.with { hosts in
+      try hosts.shell(
+        """
+        mkdir -p home/.kube node1/data/config-data/logs node1/logs/lost+found
+        for f in home/.kube/config node1/data/config-data/logs/db.yml node1/logs/lost+found/12 node1/todo.txt
+        do echo 'confidential' >$f; done
+        echo 'a thread dump' >node1/logs/threads.txt; mv node1 home
+        """)
+      for source in ["ssh://home", "home/node1"] {
+        #expect(try hosts.run(["collect", source, "--force", "-o", "x.tgz"]).status == 0)
+        #expect(
+          try hosts.shell("tar xzOf x.tgz | grep -e confidential -e 'a thread dump'")
+            == "a thread dump\n")
+        let manifest = try JsonValue(reading: hosts.shell("tar xzOf x.tgz manifest.json"))
+        let names = manifest["leftOut"]?.elements.compactMap {
+          $0.string?.split(separator: "/").last
+        }
+        #expect(names == (source == "ssh://home" ? ["todo.txt"] : ["db.yml", "todo.txt"]))
+      }
+    }
+  }
+
+  @Test(
+    "the answer says how to read a container that does not run",
+    arguments: [
+      ("docker://node1", "Container 9c is restarting", "docker cp node1:/home/nacos/logs - |"),
+      ("k8s://prod/node1", "container not found", "kubectl logs --previous -n prod node1 |"),
+    ])
+  func stopped(_ address: String, _ error: String, _ command: String) throws {
+    try Hosts.with { hosts in
+      try hosts.shell("echo '\(error)' >node1.error")
+      let (report, status) = try hosts.report([address])
+      #expect(status == 2 && report.all("troubles", "says").joined().contains(command))
+    }
+  }
+
+  @Test("a pod without Nacos is skipped, unless it is named like the nodes")
+  func otherPods() throws {
+    try Hosts.with { hosts in
+      try hosts.shell("echo 'ls: /home/nacos: No such file or directory' >mysql.error")
+      let answer = try hosts.run(["k8s://prod/*"])
+      #expect(answer.status < 2 && answer.err.contains("skipped the pod mysql"))
+      #expect(try hosts.run(["k8s://prod/my*"]).status == 2)
+      try hosts.shell("cp mysql.error node2.error")
+      #expect(try hosts.report(["k8s://prod/*"]).json.all("unreadNodes", "node") == ["node2"])
     }
   }
 }

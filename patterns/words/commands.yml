@@ -89,12 +89,22 @@ FetchWords:
   notFollowed: {en: 'follow reads only local files; run it where the logs are', zh: 'follow 只能读取本地文件；请在日志所在的机器上运行'}
   noPlace: {en: 'no temporary file can be made ({reason}); set TMPDIR', zh: '无法创建临时文件（{reason}）；请设置 TMPDIR'}
   noPods: {en: 'no pod matches', zh: '没有匹配的 pod'}
+  otherPod: {en: 'skipped the pod {pod}, which does not seem to run Nacos ({reason})', zh: '已跳过 Pod {pod}：它运行的似乎不是 Nacos（{reason}）'}
+  stoppedContainer:
+    en: '{reason}; run "docker cp {logs} - | nacoscope" for its files, or "docker logs {name} 2>&1 | nacoscope" for its console'
+    zh: '{reason}；可用“docker cp {logs} - | nacoscope”分析其日志文件，或用“docker logs {name} 2>&1 | nacoscope”分析其控制台输出'
+  stoppedPod:
+    en: '{reason}; run "kubectl logs --previous -n {namespace} {pod} | nacoscope" for its console (without --previous if it has not restarted)'
+    zh: '{reason}；可用“kubectl logs --previous -n {namespace} {pod} | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）'
   notStarted: {en: '{program} cannot be started ({reason})', zh: '无法启动 {program}（{reason}）'}
   exited: {en: '{program} exited with {status}', zh: '{program} 的退出状态为 {status}'}
   silent: {en: '{program} sent nothing for {seconds} s', zh: '{program} 已有 {seconds} 秒没有传来数据'}
   tooLarge: {en: 'there is more than {size}; use --since to fetch less', zh: '数据超过 {size}；请用 --since 缩小范围'}
   progress: {en: '{size} fetched, {done} of {all} done', zh: '已获取 {size}，已完成 {done}/{all}'}
   noArchive: {en: 'collect needs one -o FILE whose name ends in .tar.gz', zh: 'collect 需要一个 -o FILE，文件名以 .tar.gz 结尾'}
+  collected:
+    en: 'files packed (logs and cluster.conf): {packed}; other files left out: {others}; manifest.json lists both'
+    zh: '已收入 {packed} 个文件（日志和 cluster.conf），另有 {others} 个文件未收入；详见 manifest.json'
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
   secrets: {en: 'the logs may contain passwords and tokens; add --redact to remove them', zh: '日志中可能含有密码和令牌；加上 --redact 可将其去除'}
 

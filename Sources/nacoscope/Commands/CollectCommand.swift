@@ -25,6 +25,7 @@ enum CollectCommand {
         }
       }
       if options.talk != .quiet { surroundings.announce(file, isLinked: options.colours) }
+      say(FetchWords.collected(packed: logs.members.count, others: logs.leftOut.count))
       if !redacts { say(FetchWords.secrets) }
       return isWhole && logs.troubles.isEmpty ? .finished : .incomplete
     } catch {

@@ -20,7 +20,8 @@ struct Fetching {
   ) throws(UsageError) -> [Options.Source] {
     let fetching = Fetching(options: options, surroundings: surroundings)
     var sources = options.sources.filter { !RemoteSource.isAddress($0.location) }
-    var wanted: [(remote: RemoteSource, source: Options.Source)] = []
+    var groups: [(source: Options.Source, members: Range<Int>)] = []
+    var remotes: [RemoteSource] = []
     for var source in options.sources where RemoteSource.isAddress(source.location) {
       guard let remote = RemoteSource(source.location) else {
         throw UsageError(FetchWords.noAddress(address: source.location))
@@ -28,26 +29,64 @@ struct Fetching {
       let (all, failure) = try fetching.meant(by: remote)
       source.failure = failure
       if all.isEmpty { sources.append(source) }
-      for one in all {
-        source.location = one.address
-        if all.count > 1 { source.node = nil }
-        wanted.append((one, source))
+      groups.append((source, remotes.count..<remotes.count + all.count))
+      remotes += all
+    }
+    let results = Array(zip(remotes, try fetching.fetch(remotes)))
+    for (given, members) in groups {
+      let nodes = fetching.withoutOtherPods(Array(results[members]))
+      var source = given
+      for (remote, job) in nodes {
+        source.location = remote.address
+        source.node = (nodes.count == 1 ? given.node : nil) ?? remote.node(among: remotes)
+        source.copy = fetching.archive(in: job.file)
+        source.failure = fetching.failure(of: job, at: remote)
+        sources.append(source)
         source.typed = ""
       }
     }
-    let (remotes, minutes) = (wanted.map(\.remote), fetching.minutes)
-    let results = try fetching.run(remotes.map { $0.command(minutes: minutes, mayAsk: false) })
-    for ((remote, given), first) in zip(wanted, results) {
-      var (source, result) = (given, first)
-      // Questions of several logins at once would get mixed up, so each is asked by itself.
-      if surroundings.errIsTerminal, remote.isSSH, result.needsLogin {
-        result = try fetching.run([remote.command(minutes: minutes, mayAsk: true)], asks: true)[0]
-      }
-      source.node = source.node ?? remote.node(among: remotes)
-      (source.copy, source.failure) = (fetching.archive(in: result.file), result.failure)
-      sources.append(source)
-    }
     return sources
+  }
+
+  /// Runs the command of each source, and again where `ssh` needs another option or a login.
+  private func fetch(_ given: [RemoteSource]) throws(UsageError) -> [Job] {
+    var remotes = given
+    var jobs = try run(remotes.map { $0.command(minutes: minutes, mayAsk: false) })
+    let refused = jobs.indices.filter { jobs[$0].hasRemoteCommand }
+    for i in refused { remotes[i].overridesRemoteCommand = true }
+    let retried = try run(refused.map { remotes[$0].command(minutes: minutes, mayAsk: false) })
+    for (i, job) in zip(refused, retried) { jobs[i] = job }
+    // Questions of several logins at once would get mixed up, so each is asked by itself.
+    for i in jobs.indices where surroundings.errIsTerminal && remotes[i].isSSH && jobs[i].needsLogin
+    {
+      jobs[i] = try run([remotes[i].command(minutes: minutes, mayAsk: true)], asks: true)[0]
+    }
+    return jobs
+  }
+
+  /// Drops the pods of one address that run something else, such as the operator or MySQL.
+  ///
+  /// A pod whose name differs only by its number from one with logs is a node in any case.
+  private func withoutOtherPods(_ pods: [(RemoteSource, Job)]) -> [(RemoteSource, Job)] {
+    func stem(_ pod: RemoteSource) -> String { pod.name.filter { !$0.isNumber } }
+    let servers = Set(pods.filter { !$0.1.lacksInstallation }.map { stem($0.0) })
+    return pods.filter { pod, job in
+      if servers.isEmpty || servers.contains(stem(pod)) { return true }
+      if options.talk != .quiet {
+        surroundings.remark(FetchWords.otherPod(pod: pod.name, reason: job.failure ?? ""))
+      }
+      return false
+    }
+  }
+
+  /// Why a job failed; for a container that does not run, also how to get its logs.
+  private func failure(of job: Job, at remote: RemoteSource) -> String? {
+    guard let reason = job.failure, job.isStopped, !remote.isSSH else { return job.failure }
+    let logs = Escaping.shell("\(remote.name):\(remote.logDirectory)")
+    return say(
+      remote.isDocker
+        ? FetchWords.stoppedContainer(reason: reason, logs: logs, name: remote.name)
+        : FetchWords.stoppedPod(reason: reason, namespace: remote.scope, pod: remote.name))
   }
 
   /// How far back files travel: as far as `--since` can mean, else six hours.
@@ -89,9 +128,24 @@ struct Fetching {
     var failure: String?
 
     /// Whether `ssh` would have asked something: a password, or whether to trust the host.
-    var needsLogin: Bool {
-      last.size == 0
-        && ["Permission denied (", "Host key"].contains { failure?.contains($0) == true }
+    var needsLogin: Bool { last.size == 0 && failed(with: "Permission denied (", "Host key") }
+    var hasRemoteCommand: Bool { failed(with: "command-line and remote command") }
+
+    /// Whether the container exists, but `exec` cannot enter it.
+    var isStopped: Bool {
+      failed(
+        with: "not running", "is restarting", "is paused", "container not found", "completed pod",
+        "CONTAINER_EXITED", "not created or running", "on running containers", "in a stopped")
+    }
+
+    /// Whether the container has no shell, or lacks the directory.
+    var lacksInstallation: Bool {
+      failed(with: "not found in $PATH") || failed(with: "ls: ") && failed(with: "No such file")
+    }
+
+    /// These programs use one exit status for all errors, so only their messages distinguish them.
+    private func failed(with messages: String...) -> Bool {
+      messages.contains { failure?.contains($0) == true }
     }
   }
 
@@ -139,7 +193,10 @@ struct Fetching {
     if case let size = job.file.size, size > job.last.size { job.last = (now, size) }
     if let status {
       let plain = status == 0 ? nil : say(FetchWords.exited(program: program, status: Int(status)))
-      end(Fetching.complaint(in: child.answer, hasFailed: status != 0) ?? plain)
+      // Docker reports on standard output that it cannot start the shell.
+      let isNotStarted = [126, 127].contains(status) && job.last.size < 1_024
+      let output = isNotStarted ? SmallFile.bytes(of: job.file.path) ?? [] : []
+      end(Fetching.complaint(in: child.answer + output, hasFailed: status != 0) ?? plain)
     } else if now - job.last.at > patience {
       end(say(FetchWords.silent(program: program, seconds: patience / 1_000)))
     } else if job.last.size > surroundings.keeping.most {

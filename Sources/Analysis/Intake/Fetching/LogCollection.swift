@@ -7,7 +7,7 @@ import CArchive
 package final class LogCollection {
   /// Name, length and SHA-256 of each log in it.
   package private(set) var members: [(name: String, bytes: Int64, sha256: String)] = []
-  /// Files that are no text, so that nobody can say what is in them.
+  /// Files that are not logs, or not text: the archive is meant to be sent to other people.
   package private(set) var leftOut: [String] = []
   package private(set) var troubles: [Trouble]
   private let packed: KeptFile
@@ -16,10 +16,8 @@ package final class LogCollection {
   private let now: Int
 
   private static let manifest = "manifest.json"
-  /// A longer line is redacted in pieces.
-  private static let longestLine = 4 << 20
 
-  /// Packs all files as text, with or without their secrets; `now` is in seconds since the epoch.
+  /// Packs the logs as text, with or without their secrets; `now` is in seconds since the epoch.
   /// - Complexity: O(bytes)
   package init(
     _ found: Discovery, redacts: Bool, place: KeptInput.Place, now: Int64
@@ -32,15 +30,17 @@ package final class LogCollection {
     try check(unsafe archive_write_open_fd(archive, packed.number))
     var taken: Set<Path> = []
     let logs = found.nodes.flatMap { node in node.streams.flatMap(\.files).map { (node.name, $0) } }
+    let read = Set(logs.map(\.1.path))
     for (node, file) in logs + found.skipped.map({ ($0.node, $0.file) })
     where taken.insert(file.path).inserted {
       let parts = file.shown.split(separator: "/")
       var name = ([node[...]] + parts.dropFirst(parts.count > 1 ? 1 : 0).drop { $0 == node })
         .joined(separator: "/")
       if name.hasSuffix(".gz") { name.removeLast(3) }
-      switch file.peek.content {
-      case .server, .client, .text, .undecided, .empty: try add(file.path, as: name, redacts)
-      default: leftOut.append(name)
+      if LogCollection.isLog(file, isRead: read.contains(file.path)) {
+        try add(file.path, as: name, redacts)
+      } else {
+        leftOut.append(Mender.tidy(name) ?? name)
       }
     }
     for node in found.nodes where !members.isEmpty {
@@ -60,22 +60,31 @@ package final class LogCollection {
     return packed
   }
 
+  /// Whether a file is a log by its content, its directory or its name; `isRead` says that an analysis would read it.
+  private static func isLog(_ file: DiscoveredFile, isRead: Bool) -> Bool {
+    let directories = file.shown.split(separator: "/").dropLast()
+    // A stored configuration can have any name, group and content.
+    let stores: Set<Substring> = ["config-data", "tenant-config-data"]
+    guard stores.isDisjoint(with: file.path.text.split(separator: "/")) else { return false }
+    switch file.peek.content {
+    case .server, .client: return true
+    case .text, .undecided, .empty:
+      if isRead || directories.last == "logs" { return true }
+      return file.isNamedLog
+        && (directories.contains("logs") || LogKindVote.kind(named: file.shown) != .unknown)
+    default: return false
+    }
+  }
+
   private func add(_ path: Path, as wanted: String, _ redacts: Bool) throws(SystemError) {
     var name = Mender.tidy(wanted) ?? "log"
     while members.contains(where: { $0.name == name }) { name += ".1" }
     let (text, reader) = (try KeptFile(in: place.directories), FileReader(try Descriptor(path)))
-    var (hash, rest, outcome) = (SHA256(), [UInt8](), FileReader.Outcome.more)
+    var (hash, redactor, outcome) = (SHA256(), LogRedactor(), FileReader.Outcome.more)
     while outcome == .more {
       var bytes: [UInt8]
       (bytes, outcome) = reader.readUnpeeled(256 * 1024)
-      if redacts {
-        rest += bytes
-        let isWhole = outcome != .more || rest.count > LogCollection.longestLine
-        let end = isWhole ? rest.count : rest.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
-        let lines = rest[..<end].split(separator: 0x0A, omittingEmptySubsequences: false)
-        bytes = Array(lines.map { Redaction.apply(Array($0)) }.joined(separator: [0x0A]))
-        rest.removeFirst(end)
-      }
+      if redacts { bytes = redactor.redact(bytes, isLast: outcome != .more) }
       hash.update(bytes.span)
       try text.write(bytes)
     }

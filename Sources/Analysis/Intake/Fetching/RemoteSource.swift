@@ -7,10 +7,12 @@ package struct RemoteSource: Sendable {
   /// The address; of one among several pods as if that had been typed.
   package let address: String
   /// The user of a host, or the namespace of a pod; may be empty.
-  private let scope: String
+  package let scope: String
   /// The host, pod or container; it begins with no dash, so no program takes it for an option.
   package let name: String
   private let port, path: String
+  /// Whether to override a `RemoteCommand` in the configuration of `ssh`; OpenSSH before 7.6 rejects that option.
+  package var overridesRemoteCommand = false
 
   /// The groups are scope, name, port and path.
   private static let form = LineExpression(
@@ -29,11 +31,17 @@ package struct RemoteSource: Sendable {
     guard let groups = RemoteSource.form.match(bytes[...]) else { return nil }
     let parts = groups.map { String(decoding: bytes[$0 ?? 0..<0], as: UTF8.self) }
     (self.address, scope, name, port) = (address, parts[1], parts[2], parts[3])
-    // Where the official image has them.
-    path = parts[4].count > 1 ? parts[4] : "/home/nacos"
+    path = parts[4].count > 1 ? parts[4] : RemoteSource.home
   }
 
   package var isSSH: Bool { address.hasPrefix("ssh") }
+  package var isDocker: Bool { address.hasPrefix("docker") }
+
+  /// The directory of the logs, as far as the address shows it.
+  package var logDirectory: String { path == RemoteSource.home ? path + "/logs" : path }
+
+  /// The installation in the official image.
+  private static let home = "/home/nacos"
 
   /// The command that lists the pods which it may mean; nil where it means one.
   package var listing: [String]? {
@@ -51,22 +59,29 @@ package struct RemoteSource: Sendable {
 
   /// Packs the logs in `$1` that were written in the last `$2` minutes, and `cluster.conf` beside them; it writes nothing.
   ///
+  /// Tomcat writes access logs below the directory in which Nacos was started, which is often `bin`. `data` holds the stored
+  /// configurations, hidden directories hold keys, and only root can read `lost+found`.
+  ///
   /// It needs no more than BusyBox has. A name with a line end could pass for an option of `tar`. GNU tar exits with 1 where a file
   /// grew while it was read.
   private static let script =
     #"export TAR_OPTIONS=--no-unquote; p=$1; case $p in /~/*) p=$HOME${p#/?};; esac; "#
     + #"[ -d "$p/logs" ] && p=$p/logs; ls -d "$p" >/dev/null && cd "$(dirname "$p")" || exit 2; "#
-    + #"set -f; IFS=$(printf "\n\t"); set -- $(find -L "./$(basename "$p")" -type f -mmin "-$2" "#
-    + #"! -name "*.hprof" ! -name "*.properties" ! -path "*[[:cntrl:]]*"); [ $# = 0 ] && exit; "#
+    + #"set -f; IFS=$(printf "\n\t"); d=./$(basename "$p"); m=$2; n=0; [ -d "$d" ] && n=1; "#
+    + #"list() { find -L "$1" -mindepth $n "(" -name ".*" -o -name data -o -name lost+found ")" "#
+    + #"-prune -o -type f -name "$2" -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
+    + #"! -path "*[[:cntrl:]]*" -print; }; set -- $(list "$d" "*"; "#
+    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && list ./bin/logs "access_log*"); [ $# = 0 ] && exit; "#
     + #"tar -czhf - "$@" $(ls conf/cluster.conf 2>/dev/null); s=$?; "#
     + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
 
   /// The command that writes the logs of the last minutes to standard output; only with `mayAsk` does `ssh` ask for a password.
   package func command(minutes: Int64, mayAsk: Bool) -> [String] {
     let words = ["sh", "-c", RemoteSource.script, "sh", path, "\(minutes)"]
-    if address.hasPrefix("docker") { return ["docker", "exec", name] + words }
+    if isDocker { return ["docker", "exec", name] + words }
     guard isSSH else { return ["kubectl", "exec", "-n", scope, name, "--"] + words }
     var options = ["-T"] + (mayAsk ? [] : ["-o", "BatchMode=yes"])
+    if overridesRemoteCommand { options += ["-o", "RemoteCommand=none"] }
     if !port.isEmpty { options += ["-p", port] }
     // The shell of the other side reads these words.
     let line = words.map { "'\($0.replacing("'", with: #"'\''"#))'" }.joined(separator: " ")
