@@ -18,6 +18,8 @@ enum TroubleWords {
   static func `tooManyMembers`(most: some CustomStringConvertible) -> Bilingual { ("has more than \(most) files; the others were skipped: pack only the logs", "其中文件超过 \(most) 个，其余未读取：请只打包日志") }
   static func `tooDeep`(most: some CustomStringConvertible) -> Bilingual { ("nested archives are read only \(most) levels deep; unpack it and give the directory", "嵌套归档最多读取 \(most) 层；请先解包，再指定其目录") }
   static var `archiveExpandsTooFar`: Bilingual { ("expands far more than logs do; reading stopped: unpack it and give the directory", "解压后远超日志应有的大小，已停止读取；请先解包，再指定其目录") }
+  static func `unnamedMembers`(count: some CustomStringConvertible) -> Bilingual { ("files without a readable name were skipped (\(count)); unpack it first and give the directory", "已跳过 \(count) 个无法读取名称的文件；请先解包，再指定其目录") }
+  static func `unsupportedMethod`(count: some CustomStringConvertible) -> Bilingual { ("files with an unsupported compression method, such as Deflate64, were skipped (\(count)); unpack it first and give the directory", "已跳过 \(count) 个压缩方式不受支持（如 Deflate64）的文件；请先解包，再指定其目录") }
   static func `otherArchive`(format: some CustomStringConvertible) -> Bilingual { ("a \(format) archive is not supported; unpack it and give the directory", "不支持 \(format) 归档；请先解包，再指定其目录") }
   static func `otherCompression`(format: some CustomStringConvertible) -> Bilingual { ("\(format) is not supported; unpack it or pack it with gzip", "不支持 \(format) 格式；请先解压，或改用 gzip 压缩") }
   static func `notFollowed`(name: some CustomStringConvertible) -> Bilingual { ("saved as \(name), which is read only once it is complete: analyse it", "格式为 \(name)，无法跟踪读取：请用 analyze 分析") }

@@ -218,7 +218,11 @@ struct SortedNode {
 
   /// What a file's name says beside the log's own: `n1` of `n1-naming-server.log`; empty where it says no more.
   private static func label(of log: SortedLog) -> String {
-    let name = log.stream.name
+    let (name, number) = log.stream.nameAndNumber
+    return String((label(of: log, named: name) + number).drop { $0 == " " })
+  }
+
+  private static func label(of log: SortedLog, named name: String) -> String {
     let known = LogKindVote.kind(named: name + ".log")
     // These are of many files, of which each has its own name.
     if [.config, .sideModules, .startOut].contains(known) || name == "stdin" { return "" }

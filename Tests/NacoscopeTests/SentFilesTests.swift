@@ -9,7 +9,7 @@ struct SentFilesTests {
     "2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect\n"
 
   /// A zip archive of one member that is not compressed.
-  private static func zip(_ name: [UInt8], isLocked: Bool = false) -> Data {
+  private static func zip(_ name: [UInt8], flags: Int = 0, method: Int = 0) -> Data {
     func number(_ value: Int, _ count: Int) -> [UInt8] {
       (0..<count).map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
     }
@@ -18,7 +18,7 @@ struct SentFilesTests {
       (0..<8).reduce(sum ^ UInt32(byte)) { sum, _ in sum >> 1 ^ (sum & 1 == 1 ? 0xEDB8_8320 : 0) }
     }
     let sizes = [(Int(sum), 4), (text.count, 4), (text.count, 4), (name.count, 2), (0, 2)]
-    let common = ([(10, 2), (isLocked ? 1 : 0, 2), (0, 6)] + sizes).flatMap(number)
+    let common = ([(10, 2), (flags, 2), (method, 2), (0, 4)] + sizes).flatMap(number)
     let member = number(0x0403_4B50, 4) + common + name + text
     let entry = number(0x0201_4B50, 4) + number(10, 2) + common + number(0, 14) + name
     let end = [
@@ -40,7 +40,9 @@ struct SentFilesTests {
     arguments: [
       (Data([0x89] + "PNG\r\n".utf8), "a PNG file"), (Data("%PDF-1.4\n".utf8), "a PDF file"),
       (zip(Array("[Content_Types].xml".utf8)), "a Word or Excel file"),
-      (zip(Array("n1/nacos.log".utf8), isLocked: true), "a password"),
+      (zip(Array("n1/nacos.log".utf8), flags: 1), "a password"),
+      (zip(Array("n1/nacos.log".utf8), method: 9), "Deflate64"),
+      (zip([]), "without a readable name"),
     ])
   func named(_ data: Data, _ cause: String) throws {
     #expect(try report(data).troubles.map { $0.says.en.contains(cause) } == [true])
@@ -50,6 +52,53 @@ struct SentFilesTests {
   func chinese() throws {
     let name = [0xBD, 0xDA, 0xB5, 0xE3] + Array("1/naming-server.log".utf8)
     #expect(try report(Self.zip(name)).nodes.map(\.id) == ["节点1"])
+  }
+
+  @Test("names that an archive marks as UTF-8", arguments: ["生产-2", "zürich"])
+  func unicode(_ node: String) throws {
+    let archive = Self.zip(Array("\(node)/naming-server.log".utf8), flags: 1 << 11)
+    #expect(try report(archive).nodes.map(\.id) == [node])
+  }
+
+  @Test(
+    "a link to the console of a container is skipped, one to another device is reported",
+    arguments: [("/dev/stdout", 0), ("/proc/1/fd/2", 0), ("/dev/zero", 1)])
+  func consoleLink(_ target: String, _ troubles: Int) throws {
+    try SavedLogs.with { saved in
+      try saved.write(Self.line, to: "naming-server.log")
+      try FileManager.default.createSymbolicLink(
+        atPath: saved.folder.path + "/start.out", withDestinationPath: target)
+      #expect(saved.report.troubles.count == troubles)
+    }
+  }
+
+  @Test("numbered downloads are nodes by their number", arguments: ["#.log", ".log.2026-11-23#.0"])
+  func downloads(_ ending: String) throws {
+    try SavedLogs.with { saved in
+      for number in 1...2 {
+        let ending = ending.replacing("#", with: "(\(number))")
+        let start =
+          "2026-11-23 07:30:48,931 INFO Tomcat initialized with port(s): 884\(number) (http)\n"
+        try saved.write(start, to: "nacos" + ending)
+        try saved.write(
+          Self.line.replacing("8080", with: "\(number)"), to: "naming-server" + ending)
+      }
+      #expect(saved.report.nodes.map { "\($0.id) \($0.logs.count)" } == ["(1) 2", "(2) 2"])
+    }
+  }
+
+  @Test("an all-clear says when no access log was read")
+  func noAccessLog() throws {
+    try SavedLogs.with { saved in
+      let lines = (8000..<8060).map { Self.line.replacing("8080", with: "\($0)") }
+      try saved.write(lines.joined(), to: "naming-server.log")
+      #expect(ShortText.render(saved.report).contains("No access log was read"))
+      let request =
+        #"10.0.0.9 - - [23/Nov/2026:07:30:48 +0800] "GET /nacos/v1/ns/instance/list?serviceName=a HTTP/1.1" 200 9 1 curl -"#
+      try saved.write(request + "\n", to: "access_log.2026-11-23.log")
+      let answer = ShortText.render(saved.report)
+      #expect(answer.hasPrefix("✓") && !answer.contains("access log"))
+    }
   }
 
   @Test("more directories than a cluster has nodes")

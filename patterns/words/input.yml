@@ -32,6 +32,12 @@ TroubleWords:
   archiveExpandsTooFar:
     en: 'expands far more than logs do; reading stopped: unpack it and give the directory'
     zh: '解压后远超日志应有的大小，已停止读取；请先解包，再指定其目录'
+  unnamedMembers:
+    en: 'files without a readable name were skipped ({count}); unpack it first and give the directory'
+    zh: '已跳过 {count} 个无法读取名称的文件；请先解包，再指定其目录'
+  unsupportedMethod:
+    en: 'files with an unsupported compression method, such as Deflate64, were skipped ({count}); unpack it first and give the directory'
+    zh: '已跳过 {count} 个压缩方式不受支持（如 Deflate64）的文件；请先解包，再指定其目录'
   otherArchive: {en: 'a {format} archive is not supported; unpack it and give the directory', zh: '不支持 {format} 归档；请先解包，再指定其目录'}
   otherCompression: {en: '{format} is not supported; unpack it or pack it with gzip', zh: '不支持 {format} 格式；请先解压，或改用 gzip 压缩'}
   notFollowed: {en: 'saved as {name}, which is read only once it is complete: analyse it', zh: '格式为 {name}，无法跟踪读取：请用 analyze 分析'}

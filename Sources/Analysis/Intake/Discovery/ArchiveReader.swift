@@ -14,10 +14,16 @@ final class ArchiveReader {
     case end
     case corrupt
     case encrypted
+    /// A regular file whose name is empty or cannot be read.
+    case unnamed
+    /// A regular file that is compressed with a method that libarchive lacks, such as Deflate64.
+    case unsupportedMethod
   }
 
   private let archive: OpaquePointer
   private let descriptor: Descriptor
+  /// The first bytes of the member, if `next` has read them to test its method.
+  private var firstBytes: [UInt8]?
 
   private static let readSize = 256 * 1024
 
@@ -43,6 +49,7 @@ final class ArchiveReader {
   deinit { unsafe archive_read_free(archive) }
 
   func next() -> Step {
+    firstBytes = nil
     var entry: OpaquePointer?
     let code = unsafe archive_read_next_header(archive, &entry)
     if code == ARCHIVE_EOF { return .end }
@@ -51,16 +58,26 @@ final class ArchiveReader {
     }
     guard unsafe carchive_is_file(entry) != 0 else { return .other }
     guard unsafe archive_entry_is_encrypted(entry) == 0 else { return .encrypted }
-    // A name in another encoding than the system's has bytes only; one that has neither is none.
-    let name = unsafe archive_entry_pathname(entry) ?? archive_entry_pathname_utf8(entry)
-    guard let name = unsafe name else { return .file("") }
-    let bytes = unsafe UnsafeRawBufferPointer(start: name, count: strlen(name))
+    let isZip = unsafe archive_format(archive) == ARCHIVE_FORMAT_ZIP
+    let offset = unsafe archive_filter_bytes(archive, 0)
+    let header = isZip ? ZipHeader(endingAt: offset, in: descriptor) : nil
+    var name = header?.name ?? []
+    if let text = unsafe archive_entry_pathname(entry) ?? archive_entry_pathname_utf8(entry) {
+      name = unsafe Array(UnsafeRawBufferPointer(start: text, count: strlen(text)))
+    }
+    guard !name.isEmpty else { return .unnamed }
+    guard name.last != UInt8(ascii: "/") else { return .other }
+    if header?.hasCommonMethod == false {
+      firstBytes = read()
+      if firstBytes == nil { return .unsupportedMethod }
+    }
     // Windows writes Chinese names in GBK.
-    return .file(String(decoding: ChineseText.asUTF8(unsafe Array(bytes)[...]), as: UTF8.self))
+    return .file(String(decoding: ChineseText.asUTF8(name[...]), as: UTF8.self))
   }
 
   /// The next bytes of the member, at most 256 KiB, none at its end; nil when they are damaged.
   func read() -> [UInt8]? {
+    if let bytes = firstBytes.take() { return bytes }
     var bytes = [UInt8](repeating: 0, count: ArchiveReader.readSize)
     let count = unsafe bytes.withUnsafeMutableBytes {
       unsafe archive_read_data(archive, $0.baseAddress, $0.count)
@@ -125,9 +142,18 @@ extension Mender {
       return []
     }
     var found: [DirectoryWalk.Entry] = []
+    var (unnamed, unsupported) = (0, 0)
     while true {
       switch reader.next() {
-      case .end: return found
+      case .end:
+        if unnamed > 0 { troubles.append(Trouble(root.text, .unnamedMembers(unnamed))) }
+        guard unsupported > 0 else { return found }
+        troubles.append(Trouble(root.text, .unsupportedMethod(members: unsupported)))
+        // Empty files are stored without compression. Alone, they would look like nodes that logged nothing.
+        found.removeAll { $0.status.size == 0 }
+        return found.contains { DiscoveredFile.isNamedLog($0.path) } ? found : []
+      case .unnamed: unnamed += 1
+      case .unsupportedMethod: unsupported += 1
       case .other: continue
       case .corrupt:
         troubles.append(Trouble(root.text, .corruptArchive(members: found.count)))

@@ -68,6 +68,14 @@ struct DirectoryWalk: Sendable {
     return identities
   }
 
+  private static let console = LineExpression(
+    known: #"(?:/dev/std(?:out|err)|/(?:dev|proc/(?:self|1))/fd/[12])\z"#)
+
+  /// Whether a link sends a log to the console of a container, as `start.out` does in the official image.
+  private static func leadsToConsole(_ link: Path) -> Bool {
+    System.target(ofLink: link).flatMap { console.match($0.bytes[...]) } != nil
+  }
+
   private mutating func list(_ directory: Path, above: Set<FileIdentity>, depth: Int) {
     do throws(SystemError) {
       let before = try System.status(of: directory)
@@ -80,10 +88,11 @@ struct DirectoryWalk: Sendable {
       let names = try System.names(in: directory)
       directories.append(directory)
       var links: [Path] = []
-      for name in names where !name.isHidden {
+      for name in names where !name.isHidden && name != Path("lost+found") {
         let path = directory.appending(name)
         // What is gone between listing and looking was not there.
         guard let status = try? System.status(of: path, followLinks: false) else { continue }
+        if status.kind == .link, DirectoryWalk.leadsToConsole(path) { continue }
         if status.kind == .link, followsLinks {
           links.append(path)
         } else {

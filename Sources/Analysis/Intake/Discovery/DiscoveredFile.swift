@@ -109,6 +109,12 @@ package struct DiscoveredStream: Sendable {
     self.isClientLog = isClientLog
   }
 
+  /// Its name apart from the number that a browser adds to a second download: `nacos` and ` (1)`.
+  package var nameAndNumber: (name: String, number: String) {
+    let (rest, number) = LogName.splitNumber(Array(name.utf8))
+    return (String(decoding: rest, as: UTF8.self), number)
+  }
+
   /// Whether it is what one of several wrote into its files.
   package var isParted: Bool { files.contains(where: \.reading.isParted) }
 

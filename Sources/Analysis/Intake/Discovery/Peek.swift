@@ -225,7 +225,15 @@ struct LogName: Hashable, Sendable {
   private static let dated = LineExpression(known: #"(?s)(?|(.+?)[._-]\#(day)|(.+)\.\d+$)"#)
 
   /// What browsers and Windows add to the name of a second file: it is of another node, or a copy.
-  private static let counted = LineExpression(known: #"(?s).*?( ?\(\d+\))$"#)
+  private static let counted = LineExpression(known: #"(?s).+?( ?\(\d+\))(?=\.|$)"#)
+
+  /// Splits `nacos (1).log` into `nacos.log` and ` (1)`; the number is empty where there is none.
+  static func splitNumber(_ name: [UInt8]) -> (name: [UInt8], number: String) {
+    guard let range = counted.match(name[...])?[1] else { return (name, "") }
+    var rest = name
+    rest.removeSubrange(range)
+    return (rest, String(decoding: name[range], as: UTF8.self))
+  }
 
   private static let date = LineExpression(known: #"(?s)(?:.*?[._-])??\#(day)"#)
 
@@ -242,17 +250,15 @@ struct LogName: Hashable, Sendable {
 
   /// What the last component of a path says.
   init(_ path: Path) {
-    let bytes = path.lastComponent.bytes[...]
+    let (name, number) = LogName.splitNumber(path.lastComponent.bytes)
+    let bytes = name[...]
     let parts = LogName.parts.match(bytes) ?? [nil, nil, nil, nil]
     let stem = parts[1].map { bytes[$0] } ?? bytes
     isAged = parts[2] != nil
     hasSuffix = isAged || parts[3]?.isEmpty == false
     let cut = LogName.dated.match(stem)?[1]
     isPlain = cut == nil && !hasSuffix
-    set = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self)
-    if cut != nil, let count = LogName.counted.match(stem)?[1] {
-      set += String(decoding: bytes[count], as: UTF8.self)
-    }
+    set = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number
   }
 
   /// Whether `a` stands before `b` when runs of digits count by their value.

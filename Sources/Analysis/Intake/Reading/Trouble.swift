@@ -21,6 +21,8 @@ package struct Trouble: Error, Hashable, Sendable {
     case expandsTooFar(offset: Int64)
     /// An archive or a compressed file, of which so many members were read.
     case corruptArchive(members: Int)
+    case unnamedMembers(Int)
+    case unsupportedMethod(members: Int)
     case tooManyMembers(most: Int)
     case tooDeep(most: Int)
     case archiveExpandsTooFar
@@ -96,6 +98,8 @@ package struct Trouble: Error, Hashable, Sendable {
     case .corruptGzip(let offset): TroubleWords.corruptGzip(offset: offset)
     case .expandsTooFar(let offset): TroubleWords.expandsTooFar(offset: offset)
     case .corruptArchive(let members): TroubleWords.corruptArchive(members: members)
+    case .unnamedMembers(let count): TroubleWords.unnamedMembers(count: count)
+    case .unsupportedMethod(let count): TroubleWords.unsupportedMethod(count: count)
     case .tooManyMembers(let most): TroubleWords.tooManyMembers(most: most)
     case .tooDeep(let most): TroubleWords.tooDeep(most: most)
     case .archiveExpandsTooFar: TroubleWords.archiveExpandsTooFar

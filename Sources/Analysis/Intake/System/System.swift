@@ -137,6 +137,14 @@ package enum System {
     return unsafe Path(Array(UnsafeRawBufferPointer(start: raw, count: length)))
   }
 
+  /// The target of a symbolic link, as it is written in the link.
+  static func target(ofLink path: Path) -> Path? {
+    let capacity = Int(PATH_MAX)
+    var buffer = [CChar](repeating: 0, count: capacity)
+    let count = unsafe withCString(path) { unsafe readlink($0, &buffer, capacity) }
+    return count > 0 ? Path(buffer.prefix(count).map { UInt8(bitPattern: $0) }) : nil
+  }
+
   /// The words of the C library for an errno.
   package static func message(_ number: Int32) -> String {
     guard let text = unsafe strerror(number) else { return "error \(number)" }
