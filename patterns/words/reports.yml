@@ -260,7 +260,7 @@ WordingScope:
   rejectedInput: {en: 'No result: some logs cannot be analysed in this form.', zh: '无法得出结论：部分日志无法以当前形式分析。'}
   nothingInRest: {en: 'Nothing went wrong in the logs that could be read.', zh: '就已读取的日志而言，未发现异常。'}
   noAccessLog:
-    en: 'No access log was read, so a failed offline request may not show. Look in logs and bin/logs.'
+    en: 'No access log was read, so a lost offline request may not show. Look in logs and bin/logs.'
     zh: '未读取到访问日志，可能看不出未生效的下线请求。请在 logs 和 bin/logs 下查找。'
   onlyRequests:
     en: 'No problem was found, but only access logs were read. They do not say what failed inside a node: add nacos.log and the naming and config logs.'
