@@ -22,7 +22,7 @@ package struct Fleet: Sendable {
     /// A rule, or the kind of a disturbance or of an open end.
     package var kind: String
     package var severity: Report.Severity
-    /// Whether it has to be done now: what depends on what was meant, and what is so on every cluster of a version, can wait.
+    /// True if the cluster's own answer lists it as left to do, false if as to check.
     package var isUrgent: Bool
     /// In ms since the epoch.
     package var since: Int64?
@@ -144,7 +144,7 @@ extension Report {
     }.map { alike in
       let (task, one) = (alike[0].element, alike[0].element.asFinding(of: self))
       return Fleet.Task(
-        kind: one.rule, severity: one.severity, isUrgent: task.isCertain && !one.isStanding,
+        kind: one.rule, severity: one.severity, isUrgent: task.isCertain,
         since: one.interval.from, text: one.title, advice: one.advice.first ?? Text(),
         command: task.command, count: alike.count)
     }
@@ -159,6 +159,7 @@ extension Report {
       unreadNodes.map { Text(en: "\($0.node): \($0.reason.en)", zh: "\($0.node)：\($0.reason.zh)") }
       + troubles.map { Text(en: "\($0.source): \($0.says.en)", zh: "\($0.source)：\($0.says.zh)") }
     if let first = troubles.first { return (first, troubles.count) }
+    if hasOnlyRequests { return (WordingScope.onlyRequests.text, 1) }
     guard nodes.isEmpty else { return nil }
     return (Text(en: "no Nacos log was recognised", zh: "没有识别到 Nacos 日志"), 1)
   }
