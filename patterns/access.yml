@@ -224,7 +224,6 @@ patterns:
     says: {en: 'an instance is changed in part', zh: '部分修改实例'}
     request: 'PUT /v3/admin/ns/instance/partial'
     event: update
-    set: {b: 1}
     source: {class: 'InstanceControllerV3', versions: '>=3.0'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /nacos/v3/admin/ns/instance/partial HTTP/1.1" 200 2 11 curl/8.4.0 -'
@@ -301,7 +300,6 @@ patterns:
     says: {en: 'the console edits an instance in part', zh: '控制台部分编辑实例'}
     request: 'PUT /v3/console/ns/instance/partial'
     event: update
-    set: {b: 1}
     source: {class: 'ConsoleInstanceController', versions: '>=3.0'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /v3/console/ns/instance/partial HTTP/1.1" 200 2 11 curl/8.4.0 -'

@@ -83,7 +83,7 @@ struct InstanceLineTests {
     #expect(read.names.text(one.name) == "10.0.2.92" && read.tally.beats == 2)
   }
 
-  @Test("What a change in part does not say stays as it is")
+  @Test("Only PATCH keeps the values that it does not name")
   func partial() {
     let query = "serviceName=orders&ip=10.0.2.88&port=8056&weight=0.5"
     let read = EventReading(
@@ -93,7 +93,7 @@ struct InstanceLineTests {
       ]
       .map { line("\($0)?\(query)", "200 2 3 curl/8.0.0 -") }.joined(), .access)
     let updates = read.events.filter { $0.kind == .update }
-    #expect(updates.map(\.isPartial) == [false, true, true])
+    #expect(updates.map(\.isPartial) == [false, true, false])
     #expect(updates.allSatisfy { $0.weight?.text == "0.5" })
   }
 

@@ -26,6 +26,10 @@ struct ShortAnswerTests {
     return one
   }
 
+  private static func command(for subject: Report.Subject) -> String? {
+    OfflineRequest(subject: subject, addresses: ["10.77.0.2:8848"], api: .v1KeepingWeight).command
+  }
+
   private static func open() -> Report.OpenEnd {
     var end = Report.OpenEnd()
     end.kind = "still-shown"
@@ -36,7 +40,7 @@ struct ShortAnswerTests {
     end.since = SampleReports.start
     end.text = Report.Text(en: "10.0.3.5:8080 (slow-4) is still online.", zh: "10.0.3.5:8080 仍在线。")
     end.advice = [Report.Text(en: "Repeat it.", zh: "请重试。")]
-    end.command = end.command(asked: "offline", Self.report().nodes)
+    end.command = Self.command(for: end.subject)
     return end
   }
 
@@ -91,7 +95,7 @@ struct ShortAnswerTests {
     report.open = (1...8).map { port in
       var end = Self.open()
       end.subject.port = port
-      end.command = end.command(asked: "offline", report.nodes)
+      end.command = Self.command(for: end.subject)
       return end
     }
     let page = HTMLReport.render(report)
@@ -144,7 +148,7 @@ struct ShortAnswerTests {
     report.open = (0..<instances).map { number in
       var end = Self.open()
       end.subject.port = 9_000 + number
-      end.command = end.command(asked: "offline", report.nodes)
+      end.command = Self.command(for: end.subject)
       return end
     }
     for language in Language.allCases {
@@ -156,39 +160,6 @@ struct ShortAnswerTests {
       #expect(lines.contains { $0.contains("-o report.html") } == commands.isEmpty)
       #expect(lines.allSatisfy { Columns.width($0) <= width || commands.contains($0) })
     }
-  }
-
-  @Test("a request is that of the version, and nothing in a name gets out of its quotes")
-  func commands() {
-    var end = Self.open()
-    var nodes = Self.report().nodes
-    nodes[1].version = (value: "3.0.3", basis: "")
-    end.subject.service = "a'; rm -rf ~ #订"
-    #expect(
-      end.command(asked: "offline", nodes)
-        == "curl -X PUT 'http://10.77.0.2:8848/nacos/v3/admin/ns/instance/partial"
-        + "?serviceName=a%27%3B%20rm%20-rf%20~%20%23%E8%AE%A2"
-        + "&ip=10.0.3.5&port=8080&enabled=false&accessToken=***'"
-        + " # *** is what POST http://10.77.0.2:8848/nacos/v3/auth/user/login gives")
-    // Its release may be known of another node, or its paths tell it.
-    (nodes[0].version, nodes[1].version) = (nodes[1].version, nil)
-    #expect(end.command(asked: "offline", nodes)?.contains("/v3/admin") == true)
-    for i in nodes.indices { nodes[i].version = nil }
-    #expect(end.command(asked: "offline", nodes, isThird: true)?.contains("/v3/admin") == true)
-    #expect(end.command(asked: "deregister", nodes) == nil)
-    end.subject.port = nil
-    #expect(end.command(asked: "offline", nodes) == nil)
-  }
-
-  @Test("what can be no address never stands in a request: another one of the node does, or none")
-  func addresses() {
-    var nodes = Self.report().nodes
-    let crafted = "10.77.0.2'$(id)':8848"
-    nodes[1].addresses.insert(crafted, at: 0)
-    let end = Self.open()
-    #expect(end.command(asked: "offline", nodes) == end.command)
-    nodes[1].addresses = [crafted]
-    #expect(end.command(asked: "offline", nodes) == nil)
   }
 
   @Test("a time whose zone no line tells is not called UTC")

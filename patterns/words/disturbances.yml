@@ -1,4 +1,4 @@
-# What is said of a disturbance of nodes or links, and below of what it left to do. `Assembly+Disturbances.swift` fills the places.
+# What is said of a disturbance of nodes or links, and below of what it left to do. `Assembly+Disturbances.swift` and `+OpenEnds.swift` fill the places.
 # `many` is the title where many nodes had it; how many only a reader of all of them knows, of links how many pairs of nodes.
 
 cutOff:
@@ -8,6 +8,15 @@ cutOff:
     - {en: 'Find out why the network of {nodes} failed.', zh: '请查明 {nodes} 网络中断的原因。'}
   many: {en: '{count} nodes were cut off from the others', zh: '{count} 个节点与其他节点的网络中断'}
   manyAdvice: {en: 'Find out why their network failed.', zh: '请查明这些节点网络中断的原因。'}
+inboundBlocked:
+  title: {en: '{others} could not reach {nodes}', zh: '{others} 无法访问 {nodes}'}
+  text:
+    en: 'For {time} requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.'
+    zh: '{time} 内其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。'
+  advice:
+    - {en: 'Check the firewall and the network for connections to {nodes}.', zh: '请检查通往 {nodes} 的防火墙规则和网络。'}
+  many: cutOff
+  manyAdvice: cutOff
 unreached:
   title: {en: '{teller} could not reach {peer}', zh: '{teller} 无法访问 {peer}'}
   text:
@@ -201,12 +210,34 @@ removalWithoutEffect:
     zh: '{subject} 在{nodes}上仍在线：经 {node} 的删除返回 200，但没有生效。'
   advice:
     - {en: 'Take it offline in the console, or stop its client.', zh: '请在控制台将其下线，或停掉它的客户端。'}
-neverArrived:
+offlineNotApplied:
   text:
-    en: '{subject} was taken offline or removed through {node} but is still online on {nodes}.'
-    zh: '{subject} 经 {node} 下线或注销后，在 {nodes} 上仍在线。'
+    en: '{subject} is still online on {nodes}, which {nodes|has|have} not applied the offline.'
+    zh: '{subject} 在 {nodes} 上仍在线：下线尚未在那里生效。'
   advice:
-    - {en: 'Take it offline again through {nodes}.', zh: '请在 {nodes} 上再次将其下线。'}
+    - en: 'It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.'
+      zh: '它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。'
+removalNotApplied:
+  text:
+    en: '{subject} is still online on {nodes}, which {nodes|has|have} not applied its removal.'
+    zh: '{subject} 在 {nodes} 上仍在线：注销尚未在那里生效。'
+  advice: offlineNotApplied
+changeNotSeen:
+  text:
+    en: '{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.'
+    zh: '{subject} 在 {nodes} 上可能仍在线：经 {node} 的请求已成功，但 {nodes} 的日志中没有该变更。'
+  advice:
+    - {en: 'Check it in the console of {nodes} before you stop it.', zh: '停止它之前，请在 {nodes} 的控制台确认。'}
+clickNotApplied:
+  text:
+    en: 'An instance of {service} is still online on {nodes}, which {nodes|has|have} not applied its offline. The log does not name the instance.'
+    zh: '{service} 的一个实例在 {nodes} 上仍在线：下线尚未在那里生效。日志没有指明实例。'
+  advice: offlineNotApplied
+clickNotSeen:
+  text:
+    en: 'An instance of {service} was taken offline through {node}, but the logs of {nodes} do not show the change.'
+    zh: '{service} 的一个实例经 {node} 下线，但 {nodes} 的日志中没有该变更。'
+  advice: changeNotSeen
 updated:
   text:
     en: '{subject} was offline and is online again on {nodes}: {who} changed another field, such as its weight, and left out enabled, which defaults to true.'

@@ -125,6 +125,11 @@ WordingAnswer:
   followed: {en: 'all nodes applied it', zh: '所有节点均已生效'}
   followedWithin: {en: 'all nodes applied it in {seconds} s', zh: '{seconds} 秒内所有节点生效'}
   someFollowed: {en: 'it took effect on {nodes}', zh: '已在 {nodes} 生效'}
+  keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
+  stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍显示它在线'}
+  because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
+  notApplied: {en: '{nodes} did not apply it', zh: '{nodes} 未生效'}
+  notLogged: {en: 'the logs of {nodes} do not show the result', zh: '{nodes} 的日志未记录结果'}
   failed: {en: 'it failed ({status})', zh: '失败（{status}）'}
   unnamedFailureOf:
     en: 'A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance. Check whether it was applied.'
@@ -152,12 +157,31 @@ WordingVerdict:
 # What an operation did, by its kind.
 WordingDone:
   offline: {en: '{what} was taken offline through {node}', zh: '{what} 经 {node} 下线'}
+  oneOffline: {en: 'An instance of {what} was taken offline through {node}', zh: '{what} 的一个实例经 {node} 下线'}
   online: {en: '{what} was put online through {node}', zh: '{what} 经 {node} 上线'}
   delete: {en: '{what} was deleted through {node}', zh: '{what} 经 {node} 删除'}
   removed: {en: '{what} was deregistered or deleted through {node}', zh: '{what} 经 {node} 注销或删除'}
   deregister: {en: '{what} deregistered through {node}', zh: '{what} 经 {node} 注销'}
   register: {en: '{what} registered through {node}', zh: '{what} 经 {node} 注册'}
   expire: {en: '{node} removed {what}: its client left or sent no heartbeats', zh: '{node} 移除了 {what}：其客户端已断开或停止心跳'}
+
+# Parts of tasks that depend on the state of the nodes when the logs end.
+WordingTask:
+  allNodes: {en: 'all nodes', zh: '所有节点'}
+  portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
+  openPort: {en: 'Open it between all nodes.', zh: '请在所有节点之间放通该端口。'}
+  isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
+  isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
+  awaitNode:
+    en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
+    zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，变更随后会自动到达。'
+  awaitRaft:
+    en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.'
+    zh: '请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。'
+  fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
+  retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
+  weightUnknown: {en: 'The command sets its weight to 1: edit that if it has another.', zh: '该命令会把权重设为 1：若实际权重不同，请先修改。'}
+  tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
 
 # Sentences of the reports.
 WordingNote:

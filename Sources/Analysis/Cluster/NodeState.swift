@@ -62,6 +62,8 @@ package struct NodeState: Sendable {
     /// Seconds in which something was written.
     var seconds: Int64 = 0
   }
+  /// When a client that may have been a subscriber last left this node.
+  private(set) var lastDisconnect = Instant.distantPast
   private(set) var launches = Launches()
   /// Its access log was read.
   package private(set) var hasAccess = false
@@ -211,7 +213,9 @@ package struct NodeState: Sendable {
       native.insert(event.client)
       newest.removeAll { event.at - $0.at > NodeState.together }
       newest.append((event.client, event.at))
-    case .clientDisconnect where isConnection:
+    case .clientDisconnect where !isConnection: lastDisconnect = event.at
+    case .clientDisconnect:
+      if !synced.contains(event.client) { lastDisconnect = event.at }
       native.remove(event.client)
       synced.remove(event.client)
     case .alive:

@@ -11,6 +11,7 @@ extension Replay {
     if before != -2 {
       let removedShown = state.removed.count { $0.shown == .shown }
       left = Int(observation.delivered) - (Int(before) - removedShown + state.added.count - unsure)
+      if doubtful + unsure == 0 { left -= unloggedGrowth(left, observation) }
     }
     if doubtful + unsure > 0 || (left < 0 && !state.added.isEmpty && !open.isEmpty) {
       weigh(&left, isFirst: before == -2, observation, names)
@@ -24,7 +25,41 @@ extension Replay {
     state.published = observation.published
     state.strangers = observation.published - Int32(truncatingIfNeeded: state.clients.count)
     state.delivered = observation.delivered
+    state.listedAt = observation.at
     resync(observation)
+  }
+
+  /// The part of a list's `change` that comes from registrations and removals whose lines were not written between it and the last list.
+  ///
+  /// Lines and lists come from different threads, so a line can fall on the wrong side of the list that first shows it.
+  private func unloggedGrowth(_ change: Int, _ list: Observation) -> Int {
+    guard list.published >= 0, state.published >= 0 else { return 0 }
+    let growth = Int(list.published) - state.clients.count - Int(state.strangers)
+    guard growth != 0 else { return 0 }
+    if growth > 0, dueOffline(at: list.at) != nil { return growth }
+    // Such an instance may be offline itself, so it explains a change but never implies one.
+    return growth > 0 ? max(0, min(growth, change)) : min(0, max(growth, change))
+  }
+
+  /// An offline that no list has shown yet, and that a list rebuilt at `moment` may be the first to show.
+  private func dueOffline(at moment: Instant) -> Open? {
+    open[firstOpen...].first {
+      $0.hides && !$0.done && $0.from <= moment && moment <= $0.to + Lists.due
+    }
+  }
+
+  /// Marks the target of a due offline as unknown, since a list may lack it instead of `newcomer`.
+  ///
+  /// Returns false if there is none.
+  private mutating func doubtDueOffline(
+    besides newcomer: ClientID, _ list: Observation, _ names: Names
+  ) -> Bool {
+    guard let offline = dueOffline(at: list.at), !offline.target.isPublished(by: newcomer, names)
+    else { return false }
+    let targets = state.clients.keys { $1 == .shown && offline.target.isPublished(by: $0, names) }
+    for client in targets { state.clients[client] = .unknown }
+    if isStory, !targets.isEmpty { ambiguousOfflines.append(offline.id) }
+    return !targets.isEmpty
   }
 
   /// Clients by their written ids: numbers depend on what was read first.
@@ -77,6 +112,8 @@ extension Replay {
         state.clients[client] = .shown
         state.remembered.remove(names.ip(client))
         record(.appeared, client, observation, pending, names)
+      } else if change == 0, doubtDueOffline(besides: client, observation, names) {
+        state.clients[client] = .unknown
       } else {
         state.clients[client] = .hidden
         record(.bornHidden, client, observation, pending, names)

@@ -15,6 +15,8 @@ package struct Replay: Sendable {
   package private(set) var transitions: [Transition] = []
   /// Lists whose size changed without anything that explains it: shown less (negative) or more (positive).
   package internal(set) var unexplained: [Unexplained] = []
+  /// Ids of offlines whose list came together with a registration, so that its size does not show which instance it left out.
+  var ambiguousOfflines: [Int] = []
   /// The lists that were rebuilt, oldest first, and whether one was seen before these.
   package private(set) var lists: [Observation] = []
   private let wasListed: Bool

@@ -25,6 +25,8 @@ package struct ServiceView: Sendable {
     /// Sizes of the last pushed list; -2 before the first.
     package var published: Int32 = -2
     package var delivered: Int32 = -2
+    /// When that list was rebuilt.
+    var listedAt = Instant.distantPast
     /// By how many that list was longer than what lines had told of.
     var strangers: Int32 = 0
     /// Clients added or removed since the list was last rebuilt, with the observation that said so.

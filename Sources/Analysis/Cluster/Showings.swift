@@ -37,6 +37,8 @@ package struct Showings: Sendable {
     case noLog
     /// No list that would tell was pushed.
     case noPush
+    /// It has not logged a change that other nodes have applied.
+    case changeNotSeen
     /// Several instances share the address, and no line says which of them is the one that is shown.
     case sharedAddress
   }
@@ -149,7 +151,7 @@ package struct Showings: Sendable {
     var due: [ServiceID] = []
     for (operation, effects) in operations {
       guard let subject = subject(of: operation, world) else { continue }
-      let isOdd = effects.contains { $0.isBehind || $0.back != nil }
+      let isOdd = effects.contains { $0.isBehind || $0.lag != nil || $0.back != nil }
       guard add(subject, isOdd: isOdd), !due.contains(subject.service) else { continue }
       due.append(subject.service)
     }

@@ -3,13 +3,20 @@ extension World {
   ///
   /// `replays` are those of its service now, where they are at hand.
   package func effects(of operation: Operation, _ replays: [Replay]? = nil) -> [Effect] {
+    let replays = replays ?? self.replays(operation.service)
+    var effects = loggedEffects(of: operation, replays)
+    addLags(to: &effects, of: operation, replays)
+    return effects
+  }
+
+  /// The effects that each node's own naming logs show.
+  private func loggedEffects(of operation: Operation, _ replays: [Replay]) -> [Effect] {
     guard !operation.service.isNone, operation.kind != .write else {
       // Of a write whose instance is not known only the lists of its service tell.
       return operation.listed.isEmpty
         ? allNodes.map { Effect($0, .notEvaluable, .hiddenBody) } : operation.listed
     }
     if operation.missesKind { return allNodes.map { Effect($0, .unchanged, .otherKind) } }
-    let replays = replays ?? self.replays(operation.service)
     return allNodes.map { node in
       guard let replay = replays.first(where: { $0.node == node }) else {
         return Effect(node, .notEvaluable, nodes[Int(node.rawValue)].hasPushes ? .noPush : .noLog)
@@ -40,7 +47,7 @@ extension World {
     else { return Effect(node, .notEvaluable, .noLog) }
     let mine = replay.transitions.filter {
       ($0.operation == operation.id || operation.isAbout($0, names))
-        && !(onlyHTTP && names.isConnection($0.client))
+        && !(onlyHTTP && names.isConnection($0.client)) && !mayBeNewcomer($0, operation, replay)
     }
     let start = span.from - uncertainty(node).before
     let before = mine.last { $0.changedAt < start && $0.operation != operation.id }
@@ -84,6 +91,22 @@ extension World {
       setBack(&effect, after, transition.changedAt, end, operation)
     }
     return effect
+  }
+
+  /// True if a list that grew may hold a newly registered instance rather than one that was offline.
+  ///
+  /// Before 2.1.1 a push has only one size, and the line of a registration can fall on either side of the list that first has it.
+  private func mayBeNewcomer(_ transition: Transition, _ operation: Operation, _ replay: Replay)
+    -> Bool
+  {
+    guard transition.kind == .shownAgain, transition.basis == .pushGap, transition.operation < 0,
+      replay.state.published < 0,
+      !recent.forgotten.contains(where: { $0.instance == operation.instance })
+    else { return false }
+    return replay.transitions.contains {
+      $0.kind.isArrival && $0.client != transition.client
+        && abs($0.changedAt - transition.changedAt) <= 1_000
+    }
   }
 
   /// Whether a list that was put down to `operation` came when another one of the service was due: sizes do not say whose it is.
@@ -298,8 +321,13 @@ package struct Effect: Sendable {
   @Boxed package var back: Transition?
   /// What ended that: hidden or gone again within the window; nil when it stayed.
   @Boxed package var backEnded: Transition?
+  /// Set if the node kept listing the instance for longer than usual.
+  package var lag: Lag?
   /// The transition itself.
   @Boxed package var transition: Transition?
+
+  /// True if the node still listed the instance when the operation was judged, or may have.
+  package var isLagging: Bool { lag != nil && lag?.until == nil }
 
   /// It still has the old state, by its lists or by the silence of a log that goes on.
   package var isBehind: Bool {

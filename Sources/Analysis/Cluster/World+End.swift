@@ -12,7 +12,7 @@ extension World {
   func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
 
   /// Whether no node that was read belongs to a cluster.
-  var isStandalone: Bool { allNodes.allSatisfy { standalone($0) != nil } }
+  package var isStandalone: Bool { allNodes.allSatisfy { standalone($0) != nil } }
 
   /// Whether the logs come from several members of a cluster, or list several.
   package var showsCluster: Bool {
@@ -85,13 +85,26 @@ extension World {
 
   /// What every node that answers shows of what `operation` is about at `moment`, in node order.
   ///
-  /// `applied` are the nodes whose lists showed the operation when it was judged.
+  /// `applied` are the nodes whose lists showed the operation when it was judged, `lagging` those that still lacked it then.
   package func standings(
-    of operation: Operation, applied: [NodeID] = [], at moment: Instant, _ known: inout KnownReplays
+    of operation: Operation, applied: [NodeID] = [], lagging: [NodeID] = [], at moment: Instant,
+    _ known: inout KnownReplays
   ) -> [Standing] {
     var all = known.of(operation.service, until: moment, self)
       .filter { isRunning($0.node, at: moment) }
-      .map { standing(of: operation, $0, wasApplied: applied.contains($0.node)) }
+      .map { replay in
+        var one = standing(of: operation, replay, wasApplied: applied.contains(replay.node))
+        guard one.isShown != false, lagging.contains(one.node), operation.kind == .offline,
+          !replay.isV1
+        else { return one }
+        // Its raft state says what no list does.
+        if awaitsRaft(one.node, for: operation, at: moment) {
+          (one.isShown, one.tellsOfflines) = (true, true)
+        } else if !one.tellsOfflines {
+          (one.isShown, one.isOffline) = (false, true)
+        }
+        return one
+      }
     // An offline goes to all nodes, also to those that have no subscriber and write nothing of it.
     if all.contains(where: { $0.isOffline || $0.tellsOfflines && $0.isShown == nil }) {
       for place in all.indices where !all[place].tellsOfflines && all[place].isShown == true {

@@ -320,6 +320,13 @@ extension World {
     return owner.map { $0 == operation.span?.node }
   }
 
+  /// The node to which `node` now forwards requests for `instance`; nil if that is not known.
+  package func owner(of instance: InstanceID, seenBy node: NodeID) -> NodeID? {
+    guard !instance.isNone else { return nil }
+    let tag = ownerTag(names.service(instance), instance, isV1: state(of: node).isV1(at: now))
+    return Membership.owner(of: tag, among: membership.list(of: node)).flatMap(self.node(of:))
+  }
+
   /// Who owned `instance` by the members that the node asked for `operation` knew then, as that node writes it; nil when that is
   /// not known.
   private func ownerAddress(of instance: InstanceID, for operation: Operation) -> String? {

@@ -189,6 +189,9 @@ extension World {
     if let hidden, told.operation.status >= 500, hidden.operation == told.operation.id {
       return applied(told.node, hidden)
     }
+    if told.replay.ambiguousOfflines.contains(told.operation.id) {
+      return Effect(told.node, .notEvaluable, .noPush)
+    }
     if told.shownBefore == false { return Effect(told.node, .unchanged, .already) }
     if let first = told.after.first, first.kind == .appeared || first.kind == .bornHidden {
       // Published later, without having been seen to leave: what was there before no line says.

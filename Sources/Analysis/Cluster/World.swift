@@ -40,6 +40,8 @@ package final class World {
   private static let rounds = 4
   /// What happened lately and is looked back for.
   package internal(set) var recent = Recent()
+  package private(set) var connectivity = Connectivity()
+  package private(set) var requestSettings = RequestSettings()
   /// Instances whose ip:port a line named, by service: a gRPC client's id does not say its port.
   package private(set) var named: [ServiceID: [InstanceID]] = [:]
   /// By instance id, whether it is among them.
@@ -128,6 +130,7 @@ package final class World {
     switch event.kind {
     case .register:
       posts.append(event)
+      requestSettings.record(event, names)
       name(event.instance)
       if event.status == 200 {
         notePersistence(event.instance, event.flags.contains(.persistent))
@@ -136,6 +139,7 @@ package final class World {
     case .deregister, .update:
       if event.kind == .deregister, !event.instance.isNone { registered.remove(event.instance) }
       name(event.instance)
+      requestSettings.record(event, names)
       request(event)
     case .clientChange:
       if !names.isConnection(event.client) {
@@ -187,14 +191,24 @@ package final class World {
       name(event.instance)
     case .verifyInvalid: recent.installed.append(Recent.Mark(event))
     case .removeUnknownClient: recent.unknownRemovals.append(Recent.Mark(event))
-    case .raftPreVote: recent.preVotes.append(Recent.Mark(event))
+    case .raftPreVote:
+      recent.preVotes.append(Recent.Mark(event))
+      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordPreVote(event) }
+    case .raftLeader, .raftBecameLeader:
+      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordLeader(event) }
+    case .memberReportFailed:
+      guard let peer = self.node(of: names.text(event.peer)) else { break }
+      let lastSeen = nodes[Int(peer.rawValue)].lastSeen
+      connectivity.recordFailedReport(event, to: peer, peerLastSeen: lastSeen)
     // 3.x writes it to nacos.log.
     case .raftApplyFailed where event.log == .namingServer || event.log == .nacos:
       recent.refusedByRaft.append(Recent.Mark(event))
     case .catalogRead: recent.append(Recent.Read(&event))
     case .registering:
       if registering.count < World.mostRegistering { registering.insert(event.instance) }
-    case .changeChecked: recent.checked.append(Recent.Mark(event))
+    case .changeChecked:
+      recent.checked.append(Recent.Mark(event))
+      requestSettings.needsLogin = true
     case .forwardFailed:
       recent.lostForwards.append(
         Recent.Forward(at: event.at, node: event.node, peer: event.peer, path: event.name))

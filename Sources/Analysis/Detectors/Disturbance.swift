@@ -41,6 +41,8 @@ package struct Disturbance: Sendable {
   package var port = 0
   /// Whether instances are copied through that port; else it is raft's.
   package var isOfData = false
+  /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
+  package var isInboundOnly = false
   /// Whether nodes that do not fit refuse each other's server identity.
   package var isOfIdentity = false
   /// How long a request waited for a slow node, in ms; 0 where none is known that did.
@@ -56,6 +58,9 @@ package struct Disturbance: Sendable {
     default: false
     }
   }
+
+  /// True if its nodes cannot reliably make or receive changes.
+  package var blocksChanges: Bool { kind != .slow && kind != .logHole }
 
   /// Whether both went on at some moment.
   func overlaps(_ finding: Finding) -> Bool { began <= finding.ended && finding.began <= ended }
@@ -101,6 +106,21 @@ extension Disturbance {
 }
 
 extension Disturbances {
+  /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
+  package static func cause(
+    ofLagOn node: NodeID, after operation: Operation, among all: [Disturbance]
+  ) -> Int? {
+    guard let span = operation.span else { return nil }
+    let fitting = all.indices.filter { index in
+      let problem = all[index]
+      let isRaftOnly = problem.kind == .portClosed && !problem.isOfData
+      return problem.kind != .logHole && problem.lasts(at: span.to, before: noticed, behind: 0)
+        && !(isRaftOnly && operation.kind.isRemoval && !operation.persistent)
+    }
+    return fitting.first { all[$0].nodes.contains(node) }
+      ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].partsData }
+  }
+
   /// The place of the disturbance that a finding follows from; nil for none.
   ///
   /// It is about one of the finding's nodes, and the finding begins and ends with it. Of several it is the one that lasted when the

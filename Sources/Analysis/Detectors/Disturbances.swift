@@ -310,6 +310,11 @@ package struct Disturbances {
           one.kind = .cutOff
         }
       }
+      if one.kind == .paused,
+        world.connectivity.wasActiveWhileUnreachable(node, from: one.began, to: one.ended)
+      {
+        (one.kind, one.isInboundOnly) = (.cutOff, true)
+      }
       // Unless raft failed too, one closed port would look the same.
       if isCut, hasDataPort(node, world), !hasRaftFailed(node, during: one) {
         one.verdict = min(one.verdict, .likely)

@@ -56,6 +56,7 @@ package struct LastRequests {
     where judgements[place].operation.kind == .write && judgements[place].operation.status >= 400 {
       open += failedClick(place)
     }
+    open += judgements.lazy.filter(\.operation.isUnnamedOffline).compactMap(laggingClick)
   }
 
   private func began(_ place: Int) -> Instant {
@@ -80,6 +81,7 @@ package struct LastRequests {
         over.ended = max(finding.began, next)
         return over
       }
+      if judgement.operation.isUnnamedOffline, laggingClick(judgement) == nil { return over }
       if finding.rule == .operationMissedTarget,
         isRegisteredAgain(judgement.operation) || isGoneSinceStart(judgement.operation)
       {
@@ -127,7 +129,10 @@ package struct LastRequests {
   private mutating func stillShown(_ judgement: Judgement) -> OpenEnd? {
     let operation = judgement.operation
     let hasFailed = operation.status >= 400
-    guard let span = operation.span, hasFailed || span.to <= end - OpenEnds.settling else {
+    let lagging = judgement.effects.filter(\.isLagging)
+    guard let span = operation.span,
+      hasFailed || !lagging.isEmpty || span.to <= end - OpenEnds.settling
+    else {
       return nil
     }
     let back = judgement.effects.filter {
@@ -135,12 +140,16 @@ package struct LastRequests {
     }
     // A client that deregistered and is there again registered by itself, as at each deploy, unless a peer brought it back.
     if operation.kind == .deregister, back.isEmpty {
-      guard hasFailed || operation.missesKind || judgement.effects.contains(where: \.isBehind),
+      guard
+        hasFailed || operation.missesKind
+          || judgement.effects.contains(where: { $0.isBehind || $0.isLagging }),
         !isRegisteredAgain(operation)
       else { return nil }
     }
     let applied = judgement.effects.filter { $0.state == .applied }.map(\.node)
-    let all = world.standings(of: operation, applied: applied, at: end, &known)
+    let all = world.standings(
+      of: operation, applied: applied, lagging: lagging.map(\.node), at: end, &known)
+    if let lag = lag(of: judgement, all) { return lag }
     // An instance of the other kind is there, whether a list tells it or not.
     let shown = all.filter { operation.missesKind ? $0.isShown != false : $0.isShown == true }
     guard !shown.isEmpty else { return unknown(judgement, back, all) }
@@ -166,6 +175,44 @@ package struct LastRequests {
       && (shown.contains(where: \.tellsOfflines) || !isClicked(operation.service, after: span.to))
       // What a node holds since it started again only its lines tell.
       && shown.contains { $0.isShown == true || world.state(of: $0.node).born <= span.to }
+    return open
+  }
+
+  /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
+  private func lag(of judgement: Judgement, _ standings: [World.Standing]) -> OpenEnd? {
+    let operation = judgement.operation
+    var (certain, possible): ([World.Standing], [World.Standing]) = ([], [])
+    for standing in standings where standing.isShown != false {
+      let effect = judgement.effects.first { $0.node == standing.node }
+      // A node that dropped the instance and got it back still lacks the offline until raft reaches it.
+      if let lag = effect?.lag,
+        lag.until == nil || world.awaitsRaft(standing.node, for: operation, at: end)
+      {
+        if lag.isCertain, standing.isShown == true {
+          certain.append(standing)
+        } else {
+          possible.append(standing)
+        }
+      } else if standing.isShown == true, effect?.state != .notEvaluable {
+        return nil
+      }
+    }
+    guard !certain.isEmpty || !possible.isEmpty else { return nil }
+    var open = OpenEnd(
+      .neverArrived, of: operation, certain.isEmpty ? possible : certain, since: nil)
+    open.isCertain = !certain.isEmpty && operation.identified >= .likely
+    return open
+  }
+
+  /// The same for an offline of which only the service is known.
+  private func laggingClick(_ judgement: Judgement) -> OpenEnd? {
+    let click = judgement.operation
+    let lagging = judgement.effects.filter(\.isLagging).map(\.node)
+    let certain = lagging.filter { world.awaitsRaft($0, for: click, at: end) }
+    // After its window no list is compared with the click any more.
+    guard !lagging.isEmpty, !certain.isEmpty || end < world.windowEnd(click) else { return nil }
+    var open = OpenEnd(.neverArrived, of: click, [], since: nil)
+    (open.nodes, open.isCertain) = (certain.isEmpty ? lagging : certain, !certain.isEmpty)
     return open
   }
 

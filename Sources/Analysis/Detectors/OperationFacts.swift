@@ -237,7 +237,7 @@ struct OperationFacts {
   /// Nodes whose later lists still show the old state although others changed.
   var missing: [Effect] {
     let changed = effects.contains { $0.state == .applied || $0.state == .unchanged }
-    return changed ? effects.filter(\.isBehind) : []
+    return effects.filter { $0.isBehind && (changed || $0.isLagging) }
   }
 }
 

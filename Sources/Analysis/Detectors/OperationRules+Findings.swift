@@ -331,9 +331,13 @@ extension OperationRules {
 
   func missing(_ facts: OperationFacts) -> [Finding] {
     guard facts.operation.status < 400, facts.compensation == nil else { return [] }
-    return facts.missing.map { effect in
-      facts.finding(
-        .syncMissing, .critical, .likely, until: facts.end, healed: false, from: facts.span.node,
+    // The finding stays when the instance leaves later: until then the node was wrong.
+    let left = facts.effects.filter { $0.reason == .left && $0.lag != nil }
+    return (facts.missing + left).map { effect in
+      let until = effect.isBehind ? nil : effect.lag?.until
+      return facts.finding(
+        .syncMissing, .critical, .likely, until: until ?? facts.end, healed: until != nil,
+        from: facts.span.node,
         to: effect.node, affected: [effect.node], evidence: effect.evidence,
         variant: facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
     }
@@ -354,12 +358,15 @@ extension OperationRules {
       } else if effect.isBehind, facts.end - first > limit {
         behind.append(effect)
         until = max(until, facts.end)
+      } else if effect.reason == .left, let left = effect.lag?.until, left - first > limit {
+        behind.append(effect)
+        until = max(until, left)
       }
     }
     guard !behind.isEmpty else { return nil }
     var finding = facts.finding(
       .splitView, .critical, .likely, until: until,
-      healed: behind.allSatisfy { $0.state == .applied }, affected: behind.map(\.node),
+      healed: !behind.contains(where: \.isBehind), affected: behind.map(\.node),
       measured: ["differedMs": until - first],
       evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
     finding.began = first

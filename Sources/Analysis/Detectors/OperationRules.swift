@@ -287,7 +287,7 @@ package struct OperationRules: Detector {
     }.map(\.node)
     return world.recent.preVotes.filter {
       nodes.contains($0.node) && $0.at >= facts.span.from - 15_000 && $0.at <= facts.end
-        && world.names.text($0.group) == "naming_instance_metadata"
+        && world.names.text($0.group) == Connectivity.metadataGroup
     }.suffix(3).map(\.citation)
   }
 

@@ -121,6 +121,8 @@ public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
   package static let unknownInstance = EventFlags(rawValue: 4096)
   /// Its record is later than the wait allows (`Timelines`).
   package static let late = EventFlags(rawValue: 8192)
+  /// The query of an update or a removal has a non-empty `accessToken`.
+  package static let hasToken = EventFlags(rawValue: 32_768)
 }
 
 // What the numbers of an event mean, by kind: the same bits under names.
@@ -129,6 +131,11 @@ public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
 extension Event {
   /// Size of the answer in bytes; -1 when the line does not say.
   @inlinable public var answerSize: Int64 { a }
+  /// The context path of a request about an instance: nil for `/nacos`, `.none` for the root.
+  package var contextPath: NameID? {
+    get { d == 0 ? nil : NameID(UInt32(bitPattern: d &- 1)) }
+    set { d = newValue.map { Int32(bitPattern: $0.rawValue &+ 1) } ?? 0 }
+  }
   /// Whether a switch was changed on the node that was asked alone.
   package var isOfOneNode: Bool { b == 1 }
   /// What a `peerRequest` is for.

@@ -185,7 +185,16 @@ extension Extractor {
     if request.kind == .catalogRead { made.flags.subtract([.bodyHidden, .enabled, .disabled]) }
     made.service = query.service
     made.instance = query.instance
-    if made.kind == .update { made.c = query.weight?.stored ?? 0 }
+    if made.kind == .update || made.kind == .register { made.c = query.weight?.stored ?? 0 }
+    let path = access.line.path
+    if !Scan.hasPrefix("/nacos/", in: buffer, from: Int(path.start)) {
+      let context = ByteRange(Int(path.start), Int(RequestTable.tail(of: path, in: buffer).start))
+      made.contextPath = context.isEmpty ? NameID.none : Extractor.name(context, in: buffer, names)
+    }
+    if made.kind == .update || made.kind == .deregister {
+      let token = Extractor.parameter("accessToken", of: access.line.query, in: buffer)
+      if token.exists, !token.isEmpty { made.flags.insert(.hasToken) }
+    }
     events.append(made)
   }
 

@@ -55,6 +55,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
 /// The one place for such facts, with `KnownBug` for faults: rules and texts ask it, and docs/nacos.md shows the same table, which a
 /// test compares.
 package enum VersionFact: CaseIterable, Sendable {
+  case patchForwarded
   case instancesApart
   case offlineOutlives
   case upgradeOptional
@@ -67,6 +68,7 @@ package enum VersionFact: CaseIterable, Sendable {
   /// The first release that does so.
   package var since: ServerVersion {
     switch self {
+    case .patchForwarded: ServerVersion(1, 4, 1)
     case .instancesApart: ServerVersion(2, 0, 0)
     case .offlineOutlives, .upgradeOptional: ServerVersion(2, 1, 0)
     case .publishedSize: ServerVersion(2, 1, 1)
@@ -96,6 +98,7 @@ package enum VersionFact: CaseIterable, Sendable {
   /// What it does, as docs/nacos.md says it.
   package var says: String {
     switch self {
+    case .patchForwarded: "PATCH requests are forwarded to the responsible node"
     case .instancesApart: "each instance is stored by itself, not with the list of its service"
     case .offlineOutlives:
       "the offline state is kept for 60 s after the instance goes away (also on 2.0.x after it logs `Upgrade to 2.0.X`)"

@@ -4,8 +4,8 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-7b0f90ec6c98a42f29b3891b1a016de5c1df6fa36a51fd4a4d17155286f7a380
-6 3087 
+8cb46fc57a38cb8706a235faeed147cf4031b0164ca3bf5458919dba88b90648
+6 3090 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
 实例注册（v3 带 heartBeat=true 时为心跳）
@@ -269,9 +269,7 @@ patterns/access.yml
 update
 PUT /v3/admin/ns/instance/partial
 
-1 1 
-b
-0 1 1 0 0 
+0 0 1 1 0 0 
 access.v1.beat-old
 a heartbeat of an old client
 旧客户端心跳
@@ -359,9 +357,7 @@ patterns/access.yml
 update
 PUT /v3/console/ns/instance/partial
 
-1 1 
-b
-0 1 1 0 0 
+0 0 1 1 0 0 
 access.peer.distro-datum-put
 another node sends changed lists
 其它节点发送变更数据
@@ -3803,12 +3799,12 @@ identity-refused
 ^Invalid server identity value for .* from (?<peer>\S+)$
 peer
 1 0 0 1 13 0 1 2 2 0 0 0 0 0 0 
-{node} refuses requests of {peer}: their server identity differs
-{node} 拒绝了 {peer} 的请求：服务端标识不一致
+{node} does not accept {peer} as a node: its requests lack the right server identity
+{node} 不认可 {peer} 为集群节点：其请求没有正确的服务端身份
 Nodes identify each other by nacos.core.auth.server.identity.key and .value, which must be the same on all.
 节点通过 nacos.core.auth.server.identity.key 和 .value 互相识别，所有节点必须相同。
-Set both to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.
-在所有节点上把两者设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。
+If {peer} is not in cluster.conf, it is a client and only needs a login. If it is a member, set nacos.core.auth.server.identity.key and .value to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.
+若 {peer} 不在 cluster.conf 中，它是客户端，只需登录即可。若它是集群成员，请在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。
 peer
 
 
@@ -5188,7 +5184,9 @@ patterns/nacos.yml
 node-starting
 ^The server IP list of Nacos is \[(?<members>)\]$
 members
-1 0 0 2 20 22 0 0 33 
+1 1 1 
+b
+0 2 20 22 0 0 33 
 The server IP list of Nacos is []
 1 0 33 33 0 33 1 3 7 1 0 0 32 0 0 8 1 0 0 0 0 0 9 0 0 32 1 0 0 33 
 The server IP list of Nacos is []
@@ -5197,7 +5195,7 @@ nacos.still-starting
 this node is still starting
 本节点仍在启动
 patterns/nacos.yml
-
+still-starting
 ^Nacos(?: Server| Server API| Console)? is starting\.\.\.$
 
 0 0 2 20 22 0 0 106 
@@ -5891,16 +5889,39 @@ client
 1 0 48 48 74 0 1 2 4 1 1 0 74 0 33 9 0 0 0 0 0 0 74 
 [processBatchInstanceDistroData] BatchInstanceData is null , clientId is :
 4 18446744069414568447 18446744073709551615 18446744073709551615 18446744073709551615 0 
+naming-distro.checksum-removes
+this node removes instance lists that the checksums of another node lack
+本节点删除对方校验和中没有的实例列表
+patterns/naming-distro.yml
+checksum-repair
+^to remove keys: \[(?<removed>(?:com\.alibaba\.nacos\.naming\.iplist\.ephemeral\.)?(?<name>[^,\]]++)[^\]]*+)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$
+removed name updated peer
+1 2 3 4 0 0 1 3 0 1 1 1 0 0 0 2 0 1 0 0 
+{node} removed its instance list of {name}, because the checksums of {peer} lack it
+{peer} 的校验和中没有 {name}，{node} 因此删除了该实例列表
+The node considers {peer} responsible for the service and drops what that node does not report. The service was deleted, or the two nodes have different lists of healthy members. Removed keys: {removed}.
+本节点认为 {peer} 是该服务的责任节点，并丢弃其未上报的数据。可能是服务已被删除，或两个节点的健康成员列表不同。被删除的键：{removed}。
+If the service should have instances, compare cluster.conf and the lines "healthy server list changed" in naming-server.log on both nodes.
+若该服务应有实例，请比较两个节点的 cluster.conf，以及 naming-server.log 中的 healthy server list changed 日志。
+name
+
+
+
+
+
+37 
+to remove keys: [], to update keys: [
+1 0 17 17 20 17 0 0 0 0 0 
 naming-distro.checksum
 a checksum round from another node; keys named here were behind
 收到校验，列出的键落后
 patterns/naming-distro.yml
 checksum-repair
-^to remove keys: \[(?<removed>[^\]]*)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$
+^to remove keys: \[(?<removed>)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$
 removed updated peer
-1 2 3 0 0 1 3 0 0 37 
-to remove keys: [], to update keys: [
-1 0 17 17 20 17 3 4 1 1 0 0 17 93 0 1 2 0 17 20 93 0 4 3 1 37 11 0 33 9 0 0 0 0 0 0 48 
+1 2 3 0 0 1 3 0 0 48 
+to remove keys: [], to update keys: [], source: 
+1 0 37 37 11 37 3 5 7 1 0 0 17 0 0 8 1 0 0 0 0 0 1 2 0 17 20 93 0 4 3 1 37 11 0 33 9 0 0 0 0 0 0 48 
 to remove keys: [], to update keys: [], source: 
 4 18446744069414568447 18446744073709551615 18446744073709551615 18446744073709551615 0 
 naming-distro.owner-conflict
@@ -7380,12 +7401,13 @@ the list of healthy nodes as this node sees it was set
 本节点看到的健康节点列表被更新
 patterns/naming-server.yml
 healthy-list-changed
-^\[NACOS-DISTRO\] healthy server list changed, old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$
+^\[NACOS-DISTRO\] healthy server list changed, (?:disable health check for \d+ ms from now on, )?old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$
 oldMembers members
-1 2 0 0 1 2 0 0 98 
-[NACOS-DISTRO] healthy server list changed, old:[NACOS-DISTRO] healthy server list changed, old: [
-1 0 48 48 50 0 2 3 1 1 0 0 50 93 0 1 2 0 50 9 93 0 9 0 0 59 1 0 0 60 
-[NACOS-DISTRO] healthy server list changed, old: [], new: []
+1 2 0 0 1 2 0 0 105 
+[NACOS-DISTRO] healthy server list changed, disa], new: [[NACOS-DISTRO] healthy server list changed, old:
+2 0 48 48 9 0 57 48 48 9 0 2 7 0 0 0 0 44 0 0 6 0 0 44 25 0 3 2 0 1 69 25 0 0 0 0 0 94 17 0 0 1 1 0 111
+6 93 0 1 2 0 117 9 93 0 9 0 0 126 1 0 0 127 
+[NACOS-DISTRO] healthy server list changed, disable health check for disable health check for  ms from now on, old: [], new: []
 0 0 
 naming-server.redirect-refused
 a forwarded request was refused: the two nodes disagree who is responsible
@@ -8358,13 +8380,11 @@ the list of healthy nodes changed; health checks pause (1.1)
 健康节点列表变化，暂停健康检查（1.1）
 patterns/naming-server.yml
 
-^\[NACOS-DISTRO\] healthy server list changed, disable health check for .*$
+^\[NACOS-DISTRO\] healthy server list changed, disable health check for (?!\d+ ms from now on, old: \[[^\]]*\], new: \[[^\]]*\]$).*$
 
 0 0 1 2 0 0 117 
 [NACOS-DISTRO] healthy server list changed, disa[NACOS-DISTRO] healthy server list changed, disable health check for 
-1 0 48 48 69 0 0 2 1 0 0 0 69 10 0 9 0 0 0 0 0 0 69 
-[NACOS-DISTRO] healthy server list changed, disable health check for 
-0 0 
+1 0 48 48 69 0 0 0 0 0 0 
 naming-server.server-status-failed
 heartbeats between the nodes (1.x): how they are sent, or that sending failed
 节点间心跳（1.x）：发送方式或发送失败
@@ -12059,6 +12079,28 @@ https://github.com/alibaba/nacos/issues/2452
 
 0 0 0 0 0 0 0 14 
 Server failed,
+reasons-about-servers.internal-parameter-required
+a request between nodes lacks a parameter
+节点之间的请求缺少参数
+patterns/reasons-about-servers.yml
+
+^.*[Pp]aram '(?<name>vote|statuses|serverStatus)' is required
+name
+1 0 0 0 1 1 2 3 30 0 0 2 0 1 0 0 
+a request from another node arrived without the parameter {name}
+来自其他节点的请求缺少参数 {name}
+The nodes send this request to each other, and repeat it if it fails. It may fail a few times while they start.
+该请求由节点互相发送，失败后会重试。节点启动期间可能失败几次。
+If it continues, check that all nodes run the same version, and that cluster.conf lists the nodes themselves and no proxy.
+若持续出现，请确认所有节点版本相同，且 cluster.conf 中是节点本身的地址而非代理。
+
+
+
+
+
+
+0 0 0 0 0 0 0 13 
+' is required
 reasons-about-servers.parameter-required
 a request to Nacos lacks a parameter
 发往 Nacos 的请求缺少参数
@@ -22879,15 +22921,37 @@ a node refuses data of another one
 节点拒绝了另一个节点的数据
 patterns/reasons-core-log.yml
 
-^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>\d{3})
+^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?!50[0234])(?<status>\d{3})
 peer status
 1 2 0 0 0 1 1 2 1 0 0 0 2 0 1 0 0 
 {peer} refuses data of another node (HTTP status {status})
 {peer} 拒绝了另一个节点的数据（HTTP 状态 {status}）
-403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs. 500: an error inside of {peer}.
-403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。500：{peer} 内部出错。
+403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs.
+403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。
 Use the same version, the same nacos.core.auth.server.identity.key and .value, and the same context path on all nodes.
 所有节点使用相同版本、相同的 nacos.core.auth.server.identity.key 和 .value，以及相同的上下文路径。
+
+
+
+
+
+
+0 0 0 0 0 0 0 17 
+ailed to req API:
+reasons-core-log.node-request-failed
+a request to another node failed or got no answer
+发往其他节点的请求失败或没有响应
+patterns/reasons-core-log.yml
+
+^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>50[0234])
+peer status
+1 2 0 0 0 1 1 2 1 0 0 0 2 0 1 0 0 
+a request to {peer} failed or got no answer ({status})
+发往 {peer} 的请求失败或没有响应（{status}）
+The sender also logs 500 when a request times out or cannot connect. Otherwise {peer} was not ready, or had an internal error.
+请求超时或无法连接时，发送方同样记录 500。否则是 {peer} 尚未就绪，或发生内部错误。
+Check that {peer} runs and that this node reaches its port. If so, read its nacos.log at that time.
+请确认 {peer} 正在运行且本节点能访问其端口。若正常，请查看它同一时间的 nacos.log。
 
 
 
@@ -27084,11 +27148,11 @@ patterns/reasons-database.yml
 
 ^.*(?:Data too long for column '|value too long for type (?=character))(?<name>[^';]{1,64})
 name
-1 0 0 0 1 1 2 1 0 0 0 1 7 0 0 
+1 0 0 0 1 1 2 1 0 0 0 0 0 0 
 a value is too long for its column in the database ({name})
 写入的内容超过数据库列的长度（{name}）
-A configuration, a user name or the list of addresses is longer than the column allows, often because the tables are old.
-配置内容、用户名或地址列表超出列长度，常见原因是表结构较旧。
+The program writes a longer value than the column allows. The table may come from an older version of the program.
+程序写入的值超出了列的长度。表结构可能来自该程序的旧版本。
 Widen the column, or shorten what is written. On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.
 加宽该列，或缩短写入的内容。在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。
 
@@ -35173,15 +35237,15 @@ Set nacos.core.auth.system.type=nacos in conf/application.properties (ldap for a
 0 0 0 0 0 0 0 59 
 Invalid auth type, Please set `nacos.core.auth.system.type`
 reasons-login.identity-differs
-the nodes do not share the same server identity
-节点之间的服务端标识不一致
+the server identity is not set, or a request did not have the right one
+未设置服务端身份，或请求没有正确的服务端身份
 patterns/reasons-login.yml
 
 ^.*(?:Invalid server identity key or value|Invalid server identity\W{0,8}$|server identity key or value\W{0,8}$)
 
 0 0 0 1 1 2 1 0 0 0 0 0 0 
-the nodes do not share the same server identity
-节点之间的服务端标识不一致
+the server identity is not set, or a request did not have the right one
+未设置服务端身份，或请求没有正确的服务端身份
 nacos.core.auth.server.identity.key or .value is empty, or differs between the nodes. Since 2.2.1 they have no default.
 nacos.core.auth.server.identity.key 或 .value 为空，或各节点不一致。自 2.2.1 起它们没有默认值。
 Set nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value to the same values on all nodes (3.x: on the console, too), then restart them one after the other.
@@ -50093,7 +50157,7 @@ the database or a firewall closed a connection that was idle
 数据库或防火墙关闭了空闲连接
 patterns/reasons-server.yml
 
-^.*(?:Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:\d{2,3},\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)
+^.*(?:(?<!ago\.\)\. )(?<!link failure\)\. )Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:(?:[3-9]\d|\d{3}),\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)
 
 0 0 0 1 1 2 10 3600 0 0 0 0 0 
 a connection to the database was found closed

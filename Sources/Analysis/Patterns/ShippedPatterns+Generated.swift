@@ -231,7 +231,6 @@ patterns:
     says: {en: 'an instance is changed in part', zh: '部分修改实例'}
     request: 'PUT /v3/admin/ns/instance/partial'
     event: update
-    set: {b: 1}
     source: {class: 'InstanceControllerV3', versions: '>=3.0'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /nacos/v3/admin/ns/instance/partial HTTP/1.1" 200 2 11 curl/8.4.0 -'
@@ -308,7 +307,6 @@ patterns:
     says: {en: 'the console edits an instance in part', zh: '控制台部分编辑实例'}
     request: 'PUT /v3/console/ns/instance/partial'
     event: update
-    set: {b: 1}
     source: {class: 'ConsoleInstanceController', versions: '>=3.0'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /v3/console/ns/instance/partial HTTP/1.1" 200 2 11 curl/8.4.0 -'
@@ -3913,9 +3911,9 @@ patterns:
       severity: warning
       after: {count: 2, seconds: 0}
       about: peer
-      title: {en: '{node} refuses requests of {peer}: their server identity differs', zh: '{node} 拒绝了 {peer} 的请求：服务端标识不一致'}
+      title: {en: '{node} does not accept {peer} as a node: its requests lack the right server identity', zh: '{node} 不认可 {peer} 为集群节点：其请求没有正确的服务端身份'}
       cause: {en: 'Nodes identify each other by nacos.core.auth.server.identity.key and .value, which must be the same on all.', zh: '节点通过 nacos.core.auth.server.identity.key 和 .value 互相识别，所有节点必须相同。'}
-      remedy: {en: 'Set both to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '在所有节点上把两者设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
+      remedy: {en: 'If {peer} is not in cluster.conf, it is a client and only needs a login. If it is a member, set nacos.core.auth.server.identity.key and .value to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '若 {peer} 不在 cluster.conf 中，它是客户端，只需登录即可。若它是集群成员，请在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
     source: {class: 'AuthFilter', versions: '1.4.1–2.4.3'}
     samples:
       - line: 'Invalid server identity value for 10.0.0.2:8848 from 10.0.0.2:8848'
@@ -5194,6 +5192,7 @@ patterns:
     log: [nacos, start-out]
     match: '^The server IP list of Nacos is \[(?<members>)\]$'
     event: node-starting
+    set: {b: 1}
     source: {class: 'StartingApplicationListener, NacosCoreStartUp', versions: 'all'}
     samples:
       - line: 'The server IP list of Nacos is []'
@@ -5203,6 +5202,7 @@ patterns:
     level: INFO
     log: [nacos, start-out]
     match: '^Nacos(?: Server| Server API| Console)? is starting\.\.\.$'
+    event: still-starting
     source: {class: 'StartingApplicationListener, AbstractNacosStartUp', versions: 'all'}
     samples:
       - line: 'Nacos is starting...'
@@ -5837,10 +5837,26 @@ patterns:
         fields: {client: '10.9.0.1:8080#true'}
       - line: '[processBatchInstanceDistroData] BatchInstanceData is null , clientId is :10.0.1.21:8080#true'
         fields: {client: '10.0.1.21:8080#true'}
+  - id: naming-distro.checksum-removes
+    says: {en: 'this node removes instance lists that the checksums of another node lack', zh: '本节点删除对方校验和中没有的实例列表'}
+    level: INFO
+    match: '^to remove keys: \[(?<removed>(?:com\.alibaba\.nacos\.naming\.iplist\.ephemeral\.)?(?<name>[^,\]]++)[^\]]*+)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
+    event: checksum-repair
+    trouble:
+      severity: notice
+      about: name
+      unless: [starting, disturbed]
+      title: {en: '{node} removed its instance list of {name}, because the checksums of {peer} lack it', zh: '{peer} 的校验和中没有 {name}，{node} 因此删除了该实例列表'}
+      cause: {en: 'The node considers {peer} responsible for the service and drops what that node does not report. The service was deleted, or the two nodes have different lists of healthy members. Removed keys: {removed}.', zh: '本节点认为 {peer} 是该服务的责任节点，并丢弃其未上报的数据。可能是服务已被删除，或两个节点的健康成员列表不同。被删除的键：{removed}。'}
+      remedy: {en: 'If the service should have instances, compare cluster.conf and the lines "healthy server list changed" in naming-server.log on both nodes.', zh: '若该服务应有实例，请比较两个节点的 cluster.conf，以及 naming-server.log 中的 healthy server list changed 日志。'}
+    source: {class: 'DistroConsistencyServiceImpl', versions: '<2.2.0'}
+    samples:
+      - line: 'to remove keys: [com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@new-1], to update keys: [], source: 10.77.0.2:8848'
+        fields: {removed: 'com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@new-1', name: 'public##DEFAULT_GROUP@@new-1', updated: '', peer: '10.77.0.2:8848'}
   - id: naming-distro.checksum
     says: {en: 'a checksum round from another node; keys named here were behind', zh: '收到校验，列出的键落后'}
     level: INFO
-    match: '^to remove keys: \[(?<removed>[^\]]*)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
+    match: '^to remove keys: \[(?<removed>)\], to update keys: \[(?<updated>[^\]]*)\], source: (?<peer>\S+)$'
     event: checksum-repair
     source: {class: 'DistroConsistencyServiceImpl', versions: '<2.2.0'}
     samples:
@@ -7071,7 +7087,7 @@ patterns:
   - id: naming-server.healthy-list-changed
     says: {en: 'the list of healthy nodes as this node sees it was set', zh: '本节点看到的健康节点列表被更新'}
     level: INFO
-    match: '^\[NACOS-DISTRO\] healthy server list changed, old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$'
+    match: '^\[NACOS-DISTRO\] healthy server list changed, (?:disable health check for \d+ ms from now on, )?old: \[(?<oldMembers>[^\]]*)\], new: \[(?<members>[^\]]*)\]$'
     event: healthy-list-changed
     source: {class: 'DistroMapper', versions: 'all'}
     samples:
@@ -7079,6 +7095,8 @@ patterns:
         fields: {oldMembers: '10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.2:8848'}
       - line: '[NACOS-DISTRO] healthy server list changed, old: [10.77.0.3:8848], new: [10.77.0.1:8848, 10.77.0.3:8848]'
         fields: {oldMembers: '10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.3:8848'}
+      - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on, old: [10.0.0.1:8848, 10.0.0.2:8848], new: [10.0.0.1:8848, 10.0.0.2:8848]'
+        fields: {oldMembers: '10.0.0.1:8848, 10.0.0.2:8848', members: '10.0.0.1:8848, 10.0.0.2:8848'}
       - line: '[NACOS-DISTRO] healthy server list changed, old: [10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848], new: [10.77.0.1:8848, 10.77.0.3:8848]'
         fields: {oldMembers: '10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848', members: '10.77.0.1:8848, 10.77.0.3:8848'}
   - id: naming-server.redirect-refused
@@ -7785,11 +7803,10 @@ patterns:
   - id: naming-server.healthy-list-changed-v1
     says: {en: 'the list of healthy nodes changed; health checks pause (1.1)', zh: '健康节点列表变化，暂停健康检查（1.1）'}
     level: INFO
-    match: '^\[NACOS-DISTRO\] healthy server list changed, disable health check for .*$'
+    match: '^\[NACOS-DISTRO\] healthy server list changed, disable health check for (?!\d+ ms from now on, old: \[[^\]]*\], new: \[[^\]]*\]$).*$'
     source: {class: 'ServerListManager', versions: '<=1.1.4'}
     samples:
       - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on'
-      - line: '[NACOS-DISTRO] healthy server list changed, disable health check for 12 ms from now on, old: [10.0.0.1:8848, 10.0.0.2:8848], new: [10.0.0.1:8848, 10.0.0.2:8848]'
   - id: naming-server.server-status-failed
     says: {en: 'heartbeats between the nodes (1.x): how they are sent, or that sending failed', zh: '节点间心跳（1.x）：发送方式或发送失败'}
     match: '^(?:\[SERVER-STATUS\] Exception while sending server status.*|\[SERVER-STATUS\] target .*|check distro heartbeat\.)$'
@@ -10374,6 +10391,24 @@ patterns:
     samples:
       - line: '{"timestamp":"2020-03-10T09:46:39.304+0000","status":500,"error":"Internal Server Error","message":"Server failed,","path":"/nacos/v1/ns/instance"}'
       - line: 'Server failed,'
+  - id: reasons-about-servers.internal-parameter-required
+    says: {en: 'a request between nodes lacks a parameter', zh: '节点之间的请求缺少参数'}
+    reason: '^.*[Pp]aram ''(?<name>vote|statuses|serverStatus)'' is required'
+    trouble:
+      severity: warning
+      after: {count: 3, seconds: 30}
+      unless: [starting, disturbed]
+      title: {en: 'a request from another node arrived without the parameter {name}', zh: '来自其他节点的请求缺少参数 {name}'}
+      cause: {en: 'The nodes send this request to each other, and repeat it if it fails. It may fail a few times while they start.', zh: '该请求由节点互相发送，失败后会重试。节点启动期间可能失败几次。'}
+      remedy: {en: 'If it continues, check that all nodes run the same version, and that cluster.conf lists the nodes themselves and no proxy.', zh: '若持续出现，请确认所有节点版本相同，且 cluster.conf 中是节点本身的地址而非代理。'}
+    source: {class: 'RaftController, ServiceController, OperatorController', versions: '<2.2.0'}
+    samples:
+      - line: 'java.lang.IllegalArgumentException: Param ''vote'' is required.'
+        fields: {name: 'vote'}
+      - line: 'java.lang.IllegalArgumentException: Param ''statuses'' is required.'
+        fields: {name: 'statuses'}
+      - line: 'java.lang.IllegalArgumentException: Param ''serverStatus'' is required.'
+        fields: {name: 'serverStatus'}
   - id: reasons-about-servers.parameter-required
     says: {en: 'a request to Nacos lacks a parameter', zh: '发往 Nacos 的请求缺少参数'}
     reason: '^.*[Pp]aram ''(?!serviceName'')(?<name>\w{1,40})'' is required'
@@ -17134,17 +17169,32 @@ patterns:
         fields: {name: 'pageSize'}
   - id: reasons-core-log.node-refuses
     says: {en: 'a node refuses data of another one', zh: '节点拒绝了另一个节点的数据'}
-    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>\d{3})'
+    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?!50[0234])(?<status>\d{3})'
     trouble:
       severity: warning
       unless: [starting, disturbed]
       title: {en: '{peer} refuses data of another node (HTTP status {status})', zh: '{peer} 拒绝了另一个节点的数据（HTTP 状态 {status}）'}
-      cause: {en: '403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs. 500: an error inside of {peer}.', zh: '403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。500：{peer} 内部出错。'}
+      cause: {en: '403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs.', zh: '403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。'}
       remedy: {en: 'Use the same version, the same nacos.core.auth.server.identity.key and .value, and the same context path on all nodes.', zh: '所有节点使用相同版本、相同的 nacos.core.auth.server.identity.key 和 .value，以及相同的上下文路径。'}
     source: {class: 'NamingProxy', versions: '1.x–2.1.x'}
     samples:
       - line: 'java.io.IOException: failed to req API:http://10.0.0.5:8848/nacos/v1/ns/distro/datum. code:403 msg: unknown user!'
         fields: {peer: '10.0.0.5:8848', status: '403'}
+      - line: 'failed to req API:http://10.0.0.5:8848/nacos/v1/ns/raft/peer. code:404'
+        fields: {peer: '10.0.0.5:8848', status: '404'}
+  - id: reasons-core-log.node-request-failed
+    says: {en: 'a request to another node failed or got no answer', zh: '发往其他节点的请求失败或没有响应'}
+    reason: '^.*[Ff]ailed to req API: ?http://(?<peer>[\w.:-]{3,120})/\S{0,40}/(?:distro|raft)/\S{1,60} ?code: ?(?<status>50[0234])'
+    trouble:
+      severity: warning
+      unless: [starting, disturbed]
+      title: {en: 'a request to {peer} failed or got no answer ({status})', zh: '发往 {peer} 的请求失败或没有响应（{status}）'}
+      cause: {en: 'The sender also logs 500 when a request times out or cannot connect. Otherwise {peer} was not ready, or had an internal error.', zh: '请求超时或无法连接时，发送方同样记录 500。否则是 {peer} 尚未就绪，或发生内部错误。'}
+      remedy: {en: 'Check that {peer} runs and that this node reaches its port. If so, read its nacos.log at that time.', zh: '请确认 {peer} 正在运行且本节点能访问其端口。若正常，请查看它同一时间的 nacos.log。'}
+    source: {class: 'NamingProxy, HttpClient', versions: '1.x–2.1.x'}
+    samples:
+      - line: 'java.io.IOException: failed to req API:http://10.77.0.3:8848/nacos/v1/ns/distro/datum. code:500 msg: null'
+        fields: {peer: '10.77.0.3:8848', status: '500'}
       - line: 'failed to req API:http://10.0.0.5:7848//raft/acode:500'
         fields: {peer: '10.0.0.5:7848', status: '500'}
 
@@ -19868,9 +19918,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'a value is too long for its column in the database ({name})', zh: '写入的内容超过数据库列的长度（{name}）'}
-      cause: {en: 'A configuration, a user name or the list of addresses is longer than the column allows, often because the tables are old.', zh: '配置内容、用户名或地址列表超出列长度，常见原因是表结构较旧。'}
+      cause: {en: 'The program writes a longer value than the column allows. The table may come from an older version of the program.', zh: '程序写入的值超出了列的长度。表结构可能来自该程序的旧版本。'}
       remedy: {en: 'Widen the column, or shorten what is written. On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
-      unless: [unattributed]
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Data too long for column ''content'' at row 1'
@@ -24832,11 +24881,11 @@ patterns:
     samples:
       - line: 'errCode: 50001, errMsg: Invalid auth type, Please set `nacos.core.auth.system.type`, detail: see the manual'
   - id: reasons-login.identity-differs
-    says: {en: 'the nodes do not share the same server identity', zh: '节点之间的服务端标识不一致'}
+    says: {en: 'the server identity is not set, or a request did not have the right one', zh: '未设置服务端身份，或请求没有正确的服务端身份'}
     reason: '^.*(?:Invalid server identity key or value|Invalid server identity\W{0,8}$|server identity key or value\W{0,8}$)'
     trouble:
       severity: warning
-      title: {en: 'the nodes do not share the same server identity', zh: '节点之间的服务端标识不一致'}
+      title: {en: 'the server identity is not set, or a request did not have the right one', zh: '未设置服务端身份，或请求没有正确的服务端身份'}
       cause: {en: 'nacos.core.auth.server.identity.key or .value is empty, or differs between the nodes. Since 2.2.1 they have no default.', zh: 'nacos.core.auth.server.identity.key 或 .value 为空，或各节点不一致。自 2.2.1 起它们没有默认值。'}
       remedy: {en: 'Set nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value to the same values on all nodes (3.x: on the console, too), then restart them one after the other.', zh: '在所有节点（3.x 还包括控制台）上把 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value 设为相同的值，然后逐个重启。'}
     source: {class: 'AuthFilter, RemoteRequestAuthFilter', versions: '>=1.4.1'}
@@ -34355,7 +34404,7 @@ patterns:
         fields: {name: 'com.mysql.cj.jdbc.Driver'}
   - id: reasons-server.pool-connection-closed
     says: {en: 'the database or a firewall closed a connection that was idle', zh: '数据库或防火墙关闭了空闲连接'}
-    reason: '^.*(?:Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:\d{2,3},\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)'
+    reason: '^.*(?:(?<!ago\.\)\. )(?<!link failure\)\. )Possibly consider using a shorter maxLifetime value|No operations allowed after connection closed|cannot be called on a closed connection|successfully received from the server was (?:(?:[3-9]\d|\d{3}),\d{3}|\d{1,3}(?:,\d{3}){2,3}) milliseconds ago)'
     trouble:
       severity: warning
       after: {count: 10, seconds: 3600}
@@ -34368,9 +34417,14 @@ patterns:
     samples:
       - line: 'The last packet successfully received from the server was 1,820,411 milliseconds ago. The last packet sent successfully to the server was 1,820,466 milliseconds ago.'
       - line: 'The last packet successfully received from the server was 48,411 milliseconds ago.'
+      - line: 'The last packet successfully received from the server was 612,007 milliseconds ago.'
       - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@1a2b (a). Possibly consider using a shorter maxLifetime value.'
       - line: 'java.sql.SQLNonTransientConnectionException: No operations allowed after connection closed.'
       - line: 'Connection.setNetworkTimeout cannot be called on a closed connection'
+    # A connection that worked seconds ago was not idle: the database stopped answering.
+    refuses:
+      - 'The last packet successfully received from the server was 13,003 milliseconds ago.'
+      - 'The last packet sent successfully to the server was 3,004 milliseconds ago.). Possibly consider using a shorter maxLifetime value.'
   - id: reasons-server.plugin-log
     says: {en: 'the log of the datasource plugin keeps a node from starting', zh: '数据源插件的日志功能导致 节点无法启动'}
     reason: '^.*cannot be cast to (?:class )?com\.alibaba\.nacos\.plugin\.datasource\.mapper\.Mapper'
@@ -41619,5 +41673,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "7b0f90ec6c98a42f29b3891b1a016de5c1df6fa36a51fd4a4d17155286f7a380"
+  package static let hash = "8cb46fc57a38cb8706a235faeed147cf4031b0164ca3bf5458919dba88b90648"
 }

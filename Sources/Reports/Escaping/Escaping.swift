@@ -177,3 +177,13 @@ extension Escaping {
     return "\"$(printf '\(bytes.joined())')\""
   }
 }
+
+extension Escaping {
+  /// Percent-encodes all but unreserved characters and `@`, so that neither a URL nor a shell interprets the text (RFC 3986, 2.3).
+  static func urlComponent(_ text: String) -> String {
+    text.utf8.map { byte in
+      byte.isKeySign || "~@".utf8.contains(byte)
+        ? String(Unicode.Scalar(byte)) : "%" + String(byte, radix: 16, width: 2).uppercased()
+    }.joined()
+  }
+}

@@ -55,7 +55,9 @@ extension Assembly {
 
   // MARK: operations
 
-  mutating func operation(_ judgement: Judgement, id: String) -> Report.Operation {
+  mutating func operation(_ judgement: Judgement, id: String, _ problems: [Disturbance])
+    -> Report.Operation
+  {
     let operation = judgement.operation
     let agent = operation.agent.isNone ? "" : world.names.text(operation.agent)
     let candidates = (operation.kind == .write ? operation.candidates.prefix(8) : []).map { one in
@@ -74,7 +76,8 @@ extension Assembly {
       by: operation.remote.isNone ? nil : (world.names.text(operation.remote), agent),
       via: operation.via.rawValue, status: operation.via == .grpc ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
-      effects: judgement.effects.map { effect($0) }, differential: told(judgement.differential),
+      effects: judgement.effects.map { effect($0, of: operation, problems) },
+      differential: told(judgement.differential),
       candidates: candidates,
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))
   }
@@ -88,13 +91,22 @@ extension Assembly {
     Report.Moment(node: node(span.node) ?? "", interval: Report.Interval(span.from, span.to))
   }
 
-  private func effect(_ effect: Effect) -> Report.Effect {
+  private func effect(_ effect: Effect, of operation: Operation, _ problems: [Disturbance])
+    -> Report.Effect
+  {
     var made = Report.Effect(
       node: node(effect.node) ?? "", state: effect.state.rawValue, basis: effect.basis?.rawValue,
       reason: effect.reason?.text, evidence: evidence.ids(effect.evidence))
     if let from = effect.from, let to = effect.to { made.interval = Report.Interval(from, to) }
     if let low = effect.delayLow, let high = effect.delayHigh {
       made.delayMs = (Int(low), Int(high))
+    }
+    if let lag = effect.lag, let span = operation.span {
+      let end = lag.until ?? min(world.closing, span.to + Operations.window)
+      let cause = Disturbances.cause(ofLagOn: effect.node, after: operation, among: problems)
+      made.lag = Report.Lag(
+        milliseconds: max(0, end - span.to), isOver: lag.until != nil, isCertain: lag.isCertain,
+        cause: cause.map { report.disturbances[$0].id })
     }
     return made
   }

@@ -63,6 +63,13 @@ extension Assembly {
       for (span, reason) in blind(node, disturbances) {
         stretches = Assembly.hiding(span, reason, in: stretches)
       }
+      for (span, doubt) in unconfirmed(node, one.subject, judgements) {
+        let since = span.lowerBound
+        stretches = Assembly.hiding(span, doubt.text, in: stretches) {
+          $0.state == .shown && $0.from ?? .min < since.milliseconds
+            && $0.to ?? .max > since.milliseconds + Report.Timeline.usualDelayMs
+        }
+      }
       for span in untold(node, one.subject, judgements) {
         stretches = Assembly.hiding(span, Showings.Doubt.noPush.text, in: stretches) {
           $0.state == .shown
@@ -162,6 +169,27 @@ extension Assembly {
     }
   }
 
+  /// Periods in which the node's last list no longer shows its state: after a change that it neither logged nor is known to lack.
+  private func unconfirmed(
+    _ node: NodeID, _ subject: Showings.Subject, _ judgements: [Judgement]
+  ) -> [(ClosedRange<Instant>, Showings.Doubt)] {
+    judgements.compactMap { judgement in
+      let operation = judgement.operation
+      guard operation.kind.hides, operation.status < 400, isAbout(operation, subject),
+        let span = operation.span,
+        let effect = judgement.effects.first(where: { $0.node == node }),
+        effect.state == .notEvaluable, effect.reason == .noPush || effect.reason == .noLog
+      else { return nil }
+      let since = effect.lag?.isCertain == true ? effect.lag?.until ?? span.to : span.to
+      let until = (operation.closedBy == .online ? operation.closedAt : nil) ?? .distantFuture
+      guard since < until else { return nil }
+      if effect.lag?.isCertain == false { return (since...until, .changeNotSeen) }
+      guard effect.reason == .noPush, world.lastDelivered(of: subject.service, on: node) >= 0
+      else { return nil }
+      return (since...until, .noPush)
+    }
+  }
+
   /// When it may have been offline on a node that pushed no list of its service: nothing else tells, until it was put online.
   private func untold(
     _ node: NodeID, _ subject: Showings.Subject, _ judgements: [Judgement]
@@ -177,7 +205,8 @@ extension Assembly {
       if operation.kind == .offline && isAbout(operation, subject)
         || mayBe(.offline, operation, subject)
       {
-        since = since ?? span.from
+        let lag = judgement.effects.first { $0.node == node }?.lag
+        since = since ?? (lag == nil ? span.from : lag?.until)
       } else if operation.kind == .online, isAbout(operation, subject), let began = since {
         if span.to > began { spans.append(began...span.to) }
         since = nil

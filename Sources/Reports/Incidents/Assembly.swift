@@ -92,10 +92,15 @@ package struct Assembly {
     report.evidence = evidence.settle(texts, nodeNames: nodeNames)
     for (place, example) in examples { report.unmatched[place].example = evidence.id(example.ref) }
     noteCut(longest + evidence.leftOut, "evidence")
-    report.operations = operations(listed, judgements)
     let told = numbered(findings)
     report.disturbances = disturbances.map { disturbance($0, told) }
-    report.open = open.map(openEnd)
+    report.operations = operations(listed, judgements, disturbances)
+    report.open = open.map { openEnd($0, disturbances) }
+    // An instance that was removed is not missing on the nodes that applied the removal.
+    let removed = report.open.filter(\.isLag).map(\.subject)
+    for index in report.disturbances.indices {
+      report.disturbances[index].lacking.removeAll { removed.contains(where: $0.subject.isSame) }
+    }
     report.timelines = timelines(strips, judgements, disturbances)
     if stripsLeftOut > 0 { report.cut["timelines"] = stripsLeftOut }
     report.shutdown = world.shutdown?.milliseconds
@@ -149,13 +154,15 @@ package struct Assembly {
   }
 
   /// The operations of these places, by when they were asked for, then by their ids.
-  private mutating func operations(_ listed: [Int], _ all: [Judgement]) -> [Report.Operation] {
+  private mutating func operations(_ listed: [Int], _ all: [Judgement], _ problems: [Disturbance])
+    -> [Report.Operation]
+  {
     let keyed = listed.map { place in
       let one = all[place].operation
       let id = id(of: one, subject(Finding.Subject(one)))
       return (began: (one.requested ?? one.executed)?.from ?? Instant(0), id: id, place: place)
     }
-    return keyed.sorted(by: <).map { operation(all[$0.place], id: $0.id) }
+    return keyed.sorted(by: <).map { operation(all[$0.place], id: $0.id, problems) }
   }
 
   /// What opened each comes first: of it something is left where not all can be.

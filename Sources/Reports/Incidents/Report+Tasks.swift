@@ -58,6 +58,8 @@ extension Report {
     package var since: Int64?
     /// Id of the operation that is open; nil for none.
     package var operation: String?
+    /// Id of the node problem that must be fixed first.
+    package var cause: String?
     package var text = Text()
     package var advice: [Text] = []
     /// What mends it, for a shell; nil where that is no single request.
@@ -66,6 +68,8 @@ extension Report {
 
     /// Whether it is a failed click of which no line names the instance.
     var isUnnamed: Bool { reason == Analysis.OpenEnd.Reason.unnamed.rawValue }
+    /// True if some nodes have not applied a successful operation, or may not have.
+    var isLag: Bool { reason == Analysis.OpenEnd.Reason.neverArrived.rawValue }
   }
 
   /// Ids of the findings that follow from a disturbance.
@@ -90,8 +94,10 @@ extension Report.Disturbance {
 extension Report.OpenEnd {
   /// It as a finding that goes on; what depends on what was meant is a notice.
   var asFinding: Report.Finding {
+    // A script must not take a node that may be lagging for an all-clear.
     Report.Finding(
-      id: operation ?? "", rule: kind, severity: isCertain ? .critical : .notice, verdict: .proved,
+      id: operation ?? "", rule: kind,
+      severity: isCertain ? .critical : isLag ? .warning : .notice, verdict: .proved,
       subject: subject, nodes: Report.Nodes(affected: nodes),
       interval: Report.Interval(from: since), healed: false, title: text, advice: advice,
       evidence: evidence)
@@ -226,10 +232,13 @@ extension Report {
     // A node that cannot start is told with the reason, in place of the advice to start it.
     func isReason(_ finding: Finding) -> Bool { lasting.contains { $0.isExplained(by: finding) } }
     let unexplained = lasting.filter { one in !certain.contains { one.isExplained(by: $0) } }
+    // A node problem that blocks a task comes before it, however recently it began.
+    let blocking = Set(open.filter(\.isCertain).compactMap(\.cause))
     let toDo: [[Task.Source]] = [
+      unexplained.filter { blocking.contains($0.id) }.map { .disturbance($0) },
       open.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
-      unexplained.filter(isSettled).map { .disturbance($0) },
+      unexplained.filter { isSettled($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
       certain.filter { !isReason($0) }.map { .finding($0) },
     ]
     var unsure = alone.filter { $0.severity >= .warning && ($0.dependsOnIntent || !isSettled($0)) }
@@ -241,7 +250,7 @@ extension Report {
       open.filter { !$0.isCertain }.map { .open($0) },
       unsure.map { .finding($0) },
       lasting.filter { one in
-        !isSettled(one) && !alone.contains(where: one.isExplained)
+        !isSettled(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
       }.map { .disturbance($0) },
       few.map { .finding($0) },
     ]
@@ -262,7 +271,8 @@ extension Report {
   package var severities: (all: Severity?, open: Severity?) {
     let tasks = tasks
     let certain = tasks.filter(\.isCertain).map { max($0.asFinding(of: self).severity, .warning) }
-    let all = findings.map(\.severity) + certain
+    let all =
+      findings.map(\.severity) + certain + open.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
   }
 

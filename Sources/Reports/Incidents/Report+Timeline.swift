@@ -5,6 +5,9 @@ extension Report {
   package struct Timeline: Sendable, Equatable {
     package typealias State = Showings.State
 
+    /// A change usually reaches every list within this.
+    static let usualDelayMs: Int64 = 3_000
+
     /// A stretch in which a node showed it, or did not.
     package struct Stretch: Sendable, Equatable {
       /// In ms since the epoch; nil before the logs begin.
@@ -77,6 +80,11 @@ extension Report.Timeline {
           guard let state = Report.Timeline.common(others, in: piece),
             isReached(all[place].node, piece.from ?? .min, piece.to ?? .max)
           else { return piece }
+          // A node that changes did not reach says nothing about the others.
+          let reached = all.filter { isReached($0.node, piece.from ?? .min, piece.to ?? .max) }
+          guard Report.Timeline.common(reached.map(\.stretches), in: piece) == state else {
+            return piece
+          }
           return Stretch(from: piece.from, to: piece.to, state: state)
         }
       }.joined { $0.state == $1.state && $0.reason == $1.reason && $0.evidence == $1.evidence }

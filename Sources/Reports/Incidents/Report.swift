@@ -245,6 +245,17 @@ package struct Report: Sendable {
     package var basis: String?
     package var reason: Text?
     package var evidence: [String] = []
+    package var lag: Lag?
+  }
+
+  /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
+  package struct Lag: Sendable {
+    /// A lower bound unless it is over.
+    package var milliseconds: Int64
+    package var isOver: Bool
+    package var isCertain: Bool
+    /// Id of the node problem that caused it.
+    package var cause: String?
   }
 
   package struct Cause: Sendable {

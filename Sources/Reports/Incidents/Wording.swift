@@ -65,6 +65,11 @@ extension Wording {
     return "\(sign)\(seconds / 3_600) h \(String(minutes, width: 2)) min"
   }
 
+  /// `48 s`, `4 min 07 s`: whole seconds, for sentences.
+  static func roundedDuration(_ milliseconds: Int64) -> String {
+    milliseconds < 120_000 ? "\((milliseconds + 500) / 1_000) s" : duration(milliseconds)
+  }
+
   /// Seconds with one decimal and a sign: `+0.6`, `−0.1`.
   package static func signedSeconds(_ milliseconds: Int) -> String {
     // What rounds to nothing has no sign of its own.
@@ -94,7 +99,7 @@ extension Wording {
   /// What happened to nodes or links.
   static func words(_ one: Disturbance) -> Said {
     switch one.kind {
-    case .cutOff: .cutOff
+    case .cutOff: one.isInboundOnly ? .inboundBlocked : .cutOff
     case .link where one.nodes.count > 2: .allLinks
     case .link: one.teller.isNone ? .link : .unreached
     case .slow: one.longest > 0 ? .slowAndFelt : .slow
@@ -110,12 +115,24 @@ extension Wording {
     }
   }
 
+  /// The title in the present tense, for a network problem that continues when the logs end.
+  static func ongoingTitle(_ one: Disturbance) -> Report.Text? {
+    switch one.kind {
+    case _ where one.isOver || !one.teller.isNone: nil
+    case .portClosed: WordingTask.portIsClosed.text
+    case .cutOff: (one.isInboundOnly ? WordingTask.isUnreachable : .isCutOff).text
+    default: nil
+    }
+  }
+
   /// What is left to do.
   static func words(_ one: OpenEnd) -> Said {
     switch one.reason {
     case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
     case .withoutEffect: one.asked == .offline ? .offlineWithoutEffect : .removalWithoutEffect
-    case .neverArrived: .neverArrived
+    case .neverArrived where one.asked == .write: one.isCertain ? .clickNotApplied : .clickNotSeen
+    case .neverArrived where !one.isCertain: .changeNotSeen
+    case .neverArrived: one.asked == .offline ? .offlineNotApplied : .removalNotApplied
     case .unknown where VersionFact.isGone(one.status): .apiGoneAndUnknown
     case .unknown: one.status >= 400 ? .failedAndUnknown : .unknown
     case .unnamed where one.candidates.count > 1: .clickOnOneOf
@@ -140,6 +157,7 @@ extension Showings.Doubt {
     switch self {
     case .noLog: Effect.Reason.noLog.text
     case .noPush: Effect.Reason.noPush.text
+    case .changeNotSeen: Effect.Reason.silent.text
     case .sharedAddress: WordingDoubt.sharedAddress.text
     }
   }

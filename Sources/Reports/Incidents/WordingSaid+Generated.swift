@@ -11,6 +11,15 @@ manyAdvice: Report.Text(("Find out why their network failed.", "请查明这些�
 advice: [
 Report.Text(("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。")),])
   }
+  static var inboundBlocked: Self {
+    Self(
+title: Report.Text(("{others} could not reach {nodes}", "{others} 无法访问 {nodes}")),
+text: Report.Text(("For {time} requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "{time} 内其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。")),
+many: Report.Text(("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断")),
+manyAdvice: Report.Text(("Find out why their network failed.", "请查明这些节点网络中断的原因。")),
+advice: [
+Report.Text(("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。")),])
+  }
   static var unreached: Self {
     Self(
 title: Report.Text(("{teller} could not reach {peer}", "{teller} 无法访问 {peer}")),
@@ -220,11 +229,35 @@ text: Report.Text(("{subject} is still online on {nodes}: {node} returned 200 fo
 advice: [
 Report.Text(("Take it offline in the console, or stop its client.", "请在控制台将其下线，或停掉它的客户端。")),])
   }
-  static var neverArrived: Self {
+  static var offlineNotApplied: Self {
     Self(
-text: Report.Text(("{subject} was taken offline or removed through {node} but is still online on {nodes}.", "{subject} 经 {node} 下线或注销后，在 {nodes} 上仍在线。")),
+text: Report.Text(("{subject} is still online on {nodes}, which {nodes|has|have} not applied the offline.", "{subject} 在 {nodes} 上仍在线：下线尚未在那里生效。")),
 advice: [
-Report.Text(("Take it offline again through {nodes}.", "请在 {nodes} 上再次将其下线。")),])
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var removalNotApplied: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}, which {nodes|has|have} not applied its removal.", "{subject} 在 {nodes} 上仍在线：注销尚未在那里生效。")),
+advice: [
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var changeNotSeen: Self {
+    Self(
+text: Report.Text(("{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.", "{subject} 在 {nodes} 上可能仍在线：经 {node} 的请求已成功，但 {nodes} 的日志中没有该变更。")),
+advice: [
+Report.Text(("Check it in the console of {nodes} before you stop it.", "停止它之前，请在 {nodes} 的控制台确认。")),])
+  }
+  static var clickNotApplied: Self {
+    Self(
+text: Report.Text(("An instance of {service} is still online on {nodes}, which {nodes|has|have} not applied its offline. The log does not name the instance.", "{service} 的一个实例在 {nodes} 上仍在线：下线尚未在那里生效。日志没有指明实例。")),
+advice: [
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var clickNotSeen: Self {
+    Self(
+text: Report.Text(("An instance of {service} was taken offline through {node}, but the logs of {nodes} do not show the change.", "{service} 的一个实例经 {node} 下线，但 {nodes} 的日志中没有该变更。")),
+advice: [
+Report.Text(("Check it in the console of {nodes} before you stop it.", "停止它之前，请在 {nodes} 的控制台确认。")),])
   }
   static var updated: Self {
     Self(

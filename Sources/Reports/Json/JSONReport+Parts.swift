@@ -80,6 +80,14 @@ extension JsonWriter {
       json.member("low", delay.low)
       json.member("high", delay.high)
     }
+    if let lag = effect.lag {
+      object("lag", lag) { json, lag in
+        json.member("ms", lag.milliseconds)
+        json.member("over", lag.isOver)
+        json.member("certain", lag.isCertain)
+        json.member("cause", lag.cause)
+      }
+    }
     member("basis", effect.basis)
     member("reason", effect.reason)
     member("evidence", effect.evidence)
@@ -159,6 +167,7 @@ extension JsonWriter {
     member("nodes", one.nodes)
     member("since", at: one.since)
     member("operation", one.operation)
+    if let cause = one.cause { member("cause", cause) }
     member("text", one.text)
     member(advice: one.advice)
     member("command", one.command)

@@ -49,6 +49,7 @@ extension JsonWriter {
       long("incidents", whole.incidents, options, write, { $0.incident($1) })
     else { return }
     objects("disturbances", report.disturbances) { $0.disturbance($1) }
+    if let shutdown = report.shutdown { member("shutdown", at: shutdown) }
     objects("open", report.open) { $0.openEnd($1) }
     objects("tasks", whole.withoutKnown.tasks) { $0.task($1, of: whole, options) }
     objects("timelines", report.timelines) { $0.timeline($1) }

@@ -33,6 +33,7 @@ package enum ReportReading {
     report.cluster = document["cluster"]?.string
     report.tellsDisturbances = document["disturbances"] != nil && document["open"] != nil
     report.span = document["span"].interval
+    report.shutdown = document["shutdown"].time
     report.nodes = document["nodes"].list.map(node)
     report.findings = document["findings"].list.map(finding)
     report.disturbances = document["disturbances"].list.map(disturbance)
@@ -102,7 +103,8 @@ package enum ReportReading {
       kind: value.string(at: "kind"), reason: value.string(at: "reason"),
       isCertain: value["certain"]?.bool ?? false, subject: value["subject"].subject,
       nodes: value["nodes"].strings, since: value["since"].time,
-      operation: value["operation"]?.string, text: value["text"].text,
+      operation: value["operation"]?.string, cause: value["cause"]?.string,
+      text: value["text"].text,
       advice: value["advice"].texts, command: value["command"]?.string,
       evidence: value["evidence"].strings)
   }
@@ -125,7 +127,7 @@ extension ReportReading {
   package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
     let keys: [StaticString] = [
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
-      "unreadNodes", "sources", "findings",
+      "unreadNodes", "sources", "findings", "shutdown",
     ]
     let pieces = try parsed { () throws(JsonError) in try JsonPiece(bytes).members(keys) }
     let schema = pieces[0]?.string
@@ -142,12 +144,14 @@ extension ReportReading {
   private static func outline(_ key: String, _ piece: JsonPiece) throws(JsonError) -> JsonValue {
     let keys: [StaticString]
     switch key {
-    case "schema", "cluster": return piece.string.map { .string($0) } ?? .null
+    case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null
     case "nodes": keys = ["id", "zone", "logs"]
     case "disturbances":
-      keys = ["id", "kind", "nodes", "interval", "over", "title", "advice", "findings"]
+      keys = ["id", "kind", "nodes", "interval", "over", "verdict", "title", "advice", "findings"]
     case "open":
-      keys = ["kind", "reason", "certain", "subject", "since", "text", "advice", "command"]
+      keys = [
+        "kind", "reason", "certain", "subject", "since", "cause", "text", "advice", "command",
+      ]
     case "findings": keys = ["id", "rule", "severity"]
     default: return try piece.value()
     }

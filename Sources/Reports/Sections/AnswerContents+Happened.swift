@@ -4,10 +4,12 @@ internal import Analysis
 extension AnswerContents {
   /// By time.
   func happened() -> [Entry] {
-    let told = faults()
+    let lagged = laggedOperations()
+    let told = faults(besides: lagged.operations)
     let context = explaining(besides: told.operations)
     let all =
-      entries(report.disturbances.filter(\.isOver)) + told.entries + context.entries
+      entries(report.disturbances.filter(\.isOver)) + lagged.entries + told.entries
+      + context.entries
       + ordinary(besides: told.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
     return all.sorted { $0.at < $1.at }
@@ -20,7 +22,7 @@ extension AnswerContents {
       let areOver = trouble.first.isOver
       let consequences = sections.kinds(
         of: trouble.all.flatMap { sections.consequences(of: $0) }
-          .filter { $0.severity >= .warning && $0.isOfInstance })
+          .filter { $0.severity >= .warning && $0.isOfInstance && !repeatsLag($0) })
       let advice = areOver ? Phrase() : advice(sections.advice(trouble))
       var lines = [sections.ended(says(trouble)) + advice]
       // What is missing when the logs end is the same for each.
@@ -55,10 +57,27 @@ extension AnswerContents {
       + times.joined(separator: words.comma)
   }
 
+  /// The entries of `longestLags`.
+  private func laggedOperations() -> (entries: [Entry], operations: Set<Int>) {
+    let entries = longestLags.enumerated().compactMap { order, index in
+      var entry = entry(report.operations[index], order == 0 ? .outage : .fault)
+      // It names its cause, so it can stand in for the entry of that node problem.
+      if order == 0 { entry?.rank = 1 }
+      return entry
+    }
+    return (entries, Set(longestLags))
+  }
+
+  /// True if the sentence about the finding's operation already says the same.
+  private func repeatsLag(_ finding: Report.Finding) -> Bool {
+    [Rule.syncDelay, .syncMissing, .splitView].contains(Rule(rawValue: finding.rule))
+      && sections.index.operation(of: finding).map(longestLags.contains) == true
+  }
+
   /// What went wrong with instances and is over, each kind behind the operation that it came of.
-  private func faults() -> (entries: [Entry], operations: Set<Int>) {
-    var operations: Set<Int> = []
-    let over = alone.filter { $0.severity >= .warning && !$0.goesOn }
+  private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
+    var operations = described
+    let over = alone.filter { $0.severity >= .warning && !$0.goesOn && !repeatsLag($0) }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
       let first = alike[0]
@@ -231,78 +250,4 @@ extension AnswerContents {
 
   /// So many ordinary operations are told one by one.
   private static let operations = 4
-
-  private func entry(_ operation: Report.Operation, _ weight: Entry.Weight) -> Entry? {
-    guard let says = sentence(operation) else { return nil }
-    let at = operation.began
-    return Entry(
-      at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
-  }
-
-  /// "`10.0.1.21:8080` (`orders`) was taken offline through node3; all nodes followed within 3 s."; nil for a kind that has no
-  /// words here, or an instance that no line names.
-  private func sentence(_ operation: Report.Operation) -> Phrase? {
-    let node = operation.requestedAt?.node ?? operation.executedAt?.node
-    if operation.isUnnamedFailure {
-      var places: [String: Phrase] = [
-        "node": "\(node ?? "?")", "status": "\(operation.status ?? 0)",
-      ]
-      // Of the page that was open the service is known.
-      let services = Set(operation.candidates.map(\.subject.ofService))
-      guard services.count == 1, let service = services.first, service.service != nil else {
-        return words(WordingAnswer.unnamedFailure, places)
-      }
-      places["service"] = sections.subject(service)
-      return words(WordingAnswer.unnamedFailureOf, places)
-    }
-    guard let entry = WordingDone(rawValue: operation.kind),
-      let what = sections.name(operation.subject.short)
-    else { return nil }
-    // A copy that another node forwarded does not say who asked, nor whom.
-    let isCopy =
-      operation.requestedAt == nil && operation.executedAt != nil && operation.isByRequest
-    let says = words(
-      isCopy && entry == .delete ? .removed : entry,
-      ["what": what, "node": isCopy ? words(WordingAnswer.anotherNode) : "\(node ?? "?")"])
-    return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
-  }
-
-  /// Whether it worked, and where.
-  private func result(of operation: Report.Operation) -> Phrase {
-    let done = operation.effects.filter { $0.state == "applied" }
-    if let status = operation.status, status >= 400 {
-      let places: [String: Phrase] = [
-        "status": "\(status)", "nodes": sections.list(done.map(\.node)),
-      ]
-      return words(done.isEmpty ? WordingAnswer.failed : .failedAndDone, places)
-    }
-    guard !done.isEmpty else { return Phrase() }
-    let isEverywhere = operation.effects.allSatisfy { ["applied", "unchanged"].contains($0.state) }
-    // Of one node nobody knows what the others did.
-    guard isEverywhere, operation.effects.count > 1 else {
-      return words(WordingAnswer.someFollowed, ["nodes": sections.list(done.map(\.node))])
-    }
-    let longest = done.map { $0.delayMs?.high ?? .max }.max() ?? .max
-    guard longest < 60_000 else { return words(WordingAnswer.followed) }
-    return words(WordingAnswer.followedWithin, ["seconds": "\(max(1, (longest + 999) / 1_000))"])
-  }
-}
-
-extension Report.Operation {
-  /// Whether it failed and no line says what it was about: who asked for it knows.
-  var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
-
-  /// Whether somebody asked for it, and was not refused.
-  var isAsked: Bool {
-    ["offline", "online", "delete", "deregister"].contains(kind) && status ?? 200 < 400
-  }
-
-  /// Whether a request over HTTP did it.
-  fileprivate var isByRequest: Bool { via != "grpc" && kind != "expire" }
-
-  /// When it was carried out, or asked for.
-  var began: Int64? {
-    let moment = executedAt ?? requestedAt
-    return moment?.interval.from ?? moment?.interval.to
-  }
 }

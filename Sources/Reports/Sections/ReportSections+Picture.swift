@@ -6,8 +6,6 @@ extension ReportSections {
   static let rowsOfPicture = 12
   /// Nodes that have a strip each; of more those that showed the same share one.
   private static let nodesApart = 5
-  /// A change reaches every list within so many ms; what is shown for longer is wrong.
-  private static let settling: Int64 = 3_000
   /// The clients are often ended so many ms before the nodes: what goes then is no news.
   private static let closing: Int64 = 15_000
 
@@ -100,7 +98,7 @@ extension ReportSections {
       away.compactMap { interval in
         let from = max(stretch.from ?? .min, interval.from ?? .min)
         let to = min(stretch.to ?? .max, interval.to ?? .max)
-        return to > from && to - max(from, 0) > ReportSections.settling ? (from, to) : nil
+        return to > from && to - max(from, 0) > Report.Timeline.usualDelayMs ? (from, to) : nil
       }
     }
   }

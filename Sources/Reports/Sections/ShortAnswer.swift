@@ -103,6 +103,8 @@ struct AnswerContents {
   let sections: ReportSections
   /// Findings from `notice` on that follow from no disturbance and are of no instance that an open end tells of.
   let alone: [Report.Finding]
+  /// Indices of the few operations after which a node kept listing the instance for longest, the worst first.
+  let longestLags: [Int]
   var report: Report { sections.report }
   var words: Words { sections.words }
   var clock: NodeTime { sections.clock }
@@ -113,6 +115,10 @@ struct AnswerContents {
   init(_ sections: ReportSections) {
     self.sections = sections
     alone = sections.report.alone
+    let lags = sections.report.operations.enumerated().compactMap { index, operation in
+      operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
+    }
+    longestLags = lags.sorted(by: <).prefix(Self.named).map(\.1)
   }
 
   /// `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
@@ -336,6 +342,7 @@ struct AnswerContents {
       }
       let areNodesWell =
         report.tellsDisturbances && !report.hasOnlyRequests && problems.allSatisfy(\.isOfInstance)
+        && longestLags.isEmpty
       return areNodesWell ? words(WordingAnswer.noTrouble) : Phrase()
     }
     // What goes on stands under what is left to do.

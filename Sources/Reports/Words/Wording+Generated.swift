@@ -78,7 +78,7 @@ package enum WordingHeading: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingAnswer: String, CaseIterable, WordingTopic {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -128,6 +128,11 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
     case .`followed`: return Report.Text(("all nodes applied it", "所有节点均已生效"))
     case .`followedWithin`: return Report.Text(("all nodes applied it in {seconds} s", "{seconds} 秒内所有节点生效"))
     case .`someFollowed`: return Report.Text(("it took effect on {nodes}", "已在 {nodes} 生效"))
+    case .`keptListing`: return Report.Text(("{nodes} kept listing it for {time}", "{nodes} 继续显示它在线 {time}"))
+    case .`stillListing`: return Report.Text(("{nodes} still listed it {time} later", "{time} 后 {nodes} 仍显示它在线"))
+    case .`because`: return Report.Text(("{what}, because {cause}", "{what}，原因：{cause}"))
+    case .`notApplied`: return Report.Text(("{nodes} did not apply it", "{nodes} 未生效"))
+    case .`notLogged`: return Report.Text(("the logs of {nodes} do not show the result", "{nodes} 的日志未记录结果"))
     case .`failed`: return Report.Text(("it failed ({status})", "失败（{status}）"))
     case .`unnamedFailureOf`: return Report.Text(("A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance. Check whether it was applied.", "在 {node} 控制台提交的对 {service} 某个实例的修改失败（{status}）。日志没有说明是哪个实例：请确认该修改是否生效。"))
     case .`lacking`: return Report.Text(("{count} {count|instance|instances} from other nodes {count|is|are} missing on {nodes}: {names}.", "{nodes} 缺少其他节点上的 {count} 个实例：{names}。"))
@@ -158,17 +163,38 @@ package enum WordingVerdict: String, CaseIterable, WordingTopic {
 }
 
 package enum WordingDone: String, CaseIterable, WordingTopic {
-  case `offline`, `online`, `delete`, `removed`, `deregister`, `register`, `expire`
+  case `offline`, `oneOffline`, `online`, `delete`, `removed`, `deregister`, `register`, `expire`
 
   package var text: Report.Text {
     switch self {
     case .`offline`: return Report.Text(("{what} was taken offline through {node}", "{what} 经 {node} 下线"))
+    case .`oneOffline`: return Report.Text(("An instance of {what} was taken offline through {node}", "{what} 的一个实例经 {node} 下线"))
     case .`online`: return Report.Text(("{what} was put online through {node}", "{what} 经 {node} 上线"))
     case .`delete`: return Report.Text(("{what} was deleted through {node}", "{what} 经 {node} 删除"))
     case .`removed`: return Report.Text(("{what} was deregistered or deleted through {node}", "{what} 经 {node} 注销或删除"))
     case .`deregister`: return Report.Text(("{what} deregistered through {node}", "{what} 经 {node} 注销"))
     case .`register`: return Report.Text(("{what} registered through {node}", "{what} 经 {node} 注册"))
     case .`expire`: return Report.Text(("{node} removed {what}: its client left or sent no heartbeats", "{node} 移除了 {what}：其客户端已断开或停止心跳"))
+    }
+  }
+}
+
+package enum WordingTask: String, CaseIterable, WordingTopic {
+  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `weightUnknown`, `tryEachNode`
+
+  package var text: Report.Text {
+    switch self {
+    case .`allNodes`: return Report.Text(("all nodes", "所有节点"))
+    case .`portIsClosed`: return Report.Text(("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"))
+    case .`openPort`: return Report.Text(("Open it between all nodes.", "请在所有节点之间放通该端口。"))
+    case .`isCutOff`: return Report.Text(("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"))
+    case .`isUnreachable`: return Report.Text(("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"))
+    case .`awaitNode`: return Report.Text(("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，变更随后会自动到达。"))
+    case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。"))
+    case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
+    case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
+    case .`weightUnknown`: return Report.Text(("The command sets its weight to 1: edit that if it has another.", "该命令会把权重设为 1：若实际权重不同，请先修改。"))
+    case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
     }
   }
 }

@@ -163,7 +163,7 @@ package enum HTMLReport {
       let rows = table.rows.enumerated().map { place, row in
         var cells = row.map(html)
         if let path = table.pages[place] {
-          let address = path.map(Report.OpenEnd.encoded).joined(separator: "/")
+          let address = path.map(Escaping.urlComponent).joined(separator: "/")
           cells[0] = "<a href=\"./\(address)\">\(cells[0])</a>"
         }
         return "<tr>" + zip(names, cells).map { "<td data-of=\"\($0)\">\($1)</td>" }.joined()

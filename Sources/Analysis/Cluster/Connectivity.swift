@@ -1,0 +1,91 @@
+/// Periods in which changes could not reach a node.
+///
+/// A node that misses a change logs nothing about it. These periods turn that silence into evidence.
+package struct Connectivity: Sendable {
+  /// A run of failures with no long gap between them.
+  package struct Outage: Sendable {
+    package let first: Citation
+    fileprivate var last: Instant
+    /// When a line showed that it was over.
+    fileprivate var recovered: Instant?
+    fileprivate var failures = 0
+    /// Failures at which the affected node itself was still writing logs.
+    fileprivate var failuresWhileActive = 0
+
+    /// When it ended, or nil if it continues at `moment`.
+    package func end(asOf moment: Instant) -> Instant? {
+      let end = recovered ?? (moment - last > Connectivity.maxGapMs ? last : nil)
+      return end.flatMap { $0 <= moment ? $0 : nil }
+    }
+  }
+
+  /// The raft group that carries `enabled=false` from 2.0 on.
+  static let metadataGroup = "naming_instance_metadata"
+  /// Pre-votes and member reports repeat within this while they fail (docs/nacos.md, Raft and Members).
+  private static let maxGapMs: Int64 = 12_000
+  /// A follower asks for votes no sooner than this after it last heard from its leader.
+  private static let electionTimeoutMs: Int64 = 5_000
+  /// A member report waits this long for its answer, so a paused node was silent at least as long.
+  private static let reportTimeoutMs: Int64 = 3_000
+  /// Outages kept per node and kind.
+  ///
+  /// The oldest are dropped.
+  private static let maxOutages = 256
+
+  private var leaderless: [NodeID: [Outage]] = [:]
+  private var unreachable: [NodeID: [Outage]] = [:]
+
+  /// Records a pre-vote in the metadata group.
+  mutating func recordPreVote(_ event: Event) {
+    Self.extend(&leaderless[event.node, default: []], by: event, isActive: true)
+  }
+
+  /// Records that a node knows the leader of the metadata group.
+  mutating func recordLeader(_ event: Event) {
+    guard let outages = leaderless[event.node], let outage = outages.last,
+      event.at > outage.last, outage.end(asOf: event.at) == nil
+    else { return }
+    leaderless[event.node]?[outages.count - 1].recovered = event.at
+  }
+
+  /// Records a failed member report to `peer`, which wrote its own last line at `peerLastSeen`.
+  mutating func recordFailedReport(_ event: Event, to peer: NodeID, peerLastSeen: Instant?) {
+    let isActive = peerLastSeen.map { event.at - $0 < Self.reportTimeoutMs } ?? false
+    Self.extend(&unreachable[peer, default: []], by: event, isActive: isActive)
+  }
+
+  private static func extend(_ outages: inout [Outage], by event: Event, isActive: Bool) {
+    if outages.last.map({ $0.end(asOf: event.at) != nil }) ?? true {
+      if outages.count == maxOutages { outages.removeFirst() }
+      outages.append(Outage(first: Citation(event), last: event.at))
+    }
+    let index = outages.count - 1
+    outages[index].last = max(outages[index].last, event.at)
+    outages[index].failures += 1
+    if isActive { outages[index].failuresWhileActive += 1 }
+  }
+
+  /// The period without a leader of the metadata group that `node` was in at `moment`, as known at `now`.
+  package func raftOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
+    leaderless[node]?.last {
+      $0.first.at - Self.electionTimeoutMs <= moment && $0.first.at <= now
+        && $0.end(asOf: now) ?? .distantFuture > moment
+    }
+  }
+
+  /// The period in which peers could not reach `node` at `moment`, as known at `now`.
+  func networkOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
+    unreachable[node]?.last {
+      $0.first.at - Self.maxGapMs <= moment && $0.end(asOf: now) ?? .distantFuture > moment
+    }
+  }
+
+  /// True if `node` kept writing logs while its peers failed to reach it, which rules out a pause.
+  func wasActiveWhileUnreachable(_ node: NodeID, from: Instant, to: Instant) -> Bool {
+    // A quiet node writes only every few seconds, and a paused one writes before the last reports time out.
+    (unreachable[node] ?? []).contains {
+      $0.first.at <= to && from <= $0.last && $0.failuresWhileActive >= 3
+        && 2 * $0.failuresWhileActive > $0.failures
+    }
+  }
+}

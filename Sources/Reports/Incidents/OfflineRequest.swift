@@ -1,0 +1,54 @@
+import Analysis
+
+/// The `curl` command that takes an instance offline and keeps its metadata.
+///
+/// `PATCH /v1/ns/instance` (1.2 to 2.x) and `PUT /v3/admin/ns/instance/partial` (3.x) keep the metadata, which a plain `PUT` drops.
+/// From 2.0 on they can still reset the weight to 1, so the command names it (docs/nacos.md, Offline).
+struct OfflineRequest {
+  enum API {
+    /// 1.x, where PATCH keeps the weight.
+    case v1KeepingWeight
+    case v1
+    /// Always needs a login, even where clients do not.
+    case v3
+  }
+
+  var subject: Report.Subject
+  /// Addresses of the node to ask, as logs and `cluster.conf` write them.
+  var addresses: [String]
+  var api: API
+  var contextPath = "/nacos"
+  var needsLogin = false
+  /// The instance's weight, if the logs show it.
+  var weight: String?
+
+  /// True if the command sets the weight to 1 although the instance may have another one.
+  var mayChangeWeight: Bool { api != .v1KeepingWeight && weight == nil }
+
+  /// Nil if the instance or a valid address of the node is not known.
+  var command: String? {
+    guard let service = subject.service, let ip = subject.ip, let port = subject.port,
+      subject.ephemeral != false, let host = addresses.lazy.compactMap(MemberList.urlHost).first
+    else { return nil }
+    let group = subject.group ?? "DEFAULT_GROUP"
+    // Defaults are left out (`InstanceController`, 1.2 to 3.x).
+    let fields: [(String, String?)] = [
+      ("namespaceId", subject.namespace == "public" ? nil : subject.namespace),
+      ("groupName", api == .v3 && group != "DEFAULT_GROUP" ? group : nil),
+      ("serviceName", api == .v3 ? service : "\(group)@@\(service)"),
+      ("clusterName", subject.cluster == "DEFAULT" ? nil : subject.cluster),
+      ("ip", ip), ("port", String(port)), ("enabled", "false"),
+      ("weight", api == .v1KeepingWeight ? nil : weight ?? "1"),
+    ]
+    let query = fields.compactMap { name, value in
+      value.map { "\(name)=\(Escaping.urlComponent($0))" }
+    }.joined(separator: "&")
+    let path = contextPath.split(separator: "/").map { "/" + Escaping.urlComponent(String($0)) }
+    let base = "http://\(host)\(path.joined())"
+    let request =
+      api == .v3 ? "PUT '\(base)/v3/admin/ns/instance/partial" : "PATCH '\(base)/v1/ns/instance"
+    guard needsLogin || api == .v3 else { return "curl -X \(request)?\(query)'" }
+    let login = api == .v3 ? "/v3/auth/user/login" : "/v1/auth/login"
+    return "curl -X \(request)?\(query)&accessToken=***' # *** is what POST \(base)\(login) gives"
+  }
+}
