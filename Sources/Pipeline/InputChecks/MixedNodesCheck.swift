@@ -35,6 +35,8 @@ struct MixedNodesCheck {
   private var connects = 0
   /// A node logs a client's connection once, and so does each node that gets a copy of the client.
   private var repeatedConnects = 0
+  /// One or two clients that keep reconnecting prove nothing if their disconnects were filtered out.
+  private var repeatedClients: Set<UInt64> = []
 
   mutating func observe(_ batch: borrowing RecordBatch, of kind: LogKind) {
     guard !isMixed, remainingRecords > 0, kind.isOfServer, kind != .access else { return }
@@ -67,8 +69,13 @@ struct MixedNodesCheck {
       connected[client] = stamp
       connects += 1
       // An equal timestamp is a duplicated line.
-      if let previous, 1..<Self.windowMs ~= abs(stamp - previous) { repeatedConnects += 1 }
-      isMixed = repeatedConnects >= Self.minimumRepeats && 4 * repeatedConnects >= connects
+      if let previous, 1..<Self.windowMs ~= abs(stamp - previous) {
+        repeatedConnects += 1
+        repeatedClients.insert(client)
+      }
+      isMixed =
+        repeatedClients.count > 2 && repeatedConnects >= Self.minimumRepeats
+        && 4 * repeatedConnects >= connects
     }
   }
 
