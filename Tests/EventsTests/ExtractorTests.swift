@@ -215,7 +215,8 @@ struct ExtractorTests {
       Self.stamp
         + "to remove keys: [\(head)gone], to update keys: [\(head)a, \(head)b], source: 10.77.0.1:8848\n",
       .namingDistro)
-    #expect(read.events.map(\.a) == [1, 1, 2])
+    #expect(read.kinds == [.checksumRepair, .checksumRepair, .checksumRepair, .loggedError])
+    #expect(read.events.prefix(3).map(\.a) == [1, 1, 2])
     #expect(read.names.text(read.events[2].peer) == "10.77.0.1:8848")
     #expect(read.service(read.events[2]) == "public##DEFAULT_GROUP@@gone")
     read = EventReading(

@@ -81,9 +81,10 @@ struct ServerDiagnosisTests {
   @Test(
     "After all machines were off, only a node that stays away is silent", arguments: [0, 45, 600])
   func machinesOff(delaySeconds: Int) throws {
-    let request = "POST /nacos/v1/core/cluster/report"
     let report = try Scratch.with { folder in
       let sources = try [("early", 0), ("late", delaySeconds)].map { node, delay in
+        // Files with the same lines would be read as copies of one log.
+        let request = "GET /nacos/v1/ns/instance/list?serviceName=\(node)"
         let directory = folder.appendingPathComponent(node)
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
         try (requests(request, 0..<90) + requests(request, day: 2, delay..<600)).write(
