@@ -236,7 +236,8 @@ patterns:
       unless: [reconnected]
       title: {en: 'the gRPC connection was cut', zh: 'gRPC 连接被断开'}
       cause: {en: 'A proxy that speaks only HTTP, a firewall or a server that was stopping closed it, or only one side uses TLS. Docker also does this when it publishes a port with no gRPC server behind it.', zh: '只支持 HTTP 的代理、防火墙或正在停止的服务端关闭了连接，或只有一端启用了 TLS。Docker 映射的端口后面没有 gRPC 服务时也会如此。'}
-      remedy: {en: 'If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it; nacos.remote.server.rpc.tls.compatibility=true lets both kinds in.', zh: '若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用；nacos.remote.server.rpc.tls.compatibility=true 可同时接受两种连接。'}
+      remedy: {en: 'If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it.', zh: '若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用。'}
+      last-resort: {risk: security, en: 'nacos.remote.server.rpc.tls.compatibility=true also lets unencrypted clients in.', zh: 'nacos.remote.server.rpc.tls.compatibility=true 可同时接受未加密的客户端。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'Caused by: com.alibaba.nacos.shaded.io.grpc.StatusRuntimeException: UNAVAILABLE: Network closed for unknown reason'

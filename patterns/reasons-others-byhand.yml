@@ -37,6 +37,7 @@ patterns:
       title: {en: 'curl finds no Nacos on port 8848', zh: 'curl 连不上 8848 端口的 Nacos'}
       cause: {en: 'Nacos is still starting, or ended after its start: startup.sh says "nacos is starting" even then.', zh: 'Nacos 仍在启动，或启动后已退出：即使如此，startup.sh 也会输出 nacos is starting。'}
       remedy: {en: 'Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). A single server needs "-m standalone" or MODE=standalone. If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.', zh: '查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。单机须加 -m standalone 或 MODE=standalone。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。'}
+      in-cluster: {en: 'Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.', zh: '查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。'}
     source: {class: 'curl', versions: 'all'}
     samples:
       - line: 'curl: (7) Failed to connect to 127.0.0.1 port 8848: Connection refused'

@@ -54,7 +54,7 @@ patterns:
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
       remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
-      last-resort: {risk: data, en: 'if the password is forgotten, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
+      last-resort: {risk: data, en: 'if nobody can log in any more, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14612
     source: {class: 'console-ui', versions: 'all'}

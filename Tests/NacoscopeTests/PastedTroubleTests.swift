@@ -238,7 +238,7 @@ struct PastedTroubleTests {
     // Evidence in the paste chooses the advice.
     (
       "org.rocksdb.RocksDBException: Failed to open NewSequentialFileE:\\shop\\data\\protocol\\raft\\naming_service_metadata\\log/MANIFEST-000004: ????\n\tat org.rocksdb.RocksDB.open(Native Method)",
-      "On a single server", "Visual C++"
+      "it loses persistent instances", "Visual C++"
     ),
     (
       "# A fatal error has been detected by the Java Runtime Environment:\n#  EXCEPTION_ILLEGAL_INSTRUCTION (0xc000001d) at pc=0x1, pid=7\n# Problematic frame:\n# C  [librocksdbjni1234.dll+0x1a2b]",
