@@ -50,6 +50,8 @@ struct LaggingNodeTests {
         10.9.0.9 - - [02/Mar/2026:10:02:00 +0800] "PUT \(instance)&enabled=false HTTP/1.1" 500 2 3 curl/8.0.0 -
 
         """,
+        "alipay-jraft.log":
+          "2026-03-02 09:58:00,000 INFO Node <naming_service_metadata/10.9.0.1:7848> term 1 start preVote.\n",
         "naming-server.log": """
         2026-03-02 10:00:01,100 INFO Client change for service Service{namespace='public', group='DEFAULT_GROUP', name='pay', \
         ephemeral=true, revision=0}, 10.9.0.4:81#true
@@ -59,7 +61,7 @@ struct LaggingNodeTests {
       for (name, text) in files {
         try Data(text.utf8).write(to: folder.appendingPathComponent(name))
       }
-      return Analysis().report(words: ["10.9.0.1:8848=\(folder.path)"])
+      return Analysis().report(words: [folder.path])
     }
     let command = try #require(report.open.first?.command)
     #expect(command.hasPrefix("curl -X PATCH 'http://10.9.0.1:8848\(contextPath)/v1/ns/instance?"))

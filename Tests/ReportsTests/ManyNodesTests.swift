@@ -45,7 +45,7 @@ struct ManyNodesTests {
     var report = Self.report()
     report.disturbances = (6...50).map { Self.hole($0) }
     #expect(
-      Self.lines(report).dropFirst() == [
+      Self.lines(report).dropFirst(2) == [
         "WHAT HAPPENED",
         "  06:09:39 – 06:10:09  45 nodes did not write all their logs: node6, node7, node8 +42.",
         "Over since 06:10:09. Check their disks.",

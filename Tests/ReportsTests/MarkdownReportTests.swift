@@ -41,7 +41,7 @@ struct MarkdownReportTests {
         **WHAT HAPPENED**
 
         - **06:08:59** `10.0.3.5:8080` (`slow-1`) was taken offline through node2; all nodes applied it in 1 s.
-        - **06:09:39** `10.0.3.5:8080` (`slow-4`) deregistered through node1; it took effect on node1, node2. \
+        - **06:09:39** `10.0.3.5:8080` (`slow-4`) deregistered through node1; it took effect on node1, node2; node3 did not apply it. \
         10.0.3.5:8080 of slow-4 came back on node2 after its removal. [e2](#e2) [e4](#e4) +3
         - **06:09:40 – 06:09:58** node1 could not sync to node3. [e3](#e3)
 

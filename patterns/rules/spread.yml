@@ -27,7 +27,7 @@ sync-missing:
   says:
     # What distro spreads.
     distro:
-      title: {en: 'The change of {subject} never reached {to}', zh: '{subject} 的变更始终没有到达 {to}'}
+      title: {en: 'The change of {subject} did not reach {to}', zh: '{subject} 的变更没有到达 {to}'}
       text:
         en: 'The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.'
         zh: '操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。'

@@ -108,13 +108,14 @@ extension Disturbance {
 extension Disturbances {
   /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
   package static func cause(
-    ofLagOn node: NodeID, after operation: Operation, among all: [Disturbance]
+    ofLagOn node: NodeID, after operation: Operation, until end: Instant, among all: [Disturbance]
   ) -> Int? {
     guard let span = operation.span else { return nil }
     let fitting = all.indices.filter { index in
       let problem = all[index]
       let isRaftOnly = problem.kind == .portClosed && !problem.isOfData
       return problem.kind != .logHole && problem.lasts(at: span.to, before: noticed, behind: 0)
+        && problem.began <= end + firstFailure
         && !(isRaftOnly && operation.kind.isRemoval && !operation.persistent)
     }
     return fitting.first { all[$0].nodes.contains(node) }

@@ -103,7 +103,8 @@ extension Assembly {
     }
     if let lag = effect.lag, let span = operation.span {
       let end = lag.until ?? min(world.closing, span.to + Operations.window)
-      let cause = Disturbances.cause(ofLagOn: effect.node, after: operation, among: problems)
+      let cause = Disturbances.cause(
+        ofLagOn: effect.node, after: operation, until: end, among: problems)
       made.lag = Report.Lag(
         milliseconds: max(0, end - span.to), isOver: lag.until != nil, isCertain: lag.isCertain,
         cause: cause.map { report.disturbances[$0].id })
