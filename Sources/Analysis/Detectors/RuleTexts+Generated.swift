@@ -1088,12 +1088,12 @@ references: [])
 summary: ("A change never reached one of the nodes", "变更始终没有到达某个节点"),
 words: [
 "distro": RuleWords(
-title: ("The change of {subject} never reached {to}", "{subject} 的变更始终没有到达 {to}"),
+title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有到达 {to}"),
 text: ("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
 advice: [
 ("Repeat the operation. If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.", "请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。"),]),
 "raft": RuleWords(
-title: ("The change of {subject} never reached {to}", "{subject} 的变更始终没有到达 {to}"),
+title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有到达 {to}"),
 text: ("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
 advice: [
 ("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。"),]),],

@@ -4,7 +4,7 @@
 extension ShippedPatterns {
   /// The tables made from `files`; a `PatternSet.compiledText`.
   static let compiled: StaticString = #"""
-8cb46fc57a38cb8706a235faeed147cf4031b0164ca3bf5458919dba88b90648
+18f4d9336e755fe5d9fb8e3a7dbc33c5bd5b0a281f526c000101d3c002393355
 6 3090 
 access.v1.register
 an instance registers (on v3 also its heartbeat, with heartBeat=true)
@@ -34231,13 +34231,16 @@ patterns/reasons-java.yml
 
 ^.*UNAVAILABLE: (?:Network closed for unknown reason|Connection closed after GOAWAY)
 
-0 0 0 1 1 2 1 0 0 0 1 2 0 0 
+0 0 0 1 1 2 1 0 0 0 1 2 0 1 
+security
+nacos.remote.server.rpc.tls.compatibility=true also lets unencrypted clients in.
+nacos.remote.server.rpc.tls.compatibility=true 可同时接受未加密的客户端。
 the gRPC connection was cut
 gRPC 连接被断开
 A proxy that speaks only HTTP, a firewall or a server that was stopping closed it, or only one side uses TLS. Docker also does this when it publishes a port with no gRPC server behind it.
 只支持 HTTP 的代理、防火墙或正在停止的服务端关闭了连接，或只有一端启用了 TLS。Docker 映射的端口后面没有 gRPC 服务时也会如此。
-If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it; nacos.remote.server.rpc.tls.compatibility=true lets both kinds in.
-若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用；nacos.remote.server.rpc.tls.compatibility=true 可同时接受两种连接。
+If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it.
+若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用。
 
 
 
@@ -38379,7 +38382,10 @@ patterns/reasons-others-byhand.yml
 
 ^.*curl: \(7\) Failed (?:to )?connect to \S{1,100}(?: port |:)8848\b.{0,40}(?:Connection refused|拒绝连接|Could(?:n.t| not) connect)
 
-0 0 0 1 1 2 1 0 0 0 0 0 0 
+0 0 0 1 1 2 1 0 0 0 0 1 
+Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.
+查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。
+0 
 curl finds no Nacos on port 8848
 curl 连不上 8848 端口的 Nacos
 Nacos is still starting, or ended after its start: startup.sh says "nacos is starting" even then.
@@ -52548,7 +52554,7 @@ patterns/reasons-usual-console.yml
 
 0 0 0 1 1 2 1 0 0 0 1 7 0 1 
 data
-if the password is forgotten, delete the user from the tables users and roles, and set a new one at once.
+if nobody can log in any more, delete the user from the tables users and roles, and set a new one at once.
 忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。
 a login was refused: the name or the password is wrong
 登录被拒绝：用户名或密码错误

@@ -24233,7 +24233,8 @@ patterns:
       unless: [reconnected]
       title: {en: 'the gRPC connection was cut', zh: 'gRPC 连接被断开'}
       cause: {en: 'A proxy that speaks only HTTP, a firewall or a server that was stopping closed it, or only one side uses TLS. Docker also does this when it publishes a port with no gRPC server behind it.', zh: '只支持 HTTP 的代理、防火墙或正在停止的服务端关闭了连接，或只有一端启用了 TLS。Docker 映射的端口后面没有 gRPC 服务时也会如此。'}
-      remedy: {en: 'If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it; nacos.remote.server.rpc.tls.compatibility=true lets both kinds in.', zh: '若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用；nacos.remote.server.rpc.tls.compatibility=true 可同时接受两种连接。'}
+      remedy: {en: 'If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it.', zh: '若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用。'}
+      last-resort: {risk: security, en: 'nacos.remote.server.rpc.tls.compatibility=true also lets unencrypted clients in.', zh: 'nacos.remote.server.rpc.tls.compatibility=true 可同时接受未加密的客户端。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'Caused by: com.alibaba.nacos.shaded.io.grpc.StatusRuntimeException: UNAVAILABLE: Network closed for unknown reason'
@@ -26954,6 +26955,7 @@ patterns:
       title: {en: 'curl finds no Nacos on port 8848', zh: 'curl 连不上 8848 端口的 Nacos'}
       cause: {en: 'Nacos is still starting, or ended after its start: startup.sh says "nacos is starting" even then.', zh: 'Nacos 仍在启动，或启动后已退出：即使如此，startup.sh 也会输出 nacos is starting。'}
       remedy: {en: 'Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). A single server needs "-m standalone" or MODE=standalone. If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.', zh: '查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。单机须加 -m standalone 或 MODE=standalone。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。'}
+      in-cluster: {en: 'Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.', zh: '查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。'}
     source: {class: 'curl', versions: 'all'}
     samples:
       - line: 'curl: (7) Failed to connect to 127.0.0.1 port 8848: Connection refused'
@@ -36022,7 +36024,7 @@ patterns:
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
       remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
-      last-resort: {risk: data, en: 'if the password is forgotten, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
+      last-resort: {risk: data, en: 'if nobody can log in any more, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14612
     source: {class: 'console-ui', versions: 'all'}
@@ -41673,5 +41675,5 @@ patterns:
   ]
 
   /// The SHA-256 of their texts, one behind the other.
-  package static let hash = "8cb46fc57a38cb8706a235faeed147cf4031b0164ca3bf5458919dba88b90648"
+  package static let hash = "18f4d9336e755fe5d9fb8e3a7dbc33c5bd5b0a281f526c000101d3c002393355"
 }
