@@ -1,28 +1,27 @@
-/// What one group of a match captured.
+/// The text captured by one group of a pattern match.
 public struct CapturedGroup: BitwiseCopyable, Sendable {
-  /// Where it lies in the buffer; `ByteRange.none` when it took no part.
+  /// The range of the captured text in the buffer, or `ByteRange.none` if the group did not participate in the match.
   public var range: ByteRange
-  /// The number that it spells, `unread` where nobody has read it: a program that passes over digits knows it on the way.
+  /// The captured text as an integer, or `unread` if it has not been parsed.
   ///
-  /// Of a group that took no part it means nothing.
+  /// A field program parses digits while it scans them. Undefined if the group did not participate in the match.
   public var value: Int64
 
-  /// Instead of a number: no eighteen digits spell it.
+  /// The sentinel for a `value` that has not been parsed; no number of up to eighteen digits equals it.
   public static let unread = Int64.min
 
-  /// A group that took no part.
+  /// A group that did not participate in the match.
   public static let none = CapturedGroup(.none)
 
-  /// A group whose number, if it is one, is not read unless it is given.
+  /// Creates a group from its range and, if already parsed, its integer value.
   @inlinable @inline(__always)
   public init(_ range: ByteRange, value: Int64 = Int64.min) {
     self.range = range
     self.value = value
   }
 
-  /// The place behind the groups of a match, which none is ever put in: who looks for a group that a pattern does not have looks
-  /// there.
+  /// The index of an always-empty slot after the real groups, used for fields that a pattern does not have.
   package static let noGroup = Matcher.mostGroups + 1
-  /// Places for all groups of a match and for `noGroup`.
+  /// The number of slots needed for all groups of a match plus `noGroup`.
   package static let room = noGroup + 1
 }

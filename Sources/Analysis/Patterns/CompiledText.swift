@@ -1,23 +1,22 @@
-/// Numbers and lines one behind the other in plain text, which a string literal can hold: how the tables of the shipped
-/// patterns are kept inside the binary (`ShippedPatterns+Compiled.swift`).
+/// Encodes and decodes the pattern tables embedded in the binary, as a plain-text sequence of numbers and lines.
 ///
-///     3 5 -1 10⏎            numbers, a blank or a line end behind each
+///     3 5 -1 10⏎            numbers, each followed by a space or newline
 ///     ^Client connection…⏎   a line
 ///     9⏎Client co⏎           bytes
-///     -4⏎e4b88ad7⏎           bytes that are no ASCII, in hexadecimal digits
+///     -4⏎e4b88ad7⏎           non-ASCII bytes, in hexadecimal
 ///
-/// What is kept so says its parts once, in one function that passes each of them to `pass`: that writes it, or puts into it what was
-/// written. After the first thing that is not as expected `isBroken` holds, and what is read is of no use.
+/// A type lists its fields once, in one function that serves both directions: each `pass` call either encodes its
+/// argument or decodes into it. Malformed input sets `isBroken`, and the decoded values must then be discarded.
 struct CompiledText {
   private(set) var bytes: [UInt8]
   private(set) var isBroken = false
   private let isReading: Bool
-  /// Where the next thing is read.
+  /// The offset of the next byte to decode.
   private var at = 0
   /// Length of the line of numbers that is being written.
   private var column = 0
 
-  /// An empty text, to be written.
+  /// Creates an empty text for encoding.
   init() {
     bytes = []
     isReading = false
@@ -47,7 +46,7 @@ struct CompiledText {
     let start = at
     var value: UInt64 = 0
     while at < bytes.count, bytes[at].isDigit {
-      // Wraps on a broken text only, whose numbers are not used.
+      // Overflows only on malformed input, whose numbers are discarded.
       value = value &* 10 &+ UInt64(bytes[at] &- 48)
       at += 1
     }
@@ -68,10 +67,10 @@ struct CompiledText {
     if let known = Case(rawValue: number) { one = known } else { isBroken = true }
   }
 
-  /// A line, which holds no line end.
+  /// Encodes or decodes a string, which must not contain a newline.
   mutating func pass(_ line: inout String) {
     guard !isReading else {
-      // The rest of a line of numbers.
+      // Skip the rest of the current line of numbers.
       if at > 0, at < bytes.count, bytes[at - 1] != 10 { _ = readLine() }
       line = readLine()
       return
@@ -93,14 +92,14 @@ struct CompiledText {
     return String(decoding: bytes[at..<end], as: UTF8.self)
   }
 
-  /// Words without blanks, on one line.
+  /// Encodes or decodes a list of words as one space-separated line.
   mutating func pass(words: inout [String]) {
     var line = words.joined(separator: " ")
     pass(&line)
     words = line.split(separator: " ").map(String.init)
   }
 
-  /// Bytes on a line of their own: as they are, or in hexadecimal digits where one is no sign of ASCII.
+  /// Encodes or decodes bytes as one line, in hexadecimal if any byte is not printable ASCII.
   mutating func pass(bytes: inout [UInt8]) {
     let isPlain = bytes.allSatisfy { 0x20..<0x7F ~= $0 || $0 == 9 }
     var count = isPlain ? bytes.count : -bytes.count
@@ -121,7 +120,7 @@ struct CompiledText {
     if bytes.count != count.magnitude { isBroken = true }
   }
 
-  /// An optional value, as a list of at most one.
+  /// Encodes or decodes an optional value as a list of at most one element.
   mutating func pass<Value>(
     optional: inout Value?, of blank: Value, _ value: (inout CompiledText, inout Value) -> Void
   ) {
@@ -130,7 +129,7 @@ struct CompiledText {
     optional = list.first
   }
 
-  /// A list, behind the number of its elements.
+  /// Encodes or decodes a list, preceded by its element count.
   mutating func pass<Element>(
     _ list: inout [Element], of blank: Element,
     _ element: (inout CompiledText, inout Element) -> Void

@@ -1,35 +1,35 @@
-/// Chooses, by the first bytes of a message, the few patterns worth trying: nearly always one.
+/// A hash table that maps the first bytes of a message to the few patterns that can match it, usually just one.
 ///
 ///     message   [PUSH-SUCC] 13ms, all delay time 541ms, SLA 543ms, Service{…
-///               └─ key ─┘└ the rest of the prefix   └─ inner ─┘ the longest literal behind it
+///               └─ key ─┘└ the rest of the prefix   └─ inner ─┘ the longest literal after it
 ///
-/// A pattern with literal beginnings of at least three bytes stands in the table under each of them, keyed by up to eight
-/// bytes; the others are tried last, each behind a literal it must contain.
+/// A pattern whose literal prefixes have at least three bytes is stored under each prefix, keyed by up to eight bytes.
+/// Other patterns are tried last, and only if the message contains a literal that they require.
 struct Dispatch: Equatable, Sendable {
-  /// A piece of `arena`.
+  /// The location of a literal's bytes in `arena`.
   struct Literal: BitwiseCopyable, Equatable, Sendable {
     var start: Int32 = 0
     var count: Int32 = 0
   }
 
-  /// A pattern to try when its literals are there.
+  /// A pattern, with the literals that a message must contain before the pattern is tried.
   struct Candidate: Equatable, Sendable {
     var pattern: Int32 = 0
-    /// Every match begins with it; the first eight bytes of it were compared by the look-up.
+    /// The literal that every match starts with; the table lookup has already compared its first eight bytes.
     var prefix = Literal()
-    /// Every match contains it, `innerFrom` bytes behind its start or later; empty when nothing is asked.
+    /// A literal that every match contains at offset `innerFrom` or later; empty if there is none.
     var inner = Literal()
     var innerFrom: Int32 = 0
-    /// The prefix's bytes behind the longest key, up to eight, and which bits of a word they are.
+    /// Up to eight prefix bytes that follow the key, packed into an integer; `mask` selects the valid bits.
     var word: UInt64 = 0
     var mask: UInt64 = 0
 
-    /// Whether the prefix may go on with those bytes behind the longest key.
+    /// Whether the eight message bytes after the key agree with this candidate's prefix.
     @inline(__always)
     func goesOn(_ behind: UInt64) -> Bool { (behind ^ word) & mask == 0 }
   }
 
-  /// One key of the table.
+  /// A hash table entry: a key and the range of its candidates.
   struct Slot: Equatable, Sendable {
     var key: UInt64 = 0
     /// 0 marks a free slot; else kind × 16 + number of bytes in the key.
@@ -38,9 +38,9 @@ struct Dispatch: Equatable, Sendable {
     var first: Int32 = 0
   }
 
-  /// Where the candidates without a prefix of a log stand, and which key lengths that log has.
+  /// The key lengths in use for one log kind, and the range of its candidates that have no prefix.
   struct Log: Equatable, Sendable {
-    /// Bit n: there are keys of n bytes.
+    /// A bit set in which bit n means that there are keys of n bytes.
     var lengths: UInt16 = 0
     var first: Int32 = 0
     var count: Int32 = 0
@@ -55,7 +55,7 @@ struct Dispatch: Equatable, Sendable {
   var candidates: [Candidate] = []
   var slots: [Slot] = []
   var mask = 0
-  /// By `LogKind.rawValue`.
+  /// The entry for each log kind, indexed by `LogKind.rawValue`.
   var logs: [Log] = []
 
   static func hash(_ key: UInt64, _ tag: UInt16) -> Int {
@@ -80,17 +80,17 @@ struct Dispatch: Equatable, Sendable {
 }
 
 extension Dispatch {
-  /// The table of the patterns' literals, each in the logs of its definition.
+  /// Builds the table from each pattern's literals and the logs in which the pattern occurs.
   init(_ patterns: [(literals: PatternLiterals, logs: [LogKind])]) {
     self.init()
     logs = Array(repeating: Log(), count: 256)
-    // At most four slots in five are taken, also when no two candidates have one key.
+    // Keep the load factor at most 80 %, even if all candidates have different keys.
     let count = patterns.reduce(0) { $0 + $1.literals.candidates.count * $1.logs.count }
     var size = 64
     while size < count + count / 4 + 2 { size *= 2 }
     slots = Array(repeating: Slot(), count: size)
     mask = size - 1
-    // Of each slot, then of each log: the longest prefix first, equal ones in the order of their patterns.
+    // One list per slot, then one per log. Each is sorted by longest prefix first, then by pattern order.
     var lists = Array(repeating: [Candidate](), count: size + logs.count)
     for (pattern, own) in patterns.enumerated() {
       let base = Int32(arena.count)
@@ -123,7 +123,9 @@ extension Dispatch {
     }
   }
 
-  /// The slot of a prefix, which it takes where nobody has; of an empty one the number of its log behind all slots.
+  /// Returns the slot index for a prefix, claiming a free slot if needed.
+  ///
+  /// For an empty prefix, returns `slots.count` plus the log's index.
   private mutating func place(of prefix: Literal, in log: LogKind) -> Int {
     guard prefix.count > 0 else { return slots.count + log.index }
     let length = min(Int(prefix.count), Dispatch.longestKey)

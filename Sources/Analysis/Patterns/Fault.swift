@@ -1,35 +1,38 @@
-/// The `trouble` of a pattern (docs/patterns.md lists its keys): from when on its line counts, why it is written, and what to do.
+/// The definition of a known error: its reporting threshold, cause and remedy.
+///
+/// Read from the `trouble` key of a pattern (see docs/patterns.md).
 package struct Fault: Equatable, Sendable {
   package enum Severity: Int, CaseIterable, Comparable, Sendable {
-    /// Only tells why something else went wrong: never told by itself.
+    /// Only explains another error, and is never reported by itself.
     case info
     case notice, warning, critical
     package static func < (a: Severity, b: Severity) -> Bool { a.rawValue < b.rawValue }
   }
 
-  /// What makes the line harmless, and is looked for in the logs before anything is said.
+  /// A condition that makes an error harmless or resolved, checked against the logs before the error is reported.
   package enum Excuse: String, CaseIterable, Sendable {
     /// This node was starting up or shutting down.
     case starting
-    /// A node was down, stood still or was cut off, or a link was broken: the line follows from that.
+    /// The error is a consequence of a node that was down, paused or cut off, or of a broken link.
     case disturbed
-    /// The application whose log it is has a connection to a server again: it is over then.
+    /// The error is resolved once the application has reconnected to a server.
     case reconnected
-    /// The application got instances of the service that the line names, or the node its copy of all: it is over then.
+    /// The error is resolved once the application receives instances of the named service, or the node receives its
+    /// full snapshot.
     case filled
-    /// The application registers the service that the line names once more, without the fault: it is over then.
+    /// The error is resolved once the application registers the named service successfully.
     case registered
-    /// An instance of the service that the line names has registered: it is over then, and silence alone does not show that.
+    /// The error is resolved only when an instance of the named service registers; silence is not enough.
     case offered
-    /// The reason stands in the log of an application, outside its Nacos client: what is said of servers does not hold there.
+    /// The error was logged by an application outside its Nacos client, so advice about servers does not apply.
     case application
-    /// Any program may write this reason, and nothing shows that Nacos did.
+    /// Any program can log this error, and there is no evidence that Nacos did.
     case unattributed
-    /// The reason is a reply of Nacos in everyday words, but here another program throws or logs it.
+    /// The text looks like a generically worded Nacos reply, but another program threw or logged it.
     case thrown
   }
 
-  /// A text in both languages.
+  /// A text in English and Chinese.
   package struct Text: Equatable, Sendable {
     package var en = ""
     package var zh = ""
@@ -44,7 +47,7 @@ package struct Fault: Equatable, Sendable {
     var lastResort: LastResort?
   }
 
-  /// Versions that write the line though nothing is wrong, and what it means there: a notice.
+  /// The Nacos versions that log an error although nothing is wrong, and the texts of the notice shown for them.
   struct Mistake: Equatable, Sendable {
     var versions: [String]
     var words: Words
@@ -55,37 +58,39 @@ package struct Fault: Equatable, Sendable {
   package var title: Text { words.title }
   package var cause: Text { words.cause }
   package var remedy: Text { remedy(inCluster: false) }
-  /// Lines from which on it counts.
+  /// The minimum number of occurrences before the error is reported.
   package var count = 1
-  /// Seconds from the first line to the last from which on it counts.
+  /// The minimum time in seconds from first to last occurrence before the error is reported.
   package var seconds = 0
-  /// The name of a field; "" where the node itself is meant.
+  /// The name of the captured field that identifies the error's subject; empty if the subject is the node itself.
   package var about = ""
   package var excuses: [Excuse] = []
-  /// Whether only a restart ends it: of any other fault silence tells that it is over.
+  /// Whether only a restart resolves the error; other errors count as resolved when they are no longer logged.
   package var isLasting = false
-  /// Whether it is only what stands around a cause: not told beside one.
+  /// Whether the error merely wraps an underlying cause, and is omitted when that cause is reported.
   package var isWrapper = false
-  /// Ids, or their beginnings, of the patterns whose faults bring this one about: not told beside one of them.
+  /// Ids or id prefixes of the patterns whose errors cause this one; this error is omitted when one of them is
+  /// reported.
   package var follows: [String] = []
-  /// Ids of the patterns with the event `reached` whose lines end it.
+  /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
   package var until: [String] = []
   var mistaken: Mistake?
-  /// The first version without the mistake; "" where none is known or nothing is mistaken.
+  /// The first version that no longer logs the error spuriously; empty if unknown or not applicable.
   package var fixed = ""
   /// URL of a public issue; "" without one.
   package var reference = ""
 
-  /// What is said of a line that is written as an error and whose pattern says no more than what it means; `{text}` is what the
-  /// record says.
+  /// Returns a generic definition for an error line whose pattern has a description but no `trouble` key.
+  ///
+  /// The placeholder `{text}` stands for the record's message.
   package static func unexplained(_ says: Text) -> Fault {
-    // What groups of messages say beside.
+    // Drop the suffix found in descriptions of patterns that cover a group of messages.
     let en = says.en.replacing(" (a warning or an error)", with: "")
     let zh = says.zh.replacing("（告警或错误）", with: "")
     return logged(because: ErrorWords.unexplained(says: (en, zh)))
   }
 
-  /// What is said of an error that no pattern knows.
+  /// The generic definition for an error that matches no pattern.
   package static let unknown = logged(because: ErrorWords.unknown)
 
   private static func logged(because cause: Bilingual) -> Fault {
@@ -97,7 +102,8 @@ package struct Fault: Equatable, Sendable {
     return fault
   }
 
-  /// The harmless steps, then the last resort; `inCluster` leaves out advice for a single server.
+  /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone
+  /// server.
   func remedy(inCluster: Bool) -> Text {
     let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
     guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {
@@ -106,7 +112,9 @@ package struct Fault: Equatable, Sendable {
     return Text(en: steps.en + " " + last.words.en, zh: steps.zh + last.words.zh)
   }
 
-  /// What it is where the node runs `version`; "" where none is known.
+  /// Returns this definition, downgraded to a notice if `version` logs the error spuriously.
+  ///
+  /// Pass an empty string if the version is unknown.
   package func written(by version: String) -> Fault {
     let version = version.hasPrefix("v") ? String(version.dropFirst()) : version
     guard let mistaken,
@@ -118,7 +126,7 @@ package struct Fault: Equatable, Sendable {
     return made
   }
 
-  /// What stands in braces in its texts, each name once: fields, and `node` for the node that wrote the line.
+  /// The distinct `{placeholder}` names in the texts: captured fields, and `node` for the node that logged the line.
   package var places: [String] {
     var names: [String] = []
     for text in words.texts + (mistaken?.words.texts ?? []) {
@@ -127,7 +135,7 @@ package struct Fault: Equatable, Sendable {
     return names
   }
 
-  /// Whether `name` is among its `places`; quick enough to be asked for each record.
+  /// Whether any text contains the placeholder `name`; fast enough to call for each record.
   func hasPlace(_ name: String) -> Bool {
     let place = Array("\(name)}".utf8)
     func isIn(_ text: String) -> Bool {
@@ -166,7 +174,7 @@ extension Fault.Text {
     text.pass(&zh)
   }
 
-  /// What stands in braces in it.
+  /// The `{placeholder}` names in both languages.
   var places: [String] {
     (en + zh).split(separator: "{", omittingEmptySubsequences: false).dropFirst()
       .map { String($0.prefix { $0 != "}" }) }
@@ -174,7 +182,7 @@ extension Fault.Text {
 }
 
 extension Fault {
-  /// Writes it, or reads what was written: numbers, then its texts, each on a line of its own.
+  /// Encodes or decodes the definition: first its numbers, then one line per text.
   mutating func pass(through text: inout CompiledText) {
     text.pass(&severity)
     text.pass(&count)

@@ -1,12 +1,12 @@
-/// Running a program over a message: one loop over its steps, each a literal and what is passed over behind it.
+/// The interpreter for field programs, in which each step matches a literal and then consumes the field after it.
 extension FieldPrograms {
-  /// Bytes that may be read behind a message.
+  /// The number of bytes that the interpreter may read past the end of a message.
   private static let room = 16
 
-  /// Whether a pattern that has a program matches `from..<to`; its groups are then in `groups`, which has `groupRoom` places.
+  /// Runs a pattern's program on the bytes `from..<to` and returns whether they match.
   ///
-  /// `limit` is where the memory that may be read ends; it is `to` or behind it. What is in `groups` without a match means
-  /// nothing.
+  /// On a match, `groups` (which needs `groupRoom` slots) holds the captures; otherwise its contents are undefined.
+  /// `limit` is the end of the readable memory and must be at least `to`.
   func run(
     _ pattern: Int, _ base: UnsafeRawPointer, from: Int, to: Int, limit: Int,
     into groups: UnsafeMutablePointer<CapturedGroup>
@@ -21,7 +21,7 @@ extension FieldPrograms {
     }
   }
 
-  /// The last message of a buffer, in a copy that has room behind it.
+  /// Runs a program on a padded copy of a message that is too close to the end of its buffer.
   @inline(never)
   private func runInCopy(
     _ pattern: Int, _ base: UnsafeRawPointer, from: Int, to: Int,
@@ -45,7 +45,7 @@ extension FieldPrograms {
     return true
   }
 
-  // No overflow in what follows: places are addresses of bytes that exist, literals and runs are shorter than memory.
+  // The arithmetic below cannot overflow: all positions and lengths refer to existing memory.
   @inline(__always)
   private func run(
     _ first: UnsafePointer<Step>, _ base: UnsafeRawPointer, _ from: UnsafeRawPointer,
@@ -67,7 +67,7 @@ extension FieldPrograms {
       var value = CapturedGroup.unread
       switch unsafe step.pointee.verb {
       case .optional:
-        // What is behind it asks for its literal again.
+        // Do not consume the literal: the next step matches it again.
         unsafe step += 1
         continue
       case .literal:
@@ -82,7 +82,7 @@ extension FieldPrograms {
         let first = unsafe hasSign ? start + 1 : start
         unsafe at = FieldPrograms.digits(first, to: end, value: &value)
         if unsafe at - first < Int(step.pointee.least) { return false }
-        // `unread` is its own negative.
+        // Wrapping negation leaves `unread` unchanged.
         if hasSign { value = 0 &- value }
       case .run:
         unsafe at = run(of: Int(step.pointee.a), above: step.pointee.jump, start, to: end)
@@ -106,14 +106,14 @@ extension FieldPrograms {
         return true
       }
       if unsafe at - start < Int(step.pointee.least) { return false }
-      // What is no group's is put into group 0, which the last step fills.
+      // Uncaptured fields go to group 0, which the last step overwrites.
       unsafe groups[Int(step.pointee.group)] = CapturedGroup(
         ByteRange(start - base, at - base), value: value)
       unsafe step += 1
     }
   }
 
-  /// Whether the literal of a step stands at `at`.
+  /// Whether the step's literal occurs at `at`.
   @inline(__always)
   private func stands(
     _ step: UnsafePointer<Step>, _ count: Int, _ at: UnsafeRawPointer, _ end: UnsafeRawPointer
@@ -125,7 +125,7 @@ extension FieldPrograms {
     return unsafe count <= 8 || goesOn(step, count, at)
   }
 
-  /// Whether the rest of a literal whose first eight bytes stand at `at` follows them.
+  /// Whether the rest of the step's literal matches, given that its first eight bytes occur at `at`.
   @inline(__always)
   private func goesOn(_ step: UnsafePointer<Step>, _ count: Int, _ at: UnsafeRawPointer) -> Bool {
     unsafe bytes.withUnsafeBytes { known in
@@ -134,7 +134,7 @@ extension FieldPrograms {
       if count <= 16 {
         return unsafe Words.whole(literal, at: count &- 8) == Words.whole(at, at: count &- 8)
       }
-      // The last sixteen first: they often are all that is left.
+      // Compare the last sixteen bytes first: they often cover the whole remainder.
       if unsafe !Scan.same16(literal + (count &- 16), at + (count &- 16)) { return false }
       var i = 8
       while i < count &- 16 {
@@ -145,7 +145,7 @@ extension FieldPrograms {
     }
   }
 
-  /// Where the first `byte` is, `end` when there is none.
+  /// Returns the position of the first `byte`, or `end` if there is none.
   @inline(__always)
   private static func until(
     _ byte: UInt8, _ from: UnsafeRawPointer, to end: UnsafeRawPointer
@@ -159,9 +159,9 @@ extension FieldPrograms {
     return unsafe end
   }
 
-  /// Where the first byte that is no decimal digit is, `end` when there is none.
+  /// Skips decimal digits and returns the position after them, at most `end`.
   ///
-  /// What up to seven of them spell is put into `value`, which is left alone otherwise.
+  /// Stores their number in `value` if there are one to seven digits; otherwise leaves `value` unchanged.
   @inline(__always)
   private static func digits(
     _ from: UnsafeRawPointer, to end: UnsafeRawPointer, value: inout Int64
@@ -188,9 +188,10 @@ extension FieldPrograms {
     return unsafe min(at, end)
   }
 
-  /// Where the first byte is that is not in the set whose four words begin at `set` of `sets`, `end` when there is none.
+  /// Skips bytes that belong to a byte set and returns the position after them, at most `end`.
   ///
-  /// The set holds all bytes from `above` on when that is at most 127: sixteen of such bytes are passed over at once.
+  /// The set is the four words at index `set` of `sets`. If `above` is at most 127, the set contains every byte from
+  /// `above` up, and such bytes are skipped sixteen at a time.
   @inline(__always)
   private func run(
     of set: Int, above: Int32, _ from: UnsafeRawPointer, to end: UnsafeRawPointer
@@ -216,7 +217,7 @@ extension FieldPrograms {
     }
   }
 
-  /// Length of the text of a choice that stands at `at`; nil when none does.
+  /// Returns the length of the step's alternative that occurs at `at`, or nil if none does.
   @inline(never)
   private func choose(
     _ step: UnsafePointer<Step>, _ at: UnsafeRawPointer, _ end: UnsafeRawPointer

@@ -1,42 +1,48 @@
-/// The simple expressions of a pattern set as small programs: what PCRE2 would capture, without PCRE2.
+/// The simple regular expressions of a pattern set, compiled to small programs that capture the same fields without
+/// PCRE2.
 ///
-/// `SimpleExpression` decides which are simple; a test holds both against each other on every sample, whole and damaged.
+/// `SimpleExpression` decides which expressions qualify. A test compares both engines on every sample, intact and
+/// corrupted.
 struct FieldPrograms: Equatable, Sendable {
-  /// What a step does behind its literal.
+  /// The operation that a step performs after matching its literal.
   enum Verb: UInt8, Sendable {
-    /// Nothing more.
+    /// Matches only the literal.
     case literal
-    /// `least` bytes at least up to the first byte `a`, or to the end.
+    /// Consumes at least `least` bytes, up to the delimiter byte `a` or the end of the message.
     case until
-    /// `least` decimal digits at least.
+    /// Consumes at least `least` decimal digits.
     case digits
-    /// The same behind a `-` or without one.
+    /// Consumes an optional `-` and at least `least` decimal digits.
     case signed
-    /// `least` bytes at least of set `a`, which holds all from `jump` on when `jump` is at most 127.
+    /// Consumes at least `least` bytes of the byte set at index `a`.
+    ///
+    /// If `jump` is at most 127, the set contains every byte from `jump` up.
     case run
-    /// One of `jump` texts stands here, `texts[a]` and those behind it.
+    /// Matches one of several literal alternatives: the `jump` entries of `texts` that start at index `a`.
     case choice
-    /// Unless the step's literal stands here, whose first bytes the steps behind it ask for again, go on `jump` steps behind it;
-    /// `least` groups from `group` on then took no part.
+    /// Starts an optional part by testing for the step's literal without consuming it.
+    ///
+    /// If the literal is absent, skips `jump` steps and clears `least` groups starting at `group`.
     case optional
-    /// Group `group`, which is more than one step, begins or ends here.
+    /// Marks the start or end of a capturing group that spans several steps.
     case open, close
-    /// Nothing may follow.
+    /// Matches the end of the message.
     case end
   }
 
-  /// A literal that must stand here, often none, and what follows it: `, client=` and all up to the next comma are one step.
+  /// One instruction: a required literal (often empty) and the field after it, such as `, client=` and everything up to
+  /// the next comma.
   struct Step: Equatable, Sendable {
-    /// The first bytes of the literal, up to eight, and which bits of a word they are.
+    /// Up to eight leading bytes of the literal, packed into an integer; `mask` selects the valid bits.
     var word: UInt64 = 0
     var mask: UInt64 = 0
-    /// Bytes of the literal, which begins at `start` of `bytes`.
+    /// The offset of the literal in `bytes`; `count` is its length.
     var start: Int32 = 0
     var count: Int32 = 0
     var a: Int32 = 0
     var jump: Int32 = 0
     var verb: Verb
-    /// The group that what is passed over is; 0 when it is none.
+    /// The number of the group that captures the consumed field, or 0 if the field is not captured.
     var group: UInt8 = 0
     var least: UInt8 = 0
   }
@@ -44,25 +50,25 @@ struct FieldPrograms: Equatable, Sendable {
   struct Text: Equatable, Sendable {
     var start: Int32 = 0
     var count: Int32 = 0
-    /// Its first bytes, up to eight, and which bits of a word they are.
+    /// Up to eight leading bytes of the alternative, packed into an integer; `mask` selects the valid bits.
     var word: UInt64 = 0
     var mask: UInt64 = 0
   }
 
   private(set) var steps: ContiguousArray<Step> = []
-  /// Literals, one behind the other.
+  /// The literals of all programs, concatenated.
   private(set) var bytes: [UInt8] = []
-  /// Sets of bytes, four words each; the first is used by nothing, so that there is an address.
+  /// The byte sets as bitmaps of four words each; the first is unused and only keeps the base address non-nil.
   private(set) var sets = ContiguousArray<UInt64>(repeating: 0, count: 4)
   private(set) var texts: ContiguousArray<Text> = []
   /// First step of each pattern; -1 when PCRE2 is needed.
   private(set) var first: ContiguousArray<Int32> = []
   private var groupCounts: ContiguousArray<UInt8> = []
 
-  /// Room for groups that `run` needs, group 0 included.
+  /// The number of group slots that `run` needs, including group 0.
   static let groupRoom = SimpleExpression.mostGroups + 1
 
-  /// Adds the program of the next pattern of the set, one without steps where PCRE2 is needed.
+  /// Appends the next pattern's program, which has no steps if the pattern needs PCRE2.
   mutating func append(_ program: FieldProgram) {
     groupCounts.append(program.groupCount)
     first.append(program.steps.isEmpty ? -1 : Int32(steps.count))
@@ -90,7 +96,7 @@ struct FieldPrograms: Equatable, Sendable {
     }
   }
 
-  /// The same without any program.
+  /// A copy with all programs disabled, so that every pattern uses PCRE2.
   var none: FieldPrograms {
     var copy = self
     for i in copy.first.indices { copy.first[i] = -1 }
@@ -105,7 +111,7 @@ struct FieldPrograms: Equatable, Sendable {
   func groupCount(_ pattern: Int) -> Int { Int(groupCounts[pattern]) }
 }
 
-/// The program of one expression, whose places count from its own beginning.
+/// The compiled matching steps of one simple regular expression, with offsets relative to its own tables.
 struct FieldProgram {
   fileprivate typealias Step = FieldPrograms.Step
 
@@ -115,14 +121,14 @@ struct FieldProgram {
   private(set) var sets: [UInt64] = []
   private(set) var texts: [FieldPrograms.Text] = []
 
-  /// The program of an expression; without steps where that is not simple.
+  /// Compiles an expression; the program has no steps if the expression is not simple.
   init(_ shape: PatternShape? = nil) {
     guard let shape, let simple = SimpleExpression(shape) else { return }
     groupCount = UInt8(shape.groupCount)
     add(simple.parts, last: Step(verb: .end))
   }
 
-  /// Whether nothing leads out of it: no program runs on into the next one.
+  /// Whether all offsets and jumps are in bounds, so that execution cannot run into the next program.
   var isSound: Bool {
     steps.indices.allSatisfy { holds(steps[$0], at: $0) }
       && texts.allSatisfy { holds($0.start, $0.count) } && steps.last?.verb ?? .end == .end
@@ -131,7 +137,7 @@ struct FieldProgram {
   private func holds(_ step: Step, at index: Int) -> Bool {
     guard holds(step.start, step.count), step.group < FieldPrograms.groupRoom else { return false }
     return switch step.verb {
-    // A set is four words from the step's `a` on.
+    // A byte set occupies four words starting at index `a`.
     case .run: step.a >= 0 && Int(step.a) + 4 <= sets.count
     case .choice: step.a >= 0 && step.jump >= 0 && Int(step.a) + Int(step.jump) <= texts.count
     case .optional:
@@ -145,7 +151,7 @@ struct FieldProgram {
     start >= 0 && count >= 0 && Int(start) + Int(count) <= bytes.count
   }
 
-  /// Writes it, or reads what was written.
+  /// Encodes or decodes the program.
   mutating func pass(through text: inout CompiledText) {
     text.pass(&groupCount)
     text.pass(&steps, of: Step(verb: .end)) { text, step in
@@ -165,7 +171,7 @@ struct FieldProgram {
     }
   }
 
-  /// Adds the steps of some parts, and one behind the last.
+  /// Appends the steps for `parts`, followed by `last` if given.
   private mutating func add(_ parts: [SimpleExpression.Part], last: Step? = nil) {
     var literal: [UInt8] = []
     var index = 0
@@ -191,7 +197,7 @@ struct FieldProgram {
     }
   }
 
-  /// How many digits `-?\d…`, with which some parts begin, needs at least; nil when they begin otherwise.
+  /// Returns the minimum digit count if `parts` start with a signed integer (`-?\d…`), otherwise nil.
   private static func leastOfSigned(_ parts: ArraySlice<SimpleExpression.Part>) -> UInt8? {
     guard parts.count >= 2, case .optional(let sign) = parts[parts.startIndex], sign.count == 1,
       case .literal(let text) = sign[0], text == [UInt8(ascii: "-")],
@@ -200,7 +206,7 @@ struct FieldProgram {
     return UInt8(least)
   }
 
-  /// Adds a step behind a literal.
+  /// Appends a step that first matches `literal`.
   private mutating func add(_ step: Step, _ literal: [UInt8]) {
     var step = step
     let place = keep(literal)
@@ -247,7 +253,7 @@ struct FieldProgram {
       add(Step(verb: .optional), FieldProgram.head(of: inner))
       add(inner)
       steps[index].jump = Int32(steps.count - index)
-      // Its groups follow each other.
+      // The groups of an optional part are numbered consecutively.
       let groups = Set(steps[index...].map(\.group).filter { $0 > 0 })
       steps[index].group = groups.min() ?? 0
       steps[index].least = UInt8(groups.count)

@@ -8,7 +8,8 @@ struct LastResort: Equatable, Sendable {
   }
 
   var risk = Risk.data
-  /// The step for `data` and `security`; the other risks have a shared procedure, and this is the condition for it.
+  /// The action to take for the risks `data` and `security`; for other risks, the condition under which their standard
+  /// procedure applies.
   var text = Fault.Text()
 
   var words: Bilingual {

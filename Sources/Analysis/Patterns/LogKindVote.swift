@@ -1,53 +1,59 @@
-/// Decides which log a source is, by what its first records are; its name gives a provisional answer, which holds unless
-/// another has more than twice its points.
+/// Detects the kind of a log from its first records.
 ///
-/// A log is known by *distinct* patterns that hit, since one frequent line may occur in several logs: a pattern that belongs
-/// to k logs counts 1/k for each. Access and client logs are known by their layout.
+/// The file name gives a provisional kind, which wins unless another kind scores more than twice as many points.
+///
+/// Only *distinct* matching patterns score, because one frequent line may occur in several logs. A pattern shared by k
+/// logs scores 1/k for each. Access and client logs are recognised by their layout.
 package struct LogKindVote: Sendable {
-  /// What the file's name says; `unknown` when it says nothing.
+  /// The log kind suggested by the file name, or `unknown`.
   package let provisional: LogKind
-  /// Whether somebody asks about these very lines, whoever wrote them.
+  /// Whether the user explicitly asked about these lines, so they are analysed whichever program wrote them.
   private let isAsked: Bool
-  /// Records looked at.
+  /// The number of records examined so far.
   package private(set) var records = 0
 
-  /// Points of a pattern that belongs to one log alone; divisible by the number of logs of any shipped pattern.
+  /// The score for a pattern unique to one log; divisible by the log count of every shipped pattern.
   private static let whole = 12
-  /// A kind that has this many points and twice those of the next is taken at once: three patterns of its own.
+  /// The score (three unique patterns) at which a kind wins immediately, if it also has twice the runner-up's score.
   private static let sure = 36
-  /// No more records are looked at; found by trial: the captures' files are decided within 40.
+  /// The maximum number of records to examine; in trials, captured logs were decided within 40.
   private static let enough = 400
-  /// Nor beyond these, where the name says what most of them do: the rest could hardly turn that.
+  /// The maximum number of records to examine when most of them agree with the file name, since more rarely change the
+  /// result.
   private static let enoughWhenNamed = 64
 
-  /// The logs known by their patterns; the others are known by their layout.
+  /// The log kinds recognised by their patterns rather than by their layout.
   private static let asked = LogKind.allCases.filter { $0 != .access && $0 != .unknown }
 
   private var points = [Int](repeating: 0, count: 256)
   private var seen: Set<UInt64> = []
   private var access = 0
   private var client = 0
-  /// Whether a record names Nacos, or a failure that is known: then an application wrote it, if no server did.
+  /// Whether any record mentions Nacos or a known error, in which case a log that is not a server's counts as an
+  /// application log.
   private var isOfUse = false
-  /// Whether a record is of Spring Cloud Alibaba or another library that no server contains.
+  /// Whether any record comes from Spring Cloud Alibaba or another library that servers do not contain.
   private var isOfApplication = false
-  /// Whether a record is of a part that only servers contain: they use the code of the client too, to reach each other.
+  /// Whether any record comes from server-only code.
+  ///
+  /// Client code proves nothing, because servers also use it to reach each other.
   private var isOfServer = false
-  /// Whether a record names a logger that is none of Nacos.
+  /// Whether any record names a logger outside Nacos.
   private var hasOtherLoggers = false
-  /// Whether such a record that somebody asks about has only a time of day, as no server writes it, or names a bean of an application.
+  /// Whether a user-selected record from a non-Nacos logger lacks a date (servers always log one) or names an
+  /// application bean.
   private var isUnlikeServer = false
-  /// Whether a record that a pattern knows has the layout of a server, one of its loggers, or an event that only servers have.
+  /// Whether any matched record has a server layout, a server logger or a server-only event.
   private var hasServerLine = false
 
-  /// A vote on a source whose first file is called `fileName` (any directories in front are ignored).
+  /// Starts detection for a source whose first file is `fileName`; leading directories are ignored.
   package init(fileName: String, isAsked: Bool = false) {
     provisional = LogKindVote.kind(named: fileName)
     self.isAsked = isAsked
   }
 
-  /// Looks at the records of a batch, as far as more are needed.
-  /// - Complexity: O(records × kinds); at most 400 records in all are of Nacos
+  /// Examines the records of a batch until the log kind is decided.
+  /// - Complexity: O(records × kinds), for at most 400 Nacos records in total
   package mutating func observe(_ batch: borrowing RecordBatch, matcher: inout Matcher) {
     for record in batch.records {
       if decision != nil { return }
@@ -57,7 +63,7 @@ package struct LogKindVote: Sendable {
 
   private mutating func look(at record: Record, in buffer: Span<UInt8>, matcher: inout Matcher) {
     records += 1
-    // A configured date may have a zone too; what stands before its message is cut off, of an access line nothing is.
+    // A custom date format can have a zone too, but only an access line's message spans the whole record.
     if record.zoneMinutes != Record.noZone, record.message.start == record.bytes.start {
       access += 1
       return
@@ -83,7 +89,7 @@ package struct LogKindVote: Sendable {
       isOfUse || Scan.find("nacos", in: buffer, range: record.bytes) != nil
       || mayBeFault && isAsked
       || (mayBeFault || isAsked) && matcher.reason(in: record.bytes, of: buffer) != nil
-    // What Spring and Tomcat say is the same in servers and applications.
+    // Spring and Tomcat log the same messages in servers and applications.
     if LogKindVote.isOfOthers(buffer.extracting(Int(columns.start)..<Int(columns.end))) {
       hasOtherLoggers = true
       if isAsked, Undated.isTimeOfDay(record.stamp) || Self.namesOwnBean(record, buffer) {
@@ -91,7 +97,8 @@ package struct LogKindVote: Sendable {
       }
       return
     }
-    // A message of a pattern that has been counted tells nothing new: few lines are asked of every log.
+    // Try the leading kind first. A pattern that was already counted adds nothing, so few lines are tried against every
+    // kind.
     let leader = leaders.best
     let likely = leader.points > 0 ? leader.kind : provisional
     if vote(for: likely, record, buffer, &matcher) { return }
@@ -100,7 +107,7 @@ package struct LogKindVote: Sendable {
     }
   }
 
-  /// Whether Spring could not create a bean that is none of a server: of those it names the jar or the package.
+  /// Whether Spring failed to create an application bean; for a server bean the message names the Nacos jar or package.
   private static func namesOwnBean(_ record: Record, _ buffer: Span<UInt8>) -> Bool {
     func holds(_ text: StaticString) -> Bool {
       Scan.find(text, in: buffer, range: record.bytes) != nil
@@ -108,7 +115,7 @@ package struct LogKindVote: Sendable {
     return holds("Error creating bean") && !holds("/nacos") && !holds("Nacos Server")
   }
 
-  /// Counts the pattern of `kind` that the message is; whether it was counted before.
+  /// Scores the pattern of `kind` that matches the record, and returns true if that pattern had already been counted.
   private mutating func vote(
     for kind: LogKind, _ record: Record, _ buffer: Span<UInt8>, _ matcher: inout Matcher
   ) -> Bool {
@@ -126,21 +133,21 @@ package struct LogKindVote: Sendable {
     return false
   }
 
-  /// A date and a level alone, or a logger of a part that only servers contain.
+  /// Matches a server's line prefix: only a date and a level, or a server-only logger.
   private static let ofServer = LineExpression(
     known: #"\d{4}-.{18}[ |]?\w* *$"#
       + #"|.*?\b(?:c\.a|com\.alibaba)\.n(?:acos)?\.(?:n|naming|core|config\.server|console)\."#)
 
-  /// Whether a server wrote it, by its lines or by a name that no application gives its log.
+  /// Whether the records, or a file name that only servers use, show that a server wrote the log.
   package var showsServer: Bool {
     !isOfApplication
       && (isOfServer || hasServerLine || access > 0
         || provisional.isOfServer && ![.nacos, .config, .remote].contains(provisional))
   }
 
-  /// Which kind of program wrote a record.
+  /// Returns the kind of program that wrote a record.
   ///
-  /// Its own line counts before what stands behind it: people paste the trace of an application behind the line of a server.
+  /// The first line takes precedence, because users paste an application's stack trace after a server's line.
   private static func program(of record: Record, _ buffer: Span<UInt8>) -> FailureText.Program {
     let told = (Int(record.bytes.start)..<Int(record.bytes.end)).prefix(FailureText.longestTrace)
     let text = told.map { buffer[$0] }
@@ -153,7 +160,8 @@ package struct LogKindVote: Sendable {
     return programs.first { $0 != .any } ?? .any
   }
 
-  /// Whether a server wrote a record or an application, by its logger and its stack trace; nil where they do not tell.
+  /// Returns true if a record's logger or stack trace indicates a server, false for an application, and nil if
+  /// inconclusive.
   package static func isOfServer(_ record: Record, _ buffer: Span<UInt8>) -> Bool? {
     if isOfSpringCloud(record, buffer) { return false }
     let program = program(of: record, buffer)
@@ -169,7 +177,8 @@ package struct LogKindVote: Sendable {
       || Scan.find("com.alibaba.cloud.", in: buffer, range: columns) != nil
   }
 
-  /// The client's layout names thread and logger: `… INFO [main :c.a.n.c.naming] text`.
+  /// Whether a record has the Nacos client's layout, which names thread and logger: `… INFO [main :c.a.n.c.naming]
+  /// text`.
   package static func isClientLine(_ record: Record, _ buffer: Span<UInt8>) -> Bool {
     let end = min(Int(record.bytes.end), Int(record.bytes.start) + 160)
     let head = buffer.extracting(Int(record.bytes.start)..<end)
@@ -184,9 +193,9 @@ package struct LogKindVote: Sendable {
       || Scan.find("com.alibaba.nacos.client.", in: head) == 24
   }
 
-  /// Whether the columns in front of a message name a logger, and none of Nacos.
+  /// Whether the columns before a message name a logger outside Nacos.
   private static func isOfOthers(_ columns: Span<UInt8>) -> Bool {
-    // The stamp may have a point of its own.
+    // Skip the timestamp, which may contain a dot.
     let stamp = 24
     guard columns.count > stamp,
       Scan.find(0x2E, in: columns, from: stamp) != nil
@@ -194,7 +203,7 @@ package struct LogKindVote: Sendable {
     return Scan.find("a.n.", in: columns) == nil && Scan.find("alibaba.nacos", in: columns) == nil
   }
 
-  /// The kind, once it is sure; nil while more records should be looked at.
+  /// The detected log kind, or nil while more records are needed.
   package var decision: LogKind? {
     if isOfApplication { return .client }
     if access >= 3, access * 2 > records { return .access }
@@ -203,39 +212,39 @@ package struct LogKindVote: Sendable {
     if best.points >= Self.sure, best.points >= 2 * second {
       return isOfOtherProgram ? .client : best.kind
     }
-    // An application may say much before it says anything of Nacos.
+    // An application may log many lines before it mentions Nacos.
     if hasOtherLoggers, !isOfUse, seen.isEmpty, provisional == .unknown { return nil }
     let isNamed = best.kind == provisional && best.points > 2 * second
     return records >= (isNamed ? Self.enoughWhenNamed : Self.enough) ? conclusion : nil
   }
 
-  /// Whether it is an application that says in its own layout what Spring, Tomcat and the client say in a server too.
+  /// Whether the log belongs to an application, although its Spring, Tomcat and client messages also occur in servers.
   private var isOfOtherProgram: Bool {
     hasOtherLoggers && isOfUse && !showsServer && (isUnlikeServer || !isAsked)
       && (provisional == .unknown || client > 0)
   }
 
-  /// Whether there are records, and none of them says anything of Nacos.
+  /// Whether the kind rests on the file name alone, because records were seen but none relates to Nacos.
   package var isByName: Bool { records > 0 && access == 0 && seen.isEmpty && !isOfUse }
 
-  /// The best answer with what was seen.
+  /// The most likely log kind, given the records seen so far.
   package var conclusion: LogKind {
     if isOfApplication || isOfOtherProgram { return .client }
     if access > 0, access * 2 >= records { return .access }
     if client > 0, client * 2 >= records { return .client }
     let best = leaders.best
     if best.points == 0 { return provisional == .unknown && isOfUse ? .client : provisional }
-    // Any console has stack traces.
+    // Stack traces appear in any program's console output.
     if provisional == .unknown, best.kind == .startOut, hasOtherLoggers, !isOfServer, isOfUse,
       best.points <= Self.whole
     {
       return .client
     }
-    // The name counts as much as what the best answer is ahead by: few patterns of a rare log are its own.
+    // The file name doubles its kind's score, because a rare log has few unique patterns.
     return points[Int(provisional.rawValue)] * 2 >= best.points ? provisional : best.kind
   }
 
-  /// The kind with most points (the first of equal ones), and the points of the next.
+  /// The highest-scoring kind (the first on a tie) and the runner-up's score.
   private var leaders: (best: (kind: LogKind, points: Int), second: Int) {
     var best: (kind: LogKind, points: Int) = (.unknown, 0)
     var second = 0
@@ -253,7 +262,7 @@ package struct LogKindVote: Sendable {
 }
 
 extension LogKindVote {
-  /// Names that are not the log's own name: Tomcat's, and the scripts'.
+  /// File name prefixes that differ from the log kind's name, such as those used by Tomcat and the start scripts.
   private static let others: [(name: String, kind: LogKind)] = [
     ("access_log", .access), ("localhost_access_log", .access), ("start.out", .startOut),
     ("startup.log", .startOut), ("config-", .config), ("tps-control", .pluginControl),
@@ -262,9 +271,9 @@ extension LogKindVote {
     ("nacos-sdk", .client),
   ]
 
-  /// The kind a file name says: `naming-server.log`, `naming-server.log.2026-11-23.0`, `access_log.2026-11-23.log`.
+  /// Returns the log kind that a file name indicates, or `unknown`.
   ///
-  /// `unknown` when it says none.
+  /// Examples: `naming-server.log`, `naming-server.log.2026-11-23.0`, `access_log.2026-11-23.log`.
   package static func kind(named fileName: String) -> LogKind {
     let base = fileName.split(separator: "/").last.map(String.init) ?? fileName
     for other in others where base.hasPrefix(other.name) { return other.kind }
@@ -277,7 +286,7 @@ extension LogKindVote {
 }
 
 extension Record {
-  /// What stands in front of the message.
+  /// The range of the columns before the message, such as timestamp, level and logger.
   fileprivate var columns: ByteRange {
     ByteRange(Int(bytes.start), Int(max(bytes.start, message.start)))
   }

@@ -1,42 +1,42 @@
 internal import Synchronization
 
-/// One worker's way through a `PatternSet`: which pattern a record is, and what it captured.
+/// Matches records against a `PatternSet` and holds the captures of the last match.
 ///
-/// Allocates nothing per record.
+/// Each worker has its own matcher. Allocates nothing per record.
 @safe
 public struct Matcher: ~Copyable {
   package let set: PatternSet
-  /// Expressions tried: their ratio to the records asked for tells how well `Dispatch` chooses.
+  /// The number of expressions tried; its ratio to the number of records measures how selective `Dispatch` is.
   ///
-  /// A program that finds nothing is no try: it costs what the comparison of literals before a try costs.
+  /// A field program that fails is not counted, because it costs no more than the literal check before an attempt.
   package internal(set) var tries = 0
   package private(set) var asked = 0
-  /// Matches given up at PCRE2's limit: neither yes nor no.
+  /// The number of matches abandoned without a result at PCRE2's limit.
   package private(set) var limited = 0
   private var scratch = MatchScratch()
   private let programs: FieldPrograms
-  /// The set's, held here: through a class each of its tables would be counted up and down for every record.
+  /// A local copy of the set's dispatch table, which avoids retaining and releasing its arrays for every record.
   private let dispatch: Dispatch
-  /// Where the search for messages that begin alike began lately, by hash.
+  /// A direct-mapped cache of the candidate ranges for recently seen message prefixes.
   private var glimpses = Column<Glimpse>()
-  /// What the last match captured.
+  /// The groups captured by the last match.
   ///
-  /// Memory of its own: through an array every match would count the programs' tables up and down.
+  /// Allocated manually: with an array, every match would retain and release the programs' tables.
   @usableFromInline let captured: UnsafeMutablePointer<CapturedGroup>
-  /// Groups in `captured` of the last match; -1 when nothing matched.
+  /// The number of groups captured by the last match, or -1 if it failed.
   @usableFromInline var capturedCount = -1
-  /// By pattern; nil until this worker needs it.
+  /// The compiled expression of each pattern, or nil until this worker first needs it.
   ///
   /// Unmanaged, because a retain per record would be shared by all workers; `set` owns them.
   private var compiled: [Unmanaged<LazyPattern.Compiled>?]
-  /// Patterns PCRE2 refused; never tried again.
+  /// For each pattern, whether PCRE2 failed to compile it; such patterns are not retried.
   private var broken: [Bool]
-  /// What recent records gave as their reason, and in which line: errors come again and again, to the byte.
+  /// Caches the reason pattern and matching line of recent records, because errors often repeat byte for byte.
   var reasons = RecordMemo<(reason: PatternIndex, line: Range<Int>)?>()
-  /// By pattern: the reasons that were compiled to match in any case of their letters.
+  /// Case-insensitive compilations of reason patterns, by pattern index.
   private var caseless: [Int: LazyPattern.Compiled] = [:]
 
-  /// A matcher for `set`; without `programs` every expression is left to PCRE2, the reference.
+  /// Creates a matcher for `set`; if `programs` is false, all expressions run in PCRE2, the reference engine.
   package init(_ set: PatternSet, programs: Bool = true) {
     self.set = set
     dispatch = set.dispatch
@@ -50,9 +50,9 @@ public struct Matcher: ~Copyable {
 
   deinit { unsafe captured.deallocate() }
 
-  /// The pattern of `kind`'s log that the message is; its fields are then read with `group`.
+  /// Returns the pattern of the log `kind` that matches a message, or nil.
   ///
-  /// Nil when it is none.
+  /// Read the captured fields with `group`.
   /// - Complexity: a table look-up and, nearly always, one regular expression over the message
   package mutating func match(
     record message: ByteRange, in buffer: Span<UInt8>, kind: LogKind
@@ -79,19 +79,20 @@ public struct Matcher: ~Copyable {
 
   private static let glimpseCount = 128
 
-  /// Which candidates messages of a log have that begin with the same sixteen bytes: those from the first on whose literal goes on
-  /// as they do.
+  /// A cached range of candidate patterns for the messages of one log that share their first sixteen bytes.
+  ///
+  /// The range starts at the first candidate whose prefix agrees with those bytes.
   private struct Glimpse: BitwiseCopyable {
     var key: UInt64 = 0
     var behind: UInt64 = 0
     var first: Int32 = 0
-    /// The end of the candidates by their key.
+    /// The index after the last candidate for the key.
     var end: Int32 = 0
-    /// `LogKind.index`; -1 when nothing is kept here.
+    /// The `LogKind.index` of the log, or -1 if the cache entry is empty.
     var kind: Int = -1
   }
 
-  /// The candidates of messages of a log that begin with two words, by the longest key; nil when there is none.
+  /// Returns the range of candidates for a message's first sixteen bytes, or nil if no eight-byte key matches.
   @inline(__always)
   private mutating func candidates(_ key: UInt64, _ behind: UInt64, _ kind: LogKind) -> Range<Int>?
   {
@@ -99,7 +100,7 @@ public struct Matcher: ~Copyable {
     if glimpses[place].key == key, glimpses[place].behind == behind,
       glimpses[place].kind == kind.index
     {
-      // No check: what is kept was one.
+      // The bounds were valid when they were cached.
       return unsafe Range(uncheckedBounds: (Int(glimpses[place].first), Int(glimpses[place].end)))
     }
     guard let slot = dispatch.slot(key, Dispatch.tag(kind, Dispatch.longestKey)),
@@ -114,9 +115,11 @@ public struct Matcher: ~Copyable {
     return first..<end
   }
 
-  /// What nearly every record comes to: of the candidates by the longest key the first whose program matches.
+  /// The fast path for nearly all records: returns the first candidate under the eight-byte key whose field program
+  /// matches.
   ///
-  /// Nil when it takes more than that to say. Eight bytes of the message are there, and sixteen may be read.
+  /// Returns nil if the slow path must decide. The message must have at least eight bytes, and sixteen must be
+  /// readable.
   @inline(__always)
   private mutating func glance(
     _ base: UnsafeRawPointer, from: Int, to: Int, limit: Int, kind: LogKind
@@ -145,7 +148,9 @@ public struct Matcher: ~Copyable {
     }
   }
 
-  /// Not inlined: it needs much room on the stack, and few records come here.
+  /// The slow path, which tries keys of every length and then the patterns without a prefix.
+  ///
+  /// Not inlined: it needs a large stack frame and few records reach it.
   @inline(never)
   private mutating func look(
     _ raw: UnsafeRawBufferPointer, from: Int, to: Int, kind: LogKind
@@ -170,15 +175,15 @@ public struct Matcher: ~Copyable {
     of start: Int, _ count: Int, _ raw: UnsafeRawBufferPointer, from: Int, to: Int
   ) -> PatternIndex? {
     guard let base = raw.baseAddress else { return nil }
-    // No overflow: `from` is a place in the buffer.
+    // No overflow: `from` is an offset in the buffer.
     let behind =
       from &+ 16 <= raw.count
       ? unsafe Words.whole(base, at: from &+ Dispatch.longestKey) : nil
     for i in start..<(start &+ count) {
       let candidate = dispatch.candidates[i]
-      // Half of them are told apart by the bytes behind the key.
+      // The bytes after the key rule out half of the candidates.
       if let behind, !candidate.goesOn(behind) { continue }
-      // A program finds out as fast as the literals would.
+      // A field program rejects a message as fast as the literal check would.
       guard
         unsafe programs.has(Int(candidate.pattern))
           || holds(candidate, raw, from: from, to: to)
@@ -218,7 +223,9 @@ public struct Matcher: ~Copyable {
     return unsafe triesExpression(pattern, raw, from: from, to: to)
   }
 
-  /// Not inlined: what it needs would be made ready for every record.
+  /// Matches one pattern with PCRE2.
+  ///
+  /// Not inlined, or its setup would run for every record.
   @inline(never)
   private mutating func triesExpression(
     _ pattern: Int, _ raw: UnsafeRawBufferPointer, from: Int, to: Int, anyCase: Bool = false
@@ -236,7 +243,7 @@ public struct Matcher: ~Copyable {
       for number in 0...count {
         unsafe captured[number] = CapturedGroup(scratch.group(number))
       }
-      // PCRE2 may count fewer than are written: behind `(?n)` plain ones are none.
+      // PCRE2 may report fewer groups than the source has: after `(?n)`, unnamed groups do not capture.
       for number in count..<Matcher.mostGroups { unsafe captured[number + 1] = .none }
       capturedCount = count
       return true
@@ -282,15 +289,15 @@ public struct Matcher: ~Copyable {
 
   package static let mostGroups = Pattern.mostGroups
 
-  /// What the groups of the last match captured, by number up to `mostGroups`, valid until the next; one that took no part has no
-  /// range, and neither has `CapturedGroup.noGroup`.
+  /// The groups of the last match, indexed by group number up to `mostGroups` and valid until the next match.
   ///
-  /// Those that the pattern does not have are of earlier matches.
+  /// Groups that did not participate, and `CapturedGroup.noGroup`, have no range. Slots beyond the pattern's groups
+  /// hold stale values.
   package var groups: UnsafePointer<CapturedGroup> {
     @inline(__always) get { unsafe UnsafePointer(captured) }
   }
 
-  /// Where the group `number` of the last match lies in the buffer; `none` when it took no part.
+  /// Returns the buffer range of a group of the last match, or `none` if the group did not participate.
   @inlinable @inline(__always)
   public func group(_ number: Int) -> ByteRange {
     unsafe number >= 0 && number <= capturedCount ? captured[number].range : .none
@@ -298,17 +305,17 @@ public struct Matcher: ~Copyable {
 }
 
 extension Matcher {
-  /// Lines of a record that are looked at, frames of stack traces left out.
+  /// The maximum number of lines of a record to search for a reason, not counting stack frames.
   private static let mostLines = 64
 
-  /// The reason that the lines of `record` tell; its fields are then read with `group`.
+  /// Returns the reason pattern that best explains an error record, or nil; read its fields with `group`.
   ///
-  /// Of those that fit, faults that only a restart ends come first, then other faults, then notices, and last what only says that
-  /// something failed: a stack trace begins with that, and names the cause further down. Among equals the first pattern wins. Where no
-  /// line says more than that something failed, the frames of the trace may. Nil when nothing does.
+  /// Errors that need a restart rank first, then other errors, then notices, then generic wrappers, since a stack trace
+  /// starts with the wrapper and names the cause later. On a tie the earlier pattern wins. Stack frames are searched
+  /// only if the other lines yield at most a wrapper.
   ///
-  /// `isTyped` says that somebody may have typed the lines anew: where no reason fits to the letter, one in another case counts.
-  /// - Complexity: O(length of the record), and one expression for each reason whose words stand in a line
+  /// Set `isTyped` if a user may have retyped the lines: a case-insensitive search then follows a failed exact one.
+  /// - Complexity: O(record length), plus one expression for each reason whose keyword occurs in a line
   package mutating func reason(
     in record: ByteRange, of buffer: Span<UInt8>, isTyped: Bool = false
   ) -> PatternIndex? {
@@ -332,12 +339,13 @@ extension Matcher {
       reasons[key] = .some(found.map { ($0, Int($1.start) - start..<Int($1.end) - start) })
     }
     guard let found = reasons[key] ?? nil else { return nil }
-    // Other lines were tried in between, so its fields are captured again.
+    // Later attempts overwrote the captures, so match again.
     let line = ByteRange(start + found.line.lowerBound, start + found.line.upperBound)
     return matches(found.reason, record: line, in: buffer, anyCase: anyCase) ? found.reason : nil
   }
 
-  /// The reason that the lines of `record` tell best, and the line that does; of its frames alone, or without them.
+  /// Returns the best-ranked reason in a record and the line it matched, searching either only stack frames or only
+  /// other lines.
   private mutating func teller(
     in record: ByteRange, of buffer: Span<UInt8>, byFrames: Bool, anyCase: Bool
   ) -> (reason: PatternIndex, line: ByteRange)? {
@@ -345,7 +353,7 @@ extension Matcher {
     let end = Int(record.end)
     var start = Int(record.start)
     var looked = 0
-    // Its place, behind all others for what gives way.
+    // A rank is tier × count + the reason's index; the lowest wins.
     let count = set.reasons.count
     var best = 4 * count
     var teller = ByteRange.none
@@ -365,28 +373,28 @@ extension Matcher {
           trouble?.isWrapper == true ? 3 : !isGrave ? 2 : trouble?.isLasting == true ? 0 : 1
         let rank = place + tier * count
         if rank < best { (best, teller) = (rank, line) }
-        // Of one line the first reason counts, also where it is a notice: it knows better than a general warning behind it.
+        // Within a line the first reason wins, even a notice: it is more specific than a later, general warning.
         if trouble?.isWrapper == false, trouble?.severity != .info { break }
       }
     }
     return teller.exists ? (set.reasons[best % count], teller) : nil
   }
 
-  /// Whether a line tells nothing by itself: a frame of a stack trace, however far a paste indents it, or a command that a shell
-  /// was to show (`set -x`).
+  /// Whether a line is a stack frame, at any indentation, or a command echoed by a shell (`set -x`).
   private static func isFrame(_ line: ByteRange, in buffer: Span<UInt8>) -> Bool {
     var start = Int(line.start)
     while start < Int(line.end), buffer[start] == 9 || buffer[start] == 32 { start += 1 }
     let rest = ByteRange(start, Int(line.end))
-    // A page may have run a whole trace together into one line.
+    // A web page may have joined a whole stack trace into one line.
     return Scan.hasPrefix("at ", in: buffer, range: rest)
       && Scan.find("Caused by: ", in: buffer, range: rest) == nil
       || Scan.hasPrefix("+ ", in: buffer, range: rest)
   }
 }
 
-/// An expression that is compiled when it is first needed, once for all workers (600 patterns take 24–37 ms
-/// at once).
+/// A regular expression that is compiled on first use and shared by all workers.
+///
+/// Compiling 600 patterns up front takes 24–37 ms.
 final class LazyPattern: Sendable {
   typealias Compiled = LineExpression
 
@@ -395,8 +403,10 @@ final class LazyPattern: Sendable {
 
   init(_ source: String) { self.source = source }
 
-  /// Two workers that ask at the same time may both compile; one result is kept.
-  /// - Throws: that PCRE2 refuses it.
+  /// Returns the compiled expression, compiling it on first use.
+  ///
+  /// Concurrent callers may both compile it; one result is kept.
+  /// - Throws: `PatternError` if PCRE2 rejects the expression.
   func compiled() throws(PatternError) -> Compiled {
     if let ready = slot.load() { return ready }
     return slot.storeIfNil(try Compiled(source))

@@ -2,7 +2,7 @@
 ///
 /// Any program can write `user not found!` or a `RocksDBException`. The `unless` of such a reason says how much evidence it needs.
 package enum NacosEvidence {
-  /// What is known about the writer of a record, apart from the record itself.
+  /// The origin of a record, as far as it is known from outside the record.
   package enum Source {
     case server, application
     /// A few lines from any program. Other lines of the buffer count as evidence too.
@@ -41,7 +41,7 @@ package enum NacosEvidence {
     range.prefix(FailureText.longestTrace).map { buffer[$0] }[...]
   }
 
-  /// Names, ports, paths, tables and reply formats of Nacos.
+  /// Matches names, ports, paths, tables and reply formats specific to Nacos.
   private static let nacos = LineExpression(
     known:
       #"(?s).*?(?:(?i:nacos|jraft|config_?info|data_?id\b|encrypted_data_key)|\bc\.a\.(?:c\.)?n\."#
@@ -49,7 +49,7 @@ package enum NacosEvidence {
       + #"|naming_(?:persistent|instance|service)_|/v[12]/[nc]s/|\bcaused: |[Ee]rrCode: ?-?\d+, [Ee]rrMsg:)"#
   )
 
-  /// The HTTP status with which a client passes on a refusal.
+  /// Matches the HTTP status 401 or 403, which a client logs when its request is denied.
   private static let status = LineExpression(
     known: #"(?s).*?(?:(?<![\w.,:])|[Cc]ode"?:|status"?:)40[13]\b"#)
 
@@ -60,12 +60,12 @@ package enum NacosEvidence {
     + #"|apache\.(?:catalina|tomcat|coyote|derby|http|hc|commons|maven))"#
     + #"|com\.(?:sun|mysql|zaxxer|fasterxml|google|alipay|caucho|kingbase8|microsoft))\."#
 
-  /// A stack frame or an exception from any other package.
+  /// Matches a stack frame or exception from a package that is not in `libraries`.
   private static let foreignCode = LineExpression(
     known: #"(?s).*?(?<![\w./$-])(?:at (?!\#(libraries))(?:[a-z]\w*+\.)++[A-Z][\w$]*+\."#
       + #"|(?!\#(libraries))(?:[a-z]\w*+\.){2,}+[A-Z]\w*Exception\b)"#)
 
-  /// A logger from any other package; Spring Boot shortens `org.springframework` to `o.s`.
+  /// Matches a logger from a package that is not in `libraries`; Spring Boot shortens `org.springframework` to `o.s`.
   private static let foreignLogger = LineExpression(
     known: #".*?(?<![\w.])(?!\#(libraries)|o\.[sa]\.|c\.z\.)(?:[a-z]\w*+\.){2,}+[A-Z]"#)
 

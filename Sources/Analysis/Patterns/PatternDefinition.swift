@@ -1,6 +1,6 @@
-/// One pattern as its file says it.
+/// One pattern, as declared in a pattern file.
 package struct PatternDefinition: Sendable {
-  /// What a record has to look like.
+  /// The condition that a record must meet to match the pattern.
   package enum Shape: Equatable, Sendable {
     /// The message matches this regular expression (PCRE2, anchored).
     case expression(String)
@@ -8,10 +8,10 @@ package struct PatternDefinition: Sendable {
     /// at the root, without context path; a last segment `*` stands for any rest.
     case request(method: String, path: String)
 
-    /// A request as a file writes it: `PUT /v1/ns/instance/beat`; nil when it is none.
+    /// Parses a request in pattern-file syntax, such as `PUT /v1/ns/instance/beat`; nil if malformed.
     init?(request: String) {
       let words = request.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-      // What Tomcat writes of bytes that are no request, or of one whose target it could not read.
+      // Tomcat logs these targets for an invalid request or an unreadable target.
       let isUnread = words.count == 2 && ["-", "null"].contains(words[1])
       guard words.count == 2, !words[0].isEmpty, isUnread || words[1].first == "/" else {
         return nil
@@ -20,11 +20,11 @@ package struct PatternDefinition: Sendable {
     }
   }
 
-  /// An example with what has to be captured from it.
+  /// An example line and the fields that the pattern must capture from it.
   package struct Sample: Sendable {
     /// The message (the whole line for an access log).
     package var line: String
-    /// Field name → captured text; exactly these.
+    /// The exact set of fields that must be captured, with their text.
     package var fields: [Field] = []
     var place: YamlPlace
   }
@@ -34,7 +34,7 @@ package struct PatternDefinition: Sendable {
     package var text: String
   }
 
-  /// A constant of the event.
+  /// A fixed value that the pattern assigns to a field of its event.
   package struct Constant: Equatable, Sendable {
     package var name: String
     package var value: Int64
@@ -46,53 +46,57 @@ package struct PatternDefinition: Sendable {
     var place: YamlPlace
   }
 
-  /// `file.what`, unique in the set.
+  /// The pattern's unique id, such as `naming-server.client-connect`.
   package var id = ""
-  /// The logs it occurs in; at least one, but for a reason, which may stand in any.
+  /// The logs in which the pattern occurs; empty only for a reason pattern, which applies to all logs.
   package var logs: [LogKind] = []
-  /// What a match tells.
+  /// The English description of what a matching line means.
   package var english = ""
   package var chinese = ""
-  /// The level it is usually written at, as documentation; "" when the file does not say.
+  /// The usual log level of the line, for documentation only; empty if not declared.
   package var level = ""
   package var shape = Shape.expression("^")
-  /// Raw name of the event it becomes; nil when it is known but of no use to a rule.
+  /// The raw name of the event that a match produces, or nil if no rule needs the line.
   package var event: String?
-  /// Whether a match is known to mean no harm although it is written as a warning or an error; said by the file, because a
-  /// pattern without an event may as well be a fault that no rule reads.
+  /// Whether a matching line is harmless even when logged as a warning or error.
+  ///
+  /// Declared explicitly, because a pattern without an event may also be a real error that no rule reads.
   package var isHarmless = false
-  /// What it means to who runs the cluster, of a line that tells of a fault.
+  /// The severity, cause and remedy declared for a line that reports an error.
   package var trouble: Fault?
-  /// What to say of a record of it that is written as an error: nothing where it means no harm, or where rules look at it.
+  /// The declared or generic error definition for a matching error record.
+  ///
+  /// Nil if none is declared and the line is harmless or produces an event.
   package var fault: Fault? {
     guard tellsFault else { return nil }
     return trouble ?? .unexplained(Fault.Text(en: english, zh: chinese))
   }
-  /// Whether there is a `fault`: cheaper than to make it.
+  /// Whether `fault` is non-nil, without the cost of building it.
   package var tellsFault: Bool { trouble != nil || !isHarmless && event == nil }
-  /// Whether it is looked for in every line of a record that tells of a fault, stack traces included: it says why.
+  /// Whether the pattern identifies the cause of an error, and is searched for in every line of an error record and its
+  /// stack trace.
   package var isReason = false
   package var constants: [Constant] = []
-  /// The class that writes it, and in which versions.
+  /// The Java class that logs the line; `versions` lists the releases that do.
   package var sourceClass = ""
   package var versions = ""
-  /// At least one.
+  /// Example lines that must match; a pattern file must give at least one.
   package var samples: [Sample] = []
-  /// Lines that look alike and are not it.
+  /// Similar lines that must not match.
   package var refuses: [Refusal] = []
-  /// Whether it replaces an earlier pattern of the same id on purpose.
+  /// Whether the pattern deliberately replaces an earlier one with the same id.
   package var overrides = false
-  /// Name of the file it is from.
+  /// The name of the file that declares the pattern.
   package var file = ""
-  /// Where its `id` stands there.
+  /// The location of the pattern's `id` in its file.
   var place = YamlPlace()
-  /// Where its `match`, `request` or `reason` stands.
+  /// The location of the pattern's `match`, `request` or `reason` in its file.
   var shapePlace = YamlPlace()
 
-  /// 1-based line of its `id`.
+  /// The 1-based line number of the pattern's `id`.
   package var fileLine: Int { place.line }
 
-  /// That something is wrong with it, there.
+  /// Creates an error about this pattern at the given location in its file.
   func failure(_ words: Bilingual, at place: YamlPlace) -> YamlFileError {
     YamlFileError(file: file, line: place.line, column: place.column, subject: id, words: words)
   }

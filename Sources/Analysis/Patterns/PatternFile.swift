@@ -9,23 +9,23 @@ package typealias PatternFileError = YamlFileError
 ///         level: INFO                       optional
 ///         log: [nacos, remote-digest]       optional, instead of the file's
 ///         match: '^Client connection …$'    or, for access logs, request: 'PUT /v1/ns/instance/beat'
-///         event: client-connect             optional; without it the record is known and of no use to a rule
+///         event: client-connect             optional; without it the record is recognised but no rule uses it
 ///         set: {a: 1}                       optional constants of the event
 ///         source: {class: …, versions: …}
 ///         samples: [{line: …, fields: {…}}]
 ///         refuses: […]                      optional
 ///         harmless: true                    optional: a warning or an error that means no harm
-///         trouble: {severity: …, …}         optional: what a fault means and what to do (`Fault`)
+///         trouble: {severity: …, …}         optional: the cause and remedy of an error (`Fault`)
 ///         override: true                    optional; replaces a pattern of that id from an earlier file
 ///
-/// A pattern with `reason: '^.*…'` in place of `match` is looked for in every line of a record that tells of a fault.
+/// A pattern with `reason: '^.*…'` instead of `match` is searched for in every line of an error record.
 package struct PatternFile: Sendable {
   /// The file's name as given.
   package let name: String
   package let patterns: [PatternDefinition]
 
-  /// Reads the text of a file.
-  /// - Throws: the first thing that is wrong.
+  /// Parses and validates the text of a pattern file.
+  /// - Throws: `YamlFileError` for the first mistake in the file.
   package init(name: String, text: String, vocabulary: PatternVocabulary) throws(YamlFileError) {
     self.name = name
     var reader = PatternFileReader(

@@ -1,4 +1,5 @@
-/// Walks the tree of a pattern file, checks every key, and says where something is wrong.
+/// Converts the YAML tree of a pattern file to definitions, validating every key and reporting errors with their
+/// location.
 struct PatternFileReader {
   var file: YamlFile
   let vocabulary: PatternVocabulary
@@ -155,14 +156,14 @@ extension PatternFileReader {
     return number
   }
 
-  /// Refuses the name of a field that is none of the vocabulary, or none of `fields`.
+  /// Throws unless `name` is one of `fields`, which defaults to the vocabulary's fields.
   func check(
     field name: String, of fields: [String]? = nil, at written: some YamlPlaced
   ) throws(YamlFileError) {
     try file.check(name, isOf: fields ?? vocabulary.fields, PatternWords.field, at: written)
   }
 
-  /// A text that has to be one of `names`.
+  /// Reads a string that must be one of `names`.
   func name(
     _ node: YamlNode, of names: [String], _ what: Bilingual
   ) throws(YamlFileError) -> String {
@@ -184,14 +185,14 @@ extension PatternFileReader {
   }
 }
 
-// `trouble:`, what a line means that tells of a fault.
+// Parsing of the `trouble:` key, which defines an error.
 extension PatternFileReader {
   private static let troubleKeys = [
     "severity", "after", "about", "unless", "lasting", "wraps", "title", "cause", "remedy",
     "follows", "until", "mistaken", "fixed", "see", "in-cluster", "last-resort",
   ]
 
-  /// The fault of a pattern that captures these fields.
+  /// Parses the `trouble` key of a pattern that captures `fields`.
   func fault(_ node: YamlNode, fields: [String]) throws(YamlFileError) -> Fault {
     try file.check(keysOf: node, Self.troubleKeys)
     let severities = Fault.Severity.allCases.map { "\($0)" }
@@ -251,7 +252,7 @@ extension PatternFileReader {
       remedy: try text("remedy", in: node, naming: fields))
   }
 
-  /// A text in both languages, in whose braces stand only these names and `node`.
+  /// Reads a bilingual text whose placeholders must be `node` or one of `fields`.
   private func text(
     _ key: String, in node: YamlNode, naming fields: [String], otherKeys: [String] = []
   ) throws(YamlFileError) -> Fault.Text {

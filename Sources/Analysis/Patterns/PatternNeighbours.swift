@@ -1,27 +1,26 @@
-/// Finds the patterns that a message which none matches comes nearest to, and the byte at which each gave up.
+/// Finds the patterns most similar to an unmatched message, and the offset at which each stops matching.
 ///
-/// For single lines that a person asks about: it looks at every pattern.
+/// Examines every pattern, so it is suitable only for single lines that a user asks about.
 package struct PatternNeighbours: ~Copyable {
   /// A pattern that nearly matches.
   package struct Near: Sendable {
     package var pattern: PatternIndex
-    /// Bytes of the message up to which it agrees; all of them when the message is only the beginning of a match.
+    /// The number of leading message bytes that the pattern accepts; all of them if the message is a truncated match.
     package var reach: Int
-    /// What share of the message's words the pattern's nearest sample has, 0…1.
+    /// The fraction (0…1) of the message's words that occur in the pattern's closest sample.
     package var shared = 0.0
   }
 
   private let set: PatternSet
   private var scratch = MatchScratch()
-  /// By pattern: the words of each of its samples, sorted.
+  /// The sorted words of each sample, indexed by pattern.
   private let samples: [[[String]]]
 
-  /// The least share of words that a neighbour has in common with the message; found by trial: below it what is told
-  /// has nothing to do with the line.
+  /// The minimum word similarity for suggesting a pattern; in trials, suggestions below it were unrelated to the line.
   private static let leastLikeness = 0.34
   private static let most = 3
 
-  /// Looks among the patterns of `set`, which has to hold its samples.
+  /// Prepares to search `set`, which must have been loaded with its samples.
   package init(_ set: PatternSet) {
     self.set = set
     samples = set.definitions.map { definition in
@@ -29,10 +28,10 @@ package struct PatternNeighbours: ~Copyable {
     }
   }
 
-  /// The nearest patterns, best first; of equal ones the first of the set.
+  /// Returns the patterns most similar to a message, best first, with ties in pattern order.
   ///
-  /// Requests are compared by `requests`.
-  /// - Complexity: O(patterns × words), and for the best some partial matches
+  /// For HTTP requests use `requests`.
+  /// - Complexity: O(patterns × words), plus partial matches for the best candidates
   package mutating func nearest(to message: Span<UInt8>, among wanted: [PatternIndex]) -> [Near] {
     let words = PatternNeighbours.words(message)
     guard !words.isEmpty else { return [] }
@@ -45,7 +44,7 @@ package struct PatternNeighbours: ~Copyable {
       found.append((pattern, best.both, best.shared))
     }
     found.sort { $0.likeness > $1.likeness }
-    // How far a pattern agrees decides between those that look alike.
+    // Rank similar patterns by how much of the message they match.
     var ranked: [(near: Near, rank: Double)] = []
     for candidate in found.prefix(4 * PatternNeighbours.most) {
       let reached = reach(of: candidate.pattern, message)
@@ -58,12 +57,13 @@ package struct PatternNeighbours: ~Copyable {
   }
 
   private mutating func reach(of pattern: PatternIndex, _ message: Span<UInt8>) -> Int {
-    // A pattern that PCRE2 refuses agrees with nothing.
+    // A pattern that does not compile matches no bytes.
     guard let ready = try? set.expressions[Int(pattern.rawValue)].compiled() else { return 0 }
     return scratch.reach(of: ready.pattern, in: message)
   }
 
-  /// The requests nearest to a method and a path behind the context path; `reach` counts bytes of the path that agree.
+  /// Returns the request patterns closest to a method and a path (without context path); `reach` is the length of the
+  /// common path prefix.
   /// - Complexity: O(patterns × length of the path)
   package func requests(like method: String, _ path: String) -> [Near] {
     let path = Array(path.utf8)
@@ -82,7 +82,7 @@ package struct PatternNeighbours: ~Copyable {
     return ranked.prefix(PatternNeighbours.most).map(\.near)
   }
 
-  /// The words of a message, sorted: what changes from line to line is folded, so it is none.
+  /// Returns the sorted words of a message, excluding variable parts such as numbers and ids.
   private static func words(_ message: Span<UInt8>) -> [String] {
     var shape: [UInt8] = []
     ShapeFolding.fold(message, into: &shape)
@@ -92,8 +92,10 @@ package struct PatternNeighbours: ~Copyable {
 
   private static func isLetter(_ byte: UInt8) -> Bool { (byte | 0x20) &- 97 < 26 || byte >= 0x80 }
 
-  /// How alike two sorted lists of words are, 0…1: the mean of what they share of both (Dice) and what the sample has of
-  /// the message's, since a message may be cut off.
+  /// Returns the similarity (0…1) of two sorted word lists.
+  ///
+  /// `shared` is the fraction of the message's words found in the sample. `both` averages it with the Dice coefficient,
+  /// because a message may be truncated.
   private static func likeness(
     _ message: [String], _ sample: [String]
   ) -> (both: Double, shared: Double) {
@@ -116,24 +118,27 @@ package struct PatternNeighbours: ~Copyable {
   }
 }
 
-/// What `patterns check` proves of one expression beyond its samples' own matches: that each part of it is needed by a sample,
-/// that `Dispatch` has something to find it by, and that no line takes it more steps than a match may take.
+/// The quality checks that `patterns check` runs on a regular expression.
+///
+/// Samples must cover every branch, `Dispatch` must have a literal to index, and stress lines must stay within PCRE2's
+/// step limit.
 struct PatternProof: ~Copyable {
   private var scratch = MatchScratch()
 
-  /// Length of the lines made to be hard; a framer cuts longer messages at 64 KiB, and steps grow with the square at worst.
+  /// The length of generated stress lines; real messages are truncated at 64 KiB, and match steps grow quadratically at
+  /// worst.
   private static let hardLength = 8_192
   private static let hardSamples = 6
-  /// Bytes repeated behind the beginnings of samples.
+  /// The bytes that are repeated after a sample's prefix to build stress lines.
   private static let fillers: [UInt8] = Array(" ,a0.:[]{}'=/@-".utf8)
 
-  /// The parts that no sample needs: without it every sample matches as before, with the same fields.
+  /// Returns the alternatives and optional groups that can be removed without changing any sample's result.
   mutating func uncovered(_ source: String, samples: [[UInt8]], groups: [Int]) -> [String] {
     let shape = PatternShape(source)
     guard !shape.parts.isEmpty, let whole = try? Pattern(source) else { return [] }
     var missing: [String] = []
     for part in shape.parts {
-      // A part that cannot be taken out is not judged.
+      // Skip a part if the expression does not compile without it.
       guard let without = try? Pattern(shape.source(without: part)) else { continue }
       var isNeeded = false
       for sample in samples where !isNeeded {
@@ -145,14 +150,14 @@ struct PatternProof: ~Copyable {
     return missing
   }
 
-  /// Whether `Dispatch` finds the expression by something literal.
+  /// Whether the expression can reject lines cheaply, through a literal in `Dispatch` or a field program.
   static func hasLiteral(_ source: String) -> Bool {
     let shape = PatternShape(source)
-    // A program finds out as fast as literals would.
+    // A field program rejects a line as fast as a literal check.
     return SimpleExpression(shape) != nil || hasFixedText(shape)
   }
 
-  /// Whether each line that it matches has some bytes in a row that the expression names.
+  /// Whether every match of the expression contains a literal of at least `Dispatch.shortestKey` bytes.
   static func hasFixedText(_ shape: PatternShape) -> Bool {
     if shape.prefixes.allSatisfy({ $0.count >= Dispatch.shortestKey }) { return true }
     return shape.alternativeRuns.allSatisfy { runs in
@@ -160,10 +165,11 @@ struct PatternProof: ~Copyable {
     }
   }
 
-  /// The beginning of a hard line that takes too many steps, nil when none does.
+  /// Returns the start of a stress line that exceeds PCRE2's step limit, or nil if none does.
   ///
-  /// Hard lines begin like a sample and then go on with one byte, or with the sample again and again, and end in a byte that
-  /// fits nowhere, behind the end of the sample: PCRE2 looks for a last byte that must be there before it begins.
+  /// A stress line starts like a sample, repeats one byte or the whole sample, and ends with the sample's last bytes
+  /// and an unmatchable byte. The sample's end is included because PCRE2 checks for a required last byte before it
+  /// starts matching.
   mutating func hardLine(_ source: String, samples: [[UInt8]]) -> String? {
     guard let pattern = try? Pattern(source) else { return nil }
     for sample in samples.prefix(PatternProof.hardSamples) where !sample.isEmpty {
@@ -189,7 +195,7 @@ struct PatternProof: ~Copyable {
     return lines
   }
 
-  /// What is captured from a line; nil when it is no match.
+  /// Returns the ranges that `groups` capture from a line, or nil if the line does not match.
   private mutating func captured(
     _ pattern: borrowing Pattern, _ line: [UInt8], _ groups: [Int]
   ) -> [ByteRange]? {

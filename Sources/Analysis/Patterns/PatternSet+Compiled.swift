@@ -1,15 +1,16 @@
 extension PatternSet {
-  /// The version of the layout of `compiledText`.
+  /// The format version of `compiledText`.
   private static var layout: Int { 6 }
 
-  /// Everything that matching needs, as text that `init(compiledText:hash:)` reads in a twentieth of the time that the
-  /// files take; class, versions, samples and places in the files are left out.
+  /// Serializes the data needed for matching to text that loads twenty times faster than the pattern files.
+  ///
+  /// Source classes, versions, samples and file locations are omitted.
   ///
   ///     hash⏎ layout count⏎
   ///     for each pattern: its definition, the literals it is tried for, its program; all on lines of its own
   ///
-  /// No place in it counts from another pattern's, so what changes with a pattern are its own lines. `hash` names the files it
-  /// was made from.
+  /// Offsets are relative to each pattern, so editing a pattern changes only its own lines. `hash` identifies the
+  /// source files.
   package func compiledText(hash: String) -> String {
     var text = CompiledText()
     var (hash, layout, count) = (hash, PatternSet.layout, definitions.count)
@@ -23,7 +24,7 @@ extension PatternSet {
     return String(decoding: text.bytes, as: UTF8.self)
   }
 
-  /// Reads what `compiledText` gave; nil when it is of another layout or of other files than `hash` says.
+  /// Decodes the output of `compiledText`; nil if it is malformed or its format version or hash differs.
   package convenience init?(compiledText: [UInt8], hash: String) {
     var text = CompiledText(reading: compiledText)
     var (found, layout, count) = ("", 0, 0)
@@ -45,7 +46,7 @@ extension PatternSet {
 }
 
 extension PatternDefinition {
-  /// Writes what matching needs of it, or reads what was written.
+  /// Encodes or decodes the parts of the definition that matching needs.
   fileprivate mutating func pass(_ tables: inout PatternTables, through text: inout CompiledText) {
     text.pass(&id)
     text.pass(&english)
@@ -56,7 +57,7 @@ extension PatternDefinition {
     self.event = event.isEmpty ? nil : event
     var source = shape.source
     text.pass(&source)
-    // As no request does, every expression begins with `^`.
+    // Expressions always begin with `^`; requests never do.
     let isExpression = source.hasPrefix("^")
     shape = isExpression ? .expression(source) : Shape(request: source) ?? shape
     var names = tables.fields.map(\.name)

@@ -10,23 +10,23 @@ package final class PatternSet: Sendable {
     package var group: Int
   }
 
-  /// The patterns in the order of the files; a `PatternIndex` counts here.
+  /// The patterns in file order, indexed by `PatternIndex`.
   package let definitions: [PatternDefinition]
   /// The fields of each pattern, in the order of their groups; a request has none.
   package let fields: [[Field]]
-  /// Those that say why something failed, in their order.
+  /// The patterns that identify the cause of an error, in definition order.
   package let reasons: [PatternIndex]
   let dispatch: Dispatch
   let requests: RequestTable
   let expressions: [LazyPattern]
   let programs: FieldPrograms
-  /// `PatternTables.words` of each pattern.
+  /// The search keywords of each pattern (see `PatternTables.words`).
   let words: [[UInt8]]
   private let byID: [String: Int]
   private let reasonSlot = AtomicLazyReference<ReasonSearch>()
 
-  /// Joins files; a later file may replace a pattern of an earlier one when it says `override: true`.
-  /// - Throws: that an id is used twice.
+  /// Merges pattern files; a pattern with `override: true` replaces one from an earlier file.
+  /// - Throws: `YamlFileError` if an id is used twice.
   /// - Complexity: O(total length of the patterns)
   package convenience init(_ files: [PatternFile]) throws(YamlFileError) {
     var definitions: [PatternDefinition] = []
@@ -56,7 +56,7 @@ package final class PatternSet: Sendable {
       programs: programs, words: tables.map(\.words))
   }
 
-  /// A set of which everything is known.
+  /// Creates a set from prebuilt tables.
   init(
     definitions: [PatternDefinition], fields: [[Field]], dispatch: Dispatch,
     programs: FieldPrograms, words: [[UInt8]]
@@ -85,7 +85,7 @@ package final class PatternSet: Sendable {
     self.byID = byID
   }
 
-  /// Made for the first record that tells of a fault.
+  /// The keyword index of the reason patterns, built when the first error record needs it.
   var reasonSearch: ReasonSearch {
     if let ready = reasonSlot.load() { return ready }
     let places = reasons.map { Int($0.rawValue) }
@@ -98,11 +98,12 @@ package final class PatternSet: Sendable {
     definitions[Int(index.rawValue)]
   }
 
-  /// The pattern of an HTTP request whose method and path stand in `buffer`, and the `RequestTable.tail` of the path.
+  /// Returns the pattern that matches an HTTP request, and the path without its context path; nil if none matches.
   ///
-  /// Nil when there is none. Without a method it is no request that Tomcat could read, which pattern files write `- -`.
+  /// A request without a method is one that Tomcat could not parse; pattern files write it as `- -`.
   ///
-  /// Asked here, because the table handed out to another module would be copied, a count up and down for each of its arrays.
+  /// The lookup is here because passing the table to another module would copy it, retaining and releasing each of its
+  /// arrays.
   package func request(
     method: ByteRange, path: ByteRange, in buffer: Span<UInt8>
   ) -> (index: PatternIndex, tail: ByteRange)? {

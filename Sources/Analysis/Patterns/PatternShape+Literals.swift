@@ -1,7 +1,7 @@
 extension PatternShape {
-  /// More ways to begin than this are not listed.
+  /// The maximum number of alternative prefixes to enumerate.
   private static var prefixLimit: Int { 256 }
-  /// A prefix is of no more use than this many bytes.
+  /// The maximum useful length of a prefix, in bytes.
   private static var prefixLength: Int { 48 }
 
   private struct Prefix {
@@ -9,9 +9,10 @@ extension PatternShape {
     var isOpen = true
   }
 
-  /// Every way a match can begin, as far as it is literal: a match begins with one of these.
+  /// The literal prefixes of the expression; every match starts with one of them.
   ///
-  /// Sorted, none begins with another. One empty prefix when the beginning is not literal.
+  /// They are sorted, and none is a prefix of another. An expression that does not start with a literal has one empty
+  /// prefix.
   var prefixes: [[UInt8]] {
     var all = [Prefix()]
     PatternShape.extend(&all, with: root)
@@ -70,15 +71,17 @@ extension PatternShape {
   /// The literal runs that every match contains, in order.
   var requiredRuns: [[UInt8]] { PatternShape.runs(of: root) }
 
-  /// Sets of literal runs, one of which every match contains: one set for each alternative of a choice, when each of them
-  /// tells more than what all have in common; else the common one alone.
+  /// Lists of literals such that every match contains all literals of at least one list.
+  ///
+  /// There is one list per branch of an alternation if each is more selective than the literals common to all;
+  /// otherwise only the common list.
   ///
   ///     ^\[[^\]]*+\] ?(?:Server check success|Notify connected event).*$    two sets; in common is only `[` and `]`
   var alternativeRuns: [[[UInt8]]] { PatternShape.sets(of: root) }
 
-  /// A run shorter than this is found in too many lines to tell one.
+  /// The minimum length of a selective literal; shorter ones occur in too many lines.
   private static var tellingRun: Int { 4 }
-  /// More sets than this are not told apart.
+  /// The maximum number of lists in `alternativeRuns`.
   private static var setLimit: Int { 64 }
 
   private static func sets(of node: Node) -> [[[UInt8]]] {
@@ -127,7 +130,7 @@ extension PatternShape {
 
 /// A set of byte values.
 struct ByteSet: Sendable, Equatable {
-  /// Bit b of word w: whether byte 64 w + b is in it.
+  /// A bitmap in which bit b of word w represents the byte 64 × w + b.
   private(set) var words = SIMD4<UInt64>()
 
   init(_ bytes: some Sequence<UInt8> = []) {
@@ -152,24 +155,24 @@ struct ByteSet: Sendable, Equatable {
 
   func isDisjoint(with other: ByteSet) -> Bool { words & other.words == SIMD4() }
 
-  /// The only byte that is not in it, nil when there is none or several.
+  /// The single byte that the set lacks, or nil if it lacks none or several.
   var onlyMissing: UInt8? {
     let missing = (UInt8.min...UInt8.max).filter { !contains($0) }
     return missing.count == 1 ? missing[0] : nil
   }
 
-  /// The smallest value from which on all bytes are in it; 256 when 255 is not.
+  /// The smallest n such that the set contains all of n…255, or 256 if it lacks 255.
   var lowestOfRest: Int {
     var value = 256
     while value > 0, contains(UInt8(value - 1)) { value -= 1 }
     return value
   }
 
-  /// The decimal digits, as `\d` takes them.
+  /// The bytes matched by `\d`.
   static let digits = ByteSet(UInt8(ascii: "0")...UInt8(ascii: "9"))
-  /// `\s`, vertical tab included (pcre2pattern(3), "Generic character types").
+  /// The bytes matched by `\s`, including vertical tab (pcre2pattern(3), "Generic character types").
   static let spaces = ByteSet([9, 10, 11, 12, 13, 32])
-  /// Letters, digits and the low line, as `\w` takes them.
+  /// The bytes matched by `\w`: letters, digits and underscore.
   static let words = digits.union(ByteSet(UInt8(ascii: "A")...UInt8(ascii: "Z")))
     .union(ByteSet(UInt8(ascii: "a")...UInt8(ascii: "z"))).union(ByteSet([UInt8(ascii: "_")]))
 }

@@ -1,47 +1,48 @@
-/// What can be told of a regular expression by reading its source: its named groups, its literals, and constructs we refuse.
+/// A parsed regular expression, with its named groups, its literals and any unsupported construct.
 ///
-/// `Dispatch` and `FieldPrograms` are made from it; the expression itself is compiled by PCRE2 only when a record needs it.
+/// `Dispatch` and `FieldPrograms` are built from it; PCRE2 compiles the expression only when a record needs it.
 ///
-/// Source of the grammar: pcre2pattern(3). Where it is not followed (conditions, recursion, inline options) the node is
-/// `unknown`, which only means that no literal is taken from there.
+/// The grammar follows pcre2pattern(3). Conditions, recursion and inline options become `unknown` nodes, which only
+/// means that no literal is extracted from them.
 struct PatternShape {
-  /// A piece of the expression.
+  /// A node of the expression's syntax tree.
   enum Node {
     case byte(UInt8)
-    /// One byte of a set; nil where it was not read which.
+    /// One byte from a character class; the set is nil if the class was not analysed.
     case one(ByteSet?)
-    /// `^` or `$`.
+    /// The anchor `^` or `$`.
     case anchor(UInt8)
-    /// Nothing is consumed: an assertion, a comment.
+    /// A zero-width construct, such as an assertion or a comment.
     case empty
     /// Any number of unknown bytes.
     case unknown
     case sequence([Node])
     case choice([Node])
-    /// What stands in brackets: the number of a capturing group, 0 for `(?:…)`, -1 for others that consume something.
+    /// A parenthesised group with its capture number: 0 for `(?:…)`, and -1 for other non-capturing groups that consume
+    /// input.
     indirect case group(Int, Node)
     indirect case repeated(Node, Quantifier)
   }
 
   struct Quantifier {
-    /// `?`, `*`, `+` or `{`.
+    /// The quantifier's first character: `?`, `*`, `+` or `{`.
     var sign: UInt8
     var least = 0
     var isOne = false
-    /// `?` behind it, which takes as little as possible, or `+`, which never gives back; 0 without either.
+    /// The quantifier's suffix: `?` for lazy, `+` for possessive, or 0 for none.
     var mode: UInt8 = 0
 
-    /// Whether it is a `?` alone.
+    /// Whether the quantifier is a plain, greedy `?`.
     var isPlainOption: Bool { sign == UInt8(ascii: "?") && mode == 0 }
   }
 
-  /// A part that a match can do without: one way of a choice, or an optional group.
+  /// A subexpression that a match may skip: one branch of an alternation, or an optional group.
   struct Part: Equatable {
-    /// Its bytes in the source.
+    /// The byte range of the subexpression in the source.
     var range: Range<Int>
-    /// What stands there instead when it is taken out: nothing that can match, or the group zero times.
+    /// True for an optional group (disabled with `{0}`), false for a branch of an alternation (disabled with `(?!)`).
     var isOptional: Bool
-    /// End of the quantifier behind an optional group.
+    /// The end offset in the source, including the quantifier of an optional group.
     var end: Int
   }
 
@@ -49,9 +50,9 @@ struct PatternShape {
   /// Named groups in the order of their numbers.
   private(set) var groups: [PatternSet.Field] = []
   private(set) var groupCount = 0
-  /// The parts of which each has to be shown by a sample.
+  /// The alternatives and optional groups, each of which a sample must cover.
   private(set) var parts: [Part] = []
-  /// Why it is refused before PCRE2 sees it; nil where it is not.
+  /// The reason for rejecting the expression before PCRE2 compiles it, or nil if it is accepted.
   private(set) var refusal: Bilingual?
 
   private let source: [UInt8]
@@ -77,12 +78,12 @@ struct PatternShape {
 
   private func follows(_ text: String) -> Bool { source.dropFirst(at).starts(with: text.utf8) }
 
-  /// Goes on to the first of these signs, or to the end.
+  /// Advances to the first of the given characters, or to the end of the source.
   private mutating func skip(to signs: String) {
     while at < source.count, !signs.utf8.contains(source[at]) { at += 1 }
   }
 
-  /// The expression without a part of it.
+  /// Returns the expression's source with `part` disabled.
   func source(without part: Part) -> String {
     let instead = part.isOptional ? Array("{0}".utf8) : Array("(?!)".utf8)
     let from = part.isOptional ? part.range.upperBound : part.range.lowerBound
@@ -181,7 +182,7 @@ struct PatternShape {
     return switch byte {
     case UInt8(ascii: "."): .one(ByteSet([10]).inverted)
     case UInt8(ascii: "^"), UInt8(ascii: "$"): .anchor(byte)
-    // In a sequence of its own, from which nothing simple is made: PCRE2 10.43 reads `{,3}` as a quantifier.
+    // The nested sequence keeps this out of `SimpleExpression`: PCRE2 10.43 reads `{,3}` as a quantifier.
     case UInt8(ascii: "{"): .sequence([.byte(byte)])
     default: .byte(byte)
     }
@@ -214,7 +215,7 @@ struct PatternShape {
         if follows(":") { number = 0 }
         at += 1
       } else {
-        // Options, conditions, recursion, references: nothing certain follows.
+        // Options, conditions, recursion and references are not analysed.
         isUnknown = true
         if !follows("&"), !follows("P"), !follows("R"), !follows("("), peek() &- 48 >= 10 {
           isOpaque = true
@@ -246,7 +247,7 @@ struct PatternShape {
     at += 1
   }
 
-  /// Passes over a class; gives its set where single bytes and `\s` are excluded, nil for any other.
+  /// Parses a character class, and returns its set only if it is a negated list of single bytes and `\s`.
   private mutating func byteClass() -> ByteSet? {
     let start = at
     at += 1
@@ -309,7 +310,7 @@ struct PatternShape {
       at = min(at + 2, source.count)
       return .sequence(nodes)
     case 48...57, 65...90, 97...122:
-      // Codes, properties, references: skip a bracketed argument, take nothing from it.
+      // Character codes, properties and references: skip any argument in braces.
       if peek() == UInt8(ascii: "{") {
         skip(to: "}")
         at = min(at + 1, source.count)

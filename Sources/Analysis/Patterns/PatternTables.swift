@@ -1,13 +1,14 @@
-/// What a pattern is matched by: made of its expression, or read from the text inside the binary, which takes a twentieth of the
-/// time.
+/// The precomputed data for matching one pattern.
+///
+/// Built from the pattern's expression, or decoded twenty times faster from the tables embedded in the binary.
 struct PatternTables {
   var fields: [PatternSet.Field] = []
   var literals = PatternLiterals()
   var program = FieldProgram()
-  /// Of a reason: the longest literal of each alternative, for `ReasonSearch`, with tabs between them.
+  /// The tab-separated keywords of a reason pattern for `ReasonSearch`: the longest literal of each alternative.
   var words: [UInt8] = []
 
-  /// Those of a request: none.
+  /// Creates empty tables, as used by request patterns.
   init() {}
 
   init(_ definition: PatternDefinition) {
@@ -15,7 +16,7 @@ struct PatternTables {
     let shape = PatternShape(source)
     fields = shape.groups
     program = FieldProgram(shape)
-    // A reason has no log: it is looked for by `Matcher.reason`.
+    // A reason pattern has no log; `Matcher.reason` searches for it instead.
     if !definition.logs.isEmpty { literals = PatternLiterals(shape) }
     guard definition.isReason else { return }
     let longest = shape.alternativeRuns.map { runs in runs.max { $0.count < $1.count } ?? [] }
@@ -23,7 +24,7 @@ struct PatternTables {
   }
 }
 
-/// The literals by which a pattern is found, one behind the other, and the candidates for which `Dispatch` tries it.
+/// The concatenated literals of one pattern, and the `Dispatch` candidates that refer to them.
 struct PatternLiterals {
   private(set) var bytes: [UInt8] = []
   private(set) var candidates: [Dispatch.Candidate] = []
@@ -54,13 +55,13 @@ struct PatternLiterals {
       if runs.first == prefix {
         add(prefix, Array(runs.dropFirst()), from: prefix.count)
       } else {
-        // What is part of the prefix tells nothing more.
+        // A literal inside the prefix would filter nothing more.
         add(prefix, runs.filter { prefix.firstRange(of: $0) == nil })
       }
     }
   }
 
-  /// Whether every literal lies in the bytes.
+  /// Whether every literal lies within `bytes`.
   var isSound: Bool { candidates.allSatisfy { holds($0.prefix) && holds($0.inner) } }
 
   private func holds(_ literal: Dispatch.Literal) -> Bool {
@@ -68,7 +69,7 @@ struct PatternLiterals {
       && Int(literal.start) + Int(literal.count) <= bytes.count
   }
 
-  /// Writes it, or reads what was written.
+  /// Encodes or decodes the literals and candidates.
   mutating func pass(through text: inout CompiledText) {
     text.pass(bytes: &bytes)
     text.pass(&candidates, of: Dispatch.Candidate()) { text, candidate in

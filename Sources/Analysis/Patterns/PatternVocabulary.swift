@@ -1,6 +1,6 @@
-/// The names a pattern file may use that are not this room's own: events, fields, constants.
+/// The event, field and constant names that a pattern file may use.
 ///
-/// `Events` supplies them, since it is what gives them a meaning.
+/// The `Events` layer supplies them, because it defines their meaning.
 package struct PatternVocabulary: Sendable {
   /// Raw names allowed after `event:`, without `none`.
   package var events: [String]

@@ -1,37 +1,37 @@
-/// Finds in one pass over a line which reasons it may tell.
+/// A keyword index that finds, in one pass over a line, the reason patterns that could match it.
 ///
-/// Every expression of a reason has words, one of which stands in each line that it matches. Only expressions whose words are there
-/// are tried: over a hundred of them, each tried on each line of each error, took five times as long as the rest of a run.
+/// Every match of a reason contains one of its keywords, so only reasons whose keyword occurs are tried. Trying over a
+/// hundred expressions on each error line took five times as long as the rest of a run.
 ///
-/// All matchers of a `PatternSet` share one: making it anew for each log took a fifth of a run over few small ones.
+/// All matchers of a `PatternSet` share one index: rebuilding it per log took a fifth of a run over a few small logs.
 final class ReasonSearch: Sendable {
-  /// A literal that stands for its reason.
+  /// A literal whose presence in a line makes a reason pattern a candidate.
   private struct Word {
-    /// Where it stands in `bytes`.
+    /// The range of the keyword in `bytes`.
     var range: Range<Int32>
-    /// Where its key begins in it.
+    /// The offset of the hashed bytes within the keyword.
     var key: Int32
-    /// The place of the reason among the reasons.
+    /// The index of the keyword's pattern in the list of reasons.
     var reason: Int32
-    /// The next word whose key falls into the same bucket; -1 behind the last.
+    /// The index of the next keyword in the same bucket, or -1.
     var next: Int16
   }
 
-  /// So many bytes of a word, its key, choose its bucket; a reason without a word of that length is always tried.
+  /// The number of keyword bytes that are hashed; a reason with a shorter keyword is always tried.
   private static let keyLength = 4
   private static let bucketBits = 16
 
   private let words: [Word]
-  /// All words, one after the other.
+  /// All keywords, concatenated.
   private let bytes: [UInt8]
-  /// The first word of each bucket, -1 without one.
+  /// The index of each bucket's first keyword, or -1 if the bucket is empty.
   private let buckets: [Int16]
-  /// Those that have no word to look for.
+  /// The reasons without a usable keyword, which are tried on every line.
   private let wordless: [Int]
-  /// Those that look for a frame of a stack trace, which is asked where nothing else tells a reason.
+  /// The reasons that match stack frames, which are searched only if no other line gives a cause.
   private let ofFrames: Set<Int>
 
-  /// Takes the expressions with their `PatternTables.words`, in the order in which they are tried.
+  /// Indexes the expressions by their `PatternTables.words`; pass them in the order in which they are tried.
   init(_ expressions: [(source: String, words: [UInt8])]) {
     var words: [Word] = []
     var buckets = [Int16](repeating: -1, count: 1 << Self.bucketBits)
@@ -46,7 +46,7 @@ final class ReasonSearch: Sendable {
         continue
       }
       for bytes in longest {
-        // Many words begin alike, as lines do: the key is the last part whose bucket is still empty.
+        // Many keywords and lines start alike, so hash the last substring whose bucket is still empty.
         let keys = (0...bytes.count - Self.keyLength).reversed()
         let key = keys.first { buckets[Self.bucket(bytes.span, $0)] < 0 } ?? 0
         let bucket = Self.bucket(bytes.span, key)
@@ -69,7 +69,7 @@ final class ReasonSearch: Sendable {
     return Int(((key | 0x2020_2020) &* 0x9E37_79B1) >> UInt32(32 - bucketBits))
   }
 
-  /// The reasons of which a word stands in a line, in any case, and those without a word, in order.
+  /// Returns the sorted indices of the reasons that have a keyword in the line (ignoring case) or have no keyword.
   func candidates(in line: ByteRange, of buffer: Span<UInt8>) -> [Int] {
     var found = wordless
     let end = Int(line.end)

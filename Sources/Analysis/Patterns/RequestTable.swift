@@ -1,4 +1,4 @@
-/// Which pattern an HTTP request is, by method and path; no expression is needed.
+/// Maps the method and path of an HTTP request to its pattern, without regular expressions.
 package struct RequestTable: Sendable {
   package enum Method: Int, Sendable, CaseIterable {
     case get, post, put, delete, patch, head, options, other
@@ -11,14 +11,12 @@ package struct RequestTable: Sendable {
   }
 
   private var paths = Interner()
-  /// Path number × number of methods + method → pattern; -1 when none.
+  /// The pattern index (or -1) for each request, stored at path id × method count + method.
   private var table = [Int32](repeating: -1, count: Method.allCases.count)
   /// Patterns whose path ends in `*`, longest first.
   private var open: [Open] = []
 
-  /// Adds a request as a pattern file writes it.
-  ///
-  /// The first of equal ones wins.
+  /// Adds a request in pattern-file syntax; among duplicates the first wins.
   mutating func add(method: String, path: String, _ pattern: PatternIndex) {
     var text = method
     let known: Method? =
@@ -51,10 +49,10 @@ package struct RequestTable: Sendable {
     return .other
   }
 
-  /// The part of a path behind the context path: from `/v1/`, `/v2/`, `/v3/` when one of them begins the path or
-  /// follows its first segment; else the whole.
+  /// Returns a path without its context path and without one trailing `/`.
   ///
-  /// One `/` at the end is dropped.
+  /// The result starts at `/v1/`, `/v2/` or `/v3/` if that is the first or second segment; otherwise nothing is removed
+  /// from the front.
   package static func tail(of path: ByteRange, in buffer: Span<UInt8>) -> ByteRange {
     var range = path
     if range.count > 1, buffer[Int(range.end) &- 1] == UInt8(ascii: "/") { range.end &-= 1 }
@@ -67,7 +65,7 @@ package struct RequestTable: Sendable {
     return range
   }
 
-  /// The number in `/v1/`, `/v2/`, `/v3/` at `at`; 0 when nothing of that kind stands there.
+  /// Returns the API version if `/v1/`, `/v2/` or `/v3/` occurs at `at`, otherwise 0.
   package static func version(at: Int, end: Int, _ buffer: Span<UInt8>) -> UInt8 {
     guard at &+ 3 < end, buffer[at] == UInt8(ascii: "/"), buffer[at &+ 1] == UInt8(ascii: "v"),
       buffer[at &+ 3] == UInt8(ascii: "/")
@@ -76,9 +74,7 @@ package struct RequestTable: Sendable {
     return number >= 1 && number <= 3 ? number : 0
   }
 
-  /// The pattern of a request; `path` is a `tail`.
-  ///
-  /// Nil when there is none.
+  /// Returns the pattern for a request, or nil; `path` must not include the context path.
   package func pattern(
     _ method: Method, _ path: ByteRange, in buffer: Span<UInt8>
   ) -> PatternIndex? {

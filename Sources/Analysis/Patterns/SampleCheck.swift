@@ -1,10 +1,11 @@
-/// Proves what pattern files say of themselves (`patterns check`): every expression compiles and its groups
-/// are the ones read from it; every sample matches its own pattern with exactly its fields and no other pattern of its log;
-/// every `refuses` line is refused.
+/// Verifies patterns against their samples, for `patterns check`.
 ///
-/// With `wholly` also what `PatternProof` proves.
+/// Every expression must compile, with the groups that our parser found. Every sample must match its own pattern with
+/// exactly its fields, and no other pattern of its log. No `refuses` line may match.
+///
+/// A thorough check also runs `PatternProof`.
 package struct SampleCheck: ~Copyable {
-  /// What is wrong, in the order of the patterns.
+  /// The errors found, in pattern order.
   package private(set) var errors: [YamlFileError] = []
   package private(set) var samples = 0
   private var matcher: Matcher
@@ -13,7 +14,7 @@ package struct SampleCheck: ~Copyable {
   private let set: PatternSet
   private var ofLog: [LogKind: [PatternIndex]] = [:]
 
-  /// Checks every pattern of `set`, or those from one file; `wholly` for `patterns check`, which takes seconds.
+  /// Checks every pattern of `set`, or those from one file; the thorough mode of `patterns check` takes seconds.
   /// - Complexity: O(samples × patterns of the same log)
   package init(_ set: PatternSet, file: String? = nil, wholly: Bool = false) {
     self.set = set
@@ -50,12 +51,12 @@ package struct SampleCheck: ~Copyable {
   ) {
     let samples = pattern.samples.map { Array($0.line.utf8) }
     let groups = set.fields[Int(index.rawValue)].map(\.group)
-    // What a lookahead excludes is shown by a line that is refused.
+    // A `refuses` line covers the branches of a negative lookahead.
     let refused = pattern.refuses.map { Array($0.line.utf8) }
     for part in proof.uncovered(source, samples: samples + refused, groups: groups) {
       report(pattern, pattern.shapePlace, PatternWords.uncovered(part: part))
     }
-    // The console is short, and its banner has letters in no order; reasons are looked for in faults alone.
+    // Exempt: console output is short and its banner has no fixed text, and reasons run only on error records.
     if pattern.logs != [.startOut], !pattern.isReason, !PatternProof.hasLiteral(source) {
       report(pattern, pattern.shapePlace, PatternWords.noLiteral)
     }
@@ -89,7 +90,7 @@ package struct SampleCheck: ~Copyable {
     }
     if case .expression = pattern.shape { compare(sample, of: pattern, index, bytes) }
     for log in pattern.logs {
-      // What dispatch finds has to be the pattern itself, and no other may match at all.
+      // Dispatch must select this pattern, and no other pattern may match.
       for other in ofLog[log] ?? []
       where other != index && matches(other, set[other], bytes) && !takesRest(other, behind: index)
       {
@@ -103,7 +104,8 @@ package struct SampleCheck: ~Copyable {
     }
   }
 
-  /// Whether a later pattern knows lines by their form alone and tells nothing of them: it takes what others leave.
+  /// Whether `other` is a later catch-all pattern, without fixed text, event or error, which may overlap earlier
+  /// patterns.
   private func takesRest(_ other: PatternIndex, behind index: PatternIndex) -> Bool {
     let pattern = set[other]
     guard other.rawValue > index.rawValue, pattern.event == nil, pattern.trouble == nil,
@@ -141,7 +143,7 @@ package struct SampleCheck: ~Copyable {
     }
   }
 
-  /// Whether the pattern is what this line is; a request is what the request table says.
+  /// Whether a line matches the pattern; request patterns are looked up in the request table.
   private mutating func matches(
     _ index: PatternIndex, _ pattern: PatternDefinition, _ bytes: [UInt8]
   ) -> Bool {

@@ -1,20 +1,22 @@
-/// An expression so simple that it can be followed byte by byte without ever going back: literals, runs of a class up to
-/// something that is not in it, choices of literals, optional parts told by their first bytes.
+/// A regular expression that can be matched without backtracking.
 ///
-/// What is not certain to mean the same there as in PCRE2 is refused; PCRE2 stays the reference.
+/// It consists of literals, runs of a character class that end at a byte outside it, alternations of literals, and
+/// optional parts recognised by their first bytes.
+///
+/// Any construct that might behave differently from PCRE2, the reference engine, is rejected.
 ///
 ///     ^Client change for service Service\{namespace='(?<namespace>[^']*+)', …\}, (?<client>\S+)$
 ///      └ literal ───────────────────────────────────┘└ captured run ────┘└ literal   captured run ┘
 struct SimpleExpression {
   indirect enum Part {
     case literal([UInt8])
-    /// At least `least` (0 or 1) bytes of a set, as many as there are.
+    /// A greedy run of at least `least` (0 or 1) bytes from a set.
     case run(ByteSet, least: Int, isPossessive: Bool)
     case capture(Int, [Part])
     case choice([[UInt8]])
     case optional([Part])
 
-    /// Whether a step of `FieldProgram` can do it and capture it.
+    /// Whether a single `FieldProgram` step can match and capture this part.
     var isOneStep: Bool {
       switch self {
       case .run, .choice: true
@@ -23,19 +25,19 @@ struct SimpleExpression {
     }
   }
 
-  /// What a match can begin with, from some point of the expression on.
+  /// The bytes that can come first when matching from a given point in the expression.
   private struct Start {
-    /// The literal that must stand there; empty when it is no literal.
+    /// The literal required at this point; empty if there is none.
     var literal: [UInt8] = []
     var bytes = ByteSet()
   }
 
-  /// More groups than any line has fields.
+  /// The maximum number of capturing groups, which exceeds the field count of any log line.
   static let mostGroups = 15
 
   let parts: [Part]
 
-  /// Nil when the expression is not simple.
+  /// Converts a parsed expression; nil if it is not simple enough to match without backtracking.
   init?(_ shape: PatternShape) {
     guard case .sequence(let nodes) = shape.root, nodes.count >= 2,
       case .anchor(UInt8(ascii: "^")) = nodes[0],
@@ -92,16 +94,16 @@ struct SimpleExpression {
       else { return nil }
       texts.append(text)
     }
-    // Where one begins another the order would matter, and going back.
+    // If one alternative is a prefix of another, order and backtracking would matter.
     for (i, one) in texts.enumerated() {
       for (j, other) in texts.enumerated() where i != j && other.starts(with: one) { return nil }
     }
     return .choice(texts)
   }
 
-  // MARK: certainty
+  // MARK: backtracking analysis
 
-  /// What `parts` can begin with when `following` comes behind them; nil when a match might have to go back.
+  /// Returns the possible first bytes of `parts` followed by `following`, or nil if matching might need backtracking.
   private static func start(of parts: [Part], before following: Start) -> Start? {
     var next = following
     for part in parts.reversed() {
@@ -115,7 +117,7 @@ struct SimpleExpression {
     switch part {
     case .literal(let text): return Start(literal: text, bytes: ByteSet(text.prefix(1)))
     case .run(let set, let least, let isPossessive):
-      // A shorter run would have to go on with a byte of the set.
+      // Backtracking into the run can succeed only if the next part can start with a byte of the set.
       guard isPossessive || set.isDisjoint(with: next.bytes) else { return nil }
       return Start(bytes: least > 0 ? set : set.union(next.bytes))
     case .capture(_, let inner): return start(of: inner, before: next)
@@ -124,7 +126,7 @@ struct SimpleExpression {
       guard let own = start(of: inner, before: next), let first = own.literal.first else {
         return nil
       }
-      // Where the literal stands, what follows cannot begin.
+      // The optional literal must be distinguishable from the start of the next part.
       let differs = zip(own.literal, next.literal).contains { $0 != $1 }
       guard differs || !next.bytes.contains(first) else { return nil }
       return Start(bytes: own.bytes.union(next.bytes))
