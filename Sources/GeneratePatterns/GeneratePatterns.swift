@@ -1,9 +1,9 @@
 import Analysis
 import Glibc
 
-/// Writes what is made of the files under `patterns/`: `swift run generate-patterns`, in the top directory of the repository.
+/// Generates sources and docs from the files under `patterns/`.
 ///
-/// Files that are as they should be stay untouched, so that nothing is built anew for them.
+/// Run `swift run generate-patterns` in the repository root. Up-to-date files are not rewritten, to avoid rebuilds.
 @main
 enum GeneratePatterns {
   static func main() {
@@ -20,7 +20,7 @@ enum GeneratePatterns {
     }
   }
 
-  /// The names and texts of the files in a directory that have an ending, sorted by name.
+  /// Returns the names and contents of the files in a directory whose names end with `ending`, sorted by name.
   private static func files(
     in directory: String, ending: String
   ) throws(Refused) -> [(name: String, text: String)] {
@@ -45,19 +45,19 @@ enum GeneratePatterns {
   }
 }
 
-/// Why nothing is made.
+/// An error that stops the generation.
 struct Refused: Error, CustomStringConvertible { let description: String }
 
-/// A file that is made of the pattern files, and is not edited by hand.
+/// A file generated from the pattern files.
 struct GeneratedFile {
-  /// Below the top directory of the repository.
+  /// The path relative to the repository root.
   let path: String
   let text: String
 
-  /// Everything that is made of the files under patterns/.
+  /// Returns all files generated from the sources under patterns/.
   ///
-  /// `files` gives the names and texts of the files in a directory that have an ending, sorted by name.
-  /// - Throws: the first mistake in them, with a message that says where.
+  /// `files` must return the names and contents of the files in a directory with a given suffix, sorted by name.
+  /// - Throws: The first error in the sources, with its location.
   static func all(
     of files: (_ directory: String, _ ending: String) throws -> [(name: String, text: String)]
   ) throws -> [GeneratedFile] {
@@ -127,7 +127,7 @@ struct GeneratedFile {
     return text
   }
 
-  /// A text as a literal of Swift, with as many signs around it as keep everything in it as it is.
+  /// Returns `text` as a raw Swift string literal, with enough `#` delimiters that nothing needs escaping.
   private static func literal(_ text: String) -> String {
     var signs = "#"
     while text.contains("\"\"\"" + signs) || text.contains("\\" + signs) { signs += "#" }
@@ -135,9 +135,10 @@ struct GeneratedFile {
   }
 }
 
-/// docs/patterns.md and the schema of pattern files, made of patterns/templates, the shipped files and the names that a file may use.
+/// Generates docs/patterns.md and the pattern file schema from patterns/templates, the shipped patterns and the
+/// vocabulary.
 enum PatternReference {
-  /// The reference: a section for each file, a row for each pattern.
+  /// Renders the pattern reference, with a section per file and a row per pattern.
   static func markdown(_ files: [PatternFile], head: String) -> String {
     var text = head.replacing("@PATTERNS@", with: "\(files.flatMap(\.patterns).count)")
       .replacing("@FILES@", with: "\(files.count)")

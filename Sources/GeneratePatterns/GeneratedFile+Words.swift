@@ -1,9 +1,9 @@
 import Analysis
 
-// The words of the rules, of causes, disturbances and events, of reports and of messages.
+// Generates the Swift sources for the texts of rules, causes, node problems, events, reports and messages.
 extension GeneratedFile {
-  /// The words of the rules, made of the files in patterns/rules.
-  /// - Throws: what is wrong in them, with a message that says where.
+  /// Generates the rule texts from the files in patterns/rules.
+  /// - Throws: The first error in the files, with its location.
   static func rules(of files: [(name: String, text: String)]) throws -> GeneratedFile {
     var texts: [Rule: RuleTexts] = [:]
     for (name, text) in files {
@@ -55,7 +55,7 @@ extension GeneratedFile {
       """
   }
 
-  /// The reasons that the rules give for their verdicts, as patterns/words/causes.yml lists them.
+  /// Generates the enum of verdict reasons from patterns/words/causes.yml.
   static func reasons(of file: (name: String, text: String)) throws -> GeneratedFile {
     let reasons = try YamlFile(name: file.name, text: file.text).root["Because"]?.entries ?? []
     let opening =
@@ -65,7 +65,7 @@ extension GeneratedFile {
       text: head(file.name, opening) + reasons.map { "  case \($0.key)\n" }.joined() + "}\n")
   }
 
-  /// What is said of causes, disturbances and events, in reports and in messages.
+  /// Generates the Swift source for one file in patterns/words.
   static func words(of file: (name: String, text: String)) throws -> GeneratedFile {
     let yaml = try YamlFile(name: file.name, text: file.text)
     let reader = try WordReader(yaml, parts: yaml.root["parts"])
@@ -89,7 +89,7 @@ extension GeneratedFile {
     }
   }
 
-  /// A type for each section, or the words of one that there is already: a text for each of its cases.
+  /// Generates, for each YAML section, a new enum or an extension of an existing one that maps each case to its text.
   private static func topics(
     _ reader: WordReader, in room: String, _ imports: String, as name: String = "Wording"
   ) throws(YamlFileError) -> GeneratedFile {
@@ -113,9 +113,11 @@ extension GeneratedFile {
     return GeneratedFile(path: "Sources/\(room)/\(name)+Generated.swift", text: text)
   }
 
-  /// A type for each section with a member for each text, whose places are its arguments: the compiler sees one that is not filled.
+  /// Generates an enum per YAML section with a member per text; placeholders become parameters, so the compiler catches
+  /// missing values.
   ///
-  /// A section without places is also a table by name, `all`. One that is called `extension Type` has the `words` of its cases.
+  /// A section without placeholders also gets `all`, a table by name. A section named `extension Type` adds a `words`
+  /// property to that enum.
   private static func messages(
     _ reader: WordReader, in room: String
   ) throws(YamlFileError) -> GeneratedFile {
@@ -142,7 +144,10 @@ extension GeneratedFile {
     return GeneratedFile(path: "Sources/\(room)/Messages+Generated.swift", text: text)
   }
 
-  /// `{name}` takes a name or a number, `{name.en}` and `{name.zh}` a text in both languages; other braces stay.
+  /// Generates the property or function for one text.
+  ///
+  /// `{name}` becomes a string or number parameter, and `{name.en}` and `{name.zh}` a bilingual one. Other braces are
+  /// left unchanged.
   private static func member(_ name: String, _ says: Bilingual) -> String {
     var body = literal(says)
     var arguments: [String] = []
@@ -159,7 +164,7 @@ extension GeneratedFile {
       : "  static func `\(name)`(\(arguments.joined(separator: ", "))) -> Bilingual { \(body) }\n"
   }
 
-  /// The `CommandTable` of nacoscope.
+  /// Generates the `CommandTable` with nacoscope's commands and options.
   private static func commandLine(_ reader: WordReader) throws -> GeneratedFile {
     let (file, root) = (reader.file, reader.file.root)
     func list(_ words: [String]) -> String { "[\(words.map(quoted).joined(separator: ", "))]" }

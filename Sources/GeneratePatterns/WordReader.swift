@@ -3,7 +3,7 @@ import Analysis
 /// Reads texts in both languages from a file of patterns/rules or patterns/words.
 struct WordReader {
   let file: YamlFile
-  /// Texts that stand for their names in braces in the others.
+  /// Shared text fragments, which replace `{name}` in other texts.
   private var parts: [String: Bilingual] = [:]
 
   init(_ file: YamlFile, parts: YamlNode?) throws(YamlFileError) {
@@ -11,7 +11,7 @@ struct WordReader {
     for part in parts?.entries ?? [] { self.parts[part.key] = try text(part.value) }
   }
 
-  /// What stands below a key of an entry, or below the same key of the entry that is named there.
+  /// Returns the value for `key` in an entry; a plain string refers to the same key in the entry with that name.
   private func value(
     _ key: String, in entry: YamlNode, of all: YamlNode
   ) throws(YamlFileError) -> YamlNode {
@@ -29,13 +29,13 @@ struct WordReader {
     try text(value(key, in: entry, of: all))
   }
 
-  /// The text of an entry of a section; a name in place of a text means the same as there.
+  /// Returns the text for `key` in a section; a plain string refers to the section's entry with that name.
   func text(_ key: String, in section: YamlNode) throws(YamlFileError) -> Bilingual {
     let value = try file.value(key, in: section)
     return try text(value.text.flatMap { section[$0] } ?? value)
   }
 
-  /// What to do; nothing where the entry does not say it.
+  /// Returns the entry's `advice` list, or an empty list if it has none.
   func advice(in entry: YamlNode, of all: YamlNode) throws(YamlFileError) -> [Bilingual] {
     entry["advice"] == nil ? [] : try list(value("advice", in: entry, of: all))
   }
@@ -49,9 +49,9 @@ struct WordReader {
     return (try filled(node, .en), try filled(node, .zh))
   }
 
-  /// One language of a text, with the parts and the releases of Nacos in their places.
+  /// Returns one language of a text, with shared fragments and Nacos release numbers substituted.
   ///
-  /// The other places are filled for each finding.
+  /// Other placeholders are filled later, for each finding.
   private func filled(_ node: YamlNode, _ language: Language) throws(YamlFileError) -> String {
     guard let text = try file.text(language.rawValue, in: node) else {
       throw file.missing(language.rawValue, in: node)
@@ -79,7 +79,10 @@ struct WordReader {
     return filled
   }
 
-  /// `{since:publishedSize}` of a `VersionFact`; `{fixed:writesStay}`, `{last:writesStay}` and `{releases:writesStay}` of a `KnownBug`.
+  /// Resolves a placeholder for a Nacos release, or returns nil if it is unknown.
+  ///
+  /// Examples: `{since:publishedSize}` for a `VersionFact`; `{fixed:writesStay}`, `{last:writesStay}` and
+  /// `{releases:writesStay}` for a `KnownBug`.
   private static func release(_ name: String, _ language: Language) -> String? {
     let words = name.split(separator: ":").map(String.init)
     guard words.count == 2 else { return nil }
@@ -97,7 +100,7 @@ struct WordReader {
 }
 
 extension RuleTexts {
-  /// Reads what one rule says, in both languages, from its entry in a file of patterns/rules.
+  /// Reads the bilingual texts of one rule from its entry in a file under patterns/rules.
   ///
   ///     raft-no-leader:
   ///       summary: {en: …, zh: …}                   what it finds, for `rules list`
@@ -108,7 +111,7 @@ extension RuleTexts {
   ///       false-positives: [{en: …, zh: …}]
   ///       limits: {leaderless: {en: …, zh: …}}      each limit of the card
   ///       see: ['https://github.com/…']             optional
-  /// - Throws: the first thing that is wrong, and where.
+  /// - Throws: `YamlFileError` for the first mistake, with its location.
   init(_ node: YamlNode, of card: RuleCard, _ file: YamlFile) throws(YamlFileError) {
     self = .empty
     try file.check(node, ["summary", "parts", "says", "false-positives", "limits", "see"])
