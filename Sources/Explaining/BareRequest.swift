@@ -1,18 +1,18 @@
 import Analysis
 
-/// A request without its access line: as documents, shells and people write it.
+/// An HTTP request outside an access log line, as written in documentation, a shell command or a message.
 ///
 ///     PUT /nacos/v1/ns/instance?serviceName=orders&enabled=false
 ///     curl -X PUT 'http://10.0.0.1:8848/nacos/v1/ns/instance' -d 'serviceName=orders'
 ///     http://10.0.0.1:8848/nacos/v1/ns/instance/list?serviceName=orders       no method: each is tried
 ///     … "GET /nacos/v1/ns/instance/list?serviceName=orders HTTP/1.1" 200 2     what is left of an access line
 struct BareRequest {
-  /// `METHOD target`, the form of a request line; a form's parameters stand behind those of the target.
+  /// The request as `METHOD target`, with form parameters appended to the query.
   private(set) var bytes: [UInt8]
-  /// The parts, as ranges of `bytes`; its status is 0 when no answer is written.
+  /// The parts of the request as ranges of `bytes`; the status is 0 if the text has no response.
   private(set) var line = AccessLine()
 
-  /// `target` is path and query, without scheme and host.
+  /// Creates a request whose `target` is a path and query, without scheme and host.
   private init(method: String, target: [UInt8], status: UInt16 = 0) {
     bytes = Array(method.utf8) + [0x20] + target
     let from = method.utf8.count + 1
@@ -24,12 +24,12 @@ struct BareRequest {
   }
 
   private static let methods = ["GET", "POST", "PUT", "DELETE", "PATCH", "HEAD", "OPTIONS"]
-  /// What a target may be that comes without its method: reading is what a browser does with it.
+  /// The methods to try for a URL without one; GET is first because a browser would use it.
   private static let guesses = ["GET", "POST", "PUT", "DELETE"]
 
-  /// What `message` may be a request of; empty when it is none, several when its method is not said.
+  /// Returns the requests that `message` could describe: none, one, or several if it names no method.
   ///
-  /// With `isWhole` nothing but the request is expected: then its method may stand behind other words.
+  /// Set `isWhole` if the text is expected to be just a request; the method may then follow other words.
   /// - Complexity: O(`message.count`)
   static func all(in message: ArraySlice<UInt8>, isWhole: Bool) -> [BareRequest] {
     if let command = command(message) { return [command] }
@@ -42,7 +42,7 @@ struct BareRequest {
 
   // MARK: request lines
 
-  /// `METHOD target`: at the beginning, behind a double quote, or, in a text that is `isWhole`, behind any word.
+  /// Finds `METHOD target` at the start of the text, after a double quote or, if `isWhole`, after any word.
   private static func requestLine(_ text: ArraySlice<UInt8>, isWhole: Bool) -> BareRequest? {
     for at in text.indices {
       let before = at == text.startIndex ? 0 : text[at - 1]
@@ -63,7 +63,7 @@ struct BareRequest {
       method: method, target: target, status: status(rest[(end ?? rest.endIndex)...]))
   }
 
-  /// The three digits behind the quote that ends a request line; 0 when none stand there.
+  /// Parses the HTTP status after the closing quote of a request line; 0 if there is none.
   private static func status(_ rest: ArraySlice<UInt8>) -> UInt16 {
     var rest = rest.drop { $0 == 0x20 }
     if rest.starts(with: "HTTP/".utf8) { rest = rest.drop { $0 != 0x22 && $0 != 0x20 } }
@@ -75,17 +75,17 @@ struct BareRequest {
 
   // MARK: targets
 
-  /// Path and query of a URL, of `host:port/path`, or of a path; nil when it is none.
+  /// Returns the path and query of a URL, of `host:port/path` or of a path; nil for any other text.
   private static func target(_ text: ArraySlice<UInt8>) -> [UInt8]? {
     var rest = text
     for scheme in ["http://", "https://"] where rest.starts(with: scheme.utf8) {
       rest = rest.dropFirst(scheme.utf8.count)
     }
     guard let slash = rest.firstIndex(of: UInt8(ascii: "/")) else { return nil }
-    // Nothing, or a host, stands in front.
+    // Only a host may precede the path.
     guard rest[..<slash].allSatisfy(isHost) else { return nil }
     let path = rest[slash...].prefix { $0 != UInt8(ascii: "#") }
-    // A double slash is what Nacos takes for a single one.
+    // Nacos treats a double slash as a single one.
     return Array(path.starts(with: "//".utf8) ? path.dropFirst() : path)
   }
 
@@ -93,7 +93,7 @@ struct BareRequest {
     byte.isLetter || byte.isDigit || ".:-_[]{}$@".utf8.contains(byte)
   }
 
-  /// Whether a target is one of Nacos: a version follows its first part, or begins it.
+  /// Whether a target's path contains an API version segment or `/nacos/`.
   private static func isNacos(_ target: [UInt8]) -> Bool {
     let path = target.prefix { $0 != UInt8(ascii: "?") }
     return ["/v1/", "/v2/", "/v3/", "/nacos/"].contains { mark in
@@ -103,7 +103,7 @@ struct BareRequest {
 
   // MARK: commands
 
-  /// Options of curl and wget that a word of their own follows.
+  /// The curl and wget options that take an argument.
   private static let valued: Set<String> = [
     "-X", "--request", "-d", "--data", "--data-raw", "--data-binary", "--data-ascii",
     "--data-urlencode", "--json", "-H", "--header", "-u", "--user", "-o", "--output", "-A",
@@ -111,7 +111,7 @@ struct BareRequest {
     "--connect-timeout", "-w", "--write-out", "-x", "--proxy", "--retry", "--url", "-T", "-O",
   ]
 
-  /// What curl or wget is told to send; nil when `text` calls neither, or for nothing of Nacos.
+  /// Parses a curl or wget command; nil for any other text or a URL that is not a Nacos API.
   private static func command(_ text: ArraySlice<UInt8>) -> BareRequest? {
     let words = ShellWords.split(text)
     guard let first = words.first else { return nil }
@@ -132,7 +132,8 @@ struct BareRequest {
     return call.request
   }
 
-  /// An option and what is glued to it: `--name=value`, `-XPUT`, `-sX`, of which the last letter counts.
+  /// Splits an option from its attached value, as in `--name=value` or `-XPUT`; a cluster such as `-sX` yields its last
+  /// option.
   private static func option(_ word: String, isCurl: Bool) -> (name: String, value: String?) {
     if word.hasPrefix("--") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -148,7 +149,7 @@ struct BareRequest {
     return ("-\(letters[at])", value.isEmpty ? nil : String(value))
   }
 
-  /// What the words of a command came to so far.
+  /// The request described by the curl or wget arguments parsed so far.
   private struct Call {
     var method: String?
     var target: [UInt8]?
@@ -172,7 +173,7 @@ struct BareRequest {
         "--json", "-F", "--form", "--post-data", "--body-data":
         if option == "-d", !isCurl { return }
         hasBody = true
-        // A file, or JSON, holds no parameters that could be told.
+        // A file or a JSON body has no form parameters to show.
         if !value.hasPrefix("@"), !value.hasPrefix("{"), !value.hasPrefix("[") {
           form.append(value)
         }
@@ -192,13 +193,12 @@ struct BareRequest {
   }
 }
 
-/// The words of a command as a shell would see them, with what people forget forgiven: a URL's `&` outside quotes is part
-/// of it, and the quotes of a word processor quote.
+/// Splits a command into words like a shell, but tolerates an unquoted `&` in a URL and typographic quotes.
 ///
 ///     curl -X PUT 'http://h:8848/nacos/v1/ns/instance?a=1&b=2' -d "c=3" | jq .
 ///     └─┘  └┘ └─┘  └─ without its quotes ────────────────────┘ └┘  └─┘   └ ends the command
 enum ShellWords {
-  /// More words than a command has are not read.
+  /// The maximum number of words to read, more than any real command has.
   private static let most = 256
 
   private static let quotes: [(open: [UInt8], close: [UInt8])] = [
@@ -244,9 +244,9 @@ enum ShellWords {
   }
 }
 
-/// The parts of a request by name, the parameters of its query decoded.
+/// Lists the parts of a request and its decoded query parameters as named fields.
 enum RequestFields {
-  /// More parameters than any request of Nacos has are not told.
+  /// The maximum number of parameters to show, more than any Nacos request has.
   private static let mostParameters = 64
 
   static func of(_ line: AccessLine, _ bytes: [UInt8]) -> [Explanation.Field] {
@@ -274,7 +274,7 @@ enum RequestFields {
     return fields
   }
 
-  /// `name=value` pairs; servers write a second `?` in front of what they add.
+  /// Decodes `name=value` pairs, ignoring the second `?` that servers put before parameters they append.
   private static func parameters(_ query: ArraySlice<UInt8>) -> [Explanation.Field] {
     query.split(separator: UInt8(ascii: "&")).compactMap { segment in
       let pair = segment.drop { $0 == UInt8(ascii: "?") }

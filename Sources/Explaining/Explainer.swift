@@ -1,18 +1,18 @@
 package import Analysis
 
-/// Explains lines one record after the other: what a person pasted, or what stands in a file.
+/// Explains pasted text or the contents of a file, one record at a time.
 ///
 ///     bytes → PastedLines → RecordFramer → Record → patterns of every log → Explanation
 ///
-/// Memory is bounded by the longest record, however much comes.
+/// Memory use is bounded by the longest record, regardless of the input size.
 package struct Explainer: ~Copyable {
   private let reading: RecordReading
   private var pasted: PastedLines
   private var framer: RecordFramer
-  /// Lines handed to the framer.
+  /// The number of lines passed to the framer.
   private var fedLines = 0
   private var fedBytes: Int64 = 0
-  /// What was taken from the lines that the framer still holds, oldest first.
+  /// The input line numbers and cleanup details of the lines that the framer still holds, oldest first.
   private var notes: [Note] = []
   private let file: String?
   private let log: LogKind
@@ -25,14 +25,15 @@ package struct Explainer: ~Copyable {
     var log: LogKind
   }
 
-  /// Room the framer offers at once; a line is handed to it at a time.
+  /// The framer's read size in bytes; it is fed one line at a time.
   private static let readSize = 4 * 1024
-  /// A longer record is cut here.
+  /// The maximum record length in bytes; longer records are truncated.
   private static let longest = 1024 * 1024
 
-  /// An explainer of lines from `log`, `unknown` for all of which `hint` is tried first.
+  /// Creates an explainer for lines from `log`; with `unknown`, it tries `hint` first and then all logs.
   ///
-  /// Lines of a `file` are whole; others may be written as one of the `formats` says, the first in which a line is known.
+  /// Lines from a `file` are assumed to be complete. Pasted lines are read in the first of `formats` that yields a
+  /// known line.
   package init(
     _ plan: ExtractionPlan, log: LogKind = .unknown, hint: LogKind = .unknown, file: String? = nil,
     formats: [LineFormat] = []
@@ -47,16 +48,16 @@ package struct Explainer: ~Copyable {
     self.file = file
   }
 
-  /// Takes the next bytes of the input and hands over every record that is complete.
+  /// Consumes more input and calls `body` with the explanation of each completed record.
   /// - Complexity: O(bytes)
   package mutating func take(_ bytes: [UInt8], _ body: (Explanation) -> Void) {
     pasted.take(bytes)
     handReady(body)
   }
 
-  /// Hands over what waits: the input has ended.
+  /// Ends the input and explains the remaining records.
   ///
-  /// Another one may follow; its lines are counted from 1 again.
+  /// The explainer can then be reused; line numbers restart at 1.
   package mutating func finish(_ body: (Explanation) -> Void) {
     pasted.finish()
     handReady(body)
@@ -75,12 +76,12 @@ package struct Explainer: ~Copyable {
     for made in pasted.handOver() { hand(made.line, made.number, body) }
   }
 
-  /// Hands a line, which may have become several, to the framer.
+  /// Passes a cleaned line, which may have been split into several, to the framer.
   private mutating func hand(_ line: PastedLine, _ number: Int, _ body: (Explanation) -> Void) {
     let log = LogKindVote.kind(named: line.file)
     let parts = line.text.split(separator: 0x0A, omittingEmptySubsequences: false)
     for (index, part) in parts.enumerated() {
-      // What stood in one line may be several, each with something around it.
+      // Each line that was split off may have its own prefix and suffix to remove.
       let text = index > 0 ? pasted.find(Array(part)).text : Array(part)
       fedLines += 1
       if line.isChanged || log != .unknown || fedLines != number {
@@ -117,7 +118,7 @@ package struct Explainer: ~Copyable {
         var made = reading.explain(piece, log: log, hint: hint)
         made.file = file
         made.line = own.first { $0.fed == line }?.input ?? line
-        // Of many lines that somebody changed alike the first tells.
+        // The lines of a record are usually decorated alike, so show only the first one's changes.
         if let first = own.first?.line {
           (made.front, made.behind, made.isMended) = (first.front, first.behind, first.isMended)
         }
@@ -129,19 +130,19 @@ package struct Explainer: ~Copyable {
   }
 }
 
-/// What patterns know of lines, for who takes from them what is not their own.
+/// Lets the paste cleaner ask whether a line matches a pattern.
 package final class KnownRecords: LineKnowledge {
   private lazy var reading = make()
   private let make: () -> RecordReading
   private let log: LogKind
 
-  /// Asks the patterns of `log`; those of all logs for `unknown`.
+  /// Creates a lookup in the patterns of `log`, or of all logs for `unknown`.
   init(_ reading: RecordReading, _ log: LogKind) {
     make = { reading }
     self.log = log
   }
 
-  /// Asks the patterns of all logs; costs nothing before the first question.
+  /// Creates a lookup in the patterns of all logs, deferring its setup until first use.
   package init(_ plan: ExtractionPlan) {
     make = { RecordReading(plan) }
     log = .unknown
@@ -160,18 +161,18 @@ package final class KnownRecords: LineKnowledge {
   package func beginsRecord(_ line: [UInt8]) -> Bool { Layout(ofLine: line.span) != .plain }
 }
 
-/// Whether a text is the end of what a pattern matches: the front of a pasted line is often not selected.
+/// Matches a pasted line whose beginning is missing, as often happens when text is selected by hand.
 ///
 ///     sample    [DISTRO] Receive distro data type: Nacos:Naming:v2:ClientData, key: DistroKey{…}
 ///     pasted                      ve distro data type: Nacos:Naming:v2:ClientData, key: DistroKey{…}
-///                                    └─ found in the sample: what stands in front of it there is lent to the text
+///                                    └─ found in the sample: the sample supplies the missing beginning
 ///
-/// A pattern that allows anything would then match anything. So the text has to hold words that the pattern insists on: each is
-/// blotted out in turn, and counts when the pattern refuses the text without it.
+/// A permissive pattern would then match any text, so the text must contain words that the pattern requires. Each word
+/// is masked in turn, and counts as required if the pattern no longer matches.
 struct MissingFront {
-  /// Fewer bytes of words that the pattern insists on are those of many patterns; found by trial over the shipped samples.
+  /// The minimum total bytes of required words; in trials on the shipped samples, fewer bytes fitted many patterns.
   private static let leastInsisted = 10
-  /// Words of the text that may be a broken one, or values of which the sample has others.
+  /// The maximum number of leading words to skip, since they may be truncated or differ from the sample's values.
   private static let mostSkipped = 4
   private static let longest = 4096
 
@@ -195,7 +196,7 @@ struct MissingFront {
     return false
   }
 
-  /// How many bytes behind `start` are words without which the pattern refuses the line.
+  /// Returns the total length of the words after `start` that the pattern needs in order to match.
   private static func insisted(
     _ line: [UInt8], from start: Int, _ index: PatternIndex, _ matcher: inout Matcher
   ) -> Int {

@@ -1,37 +1,40 @@
 package import Analysis
 
-/// What one record means, and how that is known; or why it is not known.
+/// The result of explaining one record: the matching patterns and their meaning, or the closest patterns if none
+/// matches.
 package struct Explanation: Sendable {
-  /// A group or a part of a request with what stood there.
+  /// The name and value of a captured group or a request part.
   package struct Field: Sendable, Equatable {
     package var name: String
     package var value: [UInt8]
   }
 
   package struct Reading: Sendable {
-    /// The logs in which this pattern is it.
+    /// The logs in which the record matches this pattern.
     package var logs: [LogKind]
     package var pattern: PatternDefinition
-    /// What it means to who runs the cluster, of a record that tells of a fault; and why that is, where one of its lines says so.
+    /// The error that the record reports; `reason` holds the underlying cause if one of its lines names it.
     package var fault: Told?
     package var reason: Told?
-    /// In the order of the pattern's groups, or of the request.
+    /// The captured fields, in the order of the pattern's groups or the request's parts.
     package var fields: [Field] = []
-    /// The events it becomes; none when it is known and of no use to a rule.
+    /// The events that the record produces; empty if no rule needs it.
     package var events: [EventFacts] = []
-    /// Whether the fast path absorbs it: counted and kept for the rules, no event in the order.
+    /// Whether the record is routine traffic, which is counted and stored for the rules but not added to the merged
+    /// timeline.
     package var isRoutine = false
-    /// What its events prove, or the request it is; nil when there are none.
+    /// The conclusions that the record's events or request allow; nil if it has neither.
     package var meaning: EventMeaning?
-    /// Whether the record is only a part of what the pattern matches, as a rule the beginning: it was cut off, so it has no fields and no events.
+    /// Whether the record is a truncated match (usually missing its end), and so has no fields or events.
     package var isCut = false
-    /// Whether it is cut at the front: it is the end of what the pattern matches, not the beginning.
+    /// Whether the truncated record lacks its beginning rather than its end.
     package var isFrontMissing = false
-    /// What a node does with the request it is; nil when it is none, or there is no more to say than the pattern does.
+    /// A description of how a node handles the request; nil for other records, or if the pattern's description is
+    /// enough.
     package var does: Bilingual?
   }
 
-  /// What a pattern says of a fault, with the fields that its texts name.
+  /// An error definition with the captured fields that fill its placeholders.
   package struct Told: Sendable {
     package var fault: Fault
     package var fields: [Field]
@@ -39,49 +42,49 @@ package struct Explanation: Sendable {
 
   package struct Near: Sendable {
     package var pattern: PatternDefinition
-    /// Where it gave up: bytes of the message.
+    /// The byte offset in the message at which the pattern stopped matching.
     package var byte: Int
   }
 
-  /// Where the record stands: a file's name, and the line in it or in the input, from 1.
+  /// The name of the file that contains the record, if any; `line` is its 1-based line number in the input.
   package var file: String?
   package var line: Int
   package var lineCount = 1
-  /// The record as understood, line ends between its lines.
+  /// The record's text after cleanup, with newlines between its lines.
   package var text: [UInt8]
   package var message: ByteRange
-  /// What stood in front of it and behind it where it was pasted.
+  /// The text removed before the pasted record; `behind` is the text removed after it.
   package var front: [UInt8] = []
   package var behind: [UInt8] = []
-  /// As `PastedLine.isMended`.
+  /// Whether the pasted text had to be repaired (see `PastedLine.isMended`).
   package var isMended = false
   package var layout = Layout.plain
-  /// Whether it is a request without its access line: what is asked, not what was done.
+  /// Whether the text is a bare request rather than an access log line, so it does not show what the server did.
   package var isRequest = false
   package var level = Record.Level.none
-  /// As `Record.stamp`.
+  /// The record's timestamp (see `Record.stamp`).
   package var stamp = Record.noStamp
-  /// As `Record.zoneMinutes`.
+  /// The record's UTC offset in minutes (see `Record.zoneMinutes`).
   package var zoneMinutes = Record.noZone
-  /// The logs that were tried; empty is all.
+  /// The logs whose patterns were tried; empty means all logs.
   package var logs: [LogKind] = []
-  /// Best first; empty when no pattern matches.
+  /// The interpretations of the record, best first; empty if no pattern matches.
   package var readings: [Reading] = []
-  /// Best first; only when no pattern matches.
+  /// The most similar patterns, best first; filled only if no pattern matches.
   package var nearest: [Near] = []
 
   package var isKnown: Bool { !readings.isEmpty }
 }
 
-/// What one line of a kind of event proves, what it does not, and which rules look at it.
+/// Describes what an event kind proves, what it does not prove, and which rules use it.
 ///
-/// The words stand in patterns/words/events.yml. Sources: the comments of `EventKind`, and docs/nacos.md.
+/// The texts are in patterns/words/events.yml, based on the comments of `EventKind` and on docs/nacos.md.
 package struct EventMeaning: Sendable {
-  /// What is certain once this line stands in a log.
+  /// The facts that such a log line establishes.
   package var proves: Bilingual
-  /// What people conclude from it and it does not say.
+  /// Common conclusions that such a log line does not justify.
   package var doesNot: Bilingual
-  /// Rules that look at it, those about instances first.
+  /// The rules that use the event, with instance rules first.
   package private(set) var rules: [Rule] = []
 
   init(_ proves: Bilingual, not doesNot: Bilingual) {
@@ -89,7 +92,7 @@ package struct EventMeaning: Sendable {
     self.doesNot = doesNot
   }
 
-  /// The same, of a kind of event that rules look at.
+  /// Returns a copy that lists the rules that use events of `kind`.
   func of(_ kind: EventKind) -> EventMeaning {
     var made = self
     made.rules = Rule.allCases.filter { $0.card.events.contains(kind) }
@@ -97,17 +100,18 @@ package struct EventMeaning: Sendable {
     return made
   }
 
-  /// The meaning of a kind; nil for the kinds that the extractor makes by itself.
+  /// Looks up the meaning of an event kind; nil for kinds that the extractor synthesizes.
   package init?(_ kind: EventKind) {
     guard let found = EventMeaning.words(of: kind) else { return nil }
     self = found.of(kind)
   }
 }
 
-/// What Nacos does with a request, and what the request proves when it stands without its access line.
+/// Describes how Nacos handles a request, and what a bare or failed request proves.
 enum RequestMeaning {
-  /// What a node does that is asked this over version `version` of the API (0: a path without one); nil where the
-  /// pattern's own meaning says all.
+  /// Describes how a node handles a request in the given API version (0 for an unversioned path).
+  ///
+  /// Returns nil if the pattern's description is enough.
   static func does(_ kind: EventKind, version: UInt8) -> Bilingual? {
     switch kind {
     case .register where version == 1: RequestWords.registerV1
@@ -126,7 +130,7 @@ enum RequestMeaning {
     }
   }
 
-  /// What an access line proves whose request was answered with an error.
+  /// Returns the meaning of an access log line with an error status.
   static func failed(_ status: UInt16) -> EventMeaning {
     switch status {
     case 401, 403: EventMeaning(RequestWords.denied(status: status), not: RequestWords.deniedNot)
@@ -136,7 +140,7 @@ enum RequestMeaning {
     }
   }
 
-  /// What a request proves that stands alone; answered when a status is written behind it.
+  /// Returns the meaning of a bare request; `isAnswered` means that a status follows it.
   static func meaning(of kind: EventKind, isAnswered: Bool) -> EventMeaning {
     guard isAnswered else {
       return EventMeaning(RequestWords.asked, not: RequestWords.askedNot).of(kind)

@@ -1,14 +1,14 @@
 import Analysis
 
-/// Reads one record in every log it may be from.
+/// Explains one record by matching it against every log it could come from.
 ///
-/// A class, because what it holds cannot be copied; it has one owner at a time.
+/// This is a class because its members are noncopyable; it has one owner at a time.
 final class RecordReading {
-  /// A record with the bytes it stands in, which it fills.
+  /// A record with its own copy of its bytes.
   struct Piece {
     var bytes: [UInt8]
     var record: Record
-    /// Lines of the framer's record in front of it.
+    /// The line offset within the framed record from which this one was split.
     var line = 0
     var lineCount = 1
 
@@ -18,7 +18,7 @@ final class RecordReading {
   private let plan: ExtractionPlan
   private var matcher: Matcher
   private var neighbours: PatternNeighbours?
-  /// The log whose patterns knew the last line: of the next ones most are of the same.
+  /// The log that matched the previous line; tried first because consecutive lines usually share a log.
   private var latest = LogKind.namingServer
   /// The writer of the record that is being explained.
   private var source = NacosEvidence.Source.excerpt
@@ -31,8 +31,9 @@ final class RecordReading {
 
   // MARK: pieces
 
-  /// A record as it is; a paragraph without a stamp line by line, since people paste messages alone: what belongs to the line
-  /// before it (a stack trace) stays with it.
+  /// Splits a paragraph without a timestamp into one record per line, since users paste bare messages.
+  ///
+  /// Continuation lines, such as a stack trace, stay with the preceding line. A record with a timestamp is not split.
   static func pieces(of record: Record, _ bytes: [UInt8]) -> [Piece] {
     var whole = record
     let shift = record.bytes.start
@@ -70,7 +71,7 @@ final class RecordReading {
 
   private static let kinds = LogKind.allCases.filter { $0 != .unknown && $0 != .access }
 
-  /// Whether a line is a record or a message that some pattern of `log`, or of any log, matches, or a request alone.
+  /// Whether a line is a bare request or matches a pattern of `log` (of any log for `unknown`).
   func knows(_ line: [UInt8], _ log: LogKind) -> Bool {
     guard let piece = RecordReading.piece(line) else { return false }
     if log == .unknown, !matches(piece, latest).isEmpty { return true }
@@ -79,7 +80,7 @@ final class RecordReading {
     return !found.isEmpty || !requests(piece, log).isEmpty
   }
 
-  /// Whether a text tells why something failed, names an exception, or says that something of Nacos failed.
+  /// Whether a text contains a known error cause, an exception name or a Nacos failure message.
   func tellsFailure(_ text: [UInt8], isFew: Bool) -> Bool {
     if isFew, Scan.find("com.alibaba.nacos.", in: text.span) != nil { return true }
     let all = ByteRange(0, text.count)
@@ -92,14 +93,14 @@ final class RecordReading {
     }
   }
 
-  /// The one log that has such lines; nil where none has, or several have.
+  /// Returns the only log kind whose patterns match a line, or nil if none or several do.
   func onlyLog(of line: [UInt8]) -> LogKind? {
     guard let piece = RecordReading.piece(line) else { return nil }
     let logs = Set(matches(piece, .unknown).flatMap { $0.logs })
     return logs.count == 1 ? logs.first : nil
   }
 
-  /// A line as a record of its own; nil when nothing is in it.
+  /// Frames a single line as a record; nil if the line is empty.
   private static func piece(_ line: [UInt8]) -> Piece? {
     var framer = RecordFramer(
       source: SourceID(0), readSize: line.count + 1, longest: max(1, line.count))
@@ -113,7 +114,7 @@ final class RecordReading {
     return pieces(of: record, bytes).first
   }
 
-  /// The patterns that match, each with the logs in which it does.
+  /// Returns the patterns that match a record, each with the logs in which it matches.
   private func matches(_ piece: Piece, _ log: LogKind) -> [(pattern: PatternIndex, logs: [LogKind])]
   {
     if let request = request(piece) {
@@ -140,7 +141,7 @@ final class RecordReading {
     return plan.patterns.request(method: line.method, path: line.path, in: piece.bytes.span)?.index
   }
 
-  /// The requests that a text may be which is no access line, each with its pattern.
+  /// Returns the bare requests that the text could describe, each with its pattern.
   private func requests(
     _ piece: Piece, _ log: LogKind
   ) -> [(pattern: PatternIndex, request: BareRequest)] {
@@ -161,7 +162,7 @@ final class RecordReading {
 
   // MARK: explaining
 
-  /// What a record means: in `log` when that is known, else in the log of the `hint` when it is anything there, else in all.
+  /// Explains a record with the patterns of `log`; for `unknown`, tries `hint` first and then all logs.
   func explain(_ piece: Piece, log: LogKind, hint: LogKind) -> Explanation {
     var made = Explanation(
       line: 0, lineCount: piece.lineCount, text: piece.bytes, message: piece.record.message,
@@ -176,7 +177,7 @@ final class RecordReading {
     }
     made.logs = tried == .unknown ? [] : [tried]
     made.readings = found.map { reading(piece, $0.pattern, $0.logs) }
-    // What becomes an event says more than what is merely known.
+    // Matches that produce events are more informative, so list them first.
     made.readings =
       made.readings.filter { !$0.events.isEmpty } + made.readings.filter(\.events.isEmpty)
     guard found.isEmpty else { return made }
@@ -197,12 +198,13 @@ final class RecordReading {
     return made
   }
 
-  /// The least share of a cut record's words that the pattern's own sample has; found by trial, together with
-  /// `fewestCutBytes`: shorter beginnings are those of many patterns.
+  /// The minimum fraction of a truncated record's words that must occur in the pattern's sample.
+  ///
+  /// Tuned by trial together with `fewestCutBytes`: shorter fragments fit many patterns.
   private static let leastShared = 0.75
   private static let fewestCutBytes = 24
 
-  /// The pattern that a record is the beginning of; nil when that is not sure.
+  /// Interprets a record as a match with its end cut off; nil if no pattern fits well enough.
   private func cut(_ near: [Neighbour], _ piece: Piece) -> Explanation.Reading? {
     let count = piece.record.message.count
     guard count >= RecordReading.fewestCutBytes,
@@ -215,7 +217,7 @@ final class RecordReading {
     return Explanation.Reading(logs: pattern.logs, pattern: pattern, isCut: true)
   }
 
-  /// The pattern that a record without a stamp is the end of; nil when that is not sure.
+  /// Interprets a record without a timestamp as a match with its beginning cut off; nil if no pattern fits well enough.
   private func frontMissing(_ near: [Neighbour], _ piece: Piece) -> Explanation.Reading? {
     guard piece.record.stamp == Record.noStamp,
       piece.record.message.count >= RecordReading.fewestCutBytes
@@ -232,10 +234,11 @@ final class RecordReading {
     return nil
   }
 
-  /// A pattern that nearly matches, and the share of the record's words that are its own.
+  /// A pattern that nearly matches, and the fraction of the record's words found in its sample.
   private typealias Neighbour = (near: Explanation.Near, shared: Double)
 
-  /// A request alone: no event, since nothing says that it was answered, or where.
+  /// Interprets a bare request, which produces no event because it is unknown whether, or by which node, it was
+  /// answered.
   private func reading(_ request: BareRequest, _ index: PatternIndex) -> Explanation.Reading {
     Explanation.Reading(
       logs: [.access], pattern: plan.patterns[index],
@@ -284,7 +287,7 @@ final class RecordReading {
     return made
   }
 
-  /// What a record says of why something failed; nil where no line of it does.
+  /// Returns the error cause named in any line of the record, or nil.
   private func reason(of piece: Piece, matching pattern: PatternDefinition? = nil) -> Explanation
     .Reading?
   {
@@ -302,7 +305,7 @@ final class RecordReading {
       logs: [], pattern: plan.patterns[reason], fault: told, fields: fields)
   }
 
-  /// What the last match captured, by the names of its pattern's fields.
+  /// Returns the captures of the last match as named fields.
   private func fields(of pattern: PatternIndex, _ piece: Piece) -> [Explanation.Field] {
     plan.patterns.fields[Int(pattern.rawValue)].compactMap { field in
       let range = matcher.group(field.group)
@@ -310,10 +313,10 @@ final class RecordReading {
     }
   }
 
-  /// Says what a fault means, and why it is so where a line of the record tells.
+  /// Adds the record's error definition to an interpretation, and its cause if a line names one.
   private func explainFault(_ made: inout Explanation.Reading, _ piece: Piece) {
     let isError = piece.record.level.rawValue >= Record.Level.error.rawValue
-    // Who pastes a message alone asks what it means.
+    // A message pasted without its level may be an error too.
     guard made.pattern.trouble != nil || isError || piece.record.level == .none else { return }
     made.fault = (made.pattern.trouble ?? (isError ? made.pattern.fault : nil))
       .map { Explanation.Told(fault: $0, fields: made.fields) }
@@ -321,11 +324,11 @@ final class RecordReading {
       reason(of: piece, matching: made.pattern)?.fault
   }
 
-  /// The events of a record, as the extractor makes them; what it absorbs as routine is made visible.
+  /// Extracts a record's events, including routine ones that are normally only counted.
   private func events(_ piece: Piece, _ log: LogKind) -> ([EventFacts], isRoutine: Bool) {
     let names = Names()
     var record = piece.record
-    // A message pasted without its stamp waits for none here.
+    // Supply a timestamp, or the extractor would hold the event back until it sees one.
     if record.stamp == Record.noStamp { record.stamp = 0 }
     if log == .access {
       var routine = RoutineReader(plan: plan, node: RecordReading.node)
@@ -349,7 +352,7 @@ final class RecordReading {
     )
   }
 
-  // MARK: nearly
+  // MARK: near matches
 
   private func nearest(_ piece: Piece, _ log: LogKind) -> [Neighbour] {
     if neighbours == nil { neighbours = PatternNeighbours(plan.patterns) }
