@@ -38,14 +38,14 @@ struct AdviceTests {
     Array((advice.en + advice.zh).utf8)[...].holds("evil")
   }
 
-  @Test("Neither does a name in the advice of a rule", arguments: hostile)
+  @Test("An unsafe name in a rule's advice is replaced by a placeholder", arguments: hostile)
   func rules(_ value: String) {
     let advice = Advice.fill(
       Report.Text("PUT /switches?entry={detail}"), ["detail": Report.Text(value)])
     #expect(advice.en == "PUT /switches?entry=DETAIL" && advice.zh == advice.en)
   }
 
-  @Test("Ordinary values stay")
+  @Test("Safe values are unchanged")
   func ordinary() {
     for value in ["http://db-1.prod:8848", "[fe80::1]:7848", "/data/配置", "G@@orders"] {
       #expect(Advice.field("name", value) == value)

@@ -2,9 +2,9 @@ import Testing
 
 @testable import Reports
 
-@Suite("A document says things once, and every writer marks them its own way")
+@Suite("The document model is independent of the output format")
 struct DocumentTests {
-  @Test("a string that is put into a phrase is not ours, a literal and a number are")
+  @Test("interpolated strings are untrusted, while literals and numbers are trusted")
   func pieces() {
     let name = "*x*"
     let phrase: Phrase = "of \(name): \(3) \(Phrase.code(name))"
@@ -27,7 +27,7 @@ struct DocumentTests {
     #expect(!("\(text)\(Phrase.code("a."))" as Phrase).isSentence)
   }
 
-  @Test("nothing in the document is escaped, and it links to what it holds")
+  @Test("the document is unescaped and links only to evidence that it contains")
   func report() {
     let report = HostileTexts.texts("a|b")
     let phrases = ReportSections(Outgoing(report, RenderOptions())).all().flatMap(\.phrases)

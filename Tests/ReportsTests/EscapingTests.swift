@@ -29,14 +29,14 @@ struct EscapingTests {
     ])
   func code(_ text: String, _ expected: String) { #expect(Escaping.code(text) == expected) }
 
-  @Test("a fence is longer than what it holds")
+  @Test("a code fence is longer than any run of backticks inside it")
   func fence() {
     #expect(Escaping.fence("a\nb\n") == ["```text", "a\nb", "```"])
     #expect(Escaping.fence("```\nx\r\n````") == ["`````text", "```\nx\\r\n````", "`````"])
   }
 
   @Test(
-    "what cannot be seen is written out",
+    "invisible characters become escape sequences",
     arguments: [
       ("\u{1B}[2J", "\\x1b[2J"), ("\u{9B}", "\\x9b"), ("\u{0}", "\\x00"), ("\u{7F}", "\\x7f"),
       ("\u{202E}x", "\\u202ex"), ("\u{2066}", "\\u2066"), ("a\u{200B}b", "a\\u200bb"),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("Incidents say each thing once, and what was asked first")
+@Suite("Grouping and ordering of incidents")
 struct GroupingTests {
   private static func finding(
     _ rule: String, _ severity: Report.Severity, at seconds: Int64, port: Int? = nil,
@@ -34,13 +34,13 @@ struct GroupingTests {
     return Grouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
   }
 
-  @Test("incidents that differ in the instance only are one, with a list")
+  @Test("incidents that differ only in the instance are merged")
   func folded() {
     let findings = [8_080, 8_081, 8_082].map {
       Self.finding("instance-expired", .notice, at: Int64($0 - 8_080) * 20, port: $0)
     }
     #expect(Self.rules(findings).map(\.count) == [3])
-    // Half an hour later it is another story, unless the version always does it.
+    // Half an hour later it is a new incident, unless it is a permanent limitation of the version.
     let late = Self.finding("instance-expired", .notice, at: 1_800, port: 8_083)
     #expect(Self.rules(findings + [late]).map(\.count) == [3, 1])
     let always = [0, 1_800].map {
@@ -49,7 +49,7 @@ struct GroupingTests {
     #expect(Self.rules(always).map(\.count) == [2])
   }
 
-  @Test("an incident with more to it than its kind stays by itself")
+  @Test("an incident with findings of other kinds is not merged")
   func unlike() {
     var findings = [8_080, 8_081].map {
       Self.finding("expired-while-beating", .critical, at: 10, port: $0)
@@ -58,7 +58,7 @@ struct GroupingTests {
     #expect(Self.rules(findings).map(\.count) == [1, 2])
   }
 
-  @Test("two nodes that lost each other are one cut, and a start belongs to its silence")
+  @Test("mutual loss of contact is one incident, and so are a node's silence and restart")
   func nodes() {
     let cut = [("node1", "node3"), ("node3", "node1")].map { from, to in
       Self.finding("member-flapping", .warning, at: 10, affected: [to], from: from, to: to)
@@ -72,7 +72,7 @@ struct GroupingTests {
   }
 
   @Test(
-    "what an operation came to stands before what is worse but was not asked, not before critical")
+    "results of operations come before all other incidents except critical ones")
   func order() {
     let findings = [
       Self.finding("write-not-forwarded", .warning, at: 1, port: 1, asked: "node1"),
@@ -94,7 +94,7 @@ struct GroupingTests {
         == order.map { $0.prefix(6) })
   }
 
-  @Test("the report tells what is alike once, then lists it; a title does not stand twice")
+  @Test("similar findings are explained once and then listed, without repeating the title")
   func told() {
     var report = SampleReports.full()
     report.findings = [8_080, 8_081, 8_082].map {

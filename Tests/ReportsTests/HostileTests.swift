@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("Hostile text never acts, in any output")
+@Suite("Hostile text is escaped in every output")
 struct HostileTests {
   static let benign = MarkdownReading(MarkdownReport.render(HostileTexts.everything("x"))).skeleton
 
@@ -16,7 +16,7 @@ struct HostileTests {
       expectNoInvisible(text)
       let reading = MarkdownReading(text)
       #expect(reading.isClosed)
-      // A text of blanks alone is left out as an empty one is.
+      // Text of only spaces is omitted like empty text.
       if hostile.contains(where: { $0 != " " }) {
         #expect(reading.skeleton == HostileTests.benign)
       }
@@ -28,14 +28,14 @@ struct HostileTests {
   func page(_ hostile: String) {
     let text = HTMLReport.render(HostileTexts.everything(hostile))
     expectNoInvisible(text)
-    // A text of blanks alone is left out as an empty one is.
+    // Text of only spaces is omitted like empty text.
     guard hostile.contains(where: { $0 != " " }) else { return }
     #expect(HostileTests.tags(text) == HostileTests.benignTags)
   }
 
   private static let benignTags = tags(HTMLReport.render(HostileTexts.everything("x")))
 
-  /// Every tag of a page with the names of its attributes, as a browser cuts them.
+  /// Every tag of a page with its attribute names, tokenised as a browser would.
   private static func tags(_ page: String) -> [String] {
     var tags: [String] = []
     var tag: [UInt8] = []
@@ -58,7 +58,7 @@ struct HostileTests {
     return tags
   }
 
-  @Test("the short answer is as safe and never too long", arguments: HostileTexts.all)
+  @Test("the short answer contains no control characters", arguments: HostileTexts.all)
   func brief(_ hostile: String) {
     let isLong = HostileTexts.attacks.contains(hostile)
     for text in isLong ? [hostile, String(repeating: hostile, count: 100)] : [hostile] {
@@ -91,13 +91,13 @@ struct HostileTests {
     #expect(text.utf8.count { $0 == 0x0A } == 8)
   }
 
-  @Test("no name ends its label in the numbers for Prometheus")
+  @Test("a name cannot break out of a Prometheus label")
   func metrics() {
     let text = MetricsReport.render(HostileTexts.texts("a\"\u{301}\\b"))
     #expect(text.utf8.firstRange(of: "node=\"a\\\"\u{301}\\\\b\"".utf8) != nil)
   }
 
-  @Test("JSON gives the text back as it was", arguments: HostileTexts.all)
+  @Test("text survives a JSON round trip", arguments: HostileTexts.all)
   func json(_ hostile: String) throws {
     var options = RenderOptions()
     options.redacts = false
@@ -108,7 +108,7 @@ struct HostileTests {
     #expect(value["nodes"]?[0]?["id"]?.string == hostile)
   }
 
-  /// Whether a line holds what a renderer acts on, outside code spans, escapes and links to evidence.
+  /// True if the line has active Markdown syntax outside code spans, escapes and evidence links.
   private static func acts(_ line: String) -> Bool {
     if line == MarkdownReport.runOpens || line == MarkdownReport.runCloses { return false }
     guard let plain = MarkdownReading.plain(line) else { return true }

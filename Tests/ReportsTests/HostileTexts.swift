@@ -1,9 +1,10 @@
 @testable import Reports
 
-/// Texts that try to act, and reports that hold them in every field that can hold text.
+/// Injection strings, and reports that contain them in every text field.
 enum HostileTexts {
-  /// Every byte between two letters and alone, decoded as the tool decodes logs (each once: bytes from 0x80 on all become
-  /// U+FFFD), and what has broken other tools.
+  /// Every byte, alone and between two letters, followed by strings that have broken other tools.
+  ///
+  /// Bytes are decoded like log text and deduplicated, since all from 0x80 on become U+FFFD.
   static let all: [String] = {
     var seen: Set<[UInt8]> = []
     let bytes: [[UInt8]] = (0...255).flatMap { [[0x61, UInt8($0), 0x62], [UInt8($0)]] }
@@ -34,15 +35,16 @@ enum HostileTexts {
     "![", "[e1](#e1)", "[x][y]", "[^1]", "- [ ] x", ":smile:", "\u{FFFD}",
   ]
 
-  /// The full sample with the text in every field that may come from a log; ids and fixed words stay, so that the schema
-  /// still holds.
+  /// The sample report with `hostile` in every field that may come from a log.
+  ///
+  /// Ids and enumerated values are kept, so that the report still matches the schema.
   static func texts(_ hostile: String) -> Report {
     var report = SampleReports.full().mappingTexts { _ in hostile }
     report.evidence = Report.Citations(report.evidence.all.mappingTexts { _ in hostile })
     return report
   }
 
-  /// The same with the text in the fixed words too: kinds, rules, states, log names, keys, stamps.
+  /// The sample report with `hostile` also in kinds, rules, states, log names, keys and timestamps.
   static func everything(_ hostile: String) -> Report {
     var report = texts(hostile)
     report.tool.version = hostile

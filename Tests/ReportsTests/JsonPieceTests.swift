@@ -2,13 +2,13 @@ import Testing
 
 @testable import Reports
 
-@Suite("JSON is read as far as somebody asks")
+@Suite("Lazy JSON parsing")
 struct JsonPieceTests {
   private let text = #"""
      { "a" : [1, {"b": "]}\"\\"}, [], "c,d"], "e": {"f": null}, "g":-1.5e3 ,"h":"x\u0041", "": {} }
     """#
 
-  @Test("a piece is the value that a whole reading finds there")
+  @Test("lazy parsing gives the same values as full parsing")
   func whole() throws {
     let whole = try JsonValue(reading: text)
     let piece = try JsonPiece([UInt8](text.utf8))
@@ -22,7 +22,7 @@ struct JsonPieceTests {
     #expect(try piece.members(["h"])[0]?.string == "xA")
   }
 
-  @Test("a document that was cut anywhere is none")
+  @Test("a truncated document or trailing data is an error")
   func cut() throws {
     let bytes = [UInt8](text.utf8)
     let end = try #require(bytes.lastIndex(of: UInt8(ascii: "}")))
@@ -35,7 +35,7 @@ struct JsonPieceTests {
   }
 
   @Test(
-    "what is no object has no members, what is no array no elements",
+    "reading members or elements of a malformed container is an error",
     arguments: ["[1}", "{\"a\" 1}", "{1: 2}", "{\"a\": }", "[1 2]", "7", "{\"a\": 1]"])
   func broken(_ text: String) throws {
     #expect(throws: JsonError.self) {

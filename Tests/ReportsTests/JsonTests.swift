@@ -50,7 +50,7 @@ struct JsonTests {
     #expect(writer.text == expected)
   }
 
-  @Test("what was written is read back")
+  @Test("every kind of value is parsed")
   func roundTrip() throws {
     let text = "{\"a\":[1,-2,1.5,true,false,null,\"x\\u0000y\"],\"b\":{\"c\":9223372036854775807}}"
     let value = try JsonValue(reading: text)
@@ -67,7 +67,7 @@ struct JsonTests {
   }
 
   @Test(
-    "errors say where",
+    "errors include the line number",
     arguments: [
       ("{\n  \"a\": }", 2), ("{\"a\":1,\"a\":2}", 1), ("[1] x", 1), ("", 1), ("{\"a\":\n\n[1,2", 3),
       ("[1e999999]", 1),

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("A report of thousands of findings is as readable as one of ten")
 struct ManyFindingsTests {
-  /// Offlines of as many instances, each an hour after the other and with an incident of its own.
+  /// A report with `count` deregistrations of different instances, an hour apart and each in its own incident.
   private static func report(_ count: Int) -> Report {
     var report = SampleReports.full()
     (report.operations, report.findings, report.evidence) = ([], [], [])
@@ -38,7 +38,7 @@ struct ManyFindingsTests {
   }
 
   @Test(
-    "what is alike is told once, with its count, its first and last time and how to see the rest")
+    "similar findings are reported once, with their count, time range and a trace command")
   func folded() {
     let text = MarkdownReport.render(Self.report(2_000))
     #expect(text.utf8.count < 200_000)
@@ -53,14 +53,14 @@ struct ManyFindingsTests {
     #expect(ids.count > 10 && ids.allSatisfy { text.contains("\n#### \($0)\n") })
   }
 
-  @Test("the short answer stays short and counts what is alike")
+  @Test("the short answer stays short and counts similar findings")
   func brief() {
     let text = ShortText.render(Self.report(2_000))
     #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 15)
     #expect(text.contains("similar)"))
   }
 
-  @Test("JSON in pieces is the same document, and ends when nobody takes it")
+  @Test("chunked JSON equals the whole document, and writing stops when the consumer does")
   func pieces() {
     let report = Self.report(1_200)
     var pieces: [[UInt8]] = []

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("What many nodes had is told once, with how many and some of their names")
+@Suite("A problem of many nodes is reported once, with a count and some names")
 struct ManyNodesTests {
   private static func report(_ count: Int = 50) -> Report {
     var report = Report()
@@ -13,7 +13,7 @@ struct ManyNodesTests {
     return report
   }
 
-  /// Half a minute without logs, beginning so many seconds after the start.
+  /// A 30-second gap in a node's logs that begins `after` seconds after the start.
   private static func hole(_ node: Int, after: Int64 = 0) -> Report.Disturbance {
     var one = Report.Disturbance()
     one.id = "d-\(node)-\(after)"
@@ -40,7 +40,7 @@ struct ManyNodesTests {
     ShortText.render(report).split(separator: "\n").map(String.init)
   }
 
-  @Test("many at one time are one entry")
+  @Test("simultaneous problems of many nodes form one entry")
   func together() {
     var report = Self.report()
     report.disturbances = (6...50).map { Self.hole($0) }
@@ -52,7 +52,7 @@ struct ManyNodesTests {
       ])
   }
 
-  @Test("a few are told one by one")
+  @Test("problems of a few nodes are listed individually")
   func few() {
     var report = Self.report()
     report.disturbances = (1...4).map { Self.hole($0) }
@@ -61,7 +61,7 @@ struct ManyNodesTests {
     #expect(lines.last == "Over since 06:10:09. Check the disk of node1.")
   }
 
-  @Test("each of a few times has its own entry, many times are counted")
+  @Test("a few episodes get an entry each, and many are counted")
   func times() {
     var report = Self.report()
     let hours: [Int64] = [0, 3_600, 7_200, 10_800, 14_400]
@@ -79,7 +79,7 @@ struct ManyNodesTests {
       ))
   }
 
-  @Test("what goes on is left to do, once, and says what is missing once")
+  @Test("an ongoing problem is one task and lists missing instances once")
   func open() {
     var report = Self.report()
     var lack = Report.Lack()
@@ -97,7 +97,7 @@ struct ManyNodesTests {
     #expect(lines.count { $0.contains("missing on node1") } == 1)
   }
 
-  @Test("the whole report names every node, and when")
+  @Test("the full report names every node and the time")
   func everyName() {
     var report = Self.report()
     report.disturbances = (6...50).map { Self.hole($0) }
@@ -108,7 +108,7 @@ struct ManyNodesTests {
     #expect(text.contains("| 06:09:39.767 – 06:10:09.767 | \(all) |"))
   }
 
-  @Test("a sentence names up to eight nodes, of more three and how many others")
+  @Test("a sentence lists up to eight nodes, or else three and a count")
   func sentence() {
     let names = (1...50).map { "node\($0)" }
     #expect(Wording.list(Array(names.prefix(8))).en.hasSuffix("node6, node7 and node8"))
@@ -116,7 +116,7 @@ struct ManyNodesTests {
     #expect(Wording.list(names).zh == "node1、node2、node3 等 50 个")
   }
 
-  @Test("nodes that were disturbed alike share a strip of the picture")
+  @Test("nodes with similar problems share a chart track")
   func strips() throws {
     var report = Self.report()
     report.disturbances = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
@@ -133,7 +133,7 @@ struct ManyNodesTests {
       many.nodesLeftOut.spelled == "\(50 - drawn) more nodes with problems are not shown.")
   }
 
-  /// A browser opens a page of so many elements at once.
+  /// The limits keep the page small enough for a browser to open instantly.
   @Test("the page of a large cluster stays small")
   func smallPage() {
     var report = Self.report()

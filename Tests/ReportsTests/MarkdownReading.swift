@@ -1,4 +1,4 @@
-/// Reads markdown as CommonMark and GFM do, as far as the tests ask: fences, code spans, escapes, table cells.
+/// A minimal CommonMark and GFM parser for tests: fences, code spans, escapes and table cells.
 struct MarkdownReading {
   /// Lines outside fenced blocks.
   var lines: [String] = []
@@ -20,7 +20,7 @@ struct MarkdownReading {
     isClosed = open == nil
   }
 
-  /// What each line begins with: headings, list items, table rows, comments, blank lines.
+  /// The block type of each line: heading, list item, table row, comment, text or blank.
   var skeleton: [String] {
     lines.map { line in
       if line.isEmpty { return "" }
@@ -49,7 +49,7 @@ struct MarkdownReading {
     return count
   }
 
-  /// A line without its code spans, escaped signs and links to evidence; nil when a backtick stays open that nothing escapes.
+  /// The line without code spans, escapes and evidence links, or nil if a code span is not closed.
   static func plain(_ line: String) -> String? {
     let bytes = Array(line.utf8)
     var result: [UInt8] = []
@@ -76,7 +76,7 @@ struct MarkdownReading {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// Where `[e12](#e12)` that begins at `i` ends; nil when there is none.
+  /// The end offset of a link such as `[e12](#e12)` that starts at `i`, or nil if there is none.
   private static func evidenceLink(_ bytes: [UInt8], _ i: Int) -> Int? {
     guard bytes[i] == 0x5B, let close = bytes[i...].firstIndex(of: 0x5D) else { return nil }
     let name = String(decoding: bytes[(i + 1)..<close], as: UTF8.self)

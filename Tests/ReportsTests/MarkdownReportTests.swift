@@ -13,7 +13,7 @@ struct MarkdownReportTests {
     return MarkdownReport.render(report, options)
   }
 
-  @Test("sections come in the order of the contract")
+  @Test("sections appear in the specified order")
   func order() {
     let headings = render().split(separator: "\n").filter { $0.hasPrefix("## ") }
     #expect(
@@ -71,7 +71,7 @@ struct MarkdownReportTests {
     ])
   func lines(_ line: String) { #expect(render().split(separator: "\n").contains(Substring(line))) }
 
-  @Test("every cited evidence is in the list, the record in a fence longer than what it holds")
+  @Test("every cited record is listed, in a code fence that it cannot close")
   func evidence() {
     let text = render()
     for match in text.matches(of: /\(#(e[0-9]+)\)/) {
@@ -81,7 +81,7 @@ struct MarkdownReportTests {
     #expect(text.contains("java.lang.Exception: ```two``` lines\n\\tat com.alibaba.X\n````\n"))
   }
 
-  @Test("what a run decides stands in one block and nowhere else")
+  @Test("run-specific details appear in only one block")
   func runBlock() throws {
     var other = report
     other.tool.version = "9.9"
@@ -104,7 +104,7 @@ struct MarkdownReportTests {
     #expect(JSONReport.bytes(report) == JSONReport.bytes(report))
   }
 
-  @Test("a quiet report says so, and says what it could not see")
+  @Test("a report without findings says so and counts the checks that were not possible")
   func quiet() {
     var quiet = Report()
     #expect(MarkdownReport.render(quiet).contains("No Nacos server log was recognised"))
@@ -119,7 +119,7 @@ struct MarkdownReportTests {
   }
 
   @Test(
-    "of many operations that are alike two are told in full, the others in a row with their count")
+    "two of many similar operations are shown in full, and the others are counted in one row")
   func caps() {
     var long = report
     long.operations = (0..<1_000).map { i in

@@ -6,7 +6,7 @@ import Testing
 @Suite("Masked addresses have one pseudonym each, the same in every output")
 struct MaskTests {
   @Test(
-    "addresses are found wherever they stand, and nothing else is taken for one",
+    "addresses are found in any context, without false matches",
     arguments: [
       ("10.0.0.1", ["10.0.0.1"]), ("1795386359291_10.77.0.102_36079", ["10.77.0.102"]),
       ("ip=10.0.1.21%3A8080", ["10.0.1.21"]), ("%2010.0.0.1", ["10.0.0.1"]),
@@ -32,7 +32,7 @@ struct MaskTests {
     #expect(found == expected)
   }
 
-  /// Log lines enough for a key.
+  /// Enough log lines to derive a mask key.
   private static func lines(_ address: String) -> [UInt8] {
     (0..<200).flatMap {
       Array("2026-11-23 07:30:48,\($0) INFO Client connection \(address)\n".utf8)
@@ -54,7 +54,7 @@ struct MaskTests {
   }
 
   @Test(
-    "the same logs give the same names, others give others, and few lines give new ones each time")
+    "pseudonyms depend on the logs, and are random for very short logs")
   func keys() {
     let text = "10.0.0.1"
     #expect(MaskTests.mask.apply(text) == Mask(logs: MaskTests.lines("10.0.0.9")).apply(text))
@@ -64,7 +64,7 @@ struct MaskTests {
   }
 
   @Test(
-    "a pseudonym can be typed for its address",
+    "a pseudonym can be converted back to its address",
     arguments: [
       "10.0.0.9", "10.0.0.1:8080", "17_2001:db8:0:0:0:0:0:1_38766", "255.255.255.255",
       "node1=10.0.0.1,10.0.0.2", "ip-", "ip-address", "ip-service", "orders", "",
@@ -73,7 +73,7 @@ struct MaskTests {
     #expect(MaskTests.mask.reveal(MaskTests.mask.apply(typed)) == typed)
   }
 
-  @Test("what only looks like a pseudonym stays as it was typed")
+  @Test("text that only resembles a pseudonym is unchanged")
   func lookalikes() {
     let name = MaskTests.mask.apply("10.0.0.1")
     for typed in ["ip-4", "ip-10-0-0-1", "v\(name)", "\(name)x", "\(name)-1", "ip-4000000"] {

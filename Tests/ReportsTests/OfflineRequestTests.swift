@@ -21,7 +21,7 @@ struct OfflineRequestTests {
         + " # *** is what POST http://10.77.0.2:8848/%24%28id%29/v3/auth/user/login gives")
   }
 
-  @Test("It needs a valid node address and the instance's port")
+  @Test("The command needs a valid node address and the instance's port")
   func incomplete() {
     var request = request(.v1)
     let valid = request.command
@@ -34,7 +34,7 @@ struct OfflineRequestTests {
     #expect(request.command == nil)
   }
 
-  @Test("It names the weight wherever the server would reset it")
+  @Test("The command sets the weight if the server would reset it")
   func weight() {
     #expect(request(.v1KeepingWeight).command?.contains("weight") == false)
     var request = request(.v1)

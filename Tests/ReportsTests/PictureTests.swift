@@ -4,11 +4,11 @@ import Testing
 
 @testable import Reports
 
-@Suite("The picture shows what each node showed, the most important first")
+@Suite("The chart shows instance visibility per node, the most important first")
 struct PictureTests {
   private static let begin = SampleReports.start
 
-  /// Shown from second 10 on; hidden again at a second of each node, or never.
+  /// A timeline of an instance listed from second 10 until each node's second in `gone` (nil for never).
   private static func timeline(
     _ ip: String, _ service: String, gone: [Int64?], away: Int64? = nil
   ) -> Report.Timeline {
@@ -43,7 +43,7 @@ struct PictureTests {
     return operation
   }
 
-  /// Two minutes in which node3 was cut off and went on showing what was offline.
+  /// A two-minute report in which node3 is cut off and keeps listing an offline instance.
   private static func report() -> Report {
     var report = Report()
     report.span = Report.Interval(from: begin, to: begin + 120_000)
@@ -76,7 +76,7 @@ struct PictureTests {
     } ?? []
   }
 
-  @Test("bars, signs and disturbances stand at their times")
+  @Test("bars, markers and node problems are drawn at their times")
   func drawn() {
     #expect(
       Self.lines(Self.report()) == [
@@ -97,7 +97,7 @@ struct PictureTests {
       ])
   }
 
-  @Test("no line is wider than 100 cells, whatever names are like", arguments: Language.allCases)
+  @Test("no line is wider than 100 columns, even with long names", arguments: Language.allCases)
   func narrow(_ language: Language) {
     var report = Self.report()
     let long = String(repeating: "实例-orders.", count: 20)
@@ -107,12 +107,12 @@ struct PictureTests {
     }
     report.nodes[0].id = long
     let lines = Self.lines(report, language)
-    // Nobody did anything to services of those names.
+    // No operation matches the renamed services, so the marker legend is absent.
     #expect(lines.count == 13)
     #expect(lines.allSatisfy { Columns.width($0) <= 100 })
   }
 
-  @Test("many alike are one row, and the rest is counted")
+  @Test("similar instances share a row, and omitted ones are counted")
   func many() {
     var report = Self.report()
     report.timelines += (1...30).map {
@@ -128,7 +128,7 @@ struct PictureTests {
     #expect(lines.contains("+6"))
   }
 
-  @Test("nodes that showed the same share a strip where there are many")
+  @Test("in a large cluster, nodes with the same states share a track")
   func manyNodes() {
     var report = Self.report()
     report.timelines = [
@@ -170,7 +170,7 @@ struct PictureTests {
     #expect(page.contains("<title>node3: still online after offline or removal, "))
   }
 
-  @Test("only a page that is kept up to date says when it was written, and loads itself anew")
+  @Test("only a live page shows when it was written and reloads itself")
   func kept() {
     var options = RenderOptions()
     let page = HTMLReport.render(Self.report(), options)
@@ -186,7 +186,7 @@ struct PictureTests {
   func instances() {
     var report = Self.report()
     for place in report.operations.indices { report.operations[place].by = ("10.9.9.9", "") }
-    // A time in which a node says nothing is no change.
+    // A period of unknown state is not a change.
     let (from, to) = (Self.begin + 90_000, Self.begin + 95_000)
     report.timelines[0].nodes[0].stretches[2].to = from
     report.timelines[0].nodes[0].stretches += [
@@ -209,7 +209,7 @@ struct PictureTests {
     #expect(bars.map(\.1) == ["50.00", "66.66"])
   }
 
-  @Test("the page tells in words what its bars show")
+  @Test("the page describes the chart's bars in text")
   func inWords() {
     let page = HTMLReport.render(Self.report())
     #expect(

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("Every writer takes secrets out")
+@Suite("Every writer redacts secrets")
 struct RedactionTests {
   @Test("every writer redacts, and only --no-redact stops it")
   func writers() {

@@ -1,9 +1,9 @@
 import Reports
 import Testing
 
-@Suite("A stream of reports is cut into reports")
+@Suite("Splitting a stream of JSON reports")
 struct ReportStreamTests {
-  @Test("the same ones wherever its chunks end; one that was cut off ends where the next begins")
+  @Test("chunk boundaries do not matter, and a truncated report ends where the next begins")
   func cuts() {
     let text = "{\"a\":1}\r\n\n{\n  \"b\": {\n  }\n}\n{\n  \"cut\":\n{\n}\n{\"c\"\n{\n \"end"
     let expected = [

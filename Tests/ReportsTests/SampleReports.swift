@@ -45,7 +45,7 @@ enum SampleReports {
     return report
   }
 
-  /// What the nodes showed of the instance that was deregistered: node2 shows it again, and of node3 nobody knows.
+  /// The timeline of the deregistered instance: node2 lists it again, and its state on node3 is unknown.
   static func timeline() -> Report.Timeline {
     var timeline = Report.Timeline()
     timeline.subject = subject()
@@ -393,7 +393,7 @@ enum SampleReports {
 }
 
 extension JSONReport {
-  /// The whole document at once.
+  /// The complete JSON report in one buffer.
   static func bytes(_ report: Report, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
     write(report, options) { piece in
@@ -405,6 +405,6 @@ extension JSONReport {
 }
 
 extension JsonValue {
-  /// The element at that place; nil when this is no array or too short.
+  /// The array element at the index, or nil if this is not an array or is too short.
   subscript(index: Int) -> JsonValue? { elements.indices.contains(index) ? elements[index] : nil }
 }

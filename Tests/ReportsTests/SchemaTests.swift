@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Every JSON report validates against the schema that ships with it")
 struct SchemaTests {
-  /// Prints one line for each violation; one report a line comes in.
+  /// A Python script that validates report files against the schema and prints one line per violation.
   static let validator = """
     import json, sys
     from jsonschema import Draft202012Validator
@@ -19,7 +19,7 @@ struct SchemaTests {
     print('checked', len(sys.argv) - 2)
     """
 
-  @Test("an empty, a full, masked and hostile reports; and broken ones do not")
+  @Test("empty, full, masked and hostile reports are valid, and broken ones are not")
   func valid() throws {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
       "nacoscope-schema-\(ProcessInfo.processInfo.processIdentifier)")
@@ -50,7 +50,7 @@ struct SchemaTests {
     }
   }
 
-  /// Moments that RFC 3339 cannot say, and every enumerated word once.
+  /// A report with times outside the RFC 3339 range and every enumerated value.
   private func extreme() -> Report {
     var report = SampleReports.full()
     report.span = Report.Interval(from: Int64.min / 4, to: Int64.max / 4)

@@ -44,7 +44,8 @@ struct ShortAnswerTests {
     return end
   }
 
-  @Test("alike tasks name their nodes, and a likely one needs the log that would show its end")
+  @Test(
+    "similar tasks name their nodes; a likely fault is a definite task only with naming-server.log")
   func likely() {
     var report = Self.report()
     report.findings = (1...2).map {
@@ -75,7 +76,7 @@ struct ShortAnswerTests {
         """)
   }
 
-  @Test("what is left to do comes with the request that does it, in one piece")
+  @Test("a task includes its command on one unbroken line")
   func command() {
     var report = Self.report()
     report.open = [Self.open()]
@@ -119,7 +120,7 @@ struct ShortAnswerTests {
     #expect(MarkdownReport.render(report).contains("**1 thing left to do, 1 to check.**"))
   }
 
-  @Test("the nodes recovered when their trouble ended, and a mended setting needs no advice")
+  @Test("the recovery time is the end of the node problem, and a fixed setting needs no advice")
   func recovered() {
     var report = Self.report()
     report.disturbances = [Self.restart(1, after: 0)]
@@ -136,7 +137,7 @@ struct ShortAnswerTests {
   }
 
   @Test(
-    "on any terminal it keeps its width and its tasks, each with all its commands or none",
+    "the answer fits any terminal width and shows all of a task's commands or none",
     arguments: [60, 80, 120], [3, 30])
   func narrow(_ width: Int, _ instances: Int) {
     var report = Self.report()
@@ -162,7 +163,7 @@ struct ShortAnswerTests {
     }
   }
 
-  @Test("a time whose zone no line tells is not called UTC")
+  @Test("a time in an unknown zone is not labelled UTC")
   func zone() {
     var report = Self.report()
     for place in report.nodes.indices {
@@ -172,7 +173,7 @@ struct ShortAnswerTests {
       ShortText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n"))
   }
 
-  @Test("a task loses its advice before it loses its place")
+  @Test("a task's advice is dropped before the task itself")
   func gist() {
     var report = Self.report()
     report.open = (0..<3).map { number in
@@ -187,7 +188,7 @@ struct ShortAnswerTests {
     #expect(text.contains("Turn the screw") && text.contains("The report says what to do"))
   }
 
-  @Test("of much that happened the ordinary is left out first, and it stays at 14 lines")
+  @Test("ordinary events are dropped first to keep the answer at 14 lines")
   func room() {
     var report = Self.report()
     report.open = [Self.open()]

@@ -30,7 +30,7 @@ struct TerminalTests {
     ]
   }
 
-  @Test("the trace is one table in time order, days apart")
+  @Test("the trace is one table in time order, separated by day")
   func trace() {
     #expect(
       TraceReport.render(rows(), what: "10.0.3.5:8080") == """
@@ -61,7 +61,7 @@ struct TerminalTests {
     #expect(lines.last?.hasSuffix("(node1/a.log:484)") == true)
   }
 
-  @Test("Chinese columns are as wide as they look")
+  @Test("Chinese text is aligned by display width")
   func chinese() {
     var options = RenderOptions()
     options.language = .zh
@@ -71,7 +71,7 @@ struct TerminalTests {
     #expect(Columns.width("节点2") == 5 && Columns.width("e\u{301}") == 1 && Columns.width("ＡＢ") == 4)
   }
 
-  @Test("paragraphs and items are broken for a terminal, commands are not")
+  @Test("paragraphs and list items are wrapped for a terminal, but commands are not")
   func broken() {
     let command = "curl -X PATCH 'http://10.0.0.1:8848/a b?" + String(repeating: "c d ", count: 40)
     let words = Array(repeating: "some words of a long sentence", count: 9).joined(separator: " ")
@@ -89,12 +89,12 @@ struct TerminalTests {
     }
   }
 
-  @Test("nothing found is said")
+  @Test("an empty trace says that nothing was found")
   func empty() {
     #expect(TraceReport.render([], what: "x\u{1B}") == "Nothing in these logs mentions x\\x1b.\n")
   }
 
-  @Test("a finding takes one line, and a second for where and what to do")
+  @Test("a finding takes one line, and a second for its location and advice")
   func finding() {
     let report = SampleReports.full()
     #expect(
@@ -113,7 +113,7 @@ struct TerminalTests {
         """)
   }
 
-  @Test("times are those of the nodes, where they have one zone") func zone() {
+  @Test("times use the nodes' zone if they share one") func zone() {
     let report = SampleReports.full()
     #expect(TerminalLine.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
     let text = TraceReport.render(rows(), of: report, what: "x")

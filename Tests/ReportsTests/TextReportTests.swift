@@ -2,7 +2,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("The plain-text report says what the markdown one says, without its signs")
+@Suite("The plain-text report has the Markdown report's content without markup")
 struct TextReportTests {
   private let lines = TextReport.render(SampleReports.full()).split(
     separator: "\n", omittingEmptySubsequences: false)
@@ -16,7 +16,7 @@ struct TextReportTests {
   }
 
   @Test(
-    "lines",
+    "the report contains the expected lines",
     arguments: [
       "proved, critical, undone-by-peer, healed · executed node1, from node3, affected node2 · 06:09:39.767 – 06:10:06.767 · back after = 9.45 s, count = 2 · [e2] [e4] [e5] +2",
       "1. Look at the link between node1 and node3: its delay was above the 3 s limit of cluster requests",
@@ -26,7 +26,7 @@ struct TextReportTests {
     ])
   func line(_ line: String) { #expect(lines.contains(Substring(line))) }
 
-  @Test("columns stand below each other where they are narrow enough")
+  @Test("tables that fit the width have aligned columns")
   func columns() {
     #expect(lines.contains { $0.hasPrefix("Severity  ") || $0.hasPrefix("Rule        ") })
   }

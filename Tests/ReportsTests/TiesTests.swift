@@ -2,9 +2,9 @@ import Testing
 
 @testable import Reports
 
-@Suite("What findings have in common is found in one pass")
+@Suite("Related findings are grouped in one pass")
 struct TiesTests {
-  /// As the rules of `Ties` say it of two findings alone.
+  /// A reference implementation of the rules of `Ties` for one pair of findings.
   private static func belong(_ one: Report.Finding, _ other: Report.Finding) -> Bool {
     let (a, b) = (one.interval, other.interval)
     guard max((b.from ?? 0) - (a.to ?? 0), (a.from ?? 0) - (b.to ?? 0)) <= 30_000 else {
@@ -55,7 +55,7 @@ struct TiesTests {
     return made
   }
 
-  @Test("the groups are those of comparing all with all", arguments: 0..<200)
+  @Test("the groups equal those from comparing all pairs", arguments: 0..<200)
   func same(_ round: Int) {
     var random = SystemRandomNumberGenerator()
     let findings = Self.findings(2 + round % 12, &random)
@@ -73,7 +73,7 @@ struct TiesTests {
     #expect(ties.groups() == expected, "\(findings.map { ($0.rule, $0.subject, $0.nodes) })")
   }
 
-  @Test("ten thousand findings at one time on one node are looked at a few times each")
+  @Test("grouping ten thousand simultaneous findings on one node takes linear work")
   func linear() {
     var ties = Ties(near: 30_000)
     for number in 0..<10_000 {

@@ -2,10 +2,10 @@ import Testing
 
 @testable import Reports
 
-@Suite("Moments, zones and durations are written as people and RFC 3339 do")
+@Suite("Formatting of times, zones and durations")
 struct TimeTextTests {
   @Test(
-    "moments",
+    "times are formatted as RFC 3339",
     arguments: [
       (0, "1970-01-01T00:00:00.000Z"), (-1, "1969-12-31T23:59:59.999Z"),
       (951_782_400_000, "2000-02-29T00:00:00.000Z"),
@@ -16,7 +16,7 @@ struct TimeTextTests {
     ] as [(Int64, String)])
   func moments(_ at: Int64, _ expected: String) { #expect(TimeText.rfc3339(at) == expected) }
 
-  @Test("what has no form is nil, not a wrong year")
+  @Test("a time outside the RFC 3339 range gives nil, not a wrong year")
   func outside() {
     #expect(TimeText.rfc3339(Int64.max / 4) == nil && TimeText.rfc3339(Int64.min / 4) == nil)
     #expect(TimeText.dateAndTime(Int64.max / 4) == "–")

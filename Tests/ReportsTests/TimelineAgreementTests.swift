@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("A node of which no line tells shows what the others do, as far as nothing kept it from it")
+@Suite("A reachable node's unknown state is inferred from the other nodes")
 struct TimelineAgreementTests {
   private static let silent = Report.Text(en: "no list was pushed", zh: "未推送列表")
 
@@ -16,7 +16,7 @@ struct TimelineAgreementTests {
     return made
   }
 
-  /// Two nodes that took it offline at 100 and at 103, and one that tells nothing from 50 on.
+  /// A timeline in which two nodes apply an offline at 100 and 103, and the third is unknown from 50 on.
   private static func timeline() -> Report.Timeline {
     var timeline = Report.Timeline()
     timeline.nodes = [
@@ -29,7 +29,7 @@ struct TimelineAgreementTests {
     return timeline
   }
 
-  @Test("It is known where all others agree, and open while they differ")
+  @Test("The state is inferred while the other nodes agree, and unknown while they differ")
   func agreeing() {
     var timeline = Self.timeline()
     timeline.followOthers(where: Self.silent) { _, _, _ in true }

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("Every fixed word exists in both languages")
+@Suite("Every message exists in both languages")
 struct WordingTests {
   static let entries: [(name: String, text: Report.Text)] =
     entries(WordingTerm.self) + entries(Cause.Name.self) + entries(WordingHeading.self)
@@ -18,7 +18,7 @@ struct WordingTests {
     topic.allCases.map { ("\(topic).\($0)", $0.text) }
   }
 
-  @Test("no side is empty, and both have the same placeholders")
+  @Test("no translation is empty, and both have the same placeholders")
   func complete() {
     #expect(WordingTests.entries.count > 150)
     for (name, text) in WordingTests.entries {
@@ -28,7 +28,7 @@ struct WordingTests {
     }
   }
 
-  /// The names of the places; Chinese needs no second word for several things.
+  /// The placeholder names in a template, without plural forms, which Chinese does not need.
   private func placeholders(_ text: String) -> Set<Substring> {
     Set(text.matches(of: /\{([^}|]*)[^}]*\}/).map { $0.1 })
   }
@@ -42,7 +42,7 @@ struct WordingTests {
     #expect(WordingNote.allCases.filter { $0.text.en == $0.text.zh }.count <= 6)
   }
 
-  @Test("places are filled once; what is put in is not read again, what nobody fills is seen")
+  @Test("inserted values are not expanded again, and unfilled placeholders stay visible")
   func filling() {
     let words = Words(language: .en)
     let places: [String: Phrase] = ["kind": "{what}", "what": "`{kind}`", "asked": "a"]
@@ -51,7 +51,7 @@ struct WordingTests {
         == "{what} of `{kind}`, received by a, executed by {executed}")
   }
 
-  @Test("what stands between backticks is code")
+  @Test("text between backticks becomes code")
   func code() {
     let text = Words(language: .en)(WordingNote.seeRest, ["command": .code("x y")])
     let codes = text.pieces.filter { if case .code = $0 { true } else { false } }
@@ -59,7 +59,7 @@ struct WordingTests {
   }
 
   @Test(
-    "one thing and several have words of their own",
+    "the value selects the singular or plural form",
     arguments: [
       ("1", "a line"), ("7", "lines"), ("0", "lines"), ("−1", "lines"), ("node1", "a line"),
       ("node1, node2", "lines"),
@@ -91,7 +91,7 @@ struct WordingTests {
     ])
   func locale(_ name: String, _ language: Language) { #expect(Language(locale: name) == language) }
 
-  @Test("a text with one side only is better than none")
+  @Test("a missing translation falls back to the other language")
   func fallback() {
     #expect(Language.zh.pick(Report.Text(en: "x", zh: "")) == "x")
     #expect(Language.en.pick(Report.Text(en: "", zh: "y")) == "y")

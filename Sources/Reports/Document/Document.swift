@@ -1,6 +1,6 @@
-/// A part of a document that stands by itself, apart from how it is marked: each writer makes its format of a list of blocks.
+/// A format-independent block of a document, such as a heading, paragraph or table.
 ///
-/// Nothing in it is escaped: a phrase knows which of its words are ours, and a writer makes the others harmless.
+/// Its text is not escaped: `Phrase` marks the untrusted parts, and each writer escapes them.
 package enum Block: Sendable, Equatable {
   /// A title; level 1 is that of the whole document.
   case heading(Phrase, level: Int)
@@ -9,16 +9,16 @@ package enum Block: Sendable, Equatable {
   case table(Table)
   /// A command as it is typed in a shell.
   case command(String)
-  /// What belongs under one title, and may be folded away with it.
+  /// A titled group of blocks that can be collapsed.
   case part(Phrase, level: Int, [Block])
-  /// What each node showed over time.
+  /// A chart of instance visibility over time.
   case picture(Picture)
   /// The lines that a document cites; `Inline.evidence` links to them.
   case evidence([CitedLine])
-  /// What may differ between two runs over the same logs: no other block does.
+  /// The only blocks that may differ between two runs over the same logs.
   case ofRun([Block])
 
-  /// Everything that is said in it, in order, but for cited lines and commands.
+  /// All text in the block, in order, except cited lines and commands.
   var phrases: [Phrase] {
     switch self {
     case .heading(let phrase, _), .paragraph(let phrase): [phrase]
@@ -31,31 +31,31 @@ package enum Block: Sendable, Equatable {
   }
 }
 
-/// Rows of cells, each row as long as the head.
+/// A table whose rows all have as many cells as the header.
 package struct Table: Sendable, Equatable {
   /// The titles of the columns.
   package var head: [Phrase]
-  /// From top to bottom.
+  /// The cells of each row, from top to bottom.
   package var rows: [[Phrase]]
-  /// By row: the file that its first cell links to on a page, as the names on the way from that page.
+  /// The HTML link target of each row's first cell, as relative path components, by row index.
   var pages: [Int: [String]] = [:]
 }
 
 /// A line of a log that a document cites.
 package struct CitedLine: Sendable, Equatable {
-  /// Its id, which links name: `e12`.
+  /// The evidence id that links refer to, such as `e12`.
   package var id: String
-  /// Node, file and line.
+  /// The record's location: node, file and line number.
   package var place: Phrase
   /// The record as it was written.
   package var text: String
 }
 
-/// What a page shows and in which order: the verdict, then sections that a reader can open and close.
+/// The content of an HTML page: the verdict, followed by collapsible sections.
 ///
 /// Like a `Block`, it has no markup and nothing in it is escaped.
 struct Page: Sendable {
-  /// What stands under one title.
+  /// A titled, collapsible part of the page.
   struct Section: Sendable {
     var title: Phrase
     var content: Content
@@ -68,13 +68,13 @@ struct Page: Sendable {
     case activity(Activity)
   }
 
-  /// One task, or the tasks of one cluster.
+  /// A box on the page that shows one task, or the tasks of one cluster.
   struct Card: Sendable {
     var says: Phrase
-    /// Since when, and the lines that show it.
+    /// The task's start time and evidence links.
     var footnote = Phrase()
     var items: [Item] = []
-    /// Items that the page leaves out.
+    /// The number of items omitted from the card.
     var leftOut = 0
   }
 
@@ -84,15 +84,15 @@ struct Page: Sendable {
     var command: String?
   }
 
-  /// How much happened when, over the whole time of the logs.
+  /// A histogram of events over the time range of the logs.
   struct Activity: Sendable {
-    /// The time is cut into so many equal slots.
+    /// The number of equal time slots in the histogram.
     static let slots = 60
 
     struct Series: Sendable {
       var name: Phrase
       var tone: Tone
-      /// The slots in which something happened, from 0.
+      /// The non-empty slots, with their zero-based index, count and tooltip.
       var bars: [(slot: Int, count: Int, says: Phrase)]
     }
 
@@ -103,11 +103,11 @@ struct Page: Sendable {
 
   var title: Phrase
   var verdict: Phrase
-  /// Nil where the verdict is neither good nor bad.
+  /// The verdict's colour, or nil if it is neutral.
   var tone: Tone?
-  /// What stands below the verdict.
+  /// The blocks shown below the verdict.
   var notes: [Block]
-  /// What the search field asks for.
+  /// The placeholder text of the search field.
   var filter = WordingPicture.filter.text
   var sections: [Section]
 }

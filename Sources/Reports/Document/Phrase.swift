@@ -1,38 +1,36 @@
 internal import Analysis
 
-/// What a line, a title or a cell says, piece by piece.
+/// Formatted inline text that distinguishes trusted from untrusted parts.
 ///
-/// In `"\(name) is gone"` the literal is ours and `name` is not: a string that is put into a phrase may come from a log, a file name
-/// or the command line, and the writer escapes it. Words of ours that are no literal come as phrases, from `Words`.
+/// In `"\(name) is gone"` the literal is trusted and `name` is not: an interpolated string may come from a log, a file
+/// name or the command line, so writers escape it. Trusted messages that are not literals come from `Words`.
 package struct Phrase: Sendable, Equatable {
-  /// In reading order.
+  /// The segments of the text, in reading order.
   package private(set) var pieces: [Inline]
 
-  /// A phrase of these pieces.
   package init(_ pieces: Inline...) { self.pieces = pieces }
 
-  /// Text of ours that no syntax finds its signs in: numbers, times.
+  /// Creates trusted text that needs no escaping in any format, such as a number or time.
   package init(own text: String) { pieces = text.isEmpty ? [] : [.own(text)] }
 
-  /// Text of somebody else; blanks alone say nothing.
+  /// Creates untrusted text; a string of only spaces gives empty text.
   package init(_ text: String) {
     pieces = text.utf8.allSatisfy { $0 == 0x20 } ? [] : [.foreign(text)]
   }
 
-  /// A name, a value or a command that is shown letter by letter.
+  /// A name, value or command that is shown verbatim as code.
   package static func code(_ text: String) -> Phrase { Phrase(.code(text)) }
   /// Emphasised text.
   package static func strong(_ phrase: Phrase) -> Phrase { Phrase(.strong(phrase)) }
 
-  /// A phrase with a colour of that meaning, where the output has colours.
+  /// Text that is coloured by `tone` in outputs that support colour.
   static func toned(_ phrase: Phrase, _ tone: Tone?) -> Phrase {
     tone.map { Phrase(.toned(phrase, $0)) } ?? phrase
   }
 
-  /// Whether it says nothing.
   package var isEmpty: Bool { pieces.isEmpty }
 
-  /// Its letters without any mark.
+  /// The plain text without any formatting.
   package var spelled: String {
     pieces.reduce(into: "") { text, piece in
       switch piece {
@@ -44,7 +42,7 @@ package struct Phrase: Sendable, Equatable {
     }
   }
 
-  /// The evidence that it links to.
+  /// The evidence ids that the text links to.
   var evidence: [String] {
     pieces.flatMap { piece -> [String] in
       switch piece {
@@ -55,7 +53,7 @@ package struct Phrase: Sendable, Equatable {
     }
   }
 
-  /// The phrase as the beginning of a sentence: a first word of ours gets a capital letter.
+  /// The text with its first letter in upper case, if it begins with trusted text.
   var capitalized: Phrase {
     guard case .own(let text)? = pieces.first else { return self }
     var phrase = self
@@ -63,7 +61,7 @@ package struct Phrase: Sendable, Equatable {
     return phrase
   }
 
-  /// Whether it ends as a sentence does; one in brackets has its own stop.
+  /// True if the text ends with sentence punctuation, ignoring closing parentheses.
   var isSentence: Bool {
     for piece in pieces.reversed() {
       switch piece {
@@ -77,14 +75,13 @@ package struct Phrase: Sendable, Equatable {
     return false
   }
 
-  /// One phrase behind the other.
+  /// Concatenates two texts.
   package static func + (one: Phrase, other: Phrase) -> Phrase {
     var phrase = one
     phrase += other
     return phrase
   }
 
-  /// Appends a phrase.
   package static func += (phrase: inout Phrase, more: Phrase) { phrase.pieces += more.pieces }
 }
 
@@ -99,7 +96,7 @@ extension Phrase: ExpressibleByStringInterpolation {
     package init(literalCapacity: Int, interpolationCount: Int) {}
 
     package mutating func appendLiteral(_ text: String) { phrase += Phrase(own: text) }
-    /// Text of somebody else.
+    /// Appends untrusted text, which writers escape.
     package mutating func appendInterpolation(_ text: String) { phrase += Phrase(text) }
     package mutating func appendInterpolation(_ more: Phrase) { phrase += more }
     package mutating func appendInterpolation(_ number: some BinaryInteger) {
@@ -109,7 +106,7 @@ extension Phrase: ExpressibleByStringInterpolation {
 }
 
 extension Collection<Phrase> {
-  /// All that say something as one, with `separator` between them.
+  /// Joins the non-empty elements with `separator`.
   func joined(separator: Phrase) -> Phrase {
     reduce(into: Phrase()) { phrase, more in
       if !phrase.isEmpty, !more.isEmpty { phrase += separator }
@@ -117,7 +114,7 @@ extension Collection<Phrase> {
     }
   }
 
-  /// As lines of at most `width` cells, with as many of them on each as fit; none is broken.
+  /// Packs the elements into lines of at most `width` columns, without splitting any element.
   func packed(_ separator: Phrase, width: Int) -> [Phrase] {
     reduce(into: []) { lines, more in
       if let last = lines.last, Columns.width((last + separator + more).spelled) <= width {
@@ -129,27 +126,27 @@ extension Collection<Phrase> {
   }
 }
 
-/// A piece of a phrase, by what it is.
+/// One segment of rich text.
 package enum Inline: Sendable, Equatable {
-  /// Text of ours.
+  /// Trusted text from the tool itself.
   case own(String)
-  /// Text from a log, a file name or the command line: whatever is in it, it stays text.
+  /// Untrusted text from a log, a file name or the command line, which writers escape.
   case foreign(String)
-  /// The same, shown letter by letter.
+  /// Untrusted text that is shown verbatim as code.
   case code(String)
   case strong(Phrase)
   /// A link to a cited line, by its id (`e12`).
   case evidence(String)
-  /// A link to a page on the web, which is named by its address.
+  /// A link to a web page, shown as its URL.
   case link(String)
   case toned(Phrase, Tone)
 }
 
-/// What a colour says.
+/// A semantic colour, which each writer maps to an actual one.
 package enum Tone: Sendable {
   case critical, warning, notice
   case shown, gone, trouble
-  /// Matters less than the rest.
+  /// Dimmed, for less important text.
   case faint
 
   /// The tone of a severity; nil where it needs none.
@@ -163,15 +160,15 @@ package enum Tone: Sendable {
   }
 }
 
-/// Texts are cut before they are put into a phrase: what a writer escaped cannot be cut any more.
+/// Truncation, which must happen before escaping because escaped text cannot be cut safely.
 extension String {
-  /// The text cut to so many characters, with `…` for the rest.
+  /// Truncates the text to `limit` characters, ending with `…`.
   package func clipped(to limit: Int) -> String {
     guard unicodeScalars.count > limit else { return self }
     return String(UnicodeScalarView(unicodeScalars.prefix(max(0, limit - 1)))) + "…"
   }
 
-  /// The text cut in its middle to so many characters: two thirds of its beginning, one third of its end.
+  /// Shortens the text to `limit` characters by removing its middle; two thirds come from the start.
   func clippedInside(to limit: Int) -> String {
     guard unicodeScalars.count > limit, limit > 3 else { return clipped(to: limit) }
     let tail = (limit - 1) / 3

@@ -5,6 +5,7 @@ import Analysis
 /// People and assistants run the commands in advice, and anybody who can send a request can get text into a log. So a value that a shell
 /// or a database would interpret is replaced by a name in capitals. Titles and cited lines still show it.
 package enum Advice {
+  /// Fills an advice template, replacing unsafe values with upper-case placeholders.
   /// - Parameters:
   ///   - template: the advice.
   ///   - descriptions: names and lists that a report composes for sentences, such as `10.0.0.1:80 (orders)`.
@@ -22,7 +23,7 @@ package enum Advice {
     return Wording.fill(template, places)
   }
 
-  /// A captured value as it may appear in advice.
+  /// The captured value if it is safe to show in advice, otherwise an upper-case placeholder.
   static func field(_ name: String, _ value: String) -> String {
     // A Java method, such as `Dubbo (Parser$1.<init>)`. No pattern can put it into a command.
     let isSafe =

@@ -1,8 +1,8 @@
 import Analysis
 
 extension Escaping {
-  /// Text inside a markdown line or table cell: reads as itself, and is no link, image, HTML,
-  /// emphasis, mention, formula or new cell.
+  /// Escapes text for a Markdown line or cell, so that it forms no link, image, HTML, emphasis, mention, formula or
+  /// cell.
   ///
   /// Words that a renderer would turn into links by themselves (URLs, `@name`, `#12`) become code
   /// spans. Source: CommonMark 0.31 §2.4, §6; GFM §4.10 (tables), §6.9 (autolinks).
@@ -25,15 +25,14 @@ extension Escaping {
     return lineStart(String(decoding: result, as: UTF8.self))
   }
 
-  /// A heading's text that is markdown already: a run of `#` at its end would be dropped, so it is escaped.
+  /// Escapes a trailing `#` in a Markdown heading, which renderers would drop.
   static func headingEnd(_ text: String) -> String {
     text.hasSuffix("#") && !text.hasSuffix("\\#") ? String(text.dropLast()) + "\\#" : text
   }
 
-  /// A code span that nothing in it can end: its fence is longer than every run of backticks in the
-  /// text.
+  /// Wraps text in a code span whose delimiter is longer than any run of backticks in the text.
   ///
-  /// Pipes are escaped so that it may stand in a table cell (GFM §4.10: the table sees them first).
+  /// Pipes are escaped so that the span works in a table cell (GFM §4.10: tables are parsed first).
   package static func code(_ text: String) -> String {
     let shown = visible(text)
     guard !shown.isEmpty else { return "–" }
@@ -45,22 +44,22 @@ extension Escaping {
     return fence + pad + pipesEscaped(shown) + pad + fence
   }
 
-  /// The lines of a block of code that nothing in it can end; line ends stay, every other control is visible.
+  /// Wraps text in a fenced code block that it cannot close; controls other than newlines are escaped.
   package static func fence(_ text: String, language: String = "text") -> [String] {
     let shown = visible(text, keepsLineEnds: true)
     let fence = String(repeating: "`", count: max(3, longestBacktickRun(shown) + 1))
     return [fence + language, shown.hasSuffix("\n") ? String(shown.dropLast()) : shown, fence]
   }
 
-  /// The number of backticks in the longest run of them.
+  /// The length of the longest run of backticks.
   static func longestBacktickRun(_ text: String) -> Int {
     text.utf8.split { $0 != UInt8(ascii: "`") }.map(\.count).max() ?? 0
   }
 
-  /// One run of visible ASCII.
+  /// Escapes one word of printable ASCII for Markdown and appends it.
   private static func append(word: ArraySlice<UInt8>, to result: inout [UInt8]) {
     if linksItself(word) {
-      // Brackets and stops around a reference are the sentence's.
+      // Keep surrounding brackets and punctuation outside the code span.
       let opening = word.prefix { $0 == UInt8(ascii: "(") }
       let closing = word.reversed().prefix { [UInt8](").,;".utf8).contains($0) }
       let core = word.dropFirst(opening.count).dropLast(closing.count)
@@ -82,7 +81,7 @@ extension Escaping {
         let isEntity = next.isLetter || next == UInt8(ascii: "#")
         result += isEntity ? "&amp;".utf8 : "&".utf8
       case UInt8(ascii: "_"):
-        // Inside a word it is no emphasis: DEFAULT_GROUP stays readable.
+        // An underscore inside a word is not emphasis, so DEFAULT_GROUP stays readable.
         if !isAlphanumeric(word, i - 1) || !isAlphanumeric(word, i + 1) { result.append(0x5C) }
         result.append(byte)
       case UInt8(ascii: "\\"), UInt8(ascii: "`"), UInt8(ascii: "*"), UInt8(ascii: "["),
@@ -94,7 +93,7 @@ extension Escaping {
     }
   }
 
-  /// Whether a renderer may turn the word into a link or a mention although nobody wrote one.
+  /// True if a Markdown renderer may turn the word into a link or mention automatically.
   private static func linksItself(_ word: ArraySlice<UInt8>) -> Bool {
     for i in word.indices {
       let next = i + 1 < word.endIndex ? word[i + 1] : 0
@@ -115,7 +114,7 @@ extension Escaping {
 
   private static let schemes = ["mailto", "xmpp", "javascript"].map { [UInt8]($0.utf8) }
 
-  /// Whether the bytes end with that lower-case word, in whatever case.
+  /// True if the bytes end with the given lower-case word, ignoring case.
   private static func ends(_ bytes: ArraySlice<UInt8>, _ word: [UInt8]) -> Bool {
     bytes.count >= word.count && zip(bytes.suffix(word.count), word).allSatisfy { $0 | 0x20 == $1 }
   }
@@ -124,14 +123,14 @@ extension Escaping {
     bytes.indices.contains(i) && (bytes[i].isDigit || bytes[i].isLetter)
   }
 
-  /// A line that is markdown already, without a sign at its beginning that would open a list, a quote or a heading.
+  /// Escapes a leading character that would turn a Markdown line into a list, quote or heading.
   static func lineStart(_ text: String) -> String {
     let trimmed = text.drop { $0 == " " }
     guard let first = trimmed.utf8.first else { return String(trimmed) }
     let second = trimmed.utf8.dropFirst().first ?? 0x20
     switch first {
     case UInt8(ascii: "#"), UInt8(ascii: ">"): return "\\" + trimmed
-    // "- x" is a list, "---" a rule or an underline; "+08:00" and "-5" are themselves.
+    // "- x" is a list and "---" a rule or underline, but "+08:00" and "-5" are plain text.
     case UInt8(ascii: "-"), UInt8(ascii: "+"), UInt8(ascii: "="):
       if second == first || second == 0x20 { return "\\" + trimmed }
     default: break
@@ -146,7 +145,7 @@ extension Escaping {
 
   private static func pipesEscaped(_ text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "|")) else { return text }
-    // By scalars: a pipe with an accent still ends a cell.
+    // Compare scalars: a pipe with a combining accent still ends a cell.
     return String(text.unicodeScalars.replacing(["|"], with: ["\\", "|"]))
   }
 }

@@ -1,13 +1,12 @@
 import Analysis
 
-/// Makes text from logs harmless for what will show it: one function per syntax, and no other place does it.
+/// Escapes log text for output, with one function per syntax; no other code escapes text.
 ///
-/// Every function first makes visible what a reader cannot see (`visible`), then takes its syntax's own signs away.
+/// Each function first spells out invisible characters (`visible`), then neutralises the syntax's special characters.
 package enum Escaping {
-  /// The text with each scalar that acts without being seen written out: C0 and C1 controls as
-  /// `\x1b`, `\n`, `\t`, bidi controls, zero-width and other invisible ones as `\u202e`.
+  /// Replaces control and invisible characters with escape sequences.
   ///
-  /// What is left prints as itself.
+  /// C0 and C1 controls become `\x1b`, `\n` or `\t`; bidi controls and zero-width characters take the form `\u202e`.
   /// - Complexity: O(n)
   package static func visible(_ text: String, keepsLineEnds: Bool = false) -> String {
     guard text.unicodeScalars.contains(where: { isInvisible($0.value) }) else { return text }
@@ -22,11 +21,10 @@ package enum Escaping {
     return String(result)
   }
 
-  /// One line for a terminal: nothing in it moves the cursor, changes colours or hides other text.
+  /// Escapes one line for a terminal, so that it cannot move the cursor, change colours or hide other text.
   package static func terminal(_ text: String) -> String { visible(text) }
 
-  /// Whether a scalar acts on its surroundings or is not seen: Unicode categories Cc, Cf and the
-  /// blank letters, variation selectors and line separators.
+  /// True for control or invisible scalars: Unicode Cc and Cf, blank letters, variation selectors and line separators.
   ///
   /// Source: Unicode 16, UAX 9 (bidi), UTS 39 (hidden characters).
   static func isInvisible(_ value: UInt32) -> Bool {
@@ -53,7 +51,7 @@ package enum Escaping {
     }
   }
 
-  /// Text of a page, or of a quoted attribute in it: nothing in it is a tag, an entity or the attribute's end.
+  /// Escapes text for HTML content or a quoted attribute value.
   ///
   /// Source: HTML Living Standard, 13.1.2.3 (attributes) and 13.1.3 (text).
   package static func html(_ text: String, keepsLineEnds: Bool = false) -> String {
@@ -93,28 +91,30 @@ package enum Escaping {
   }
 }
 
-/// Chats have signs of their own for who is called and what is a link.
+/// Escaping for chat services, which have their own syntax for mentions and links.
 extension Escaping {
-  /// Markdown of DingTalk, which is not known to have spans of code and backslashes: without them, too, nothing is a link.
+  /// Escapes text for DingTalk Markdown.
+  ///
+  /// Links are broken up, because DingTalk may not support code spans or backslash escapes.
   package static func dingtalk(_ text: String) -> String {
     inline(text.withoutLinks.replacing("](", with: "] ("))
   }
 
-  /// Plain text of Feishu, where `<at user_id="all">` calls everybody.
+  /// Escapes plain text for Feishu, where `<at user_id="all">` mentions everybody.
   package static func feishu(_ text: String) -> String {
     visible(text).replacing("<", with: "＜").withoutLinks
   }
 
-  /// Markdown of WeCom, where `<@name>` calls somebody and `<font>` colours.
+  /// Escapes text for WeCom Markdown, where `<@name>` is a mention and `<font>` sets a colour.
   ///
-  /// It knows no way to write `<` as itself.
+  /// WeCom has no escape for `<`.
   package static func wecom(_ text: String) -> String {
     dingtalk(text.replacing("<", with: "＜"))
   }
 
-  /// Text of Slack, where `<!channel>` calls everybody.
+  /// Escapes text for Slack, where `<!channel>` mentions everybody.
   ///
-  /// Source: Slack, "Formatting text for app surfaces": these three signs are written as entities.
+  /// Source: Slack, "Formatting text for app surfaces": these three characters are written as entities.
   package static func slack(_ text: String) -> String {
     visible(text).replacing("&", with: "&amp;").replacing("<", with: "&lt;")
       .replacing(">", with: "&gt;").withoutLinks
@@ -122,18 +122,18 @@ extension Escaping {
 }
 
 extension String {
-  /// The digits of a number that is not negative, at least `width` of them.
+  /// Formats a non-negative number, zero-padded to `width` digits.
   init(_ number: some BinaryInteger, radix: Int = 10, width: Int) {
     let digits = String(number, radix: radix)
     self = String(repeating: "0", count: Swift.max(0, width - digits.utf8.count)) + digits
   }
 
-  /// Without what a chat makes a link of by itself.
+  /// The text with URLs broken up, so that a chat does not turn them into links.
   fileprivate var withoutLinks: String { replacing("://", with: ": //") }
 }
 
 extension Escaping {
-  /// One word for a POSIX shell: nothing in it is expanded, split or run.
+  /// Quotes one word for a POSIX shell, so that nothing in it is expanded, split or run.
   ///
   /// Bytes that must not reach a terminal are written as octal for `printf`, so that the command
   /// still means the same. Source: POSIX.1-2024, Shell Command Language §2.2.
@@ -156,7 +156,7 @@ extension Escaping {
     return result
   }
 
-  /// A file name as a human reads it: as on a terminal, in quotes where it holds blanks or quotes.
+  /// Escapes a file name for a terminal, and quotes it if it contains spaces or quotes.
   package static func fileName(_ name: String) -> String {
     let shown = terminal(name)
     return shown.contains(" ") || shown.contains("'") || shown.isEmpty
@@ -167,8 +167,9 @@ extension Escaping {
     byte.isKeySign || "=/:,+@%".utf8.contains(byte)
   }
 
-  /// `"$(printf '\033')"`; a command substitution would drop a line end, so that one stands quoted
-  /// as it is.
+  /// A shell expression for a control character, such as `"$(printf '\033')"`.
+  ///
+  /// A newline is quoted literally, because command substitution would drop it.
   ///
   /// NUL cannot be in an argument at all.
   private static func octal(_ scalar: Unicode.Scalar) -> String {

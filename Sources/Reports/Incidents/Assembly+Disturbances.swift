@@ -1,10 +1,10 @@
 import Analysis
 
-// What happened to nodes and links.
+// Problems of nodes and network links.
 extension Assembly {
-  /// The disturbances within the time asked for, with those of `told` that follow from each.
+  /// The node problems in the requested time range, each with the reported findings that it caused.
   ///
-  /// They are told from all findings of nodes and links, whichever of them were asked for.
+  /// Problems are derived from all node and link findings, including those that filters exclude.
   func disturbances(_ standing: [Finding], _ told: [Finding]) -> [Disturbance] {
     var all = Disturbances.of(standing, at: world.now, world)
       .filter { isInSpan($0.began, $0.ended) }
@@ -16,11 +16,11 @@ extension Assembly {
     return all
   }
 
-  /// One of them for the report; `told` are the findings by their places.
+  /// Converts a node problem for the report, resolving its finding indices to ids.
   func disturbance(_ one: Disturbance, _ told: [Report.Finding]) -> Report.Disturbance {
-    // Where the other end was not read, its address stands for it.
+    // Use the peer's address if its logs were not read.
     let names = nodes(one.nodes) + (one.kind == .portClosed ? one.peers : [])
-    // While it goes on, a broken link can turn out to be a node that is cut off: it stays the same one.
+    // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = one.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
     let (words, places) = (Wording.words(one), places(one, names))
     let lacking = (!one.isOver && one.partsData ? world.lacks(at: world.closing) : []).map {

@@ -2,7 +2,7 @@ import Analysis
 
 // Tasks about instances and services: their texts, their causes, and the requests that fix them.
 extension Assembly {
-  /// An open end for the report.
+  /// Converts an unresolved issue for the report.
   ///
   /// `problems` are the sources of `report.disturbances`, in the same order.
   func openEnd(_ one: OpenEnd, _ problems: [Disturbance]) -> Report.OpenEnd {
@@ -126,7 +126,7 @@ extension Assembly {
 }
 
 extension Report.Text {
-  /// Both sentences as one text.
+  /// Appends a sentence in both languages.
   fileprivate func followed(by next: Self) -> Self {
     Self(en: en + " " + next.en, zh: zh + next.zh)
   }

@@ -35,9 +35,9 @@ extension Assembly {
     return subject
   }
 
-  /// What it is about, with what is said where no line names it.
+  /// Describes a subject, with a fallback text if no log line names it.
   ///
-  /// The ids of operations are made of the English text: to reword it changes ids that people have stored.
+  /// Operation ids hash the English text, so rewording it changes ids that users have stored.
   func says(_ subject: Report.Subject) -> Report.Text {
     var words: [String] = []
     if let ip = subject.ip {
@@ -70,7 +70,7 @@ extension Assembly {
     return Report.Operation(
       id: id, kind: operation.kind.rawValue, subject: subject(Finding.Subject(operation)),
       identified: operation.identified, requestedAt: operation.requested.map(moment),
-      // Of a request that failed without a copy elsewhere no line says that it was executed.
+      // A failed request that was not forwarded has no evidence of being executed.
       executedAt: operation.executed.map(moment)
         ?? (operation.status < 400 ? operation.requested.map(moment) : nil),
       by: operation.remote.isNone ? nil : (world.names.text(operation.remote), agent),
@@ -82,7 +82,7 @@ extension Assembly {
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))
   }
 
-  /// The id of an operation; `subject` is whom it is about.
+  /// The stable id of an operation on the given subject.
   func id(of operation: Operation, _ subject: Report.Subject) -> String {
     id("op-", ["operation"] + identity(Citation(operation.opener)) + [says(subject).en])
   }
@@ -112,7 +112,7 @@ extension Assembly {
     return made
   }
 
-  /// Why a cause is as likely as it is.
+  /// Explains why a candidate cause is considered likely or unlikely.
   func words(_ cause: Cause) -> Report.Text {
     var because = cause.because.text
     if cause.node.isNone { because = Wording.withoutNode(because) }
@@ -146,7 +146,7 @@ extension Assembly {
       severity: Report.Severity.allCases[finding.severity.rawValue], verdict: finding.verdict,
       subject: subject, nodes: nodes, interval: Report.Interval(finding.began, finding.ended),
       healed: finding.healed, measured: finding.measured,
-      // Doubt is worded as doubt, also where only the title is read.
+      // Mark uncertainty in the title, since some outputs show nothing else.
       title: finding.verdict == .possible ? Wording.doubted(title) : title,
       text: Wording.fill(Report.Text(words.text), places),
       advice: words.advice.map {
@@ -199,7 +199,7 @@ extension Assembly {
       places["low"] = Report.Text(String(finding.measured["lowMs"] ?? off))
       places["high"] = Report.Text(String(finding.measured["highMs"] ?? off))
     }
-    // The peer is known by its name as well.
+    // Existing values win, because `peer` above also includes the node's name.
     let logged = finding.logged?.places.mapValues { Report.Text($0) } ?? [:]
     if finding.logged == nil { places["key"] = Report.Text(finding.key) }
     return places.merging(logged) { known, _ in known }

@@ -1,8 +1,8 @@
 import Analysis
 
-// What each node showed of what was taken away.
+// The per-node visibility of instances that were removed or taken offline.
 extension Assembly {
-  /// Those of which anything happened within the time asked for.
+  /// The visibility histories that are traced or have a change in the requested time range.
   func inSpan(_ strips: [Showings.Strips]) -> [Showings.Strips] {
     guard since != nil || until != nil else { return strips }
     return strips.filter { one in
@@ -13,7 +13,7 @@ extension Assembly {
     }
   }
 
-  /// What each node showed of them, for the report.
+  /// Converts visibility histories to the report's timelines.
   func timelines(
     _ strips: [Showings.Strips], _ judgements: [Judgement], _ disturbances: [Disturbance]
   ) -> [Report.Timeline] {
@@ -31,7 +31,7 @@ extension Assembly {
     }
   }
 
-  /// Where an instance is: a service at a host.
+  /// A lookup key for the instances of one service on one host.
   private struct Place: Hashable {
     var service: ServiceID
     var host: NameID
@@ -43,7 +43,7 @@ extension Assembly {
     return Place(service: service, host: host)
   }
 
-  /// `judgements` are those that are, or may be, about its service at its host.
+  /// Builds one instance's timeline from its history and the operations that may concern its service and host.
   private func timeline(
     _ one: Showings.Strips, _ judgements: [Judgement], _ disturbances: [Disturbance]
   ) -> Report.Timeline {
@@ -88,12 +88,12 @@ extension Assembly {
     return made
   }
 
-  /// So long after a disturbance a node may still lack what it missed, in ms.
+  /// How long after a node problem the node may still be missing changes, in ms.
   private static let catchingUp: Int64 = 45_000
 
-  /// When it should not have been shown: from each operation that took it away until somebody brought it back.
+  /// The periods in which the instance should not be listed: from each removal or offline until it was restored.
   ///
-  /// A client that deregistered and comes back by itself does what clients do, unless a rule says otherwise.
+  /// A client that deregisters and registers again is normal, unless a rule reports it.
   private func away(_ one: Showings.Strips, _ judgements: [Judgement]) -> [Report.Interval] {
     let own = judgements.filter { isAbout($0.operation, one.subject) }
       .sorted { $0.operation.span?.from ?? .distantPast < $1.operation.span?.from ?? .distantPast }
@@ -103,7 +103,7 @@ extension Assembly {
       let next = own[(place + 1)...].first {
         $0.operation.kind == .online && $0.operation.status < 400
       }
-      // A write whose body no line has may have brought it back as well: then nobody can say that it is shown wrongly.
+      // A write with an unlogged body may also have restored the instance, so listing it is no longer provably wrong.
       let perhaps = judgements.lazy.filter { mayBe(.online, $0.operation, one.subject) }
         .compactMap { $0.operation.span?.from }.filter { $0 > span.to }.min()
       var end = [next?.operation.span?.from, perhaps].compactMap { $0 }.min()
@@ -123,13 +123,13 @@ extension Assembly {
     return away
   }
 
-  /// Findings that say that something came back which should not have.
+  /// The rules that report an instance that reappeared when it should not have.
   private static let returns: Set<Rule> = [
     .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
     .offlineLostInBurst, .undoneByPeer,
   ]
 
-  /// Whether a write whose body no line has may have been that.
+  /// True if a successful write with an unlogged body may have been an operation of this kind on the subject.
   private func mayBe(
     _ kind: Operation.Kind, _ operation: Operation, _ subject: Showings.Subject
   ) -> Bool {
@@ -155,7 +155,7 @@ extension Assembly {
 
   private func stretches(_ steps: [Showings.Step]?, of node: NodeID) -> [Report.Timeline.Stretch] {
     guard let steps, !steps.isEmpty else {
-      // It told nothing of the service: it had none of it, if what it has is told at all.
+      // The node logged nothing about the service, so it had no instance, provided that its naming log was read.
       let tells = world.begin(of: .namingServer, on: node) < .distantFuture
       let reason = tells ? nil : Showings.Doubt.noLog.text
       return [.init(from: nil, to: nil, state: tells ? .gone : .unknown, reason: reason)]
@@ -169,7 +169,8 @@ extension Assembly {
     }
   }
 
-  /// Periods in which the node's last list no longer shows its state: after a change that it neither logged nor is known to lack.
+  /// Periods in which the node's last pushed list may be stale, because it is unknown whether a change reached the
+  /// node.
   private func unconfirmed(
     _ node: NodeID, _ subject: Showings.Subject, _ judgements: [Judgement]
   ) -> [(ClosedRange<Instant>, Showings.Doubt)] {
@@ -190,7 +191,9 @@ extension Assembly {
     }
   }
 
-  /// When it may have been offline on a node that pushed no list of its service: nothing else tells, until it was put online.
+  /// Periods in which the instance may have been offline on a node that pushed no list of its service.
+  ///
+  /// Only pushes reveal that state, so each period lasts until the instance is put online.
   private func untold(
     _ node: NodeID, _ subject: Showings.Subject, _ judgements: [Judgement]
   ) -> [ClosedRange<Instant>] {
@@ -215,7 +218,7 @@ extension Assembly {
     return spans + (since.map { [$0...Instant.distantFuture] } ?? [])
   }
 
-  /// When a node showed nothing, or nothing that a line tells.
+  /// Periods in which the node was down or paused, each with an explanation.
   private func blind(
     _ node: NodeID, _ disturbances: [Disturbance]
   ) -> [(ClosedRange<Instant>, Report.Text)] {
@@ -228,7 +231,7 @@ extension Assembly {
     }
   }
 
-  /// The stretches with nothing known in `span`.
+  /// Marks the parts of the periods that lie within `span` as unknown.
   private static func hiding(
     _ span: ClosedRange<Instant>, _ reason: Report.Text, in stretches: [Report.Timeline.Stretch],
     where isHidden: (Report.Timeline.Stretch) -> Bool = { _ in true }

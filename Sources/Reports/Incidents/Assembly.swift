@@ -1,38 +1,38 @@
 package import Analysis
 
-/// Makes one `Report` of what was concluded: ids become names, facts become sentences, citations become evidence.
+/// Builds a `Report` from analysis results: ids become names, facts become sentences, citations become evidence.
 package struct Assembly {
   let world: World
   let nodeNames: [String]
   var report: Report
   var evidence = EvidenceList()
-  /// What concerns nobody before or behind it is left out; nil is unbounded (`--since`, `--until`).
+  /// The start of the time range to report (`--since`); nil is unbounded.
   package var since: Instant?
   package var until: Instant?
   package var only: Set<String> = []
   package var skip: Set<String> = []
-  /// One record of each shape in `unmatched` that has one, by its place there.
+  /// An example record for each unmatched line shape that has one, by index in `unmatched`.
   package var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
-  /// Lines that tell of a fault, counted by pattern: known and harmless where the logs excuse all of them.
+  /// Error line counts by pattern; a pattern is listed as harmless if all its lines are suppressed.
   package var faults: [Report.Harmless] = []
-  /// Longest list of findings, of operations, of cited records.
+  /// The maximum length of the lists of findings, operations and cited records.
   package var longest = 100_000
-  /// Whether causes are listed also where none of them is possible: the JSON report alone shows these.
+  /// Whether to list candidate causes even if none is possible; only the JSON report shows those.
   package var listsAllCauses = true
-  /// What each node showed of what was taken away, and how many such instances are not among them.
+  /// The per-node visibility of removed or offline instances; `stripsLeftOut` counts the omitted instances.
   package var strips: [Showings.Strips] = []
   package var stripsLeftOut = 0
-  /// Lists of causes in words: those of most operations are equal, and are then one in memory.
+  /// Cache of converted cause lists; most operations have equal lists, which then share memory.
   private var causes: [[Cause]: [Report.Cause]] = [:]
-  /// Why causes are as likely as they are, in words, by the causes without their evidence: few of them differ.
+  /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
   private var reasons: [Cause: Report.Text] = [:]
 
-  /// An assembly of what `world` saw.
+  /// Creates a builder for the given cluster state.
   ///
   /// - Parameters:
-  ///   - world: the state at the end of the order.
-  ///   - nodeNames: by node number; index 0 is unused.
-  ///   - base: what the pipeline knows already: tool, nodes, coverage, troubles, sync, unmatched shapes.
+  ///   - world: the cluster state at the end of the merged timeline.
+  ///   - nodeNames: the names by node number; index 0 is unused.
+  ///   - base: the parts that the pipeline has filled: tool, nodes, coverage, input problems, sync, unmatched shapes.
   package init(world: World, nodeNames: [String], base: Report) {
     self.world = world
     self.nodeNames = nodeNames
@@ -47,7 +47,7 @@ package struct Assembly {
     Set(ids).sorted().compactMap(node)
   }
 
-  /// The report of these judgements and findings.
+  /// Builds the report from operation results and the findings that belong to no operation.
   package mutating func build(
     judgements: [Judgement], standing: [Finding], texts: some EvidenceTexts
   ) -> Report {
@@ -116,7 +116,7 @@ package struct Assembly {
     return report
   }
 
-  /// Leaves the first `longest` elements by that order, in the order in which they stand.
+  /// Truncates a list to the `longest` elements that sort first, preserving their original order.
   private mutating func cut<Element>(
     _ list: inout [Element], _ name: String, by isBefore: (Element, Element) -> Bool
   ) {
@@ -130,7 +130,7 @@ package struct Assembly {
     if count > longest { report.cut[name] = count - longest }
   }
 
-  /// Whether what began and ended then concerns the time asked for.
+  /// True if the period overlaps the requested time range.
   func isInSpan(_ began: Instant, _ ended: Instant) -> Bool {
     ended >= since ?? .distantPast && began <= until ?? .distantFuture
   }
@@ -145,7 +145,7 @@ package struct Assembly {
       && isInSpan(finding.began, finding.ended)
   }
 
-  /// Every offline, online, delete, deregister and write is listed, and every new weight; others only where something cites them.
+  /// True for an offline, online, delete, deregister, write or weight update, and for any cited operation.
   private func isListed(_ operation: Operation, _ cited: Set<RecordRef>) -> Bool {
     switch operation.kind {
     case .offline, .online, .delete, .deregister, .write, .update: true
@@ -153,7 +153,7 @@ package struct Assembly {
     }
   }
 
-  /// The operations of these places, by when they were asked for, then by their ids.
+  /// Converts the operations at the given indices, sorted by request time and then by id.
   private mutating func operations(_ listed: [Int], _ all: [Judgement], _ problems: [Disturbance])
     -> [Report.Operation]
   {
@@ -165,7 +165,9 @@ package struct Assembly {
     return keyed.sorted(by: <).map { operation(all[$0.place], id: $0.id, problems) }
   }
 
-  /// What opened each comes first: of it something is left where not all can be.
+  /// Registers the evidence of findings and operations.
+  ///
+  /// The first record of each is registered first, so that it survives if the list is truncated.
   private mutating func cite(_ listed: [Int], _ judgements: [Judgement], _ findings: [Finding]) {
     for finding in findings {
       if let first = finding.opener ?? finding.evidence.first { evidence.cite(first) }
@@ -205,7 +207,7 @@ package struct Assembly {
 
   // MARK: ids
 
-  /// A hash of what identifies it and never changes.
+  /// A stable id: the prefix followed by a hash of the identifying parts.
   func id(_ prefix: String, _ parts: [String]) -> String {
     let text = Array(parts.joined(separator: "\u{1F}").utf8)
     return prefix + String(SHA256.hexadecimal(text.span).prefix(16))

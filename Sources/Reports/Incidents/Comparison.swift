@@ -1,75 +1,75 @@
-/// What a second report says of the troubles of a first one.
+/// The differences between the problems of an old and a new report.
 ///
 ///     old:  a b c        b, c ─ matched by id, else by rule and subject ─▶ worse · goes on · healed · as before
 ///     new:    b c d      a ─▶ gone      d ─▶ new
 package struct Comparison: Sendable {
-  /// What became of a finding; what needs somebody comes first.
+  /// How a finding changed between the reports, the most urgent case first.
   package enum Change: String, Sendable, CaseIterable {
-    /// Only the new report has it.
+    /// The finding is only in the new report.
     case new
-    /// It is graver than it was, or came back after it had healed.
+    /// The finding is more severe, or returned after it was resolved.
     case worse
-    /// It was not over in the old report, and is not in the new one.
+    /// The finding is ongoing in both reports.
     case goesOn = "goes-on"
-    /// It has healed since.
+    /// The finding has been resolved since the old report.
     case healed
-    /// The new report does not have it.
+    /// The finding is only in the old report.
     case gone
-    /// It was over before, or is no state that can be over.
+    /// The finding had already ended, or describes a one-off event.
     case same
   }
 
-  /// Which list of a report something is from.
+  /// The list of the report that a compared item comes from.
   package enum Kind: String, Sendable, CaseIterable {
     case open, disturbance, finding
   }
 
-  /// A finding, a disturbance or an open end, in one or both reports.
+  /// A finding, node problem or unresolved issue from one or both reports.
   package struct Item: Sendable {
     package var change: Change
     package var kind: Kind
-    /// Whether it follows from a disturbance, with which it is told.
+    /// True if the item is a consequence of a node problem and is reported with it.
     package var follows: Bool
-    /// As the new report has it; the old one where it is gone.
+    /// The finding from the new report, or from the old one if it is gone.
     package var finding: Report.Finding
-    /// As the old report had it; nil for what is new.
+    /// The finding from the old report, or nil if it is new.
     package var before: Report.Finding?
-    /// Whether somebody knows it, as the new report says: it is no trouble.
+    /// True if the new report marks the item as acknowledged, so that it does not count as a problem.
     package var isKnown = false
   }
 
-  /// Whether it is over.
+  /// The overall result of a comparison: whether the old problems have ended.
   package enum Answer: String, Sendable, CaseIterable {
     case over
-    /// What went on is told of no more, but the new logs do not reach back to its beginning.
+    /// The old problems are no longer reported, but the new logs do not reach back to their start.
     case seemsOver = "seems-over"
     case notOver = "not-over"
-    /// What there was is over, and something else is there.
+    /// No old problem continues, but there is a new one.
     case other = "something-new"
-    /// Neither report has a trouble that goes on or that is new.
+    /// Neither report has an ongoing or new problem.
     case quiet
   }
 
-  /// The gravest first, by what became of them.
+  /// The compared items, sorted by kind of change and then by descending severity.
   package private(set) var items: [Item] = []
   package private(set) var answer = Answer.quiet
-  /// Troubles that went on in the old report.
+  /// The number of ongoing problems in the old report.
   package private(set) var wentOn = 0
   /// Nodes of the old report that the new one does not have.
   package private(set) var missingNodes: [String]
   /// Whether the new logs end before the old ones.
   package private(set) var isBackwards: Bool
-  /// Whether both were made by the same release with the same patterns.
+  /// True if both reports were made by the same release with the same patterns.
   package let isOfOneRelease: Bool
-  /// When something began that went on and is told of no more, where the new logs begin only after that; nil for none.
+  /// The earliest start of a problem that is no longer reported but began before the new logs, if any.
   package private(set) var unseenSince: Int64?
-  /// Troubles that the answer speaks of: those that go on, else those that are new.
+  /// The number of ongoing problems or, if there are none, of new ones.
   package private(set) var troubles = 0
-  /// Spans of both, of which a reader wants to know what was compared.
+  /// The time range of the old report, shown with `new` so that readers know what was compared.
   package let old: Report.Interval
   package let new: Report.Interval
 
-  /// Compares; what is at least `level` grave is a trouble.
+  /// Compares two reports; findings of at least severity `level` count as problems.
   /// - Complexity: O(findings)
   package init(_ old: Report, _ new: Report, level: Report.Severity = .warning) {
     self.old = old.span
@@ -90,10 +90,10 @@ package struct Comparison: Sendable {
     judge(level)
   }
 
-  /// How many items became that.
+  /// The number of items with the given change.
   package func count(_ change: Change) -> Int { items.count { $0.change == change } }
 
-  /// Whether something at least so grave is new, graver than it was, or back.
+  /// True if a finding of at least this severity is new, has worsened or has returned.
   package func hasNew(from level: Report.Severity) -> Bool {
     items.contains { $0.isNew(from: level) }
   }
@@ -128,17 +128,17 @@ package struct Comparison: Sendable {
     }
   }
 
-  /// What two findings have in common that are about the same.
+  /// The key that matches findings across reports when their ids differ.
   private struct Likeness: Hashable {
     var rule: String
     var subject: Report.Subject
-    /// Of what is about no instance and no client.
+    /// The nodes involved; used only for findings without a subject.
     var nodes: [String?]
 
     init(_ finding: Report.Finding) {
       rule = finding.rule
       subject = finding.subject
-      // Whether it was known makes no other instance of it.
+      // One report may not know this flag, but the instance is the same.
       subject.ephemeral = nil
       let nodes = finding.nodes
       let names = [nodes.from, nodes.to] + nodes.affected.sorted().map { Optional($0) }
@@ -175,7 +175,7 @@ package struct Comparison: Sendable {
 }
 
 extension Comparison.Item {
-  /// Whether it is at least so grave, and was not before.
+  /// True if the item is new or worse, not acknowledged, and of at least this severity.
   fileprivate func isNew(from level: Report.Severity) -> Bool {
     (change == .new || change == .worse) && !isKnown && finding.severity >= level
   }
@@ -198,7 +198,7 @@ extension Comparison.Change {
 }
 
 extension Report {
-  /// All that can be new, gone or healed; the findings alone where one of both reports has no more.
+  /// The report's items to compare; only findings if `isWhole` is false because one report lacks the other lists.
   fileprivate func compared(_ isWhole: Bool) -> [Comparison.Item] {
     let caused = isWhole ? followers : []
     func item(_ finding: Finding, _ kind: Comparison.Kind) -> Comparison.Item {
@@ -220,34 +220,34 @@ extension Comparison: HoldingTexts {
   }
 }
 
-/// What became of the lines that a report cites.
+/// The result of checking a report's cited lines against the logs.
 package struct Verification: Sendable, Equatable {
-  /// What was found where a line is to be.
+  /// The result of checking one cited line.
   package enum State: String, Sendable, CaseIterable {
-    /// It stands there, letter by letter.
+    /// The line is unchanged at the cited location.
     case holds
-    /// It stands elsewhere: its file was rotated, packed or renamed.
+    /// The line is elsewhere because its file was rotated, compressed or renamed.
     case moved
-    /// Its file is there, and the line is in it no more.
+    /// The file exists but no longer contains the line.
     case changed
-    /// Its file is not there, or holds later lines only.
+    /// The file is missing or contains only later lines.
     case gone
-    /// It came through a pipe, or the report holds no hash of it.
+    /// The line was read from a pipe, or the report has no hash of it.
     case unchecked = "not-checked"
   }
 
-  /// A cited line.
+  /// A cited line and the result of checking it.
   package struct Row: Sendable, Equatable {
-    /// Its id in the report, `e12`.
+    /// The line's evidence id, such as `e12`.
     package var id: String
     /// The file that the report names.
     package var file: String
     package var line: Int
     package var state: State
-    /// Where it stands now; nil where it was not found.
+    /// The file that now contains the line, or nil if it was not found.
     package var foundIn: String?
     package var foundLine: Int?
-    /// What the report holds of it.
+    /// The line's text as stored in the report.
     package var text: String
 
     package init(_ evidence: Report.Evidence, _ state: State) {
@@ -259,9 +259,9 @@ package struct Verification: Sendable, Equatable {
     }
   }
 
-  /// One for each cited line, in the order of the report.
+  /// One result per cited line, in report order.
   package var rows: [Row]
-  /// Where the logs were looked for, as paths.
+  /// The paths that were searched for the logs.
   package var places: [String]
 
   package init(rows: [Row] = [], places: [String] = []) {
@@ -269,7 +269,7 @@ package struct Verification: Sendable, Equatable {
     self.places = places
   }
 
-  /// How many lines are in that state.
+  /// The number of cited lines in the given state.
   /// - Complexity: O(lines)
   package func count(_ state: State) -> Int { rows.count { $0.state == state } }
 }

@@ -1,26 +1,26 @@
 package import Analysis
 
-/// Where the texts of cited records come from.
+/// Loads the text of cited records.
 package protocol EvidenceTexts: Sendable {
   /// The bytes of each record, in the order asked; nil where they can no longer be read.
   func texts(_ refs: [RecordRef]) -> [[UInt8]?]
-  /// The file a record stands in, as reports name it.
+  /// The name that reports use for the file containing a record.
   func file(_ ref: RecordRef) -> String
 }
 
 /// Collects the records that a report cites, then numbers them by corrected time, node, log and hash.
 struct EvidenceList {
   private var citations: [Citation] = []
-  /// The number of each, from 1; 0 until they are numbered.
+  /// The 1-based evidence number of each record; 0 until numbers are assigned.
   private var numbers: [RecordRef: Int32] = [:]
-  /// Records that are shown though nothing is concluded from them, in the order told.
+  /// Records shown only as examples, in insertion order.
   private var examples: [Report.Citations.Row] = []
 
-  /// Most records that are listed; what is cited beyond is counted.
+  /// The maximum number of records listed; further citations are only counted.
   var most = Int.max
-  /// By hashes alone: they may be many more than those that are listed.
+  /// Hashes of the records beyond the limit, which may far outnumber the listed ones.
   private var others: Set<Int> = []
-  /// Records that are cited and not listed.
+  /// The number of cited records omitted because of the limit.
   var leftOut: Int { others.count }
 
   mutating func cite(_ citation: Citation) {
@@ -35,10 +35,10 @@ struct EvidenceList {
     for citation in all { cite(citation) }
   }
 
-  /// Shows a record that no pattern knows, so that it has no place in the order.
+  /// Adds an example record that matched no pattern and so has no time in the merged timeline.
   mutating func show(_ ref: RecordRef, of node: NodeID) { examples.append((ref, node, nil)) }
 
-  /// Numbers what was cited.
+  /// Sorts and numbers the cited records.
   mutating func settle(_ texts: some EvidenceTexts, nodeNames: [String]) -> Report.Citations {
     citations.sort { (a: Citation, b: Citation) in
       if a.at != b.at { return a.at < b.at }
@@ -58,7 +58,7 @@ struct EvidenceList {
 
   func id(_ ref: RecordRef) -> String? { numbers[ref].map { Report.Evidence.id(Int($0)) } }
 
-  /// Ids in number order, each once.
+  /// The distinct evidence ids of the citations, in numeric order.
   func ids(_ all: [Citation]) -> [String] {
     let numbers = all.compactMap { self.numbers[$0.ref] }.sorted()
     return numbers.indices.filter { $0 == 0 || numbers[$0] != numbers[$0 - 1] }

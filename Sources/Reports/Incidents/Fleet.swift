@@ -1,77 +1,76 @@
 internal import Analysis
 
-/// Many clusters as one: which of them need somebody, and what happened to several at the same time.
+/// A summary of many clusters: which need attention, and which problems hit several at the same time.
 ///
 ///     report ─▶ Cluster (what is left to do, a few lines) ─▶ worst first
-///            └▶ when disturbances and faults began         ─▶ events that many have in common
+///            └▶ when node problems and faults began        ─▶ events that many have in common
 ///
-/// Reports are added one by one and let go; what is kept of each does not grow with it.
+/// Reports are added one at a time and not retained; the summary of each has a bounded size.
 package struct Fleet: Sendable {
-  /// How a cluster is, the one that needs somebody first.
+  /// The health of a cluster, the most urgent case first.
   package enum State: String, Sendable, CaseIterable {
     case leftToDo = "left-to-do"
-    /// There is something to look at, which can wait.
+    /// Something should be checked, but it is not urgent.
     case toCheck = "to-check"
-    /// Nothing is left to do as far as the logs tell, but some of them could not be read.
+    /// No task was found, but some logs could not be read.
     case inputMissing = "input-missing"
     case well
   }
 
   /// Something that is left to do, or to be checked, in a cluster.
   package struct Task: Sendable {
-    /// A rule, or the kind of a disturbance or of an open end.
+    /// The rule id, or the kind of node problem or unresolved issue.
     package var kind: String
     package var severity: Report.Severity
     /// True if the cluster's own answer lists it as left to do, false if as to check.
     package var isUrgent: Bool
-    /// In ms since the epoch.
+    /// When the problem began, in ms since the epoch.
     package var since: Int64?
     package var text: Report.Text
-    /// What to do first.
+    /// The first recommended step.
     package var advice: Report.Text
-    /// What mends it, for a shell; nil where that is no single request.
+    /// A shell command that fixes the problem, or nil if no single request does.
     package var command: String?
-    /// How many findings of that rule there are; the text is that of the first.
+    /// Number of similar findings merged into this task; the text is from the first.
     package var count = 1
   }
 
-  /// What is kept of a report.
+  /// The summary of one cluster's report.
   package struct Cluster: Sendable {
     package var name: String
-    /// Where its report was read.
+    /// The location from which the cluster's report was read.
     package var source: String
     package var state: State
     package var span: Report.Interval
-    /// Of the gravest finding or task; nil for none.
+    /// The highest severity of any finding or task, or nil if there is none.
     package var severity: Report.Severity?
-    /// Of the gravest task.
+    /// The highest severity of any task.
     package var openSeverity: Report.Severity?
-    /// The gravest first, at most `Fleet.tasks`.
+    /// The most severe tasks, at most `Fleet.tasks`.
     package var tasks: [Task]
-    /// How many there are.
+    /// The total number of tasks, including those omitted from `tasks`.
     package var taskCount: Int
-    /// What of its input could not be read first, and how many such troubles there are.
+    /// The message for the first unreadable input, and the number of unreadable inputs.
     package var missing: (first: Report.Text, count: Int)?
   }
 
-  /// Tasks of a cluster that are kept.
+  /// The maximum number of tasks stored per cluster.
   package static let tasks = 3
 
-  /// The worst first once `finish` was called.
+  /// The cluster summaries; `finish` sorts them worst first.
   package internal(set) var clusters: [Cluster] = []
-  /// Reports that could not be read, in the order in which they were met.
+  /// Reports that could not be read, in input order.
   package private(set) var unread: [Report.Trouble] = []
-  /// What many had at the same time, by time; there once `finish` was called.
+  /// Problems that hit many clusters at once, in time order; set by `finish`.
   package internal(set) var events: [Event] = []
-  /// Zones that the nodes write their logs in, each once.
+  /// The distinct time zones of the nodes' logs.
   package private(set) var zones: [[Report.Zone]] = []
-  /// When what may be of many clusters began in each.
+  /// Start times of problems that several clusters may share, by kind of problem.
   var beginnings: [String: [Beginning]] = [:]
 
-  /// No cluster.
   package init() {}
 
-  /// Takes what counts of a report.
+  /// Adds the summary of one cluster's report.
   /// - Complexity: O(findings)
   package mutating func add(_ whole: Report, name: String, source: String) {
     let report = whole.withoutKnown
@@ -96,15 +95,15 @@ package struct Fleet: Sendable {
     }
   }
 
-  /// Two differ: that is all that is asked of them.
+  /// The maximum number of zones stored; two are enough to know that they differ.
   private static let mostZones = 2
 
-  /// Tells that a report could not be read.
+  /// Records that a report could not be read.
   package mutating func add(unread source: String, because reason: Report.Text) {
     unread.append(Report.Trouble(source, reason))
   }
 
-  /// Sorts, gives clusters of one name the name of their report, and finds what many have in common.
+  /// Sorts the clusters, replaces duplicate names by the report's source, and finds shared problems.
   /// - Complexity: O(n log n) in clusters and in what happened to them
   package mutating func finish() {
     let namesakes = Dictionary(grouping: clusters, by: \.name)
@@ -119,10 +118,10 @@ package struct Fleet: Sendable {
     clusters.sort { key($0) < key($1) }
   }
 
-  /// How many clusters are in that state.
+  /// The number of clusters in the given state.
   package func count(_ state: State) -> Int { clusters.count { $0.state == state } }
 
-  /// From the first to the last line that any of them has.
+  /// The time range covered by the logs of all clusters.
   package var span: Report.Interval {
     let spans = clusters.map(\.span)
     return Report.Interval(
@@ -130,14 +129,14 @@ package struct Fleet: Sendable {
       to: spans.compactMap(\.to).filter { !Undated.holds($0) }.max())
   }
 
-  /// Whether a cluster has a finding or a task at least so grave.
+  /// True if any cluster has a finding or task of at least this severity.
   package func has(from level: Report.Severity, ignoringHealed: Bool = false) -> Bool {
     clusters.compactMap { ignoringHealed ? $0.openSeverity : $0.severity }.contains { $0 >= level }
   }
 }
 
 extension Report {
-  /// Its tasks, the gravest first; findings of one rule are one.
+  /// The report's tasks, most severe first, with similar findings merged.
   fileprivate var fleetTasks: [Fleet.Task] {
     let tasks = tasks.enumerated().grouped { place, task in
       if case .finding = task.source { "\(task.isCertain) \(task.group)" } else { "\(place)" }
@@ -153,7 +152,7 @@ extension Report {
     }
   }
 
-  /// What could not be read of the cluster's logs.
+  /// The message for the first missing or unreadable input, and the number of such inputs.
   fileprivate var missing: (first: Text, count: Int)? {
     let troubles =
       unreadNodes.map { Text(en: "\($0.node): \($0.reason.en)", zh: "\($0.node)：\($0.reason.zh)") }
@@ -177,35 +176,36 @@ extension Fleet: HoldingTexts {
   }
 }
 
-/// What happened to many clusters at the same time has one cause, which is in none of them.
+/// Detects problems that hit many clusters at once, which points to a common external cause.
 extension Fleet {
-  /// Something that many clusters had within a minute.
+  /// A problem that began in many clusters within one minute.
   package struct Event: Sendable {
-    /// Rules and kinds of disturbances with how many clusters had each, the most frequent first.
+    /// The rules and kinds of node problem, each with its number of clusters, the most frequent first.
     package var kinds: [(kind: String, count: Int)]
-    /// Names, in the order in which it reached them.
+    /// Names of the affected clusters, in the order they were hit.
     package var clusters: [String]
-    /// From its beginning in the first cluster to its end in the last.
+    /// The time from the problem's start in the first cluster to its end in the last.
     package var interval: Report.Interval
   }
 
-  /// When something began in a cluster, and when it was over.
+  /// One occurrence of a problem in one cluster.
   struct Beginning: Sendable {
-    /// Its place among the clusters as they were added.
+    /// The cluster's index, in insertion order.
     var cluster: Int
     var interval: Report.Interval
     var at: Int64 { interval.from ?? 0 }
   }
 
-  /// What begins within so many ms of each other is at the same time: clocks of clusters differ by seconds, and timeouts of
-  /// Nacos take up to half a minute to tell.
+  /// Problems that begin within this many ms count as simultaneous.
+  ///
+  /// Cluster clocks differ by seconds, and Nacos timeouts take up to half a minute to fire.
   static let sameTime: Int64 = 60_000
-  /// Fewer clusters are a coincidence.
+  /// The minimum number of clusters in a shared problem; fewer are a coincidence.
   private static let least = 3
-  /// Events of one kind that are looked for.
+  /// The maximum number of shared problems reported per kind.
   private static let most = 50
 
-  /// Finds them; `clusters` are still in the order in which they were added.
+  /// Finds the problems shared by many clusters; must run before `clusters` is sorted.
   mutating func findEvents() {
     let span = span
     let minutes = max(1, ((span.to ?? 0) - (span.from ?? 0)) / Fleet.sameTime)
@@ -239,9 +239,9 @@ extension Fleet {
       interval: Report.Interval(from: all.first?.at, to: all.compactMap(\.interval.to).max()))
   }
 
-  /// Those that began together, in the order in which they did; a cluster is in a group once.
+  /// Groups occurrences that began in the same minute; each group is in time order and has a cluster only once.
   ///
-  /// The fullest minute first, so that a straggler before it does not cut it in two.
+  /// The busiest minute is extracted first, so that an earlier outlier does not split it.
   private static func groups(of all: [Beginning], minutes: Double) -> [[Beginning]] {
     var rest = all.sorted { ($0.at, $0.cluster) < ($1.at, $1.cluster) }
     var groups: [[Beginning]] = []
@@ -263,10 +263,11 @@ extension Fleet {
     return best
   }
 
-  /// Whether so many in a minute are no more than what happens to clusters anyhow: of ten thousand, several are restarted in
-  /// any minute.
+  /// True if `count` occurrences in one minute can be a coincidence.
   ///
-  /// The bound is six standard deviations of a Poisson distribution above its mean, the mean being that of the other minutes.
+  /// Among ten thousand clusters, several are restarted in any minute.
+  ///
+  /// The threshold is six standard deviations above the Poisson mean of the other minutes.
   private static func isChance(_ count: Int, of all: Int, minutes: Double) -> Bool {
     let mean = Double(all - count) / minutes
     return count < least || Double(count) <= 1 + mean + 6 * mean.squareRoot()
@@ -274,10 +275,11 @@ extension Fleet {
 }
 
 extension Report {
-  /// What may have happened to other clusters too, and when it did: disturbances, and faults that follow from none; each kind once
-  /// a minute, at most `mostBeginnings`.
+  /// Problems that other clusters may share: node problems, and faults that no node problem explains.
+  ///
+  /// Each kind is listed at most once a minute, and the list has at most `mostBeginnings` elements.
   var beginnings: [(kind: String, interval: Interval)] {
-    // What was there when the logs begin may have begun at any time before.
+    // A fault already present when the logs begin has no known start time.
     let start = (span.from ?? .min) &+ 1_000
     let faults = alone.filter {
       $0.severity >= .warning && !$0.isStanding && !$0.isOfLogs && $0.interval.from ?? .min > start

@@ -1,13 +1,13 @@
 import Analysis
 
-/// Findings that share a subject or a node, and time, are one incident.
+/// Groups findings that are close in time and share a subject or node into incidents.
 package enum Grouping {
-  /// Findings further apart than this are not of one incident, in ms.
+  /// The maximum gap between findings of one incident, in ms.
   static let near: Int64 = 30_000
 
-  /// The incidents, the most important first.
+  /// Groups the findings into incidents, the most important first.
   ///
-  /// Findings below `notice` belong to one only beside a graver one.
+  /// A finding below `notice` is included only if it is related to a more severe one.
   package static func incidents(of findings: [Report.Finding]) -> [Report.Incident] {
     let order = findings.sorted {
       ($0.interval.from ?? 0, $0.id) < ($1.interval.from ?? 0, $1.id)
@@ -22,21 +22,20 @@ package enum Grouping {
     }.sorted { $0.key < $1.key }.map(\.1)
   }
 
-  /// The place of an incident whose main finding this is, 0 for the first.
+  /// The sort rank of an incident, given its main finding; lower is more important.
   ///
-  /// 0 and 1 are critical ones, about an operation and others; 2 is what somebody's operation came to, 3 the rest.
-  ///
-  /// A standing condition of the version is nothing that was asked for.
+  /// 0 is a critical result of an operation, 1 any other critical finding, 2 any other result of an operation, and 3
+  /// the rest. A permanent limitation of the Nacos version does not count as the result of an operation.
   package static func importance(_ main: Report.Finding) -> Int {
     let isAsked = (main.nodes.operated != nil || main.nodes.executed != nil) && !main.isStanding
     if main.severity == .critical { return isAsked ? 0 : 1 }
     return isAsked ? 2 : 3
   }
 
-  /// Incidents of one finding each that differ in whom it is about only are one incident with a list.
+  /// Merges nearby groups whose findings differ only in their subject.
   ///
-  /// The groups come by the time at which they began, and what lies between a group's findings is short: so of one kind only the
-  /// last that was made can be near the next.
+  /// Groups arrive by start time and have only short internal gaps, so only the latest group of a kind can be near the
+  /// next.
   private static func folded(_ groups: [[Report.Finding]]) -> [[Report.Finding]] {
     var made: [[Report.Finding]] = []
     var last: [Kind: (place: Int, end: Int64)] = [:]
@@ -47,7 +46,7 @@ package enum Grouping {
       }
       let began = group.map { $0.interval.from ?? 0 }.min() ?? 0
       let end = group.map { $0.interval.to ?? 0 }.max() ?? 0
-      // What this version always does is one thing, whenever it is seen.
+      // A permanent limitation of the Nacos version is one incident, whenever it shows.
       if let held = last[kind], group[0].isStanding || began - held.end <= near {
         made[held.place] += group
         last[kind] = (held.place, max(held.end, end))
@@ -59,21 +58,21 @@ package enum Grouping {
     return made
   }
 
-  /// What findings share that differ in whom they are about only.
+  /// The grouping key of findings that differ only in their subject.
   private struct Kind: Hashable {
     var rule: String
     var variant: String
     var severity: Report.Severity
   }
 
-  /// The kind of all its findings from `notice` on; nil when they differ.
+  /// The kind shared by all findings of at least `notice` severity, or nil if they differ.
   private static func kind(_ group: [Report.Finding]) -> Kind? {
     let kinds = group.filter { $0.severity >= .notice }
       .map { Kind(rule: $0.rule, variant: $0.variant, severity: $0.severity) }
     return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
   }
 
-  /// The incident of these findings, with the main one.
+  /// Builds the incident for a group and returns it with its main finding.
   private static func incident(
     _ findings: [Report.Finding]
   ) -> (main: Report.Finding, Report.Incident) {
@@ -90,7 +89,7 @@ package enum Grouping {
     return (sorted[0], made)
   }
 
-  /// Whom they are about, each once: of one that is said with more and with less the first stands.
+  /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.
   private static func subjects(_ findings: [Report.Finding]) -> [Report.Subject] {
     var seen: Set<Report.Subject> = []
     return findings.map(\.subject).filter { subject in
@@ -100,47 +99,47 @@ package enum Grouping {
     }
   }
 
-  /// Equal findings stand in the order of their instances, not of their ids, which say nothing to a reader.
+  /// A sort key that orders otherwise equal findings by instance, since ids mean nothing to a reader.
   private static func name(_ subject: Report.Subject) -> String {
     "\(subject.service ?? "") \(subject.ip ?? "") \(subject.port ?? 0)"
   }
 }
 
-/// Joins findings that are tied to each other, in one pass over their order.
+/// A union-find structure that groups related findings in one pass in time order.
 ///
-/// A finding bears ties by which later ones can find it, and looks for others. What it finds by one tie is one group from then
-/// on, so only the finding that reaches furthest stays there: each is looked at once for each of its ties.
+/// Each finding is stored under some keys and looks up others. All findings found under one key become one group, so
+/// only the one that ends last stays stored. Each finding is therefore visited once per key.
 ///
-/// - Complexity: O(n) for n findings with few ties each
+/// - Complexity: O(n) for n findings with few keys each
 struct Ties {
-  /// What two findings may have in common.
+  /// A key through which two findings can be related.
   enum Tie: Hashable {
     case instance(ip: String, port: Int?, service: String?)
-    /// About nodes alone, and this one is affected.
+    /// A finding that affects this node and is about no instance or service.
     case node(String)
     /// A restart of this node.
     case restart(String)
-    /// A trouble of nodes that affected this one.
+    /// A node-level finding of at least `warning` severity that affects this node.
     case trouble(String)
-    /// Anything from `warning` on that affected this one.
+    /// Any finding of at least `warning` severity that affects this node.
     case grave(String)
-    /// One node lost another.
+    /// One node lost contact with another.
     case loss(from: String, to: String)
   }
 
-  /// How far apart two findings may be, in ms.
+  /// The maximum gap between related findings, in ms.
   private let near: Int64
   private var waiting: [Tie: [Int]] = [:]
-  /// When each ended, in ms.
+  /// The end time of each finding, in ms.
   private var ends: [Int64] = []
-  /// Who is of one group: each names another of it, the first of a group itself.
+  /// The union-find parent of each finding; the first finding of a group is its own parent.
   private var leads: [Int] = []
-  /// Findings that were looked at so far: tells that the work grows with their number only.
+  /// Number of findings visited so far, so that tests can check that the work is linear.
   private(set) var steps = 0
 
   init(near: Int64) { self.near = near }
 
-  /// Takes the next finding; they come by the time at which they began.
+  /// Adds a finding; findings must be added in order of start time.
   mutating func add(_ finding: Report.Finding) {
     let place = leads.count
     leads.append(place)
@@ -155,13 +154,13 @@ struct Ties {
         join(other, place)
         if furthest.map({ ends[$0] < ends[other] }) ?? true { furthest = other }
       }
-      // Who ended too early for this one did so for all that follow.
+      // A finding that ended too early for this one is also too early for all later ones.
       waiting[tie] = furthest.map { [$0] }
     }
     for tie in borne { waiting[tie, default: []].append(place) }
   }
 
-  /// The group of each finding, by the place of its first.
+  /// For each finding, the index of the first finding in its group.
   mutating func groups() -> [Int] { leads.indices.map { lead($0) } }
 
   private mutating func join(_ one: Int, _ other: Int) {
@@ -178,7 +177,7 @@ struct Ties {
     return place
   }
 
-  /// The ties by which a finding is found, and those it looks for.
+  /// The keys that a finding is stored under, and the keys that it looks up.
   private static func of(_ finding: Report.Finding) -> (borne: [Tie], sought: [Tie]) {
     let (subject, nodes) = (finding.subject, finding.nodes)
     let isOfNodes = subject.ip == nil && subject.service == nil
@@ -189,20 +188,20 @@ struct Ties {
       sought = borne
     }
     for node in Set(nodes.affected) {
-      // What troubles a node belongs to what was late or lost there; normal behaviour does not.
+      // Group a node's faults with delays and losses on that node, but not with normal behaviour.
       if isGrave {
         borne.append(.grave(node))
         sought.append(isOfNodes ? .grave(node) : .trouble(node))
         if isOfNodes { borne.append(.trouble(node)) }
       }
       guard isOfNodes else { continue }
-      // That it started again belongs to its silence.
+      // Group a node's restart with its silence.
       let isRestart = finding.rule == Rule.nodeRestarted.rawValue
       borne.append(.node(node))
       sought.append(isRestart ? .node(node) : .restart(node))
       if isRestart { borne.append(.restart(node)) }
     }
-    // Two nodes that lost each other are one cut.
+    // Two nodes that lost contact with each other are one network partition.
     if isOfNodes, isGrave, let from = nodes.from, let to = nodes.to {
       borne.append(.loss(from: from, to: to))
       sought.append(.loss(from: to, to: from))
@@ -211,10 +210,10 @@ struct Ties {
   }
 }
 
-// What is asked of many lists.
+// General collection helpers.
 
 extension Array {
-  /// Sorted by a key that is made once of each element; large elements are moved once.
+  /// Sorts by a key that is computed once per element; large elements are moved only once.
   func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
     let keys = map(key)
     return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
@@ -222,7 +221,7 @@ extension Array {
 }
 
 extension Sequence {
-  /// The elements that `key` says the same of, together: each group where its first element stands.
+  /// Groups the elements by key, in order of first appearance.
   /// - Complexity: O(n)
   package func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
     var places: [Key: Int] = [:]
@@ -241,7 +240,7 @@ extension Sequence {
 }
 
 extension Dictionary {
-  /// The first value of each key.
+  /// Creates a dictionary that keeps the first value of each duplicate key.
   /// - Complexity: O(n)
   package init(firstOf pairs: some Sequence<(Key, Value)>) {
     self.init(pairs, uniquingKeysWith: { first, _ in first })
@@ -249,6 +248,6 @@ extension Dictionary {
 }
 
 extension CaseIterable where Self: Equatable {
-  /// Its place among the cases, 0 for the first.
+  /// The zero-based index of this case in `allCases`.
   package var rank: Int { Self.allCases.prefix { $0 != self }.count }
 }

@@ -9,7 +9,7 @@ struct OfflineRequest {
     /// 1.x, where PATCH keeps the weight.
     case v1KeepingWeight
     case v1
-    /// Always needs a login, even where clients do not.
+    /// The 3.x admin API, which needs a login even if clients do not.
     case v3
   }
 
@@ -25,7 +25,7 @@ struct OfflineRequest {
   /// True if the command sets the weight to 1 although the instance may have another one.
   var mayChangeWeight: Bool { api != .v1KeepingWeight && weight == nil }
 
-  /// Nil if the instance or a valid address of the node is not known.
+  /// The shell command, or nil if the instance or a valid node address is unknown.
   var command: String? {
     guard let service = subject.service, let ip = subject.ip, let port = subject.port,
       subject.ephemeral != false, let host = addresses.lazy.compactMap(MemberList.urlHost).first

@@ -1,21 +1,21 @@
 package import Analysis
 
 extension Report {
-  /// So long behind a disturbance applications may still be without a connection, in ms: a client tries one server after the other.
+  /// How long after a node problem applications may still be disconnected, in ms; clients try servers in turn.
   private static let reconnecting: Int64 = 60_000
-  /// Clients are often ended, or lose their server, shortly before a whole cluster is shut down, in ms.
+  /// How long before a cluster shutdown client errors are ignored, in ms; clients often stop or disconnect first.
   private static let beforeShutdown: Int64 = 15_000
 
-  /// Takes over what the logs of applications tell that lie beside those of the nodes.
+  /// Merges the report of the application logs into this report of the server logs.
   ///
-  /// These were read by themselves: no line of one is in the other, and what joins them is the time. What an application suffered
-  /// while a node or a link was disturbed follows from that; that it loses its servers when all are shut down is no news.
+  /// The two were analysed separately and are joined only by time. An application error during a node problem counts as
+  /// its consequence; errors around the shutdown of the whole cluster are dropped.
   ///
-  /// `world` is that of the applications: what the nodes' lines have no port of gets it from the instances that they registered.
+  /// `world` is the applications' state. Their registrations supply the ports that server logs omit.
   /// - Complexity: O(findings of both)
   package mutating func take(applications other: Report, of world: World) {
     applications = other.nodes.map(\.id)
-    // Its ids count on behind these.
+    // Number the other report's evidence after this report's.
     let before = evidence.count
     func renumbered(_ id: String) -> String { Evidence.id(before + Evidence.number(id)) }
     var cited: Set<String> = []
@@ -26,7 +26,7 @@ extension Report {
       var finding = found
       finding.evidence = found.evidence.map(renumbered)
       finding.alternatives = []
-      // Its log ends long before those of the nodes: nothing shows how the application fared since.
+      // The application's log ends long before the servers' logs, so its current state is unknown.
       if finding.isLoggedError, finding.isLeftToDo, let ended = found.interval.to,
         (span.to ?? ended) - ended > LoggedErrorRules.longBefore
       {
@@ -48,14 +48,14 @@ extension Report {
     take(findings)
   }
 
-  /// Takes these findings, the gravest first, and groups them.
+  /// Sets the findings, most severe first, and groups them into incidents.
   /// - Complexity: O(n log n)
   mutating func take(_ all: [Finding]) {
     findings = all.sorted(on: { (-$0.severity.rank, $0.interval.from ?? 0, $0.rule, $0.id) }, by: <)
     incidents = Grouping.incidents(of: findings)
   }
 
-  /// Names the port where the nodes' lines have only the address, as of every gRPC client, and `world` saw one port of it registered.
+  /// Fills in ports that server logs omit, as for gRPC clients, if the application registered exactly one.
   private mutating func takePorts(from world: World) {
     let names = world.names
     // Service and address alone: the client does not write the group of a service that it registers over gRPC.

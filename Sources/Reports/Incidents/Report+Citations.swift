@@ -3,16 +3,16 @@ import Analysis
 extension Report {
   /// The records that a report cites, in the order of their ids.
   ///
-  /// Of a hundred thousand a document shows a few hundred, so a text is read only when somebody asks for it. It comes as it was
-  /// written: whoever shows it passes it through `Outgoing`.
+  /// A document shows a few hundred of up to a hundred thousand records, so their text is loaded on demand. The text is
+  /// raw: pass it through `Outgoing` before showing it.
   package struct Citations: Sendable, ExpressibleByArrayLiteral {
     typealias Row = (ref: RecordRef, node: NodeID, at: Instant?)
 
-    /// Those that are still in their files: "e1" and on.
+    /// References to the records whose text is still on disk, numbered from "e1".
     private var rows: [Row] = []
     private var nodeNames: [String] = []
     private var texts: (any EvidenceTexts)?
-    /// Those behind them that came with their texts, and their places among all by id.
+    /// Records that were added with their text; they are indexed after `rows`.
     private var held: [Evidence] = []
     private var places: [String: Int] = [:]
 
@@ -34,10 +34,10 @@ extension Report {
       return rows.indices.contains(number - 1) ? number - 1 : places[id]
     }
 
-    /// Where the record of an id stands, perhaps without its text; nil where the report does not hold it.
+    /// The record with this id, possibly without its text, or nil if the report does not cite it.
     package subscript(id: String) -> Evidence? { place(id).map(record) }
 
-    /// The records of these ids with their texts, each once, in the order of the ids.
+    /// Loads the records with these ids and their text, sorted by id and without duplicates.
     package func read(_ ids: some Sequence<String>) -> [Evidence] {
       read(places: Set(ids.compactMap(place)).sorted())
     }
@@ -54,11 +54,11 @@ extension Report {
         length: Int64(ref.length), at: rows[place].at?.milliseconds)
     }
 
-    /// Bytes of records that are read before their texts are made of them.
+    /// Bytes of raw records read per batch.
     private static let atATime = 32 << 20
 
-    /// Reads the texts in the order of the files, some at a time.
-    /// - Complexity: one pass over each packed file that holds one of them
+    /// Loads the records at these indices, in batches and in file order.
+    /// - Complexity: one pass over each compressed file that holds one of them
     func read(places: [Int]) -> [Evidence] {
       var records = places.map(record)
       let refs = places.prefix { $0 < rows.count }.map { rows[$0].ref }
@@ -86,18 +86,19 @@ extension Report {
 }
 
 extension Report.Evidence {
-  /// The id of the cited record of that number, from 1.
+  /// The evidence id for a 1-based record number, such as `e12`.
   static func id(_ number: Int) -> String { "e" + String(number) }
 
-  /// The number in such an id; 0 for any other text.
+  /// The number in an evidence id such as `e12`, or 0 for any other text.
   static func number(_ id: String) -> Int {
     id.first == "e" ? Int(UInt32(id.dropFirst()) ?? 0) : 0
   }
 
-  /// The stamp of a record exactly as written: the first 23 characters of a dated line, the brackets of an access line; "" where
-  /// there is none.
+  /// Extracts a record's timestamp exactly as logged, or "" if it has none.
+  ///
+  /// This is the first 23 characters of a dated line, or the bracketed part of an access log line.
   package static func stamp(_ text: String) -> String {
-    // Bytes: characters cost ten times as much, and no stamp has any but ASCII.
+    // Timestamps are ASCII, so scan bytes: characters cost ten times as much.
     let line = text.utf8.prefix { $0 != 0x0A }
     let isDated = isNumber(line.first) && line.dropFirst(4).first == UInt8(ascii: "-")
     if isDated, let end = line.index(line.startIndex, offsetBy: 23, limitedBy: line.endIndex) {
@@ -107,7 +108,7 @@ extension Report.Evidence {
       let close = line[open...].firstIndex(of: UInt8(ascii: "]"))
     else { return "" }
     let inside = line[line.index(after: open)..<close]
-    // `23/Nov/2026:07:31:01 +0800`, and not `Basic x` of a line without a stamp.
+    // Accept `23/Nov/2026:07:31:01 +0800`, but not other bracketed text such as `Basic x`.
     return isNumber(inside.first) && inside.contains(UInt8(ascii: ":")) && inside.count < 40
       ? String(inside) ?? "" : ""
   }

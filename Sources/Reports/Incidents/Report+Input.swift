@@ -1,56 +1,56 @@
 package import Analysis
 
 extension Report {
-  /// An option that leaves something out of the report: whoever reads that nothing went wrong has to know it.
+  /// A command-line option, such as `--since`, that excludes something from the report.
   ///
-  /// `option` is `--since`, `value` what was typed behind it.
+  /// Filters are shown because they limit the meaning of an all-clear.
   package typealias Filter = (option: String, value: String)
 
-  /// A source of the logs: the node it was named as, if any, and a whole path, `-` for standard input.
+  /// A log source: the node name given for it, if any, and its full path (`-` for standard input).
   package typealias Source = (node: String?, location: String)
 
-  /// From when to when the logs go, where no line of them lies in the time that was asked for.
+  /// The actual time range of logs that have no line in the requested range.
   ///
-  /// `from` and `to` are the first and the last line, in ms since the epoch. `zoneMinutes` are east of UTC, of the first node's stamps;
-  /// nil where nothing tells its zone. `offset` is what a clock in that zone shows less UTC, in ms, whether it is known or assumed.
+  /// `from` and `to` are the times of the first and last line, in ms since the epoch. `zoneMinutes` is the first node's
+  /// zone, east of UTC, or nil if unknown. `offset` is the known or assumed UTC offset of that zone, in ms.
   package typealias OtherTime = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
 
-  /// A node of which nothing could be read, with why and what to do: the report speaks of the others only.
+  /// A node whose logs could not be read, with the reason and remedy; the report covers only the other nodes.
   package typealias UnreadNode = (node: String, reason: Text)
 
-  /// Where every byte of the input went: `bytes` is the sum of the others.
+  /// Input byte counts by outcome; `bytes` is the sum of the other byte counts.
   package struct Totals: Sendable, Equatable {
     /// Files found, read or not.
     package var files = 0
-    /// Uncompressed bytes of what was read, bytes on disk of what was not.
+    /// The total input size: uncompressed for files that were read, on disk for the others.
     package var bytes: Int64 = 0
-    /// Bytes of records that a pattern knows.
+    /// Bytes of records that match a pattern.
     package var parsed: Int64 = 0
-    /// Bytes of records that no pattern knows.
+    /// Bytes of records that match no pattern.
     package var unparsed: Int64 = 0
-    /// Line ends and blank lines between records.
+    /// Bytes of line endings and blank lines between records.
     package var separators: Int64 = 0
-    /// Bytes beyond the longest record that is kept.
+    /// Bytes truncated from records that exceed the length limit.
     package var cut: Int64 = 0
-    /// Bytes of files that are not read: `skipped` names each.
+    /// Bytes of files that were not read; `Report.skipped` lists them.
     package var skipped: Int64 = 0
-    /// Bytes of files that could not be read to their ends, as far as their size is known: `troubles` names each.
+    /// Bytes of files that could not be read completely, if their size is known; `troubles` lists them.
     package var unreadable: Int64 = 0
     package init() {}
   }
 
-  /// A file that is there and was not read as a log.
+  /// A file that was found but not read as a log.
   package struct Skipped: Sendable, Equatable {
-    /// The node it was found at; nil for none.
+    /// The node that the file belongs to, if any.
     package var node: String?
-    /// As `Evidence.file`.
+    /// The file's path, in the same form as `Evidence.file`.
     package var file = ""
     package var reason = SkipReason.noLog
-    /// Uncompressed where it was counted, else on disk.
+    /// The uncompressed size if it was measured, otherwise the size on disk.
     package var bytes: Int64 = 0
-    /// Nil where they were not counted.
+    /// The number of lines, or nil if they were not counted.
     package var lines: Int64?
-    /// The first line that is not blank, folded; nil where it would say nothing.
+    /// The first non-blank line with its variable parts replaced by placeholders, or nil if not informative.
     package var shape: String?
     /// For a duplicate: the file that is read in its place.
     package var original: String?
@@ -59,47 +59,47 @@ extension Report {
 
   /// Why a file was not read as a log.
   package enum SkipReason: String, Sendable, CaseIterable {
-    /// No line in it is recognised as one of a Nacos log.
+    /// No line of the file looks like a Nacos log line.
     case unrecognised
-    /// Its bytes were read from another file already.
+    /// The same content was already read from another file.
     case duplicate
     /// Written by a client, not by a server.
     case clientLog = "client-log"
-    /// Neither by its name nor by its content.
+    /// Neither the file's name nor its content suggests a log.
     case noLog = "not-a-log"
     case binary
-    /// A format that is not read.
+    /// The compression format is not supported.
     case otherCompression = "other-compression"
-    /// Text in an encoding that is not read.
+    /// The text encoding is not supported.
     case otherEncoding = "other-encoding"
     /// A log that ends long before the others begin.
     case older
-    /// Lines of a log beside the directories of the nodes.
+    /// A log file next to the node directories rather than inside one.
     case besideNodes = "beside-nodes"
   }
 
-  /// Records of one file that came later than the wait.
+  /// A summary of one file's records that arrived after the reordering window had closed.
   package struct LateRow: Sendable, Equatable {
     package var node = ""
     package var file = ""
     package var count = 0
-    /// Corrected times of the earliest and the latest of them.
+    /// Corrected times of the first and last late record.
     package var interval = Interval()
-    /// How far behind the order the worst of them came, in ms.
+    /// The largest delay of a record relative to the merged timeline, in ms.
     package var latestMs: Int64 = 0
     package init() {}
   }
 }
 
-// What a report says of the logs themselves: what could not be read or judged, and what to do.
+// Notices about input that could not be read or evaluated.
 
 extension Report.Trouble {
-  /// A notice about a file, with numbers in its places.
+  /// Creates a notice about a file, filling its placeholders with numbers.
   package init(_ source: String, _ notice: WordingNotice, _ numbers: [String: some BinaryInteger]) {
     self.init(source, Wording.fill(notice.text, numbers.mapValues { Report.Text(String($0)) }))
   }
 
-  /// A file that was given as a log, or is named like one, and has no line of one.
+  /// A notice for a file that was given as a log, or is named like one, but has no recognised line.
   package static func unrecognised(_ row: Report.Skipped) -> Report.Trouble {
     let first = row.shape.map { shape in
       Wording.fill(WordingNotice.firstLine.text, ["shape": Report.Text(shape)])
@@ -116,21 +116,23 @@ extension Report.Trouble {
 }
 
 extension Report.NotEvaluable {
-  /// A rule that cannot be judged of a node, why, and what would provide the lines that it needs.
+  /// Describes why a rule cannot be evaluated for a node, and how to get the missing log lines.
   package init(_ rule: Rule, _ node: String, _ reason: WordingNotice, _ remedy: WordingNotice) {
     self.init(rule: rule.rawValue, node: node, reason: reason.text, remedy: remedy.text)
   }
 }
 
-/// The lines that no pattern knew, of all sources, as the report lists them: the most frequent shapes, each with an example, and
-/// all others in one row, so that the counts add up to every such line.
+/// A summary of the lines from all sources that matched no pattern.
+///
+/// The most frequent shapes get a row and an example each. One more row counts the others, so the counts add up to the
+/// total.
 package struct UnmatchedLines {
   package private(set) var rows: [Report.UnmatchedShape] = []
-  /// By the place of the row.
+  /// An example record for each row, by row index.
   package private(set) var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
 
   private static let most = 100
-  /// Shapes of all sources held while they are put together.
+  /// The maximum number of line shapes stored while merging the sources.
   private static let held = 16 * 1_024
 
   package init(_ sources: [(id: SourceID, node: NodeID, shapes: Shapes)]) {

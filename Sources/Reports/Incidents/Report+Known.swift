@@ -1,20 +1,22 @@
 internal import Analysis
 
 extension Report {
-  /// Something that somebody looked at, as an entry of `--known` says it: what matches is told apart, and alarms nobody.
+  /// An acknowledged problem from the `--known` file.
+  ///
+  /// Matching findings are listed separately and raise no alarm.
   package struct Known: Sendable, Equatable {
-    /// A rule, or the kind of a disturbance.
+    /// The rule id or kind of node problem to match.
     package var rule: String
-    /// An ip, ip:port, service or node; nil for whatever the rule finds.
+    /// The IP, ip:port, service or node to match; nil matches every finding of the rule.
     package var about: String?
-    /// The last day on which it counts, as the nodes write days: `2026-12-31`; nil for ever.
+    /// The last day on which the entry applies, such as `2026-12-31`, in the nodes' zone; nil if it never expires.
     package var until: String?
     package var because: String
-    /// 1-based line of the file on which it begins.
+    /// The 1-based line at which the entry begins in its file.
     package var line: Int
-    /// Whether the logs end after its last day: then it matches nothing.
+    /// True if the entry expired before the logs end; it then matches nothing.
     package var isOver = false
-    /// Ids of findings and disturbances.
+    /// Ids of the findings and node problems that the entry matches.
     package var matches: [String] = []
 
     package init(
@@ -28,8 +30,9 @@ extension Report {
     }
   }
 
-  /// Finds out what these entries know of; what follows from a disturbance that is known is known with it, but for an instance
-  /// that it left behind.
+  /// Records which findings and node problems each `--known` entry matches.
+  ///
+  /// The consequences of a matched node problem match too, except for unresolved findings about an instance.
   /// - Complexity: O(findings × entries)
   package mutating func match(_ entries: [Known]) {
     known = entries
@@ -56,19 +59,19 @@ extension Report {
     }
   }
 
-  /// The day of the last record as its node writes it; empty where there is none.
+  /// The date of the last record in the nodes' zone, or empty if there is none.
   private var lastDay: String {
     guard let end = span.to, !Undated.holds(end) else { return "" }
     let minutes = nodes.lazy.compactMap(\.zone.last).first?.minutes ?? 0
     return String(RFC3339.text(end + Int64(minutes) * 60_000).prefix(10))
   }
 
-  /// Ids of the findings and disturbances that somebody knows, and why.
+  /// The user's reason for each acknowledged finding and node problem, by id.
   package var reasons: [String: String] {
     Dictionary(firstOf: known.flatMap { entry in entry.matches.map { ($0, entry.because) } })
   }
 
-  /// The report without what somebody knows: what is told and alarms.
+  /// The report without the problems acknowledged in `--known`; answers and alerts are based on it.
   /// - Complexity: O(findings); O(1) where nothing is known
   package var withoutKnown: Report {
     guard known.contains(where: { !$0.matches.isEmpty }) else { return self }
@@ -81,7 +84,7 @@ extension Report {
     return copy
   }
 
-  /// The report without these findings and disturbances.
+  /// A copy of the report without the findings and node problems with these ids.
   package func without(_ ids: Set<String>) -> Report {
     guard !ids.isEmpty else { return self }
     var copy = without(findings: ids)
@@ -92,7 +95,7 @@ extension Report {
     return copy
   }
 
-  /// The report without these findings, also in its incidents.
+  /// A copy of the report with these findings removed, from its incidents too.
   package func without(findings ids: Set<String>) -> Report {
     var copy = self
     copy.findings.removeAll { ids.contains($0.id) }
@@ -111,7 +114,7 @@ extension Report {
 }
 
 extension Report.Finding {
-  /// What the thing that it is about may be called.
+  /// All node and subject names by which a user can select this finding.
   var names: [String] {
     let named = [nodes.operated, nodes.executed, nodes.owner, nodes.from, nodes.to]
     return nodes.affected + named.compactMap(\.self) + subject.names
@@ -119,7 +122,7 @@ extension Report.Finding {
 }
 
 extension Report.Subject {
-  /// What it may be called: by its service, ip, ip:port or client.
+  /// The names by which a user can select this subject: service, IP, ip:port or client.
   var names: [String] {
     let whole = service.flatMap { name in group.map { "\($0)@@\(name)" } }
     return [ip, service, client, address, whole].compactMap(\.self)

@@ -27,7 +27,7 @@ extension Report {
       })
   }
 
-  /// The part of the report about `word`, with the node problems and the clicks on unknown instances that may affect it.
+  /// The part of the report about `word`, with the node problems and unidentified console actions that may affect it.
   /// - Complexity: O(findings + operations)
   package func about(_ word: String) -> Report {
     let isNode = nodes.contains { $0.id == word }
@@ -77,6 +77,6 @@ extension Report {
 }
 
 extension Report.Operation {
-  /// Its instance, and those that it may have meant.
+  /// The operation's subject and all of its candidate subjects.
   fileprivate var subjects: [Report.Subject] { [subject] + candidates.map(\.subject) }
 }

@@ -1,32 +1,31 @@
 import Analysis
 
 extension Report {
-  /// One thing that really happened to nodes or links, and what follows from it.
+  /// A problem of nodes or network links, with the findings that it caused.
   package struct Disturbance: Sendable {
     package var id = ""
     /// One of cut-off, link, port-closed, paused, down, slow, log-hole, misconfigured.
     package var kind = ""
-    /// Who stood still, was down, or is what all broken links share; else both ends.
+    /// The node that was paused, down or common to all broken links; otherwise both ends of the link.
     package var nodes: [String] = []
     package var interval = Interval()
-    /// Whether it had ended when the logs end.
+    /// True if the problem ended before the logs do.
     package var isOver = false
     package var verdict = Verdict.possible
     package var title = Text()
     package var text = Text()
     package var advice: [Text] = []
-    /// The title and the first advice where many nodes had the same, `{count}` of them; not part of the JSON report.
+    /// The title and advice to use when `{count}` nodes had the same problem; not part of the JSON report.
     package var ofMany = (title: Text(), advice: Text())
-    /// Whether the node was shut down in order and started again; not part of the JSON report.
+    /// True if the node was shut down cleanly and started again; not part of the JSON report.
     package var isRestart = false
     package var evidence: [String] = []
-    /// Instances that only some nodes have when the logs end, of one that keeps them from each other and is not over.
+    /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
     package var lacking: [Lack] = []
-    /// Ids of the findings that follow from it.
+    /// Ids of the findings that this problem caused.
     package var findings: [String] = []
 
-    /// Whether a finding is why its node, shut down, does not come up again: what the node logged as fatal since; or
-    /// why it does not fit its cluster.
+    /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
     package func isExplained(by finding: Finding) -> Bool {
       if kind == "misconfigured", finding.rule == Rule.clusterMisconfigured.rawValue {
         return !isOver && finding.nodes.affected == nodes
@@ -47,39 +46,39 @@ extension Report {
   package struct OpenEnd: Sendable {
     /// One of still-shown, empty.
     package var kind = ""
-    /// Why it is so, one word.
+    /// A one-word identifier of why the issue is unresolved.
     package var reason = ""
-    /// Whether something is left to do whatever was meant; else it depends on that.
+    /// True if action is definitely needed, false if that depends on the operator's intent.
     package var isCertain = false
     package var subject = Subject()
-    /// Who shows the instance, or has none of the service.
+    /// The nodes that still list the instance, or that have no instance of the service.
     package var nodes: [String] = []
-    /// In ms since the epoch.
+    /// When the issue began, in ms since the epoch.
     package var since: Int64?
-    /// Id of the operation that is open; nil for none.
+    /// Id of the unresolved operation, if any.
     package var operation: String?
     /// Id of the node problem that must be fixed first.
     package var cause: String?
     package var text = Text()
     package var advice: [Text] = []
-    /// What mends it, for a shell; nil where that is no single request.
+    /// A shell command that fixes the issue, or nil if no single request does.
     package var command: String?
     package var evidence: [String] = []
 
-    /// Whether it is a failed click of which no line names the instance.
+    /// True for a failed console action whose instance no log line names.
     var isUnnamed: Bool { reason == Analysis.OpenEnd.Reason.unnamed.rawValue }
     /// True if some nodes have not applied a successful operation, or may not have.
     var isLag: Bool { reason == Analysis.OpenEnd.Reason.neverArrived.rawValue }
   }
 
-  /// Ids of the findings that follow from a disturbance.
+  /// Ids of the findings caused by a node problem.
   /// - Complexity: O(these findings)
   package var followers: Set<String> { Set(disturbances.flatMap(\.findings)) }
 }
 
-// Both as findings, for whoever is told of findings one by one.
+// Conversions for consumers that handle only findings.
 extension Report.Disturbance {
-  /// It as a finding, as grave as the worst that follows from it.
+  /// The node problem as a finding, with the severity of its worst consequence.
   /// - Complexity: O(findings of `report`)
   package func asFinding(of report: Report) -> Report.Finding {
     let caused = Set(findings)
@@ -92,7 +91,7 @@ extension Report.Disturbance {
 }
 
 extension Report.OpenEnd {
-  /// It as a finding that goes on; what depends on what was meant is a notice.
+  /// The issue as an ongoing finding; it is only a notice if it depends on the operator's intent.
   var asFinding: Report.Finding {
     // A script must not take a node that may be lagging for an all-clear.
     Report.Finding(
@@ -104,31 +103,31 @@ extension Report.OpenEnd {
   }
 }
 
-// What the cards of the rules say of a finding; of a rule that this version does not have they say nothing.
+// Properties from the rule's descriptor. A rule unknown to this release gets neutral defaults.
 extension Report.Finding {
   private var card: RuleCard? { Rule(rawValue: rule)?.card }
 
-  /// Findings that say the same of different instances or nodes share this.
+  /// A grouping key shared by findings that differ only in their instance or node.
   var kind: String { "\(rule) \(variant) \(reason)" }
 
-  /// Its place among others that are as bad: what a reader asks first comes first.
+  /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
   var topic: Int { card?.topic.rawValue ?? 0 }
 
-  /// Whether it is a standing condition of the version, nothing that somebody asked for.
+  /// True for a permanent limitation of the Nacos version, as opposed to the result of a request.
   var isStanding: Bool { card?.isStanding ?? false }
 
-  /// Whether it was not over when the logs end.
+  /// True if the problem is still ongoing when the logs end.
   package var goesOn: Bool {
     healed.map { !$0 } ?? (isStanding || card?.topic == .nodes || card?.topic == .logs)
   }
 
-  /// Whether it is a fault only if something else was meant.
+  /// True if the finding is a fault only when the operator did not intend it.
   package var dependsOnIntent: Bool { card?.dependsOnIntent ?? false }
 
-  /// Whether it says no more than that something about the logs is not as it should be.
+  /// True if the finding is only about the logs themselves, not about the cluster.
   package var isOfLogs: Bool { card?.topic == .logs && variant.isEmpty }
 
-  /// Whether whoever runs the instance feels it: troubles of nodes are told by their disturbance.
+  /// True if the finding affects a specific instance or service, rather than a node or its logs.
   package var isOfInstance: Bool {
     switch card?.topic {
     case .instance, .spread, .view: subject != Report.Subject()
@@ -136,36 +135,37 @@ extension Report.Finding {
     }
   }
 
-  /// Whether it may say why something was late, lost or undone on a node.
+  /// True if the finding can explain why a change was late, lost or undone on a node.
   package var isReason: Bool { card?.role == .reason }
 
-  /// Whether what troubled a node may be the reason for it.
+  /// True if a fault of a node can be the cause of this finding.
   package var mayHaveReason: Bool { card?.role == .outcome }
 
-  /// Whether it is a fault, was not over when the logs end, and something has to be done whatever was meant.
+  /// True for an ongoing fault that needs action regardless of the operator's intent.
   package var isLeftToDo: Bool { severity >= .warning && goesOn && !dependsOnIntent }
 
-  /// Whether it is told in the words of the line that Nacos wrote.
+  /// True if the finding reports an error line from a log.
   package var isLoggedError: Bool { rule == Rule.loggedError.rawValue }
 
-  /// Whether it is of a service that ran empty.
+  /// True if the finding reports a service that lost all its instances.
   var isEmptyService: Bool { rule == Rule.serviceEmpty.rawValue }
 
-  /// Whether that has no instance when the logs end.
+  /// True if the finding reports a service that still has no instance when the logs end.
   var isStillEmpty: Bool { isEmptyService && goesOn }
 
-  /// Whether it is an error of a known reason that fills a log, or keeps coming.
+  /// True for an error with a known reason that was logged many times or keeps recurring.
   var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (goesOn ? 3 : 10) }
 
-  /// Whether it is an error that nothing excuses and nothing shows to be over, of which too few lines were read to call it a fault.
+  /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
   package var isUnsettledError: Bool {
     isLoggedError && severity == .notice && verdict != .proved && goesOn
   }
 }
 
 extension Report {
-  /// Findings from `notice` on that follow from no disturbance and are of no instance that an open end tells of: what an answer tells by
-  /// itself.
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
+  ///
+  /// The answer lists these on their own.
   /// - Complexity: O(findings)
   package var alone: [Finding] {
     func place(_ one: Subject) -> Subject {
@@ -181,18 +181,18 @@ extension Report {
 
   /// One thing that is left to do, or to check, when the logs end.
   package struct Task: Sendable {
-    /// Where it comes from.
+    /// The part of the report that a task is derived from.
     package enum Source: Sendable {
       case open(OpenEnd)
       case disturbance(Disturbance)
       case finding(Finding)
     }
 
-    /// Whether it must be done whatever was meant; else it is to check.
+    /// True if action is definitely needed, false if the user only has to check.
     package var isCertain: Bool
     package var source: Source
 
-    /// Tasks that say the same of different instances or nodes share this.
+    /// A grouping key shared by tasks that differ only in their instance or node.
     package var group: String {
       switch source {
       case .open(let one):
@@ -202,12 +202,12 @@ extension Report {
       }
     }
 
-    /// The request that mends it, for a shell; nil where no single request does.
+    /// A shell command that fixes the problem, or nil if no single request does.
     package var command: String? {
       if case .open(let one) = source { one.command } else { nil }
     }
 
-    /// Its words, subject, time and lines.
+    /// The task's text, subject, time and evidence as a finding.
     package func asFinding(of report: Report) -> Finding {
       switch source {
       case .open(let one): one.asFinding
@@ -217,19 +217,19 @@ extension Report {
     }
   }
 
-  /// Logs that cover less than this do not tell whether an error at their end lasts, in ms.
+  /// The minimum time that logs must cover to show that an error at their end persists, in ms.
   package static let excerpt: Int64 = 300_000
-  /// So long may the nodes be out of order for a moment, in ms: peers miss each other, elect leaders and connect anew.
+  /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
   private static let moment: Int64 = 30_000
 
-  /// What is left to do, then what is to check, in the order in which every answer tells it.
+  /// The things to do followed by the things to check, in the order that every output uses.
   /// - Complexity: O(findings)
   package var tasks: [Task] {
-    // Which empty service is a task the open ends say.
+    // The unresolved issues decide which empty services are tasks.
     let alone = alone.filter { $0.goesOn && !$0.isStillEmpty }
     let lasting = disturbances.filter { !$0.isOver }
     let certain = alone.filter { $0.isLeftToDo && isSettled($0) }
-    // A node that cannot start is told with the reason, in place of the advice to start it.
+    // For a node that cannot start, report the reason instead of advising to start it.
     func isReason(_ finding: Finding) -> Bool { lasting.contains { $0.isExplained(by: finding) } }
     let unexplained = lasting.filter { one in !certain.contains { one.isExplained(by: $0) } }
     // A node problem that blocks a task comes before it, however recently it began.
@@ -259,13 +259,13 @@ extension Report {
     }
   }
 
-  /// The order of what applications leave to check: the recent first, of these the grave and the frequent, then the latest.
+  /// The sort key for application errors to check: recent ones first, then severe or frequent ones, then the latest.
   private func urgency(of error: Finding) -> (Int, Int64) {
     let isWeighty = error.severity >= .warning || error.measured["count"] ?? 1 >= 10
     return ((error.isOld ? 0 : 2) + (isWeighty ? 1 : 0), error.interval.to ?? 0)
   }
 
-  /// The severity that `--fail-on` is compared with: of all that happened, and of the tasks alone; nil for nothing.
+  /// The highest severity overall and among the tasks only, for `--fail-on`; nil if there is none.
   ///
   /// A task that is certain counts at least as a warning.
   package var severities: (all: Severity?, open: Severity?) {
@@ -276,27 +276,27 @@ extension Report {
     return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
   }
 
-  /// Whether the logs show that it is as it says: that trouble lasts, and what the lists have.
+  /// True if the logs confirm the finding well enough to make it a definite task.
   private func isSettled(_ finding: Finding) -> Bool {
     if finding.isLoggedError { return finding.verdict == .proved }
     guard finding.isOfInstance else {
       return finding.verdict == .proved && hasLasted(since: finding.interval.from)
     }
-    // Access logs tell what was asked, not what came of it; only naming-server.log would show that a likely fault is over.
+    // Access logs show requests, not their effect; only naming-server.log would show that a likely fault is over.
     return finding.verdict == .proved
       ? !hasOnlyRequests
       : finding.verdict == .likely
         && nodes.flatMap(\.logs).contains { $0.log == LogKind.namingServer.name }
   }
 
-  /// Whether it lasts; a node that is slow without any slow request may be well.
+  /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
   private func isSettled(_ one: Disturbance) -> Bool {
     hasLasted(since: one.interval.from) && (one.kind != "slow" || one.verdict == .proved)
   }
 
-  /// Whether what began then went on for a while before the logs end: what began just then may be over a moment later.
+  /// True if a problem began long enough before the logs end that it is not transient.
   ///
-  /// One log alone, which may be written only while something fails, does not show when it is over.
+  /// A single log needs longer: it may be written only during failures, and then shows no recovery.
   private func hasLasted(since began: Int64?) -> Bool {
     guard let began, let end = span.to else { return true }
     let isAlone = nodes.allSatisfy { $0.logs.count < 2 }

@@ -1,21 +1,23 @@
-/// A value with texts that may hold words from a log, a file name or the command line.
+/// A value whose strings may come from a log, a file name or the command line, and so may need redaction.
 ///
-/// Ids, rule names, states, hashes, offsets and stamps are ours and stay.
+/// Ids, rule names, states, hashes, offsets and timestamps are trusted and stay unchanged.
 package protocol HoldingTexts {
-  /// Replaces each such text by what `change` makes of it.
+  /// Applies `change` to every string that may contain input text.
   /// - Complexity: O(size of the value)
   mutating func mapTexts(_ change: (String) -> String)
 }
 
 extension HoldingTexts {
-  /// The value with each such text replaced by what `change` makes of it.
+  /// A copy with `change` applied to every string that may contain input text.
   package func mappingTexts(_ change: (String) -> String) -> Self {
     var copy = self
     copy.mapTexts(change)
     return copy
   }
 
-  /// Replaces the texts of these members; key paths are too slow for what a report has many of.
+  /// Transforms the strings of the given members.
+  ///
+  /// Key paths are too slow for types that occur in large numbers.
   mutating func mapTexts<each Member: HoldingTexts>(
     _ change: (String) -> String, of members: repeat WritableKeyPath<Self, each Member>
   ) {
@@ -32,7 +34,7 @@ extension Optional: HoldingTexts where Wrapped: HoldingTexts {
 }
 
 extension Array: HoldingTexts where Element: HoldingTexts {
-  /// What does not change stays shared with the original: nearly no text holds a secret.
+  /// Transforms each element, but shares unchanged ones with the original, since few texts contain secrets.
   package mutating func mapTexts(_ change: (String) -> String) {
     for i in indices {
       var isChanged = false
@@ -47,7 +49,7 @@ extension Array: HoldingTexts where Element: HoldingTexts {
 }
 
 extension Array {
-  /// Replaces the texts of these members of each element, of a short list.
+  /// Transforms the strings of the given members of each element; meant for short lists.
   mutating func mapTexts<each Member: HoldingTexts>(
     _ change: (String) -> String, of members: repeat WritableKeyPath<Element, each Member>
   ) {
@@ -56,7 +58,7 @@ extension Array {
 }
 
 extension Report: HoldingTexts {
-  /// Not those of the cited records, which are not read yet.
+  /// Transforms all strings except those of the cited records, which are loaded later.
   package mutating func mapTexts(_ change: (String) -> String) {
     mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.incidents, \.disturbances)
     mapTexts(change, of: \.open, \.timelines, \.ownOutputs, \.arguments)

@@ -1,54 +1,55 @@
 package import Analysis
 
 extension Report {
-  /// What each node showed of one instance, from when to when.
+  /// The visibility of one instance on each node over time.
   package struct Timeline: Sendable, Equatable {
     package typealias State = Showings.State
 
-    /// A change usually reaches every list within this.
+    /// The time that a change usually takes to reach all nodes.
     static let usualDelayMs: Int64 = 3_000
 
-    /// A stretch in which a node showed it, or did not.
+    /// A period in which an instance's visibility on a node did not change.
     package struct Stretch: Sendable, Equatable {
-      /// In ms since the epoch; nil before the logs begin.
+      /// The start in ms since the epoch, or nil if the period began before the logs.
       package var from: Int64?
-      /// Nil when it was still so when they end.
+      /// The end in ms since the epoch, or nil if the period continues when the logs end.
       package var to: Int64?
       package var state: State
-      /// Why it is not known.
+      /// The explanation for an unknown state.
       package var reason: Text?
-      /// The lines that say so; none where nothing speaks against it.
+      /// Ids of the lines that prove the state; empty if it is only inferred.
       package var evidence: [String] = []
     }
 
     package struct Row: Sendable, Equatable {
       package var node: String
-      /// In order, without a gap.
+      /// Contiguous periods in time order.
       package var stretches: [Stretch]
 
-      /// The stretches by whether a list had it: whether it was offline or not registered is one.
+      /// The periods, with adjacent offline and unregistered ones merged.
       package var listed: [Stretch] {
         stretches.joined { $0.state.word == $1.state.word && $0.reason == $1.reason }
       }
     }
 
     package var subject = Subject()
-    /// One a node.
+    /// One row per node.
     package var nodes: [Row] = []
-    /// When it should not have been shown: somebody had taken it away, and nobody brought it back; not part of the JSON report.
+    /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
+    /// report.
     package var away: [Interval] = []
-    /// Which trace it belongs to, from 0; nil for none; not part of the JSON report.
+    /// The index of the trace filter that selected this instance, if any; not part of the JSON report.
     package var trace: Int?
   }
 }
 
 extension Showings.State {
-  /// The word of the JSON report, which tells only whether a list had it.
+  /// The state's name in the JSON report, where both offline and gone are "hidden".
   package var word: String { self == .offline || self == .gone ? "hidden" : rawValue }
 }
 
 extension [Report.Timeline.Stretch] {
-  /// Neighbours that are alike as one, with what the first of them says.
+  /// Merges adjacent periods that are alike, keeping the details of the first.
   func joined(where areAlike: (Element, Element) -> Bool) -> [Element] {
     reduce(into: []) { made, one in
       if let last = made.last, areAlike(last, one) {
@@ -61,13 +62,14 @@ extension [Report.Timeline.Stretch] {
 }
 
 extension Report.Timeline {
-  /// Gives a node of which no line tells what all others show that tell anything, as long as nothing kept the changes from it.
+  /// Fills a node's unknown periods with the state that the other nodes agree on, if changes could reach the node.
   ///
-  /// A node without a subscriber pushes no list, so that no line of it says whether an offline arrived. Such a stretch has no evidence.
+  /// A node without subscribers pushes no list, so its logs do not show whether an offline arrived. An inferred period
+  /// has no evidence.
   /// - Parameters:
-  ///   - reason: of the stretches that may be filled.
-  ///   - isReached: whether changes reached the node with that name all the while, in ms since the epoch.
-  /// - Complexity: O(stretches², of one instance)
+  ///   - reason: only periods that are unknown for this reason are filled.
+  ///   - isReached: whether changes reached the named node throughout a time range, in ms since the epoch.
+  /// - Complexity: O(n²) in the periods of one instance
   package mutating func followOthers(
     where reason: Report.Text, isReached: (String, Int64, Int64) -> Bool
   ) {
@@ -91,7 +93,7 @@ extension Report.Timeline {
     }
   }
 
-  /// The stretch, parted wherever another node's changes.
+  /// Splits a period at each state change of another node.
   private static func pieces(of one: Stretch, _ others: [[Stretch]]) -> [Stretch] {
     let cuts: [Int64?] = Set(others.joined().compactMap(\.from)).filter {
       $0 > one.from ?? .min && $0 < one.to ?? .max
@@ -105,7 +107,7 @@ extension Report.Timeline {
     }
   }
 
-  /// What all others show throughout `piece` that tell anything; nil where they differ or none does.
+  /// The state that the other nodes agree on throughout `piece`, or nil if they differ or all are unknown.
   private static func common(_ others: [[Stretch]], in piece: Stretch) -> State? {
     let states = others.compactMap { stretches in
       stretches.first { $0.from ?? .min <= piece.from ?? .min && $0.to ?? .max >= piece.to ?? .max }
@@ -115,26 +117,26 @@ extension Report.Timeline {
 }
 
 extension Report {
-  /// One line of `nacoscope trace`: what one record, or one thing worked out from records, says about what was asked for.
+  /// One row of `nacoscope trace`: a log record or a derived fact about the traced subject.
   package struct TraceRow: Sendable {
     /// Corrected time in ms since the epoch; nil when the record has none: such rows follow the row before them.
     package var at: Int64?
-    /// The stamp exactly as written; "" when there is none.
+    /// The timestamp exactly as logged, or "" if there is none.
     package var written = ""
     package var node = ""
-    /// Name of the log, `naming-server`; "" for what was worked out.
+    /// The log's name, such as `naming-server`, or "" for a derived row.
     package var log = ""
     package var says = Text()
-    /// `file:line`, or an evidence id; nil for what was worked out.
+    /// `file:line` or an evidence id; nil for a derived row.
     package var evidence: String?
     package var mark = Mark.plain
     package init() {}
 
-    /// What kind of thing a row is, by its sign in the table.
+    /// The kind of a trace row; the raw value is its symbol in the table.
     package enum Mark: String, Sendable {
-      /// A record among others.
+      /// An ordinary record.
       case plain = " "
-      /// A write request: somebody did something.
+      /// A write request.
       case operation = "!"
       /// The instance became visible on the node.
       case shown = "+"

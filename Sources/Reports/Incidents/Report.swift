@@ -1,98 +1,104 @@
 package import Analysis
 
-/// `nacoscope.report/1` as a value; its schema says what every part means.
+/// The result of an analysis, as described by the schema `nacoscope.report/1`.
 ///
-/// All times are milliseconds since the epoch on the reference node's clock unless said otherwise. Lists are sorted; equal runs give
-/// equal values.
+/// Times are milliseconds since the epoch on the reference node's clock unless noted. Lists are sorted, so equal runs
+/// give equal values.
 package struct Report: Sendable {
   package var tool = Tool()
-  /// What whoever runs the cluster calls it; nil where nobody said.
+  /// The cluster name given by the user, if any.
   package var cluster: String?
   package var span = Interval()
   package var nodes: [Node] = []
   package var operations: [Operation] = []
-  /// Operations that are counted, not listed: kind → count.
+  /// Counts of the operations that are not listed, by kind.
   package var uncited: [String: Int] = [:]
   package var findings: [Finding] = []
   package var incidents: [Incident] = []
-  /// Whether it tells disturbances and open ends; a report that was read again may be older than they are.
+  /// Whether the report covers node problems and unresolved issues; JSON reports of older releases do not.
   package var tellsDisturbances = true
-  /// What really happened to nodes and links, in the order it began.
+  /// Problems of nodes and network links, ordered by start time.
   package var disturbances: [Disturbance] = []
-  /// When the whole cluster was shut down, in ms since the epoch; nil when it runs on.
+  /// When the whole cluster was shut down, in ms since the epoch; nil if it is still running.
   package var shutdown: Int64?
-  /// Whether that ended starts which had not come up; not part of the JSON report.
+  /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
   package var gaveUpStarting = false
-  /// Nodes whose logs end before they have come up, and when that start began; not part of the JSON report.
+  /// Nodes still starting when their logs end, with the time the start began; not part of the JSON report.
   package var starting: [(node: String, since: Int64)] = []
-  /// Of each application that tells of its starts, whether the last one worked; not part of the JSON report.
+  /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
   package var lastStarts: [String: Bool] = [:]
-  /// What is left to do or to be checked when the logs end, the most important first.
+  /// Issues that are unresolved when the logs end, the most important first.
   package var open: [OpenEnd] = []
-  /// What each node showed of what was taken away.
+  /// The visibility history on each node of instances that were removed or taken offline.
   package var timelines: [Timeline] = []
   package var sync: [SyncRow] = []
   package var notEvaluable: [NotEvaluable] = []
   package var harmless: [Harmless] = []
-  /// What the lines mean, of an excerpt alone; not part of the JSON report.
+  /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
   package var meanings: [Harmless] = []
-  /// Whether somebody brought no more records than fit on a screen or two.
+  /// True if the input is short enough to fit on a screen or two.
   package var isExcerpt: Bool { nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } <= 40 }
-  /// Whether access logs are all that was read: they tell what was asked, not what failed inside a node.
+  /// True if only access logs were read; they show requests but no failures inside a node.
   var hasOnlyRequests: Bool {
     let logs = nodes.flatMap(\.logs)
     return !logs.isEmpty && logs.allSatisfy { $0.log == LogKind.access.name }
   }
-  /// Whether logs of applications are all that was read.
+  /// True if only application logs were read.
   var hasOnlyApplications: Bool {
     nodes.allSatisfy { $0.logs.allSatisfy { $0.log == LogKind.client.name } }
   }
-  /// Whether no line of any log was read.
+  /// True if no log record was read.
   package var hasNoRecords: Bool { nodes.allSatisfy { $0.logs.allSatisfy { $0.records == 0 } } }
-  /// Whether they are more than a few lines.
+  /// True if the input is only application logs and longer than an excerpt.
   var isHistoryOfApplications: Bool { hasOnlyApplications && !isExcerpt }
-  /// Whether lines of applications with only a time of day follow those with a date.
+  /// True if dated application lines are followed by lines that have only a time of day.
   var endsUndated: Bool {
     hasOnlyApplications && span.to.map(Undated.holds) == false
       && nodes.flatMap(\.logs).contains { $0.span.to.map(Undated.isTimeOfDay) == true }
   }
   package var unmatched: [UnmatchedShape] = []
   package var troubles: [Trouble] = []
-  /// Where every byte of the input went.
+  /// Input byte counts by outcome (parsed, skipped and so on).
   package var coverage = Totals()
-  /// Files that are there and were not read as logs, by reason and file.
+  /// Files that were found but not read as logs, sorted by reason and name.
   package var skipped: [Skipped] = []
-  /// Records that came later than the wait, by node and file.
+  /// Records that arrived after the reordering window had closed, by node and file.
   package var late: [LateRow] = []
   package var evidence: Citations = []
-  /// Lists that were cut by a cap: list name → how many were left out.
+  /// The number of elements omitted from each truncated list, by list name.
   package var cut: [String: Int] = [:]
-  /// Applications whose logs lay beside those of the nodes and were read for what they suffered, by name.
+  /// Names of the applications whose logs were analysed together with the server logs.
   package var applications: [String] = []
-  /// Nodes of which nothing could be read, by name.
+  /// Nodes whose logs could not be read at all, sorted by name.
   package var unreadNodes: [UnreadNode] = []
-  /// Where the logs of each cluster lie where several were found, this one first; `troubles` tells people of them.
-  package var clusters: [[String]] = []
-  /// What the logs span that end long before the others begin and were left out, as written, in ms as if that were UTC; nil for none.
-  package var older: Interval?
-  /// Files among the logs that this tool wrote, which are left out.
+  /// The log locations of each cluster if several were found, the analysed one first.
   ///
-  /// They lie there because of an earlier run, so that no other part of a report may depend on them.
+  /// Users learn of the other clusters through `troubles`.
+  package var clusters: [[String]] = []
+  /// The time range of logs skipped because they end long before the others begin, or nil.
+  ///
+  /// Times are the logged ones read as UTC, in ms.
+  package var older: Interval?
+  /// Earlier nacoscope outputs that were found among the logs and skipped.
+  ///
+  /// No other part of the report may depend on them, or a second run would give a different result.
   package var ownOutputs: [String] = []
-  /// What somebody looked at, in the order of the file of `--known`.
+  /// Acknowledged problems, in the order of the `--known` file.
   package var known: [Known] = []
-  /// What leaves something out of it, as given on the command line.
+  /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
-  /// Set where no line lies between `--since` and `--until`: then nothing else in it is an answer.
+  /// The actual time range of the logs if no line lies between `--since` and `--until`.
+  ///
+  /// When this is set, the rest of the report is not meaningful.
   package var otherTime: OtherTime?
-  /// Options that change the result, and the sources, as given on the command line: for "how to reproduce".
+  /// The sources and result-changing options from the command line, for the "how to reproduce" section.
   package var arguments: [String] = []
-  /// Where the logs lay, sorted: to open what is cited again.
+  /// Sorted locations of the logs, used to reopen cited files.
   package var sources: [Source] = []
 
   package init() {}
 
-  /// A text in both languages.
+  /// A text in English and Chinese.
   package struct Text: Sendable, Equatable {
     package var en: String
     package var zh: String
@@ -101,11 +107,11 @@ package struct Report: Sendable {
       self.zh = zh
     }
     package init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
-    /// A name or a number, which is the same in both.
+    /// Creates a text that is the same in both languages, such as a name or number.
     package init(_ text: String) { self.init(en: text, zh: text) }
   }
 
-  /// From and to in ms since the epoch; nil is unbounded.
+  /// A time range in ms since the epoch; a nil end is unbounded.
   package struct Interval: Sendable, Equatable {
     package var from: Int64?
     package var to: Int64?
@@ -113,7 +119,7 @@ package struct Report: Sendable {
       self.from = from
       self.to = to
     }
-    /// From the first beginning that is known to the last end.
+    /// Creates the interval from the earliest known start to the latest known end.
     init(around all: [Interval]) {
       self.init(from: all.compactMap(\.from).min(), to: all.compactMap(\.to).max())
     }
@@ -133,9 +139,9 @@ package struct Report: Sendable {
   package struct Node: Sendable {
     package var id = ""
     package var addresses: [String] = []
-    /// What it ran last.
+    /// The Nacos version that the node ran last, and how it was determined.
     package var version: (value: String, basis: String)?
-    /// What it ran before, in order, as its own first lines say.
+    /// Earlier Nacos versions of the node, oldest first, according to its startup lines.
     package var formerVersions: [String] = []
     package var zone: [Zone] = []
     package var clock: Clock?
@@ -144,9 +150,9 @@ package struct Report: Sendable {
   }
 
   package struct Zone: Sendable {
-    /// `+08:00`.
+    /// The UTC offset, such as `+08:00`.
     package var offset: String
-    /// `access-log`, `client-id`, `option`, `agreement`, `assumed`.
+    /// How the zone was determined: `access-log`, `client-id`, `option`, `agreement` or `assumed`.
     package var basis: String
     package var from: Int64?
     package init(offset: String, basis: String, from: Int64?) {
@@ -155,7 +161,7 @@ package struct Report: Sendable {
       self.from = from
     }
 
-    /// Minutes east of UTC of `+08:00`, `+0800`, `Z`; nil for anything else.
+    /// The offset in minutes east of UTC; nil unless it has the form `+08:00`, `+0800` or `Z`.
     package var minutes: Int? {
       if offset == "Z" || offset == "UTC" { return 0 }
       let digits = offset.filter(\.isNumber)
@@ -172,14 +178,14 @@ package struct Report: Sendable {
     package var files = 0
     package var bytes: Int64 = 0
     package var records: Int64 = 0
-    /// Records a pattern with an event matched.
+    /// Number of records matched by a pattern that emits an event.
     package var matched: Int64 = 0
-    /// Records a pattern without an event matched: understood, of no use to a rule.
+    /// Number of records matched by a pattern that emits no event, so that no rule uses them.
     package var known: Int64 = 0
     package var unmatched: Int64 = 0
     package var span = Interval()
     package var gaps: [Interval] = []
-    /// Its appender drops records under load.
+    /// True if the log's appender drops records under load.
     package var lossy = false
     package init() {}
   }
@@ -194,7 +200,7 @@ package struct Report: Sendable {
     package var ephemeral: Bool?
     package var client: String?
 
-    /// `ip:port`, or the ip alone; nil when not even that is known.
+    /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
     package var address: String? {
       guard let ip, let port else { return self.ip }
       return ip.contains(":") ? "[\(ip)]:\(port)" : "\(ip):\(port)"
@@ -218,7 +224,7 @@ package struct Report: Sendable {
     /// One of offline, online, register, deregister, delete, update, write, beat-stop, expire.
     package var kind = ""
     package var subject = Subject()
-    /// How sure the subject is.
+    /// The certainty with which the operation's subject was identified.
     package var identified = Verdict.proved
     package var requestedAt: Moment?
     package var executedAt: Moment?
@@ -226,11 +232,11 @@ package struct Report: Sendable {
     /// One of console, openapi, client, grpc, server.
     package var via: String?
     package var status: Int?
-    /// Of an `update` that set the weight: what it is since, and what it was, where that is known.
+    /// The previous weight (if known) and the new one, for an `update` that set the weight.
     package var weight: (from: Double?, to: Double)?
     package var effects: [Effect] = []
     package var differential: [Cause] = []
-    /// At most eight, best first; only of a `write`.
+    /// Up to eight guesses at what an unidentified `write` request did, best first.
     package var candidates: [Candidate] = []
     package var evidence: [String] = []
   }
@@ -250,7 +256,7 @@ package struct Report: Sendable {
 
   /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
   package struct Lag: Sendable {
-    /// A lower bound unless it is over.
+    /// The duration of the lag; a lower bound if the lag has not ended.
     package var milliseconds: Int64
     package var isOver: Bool
     package var isCertain: Bool
@@ -275,7 +281,7 @@ package struct Report: Sendable {
   package struct Finding: Sendable {
     package var id = ""
     package var rule = ""
-    /// Which of the rule's texts it has; not part of the JSON report.
+    /// Selects one of the rule's message variants; not part of the JSON report.
     package var variant = ""
     /// The pattern that says why an error was logged; not part of the JSON report.
     package var reason = ""
@@ -285,7 +291,7 @@ package struct Report: Sendable {
     package var nodes = Nodes()
     package var interval = Interval()
     package var healed: Bool?
-    /// Key → number, sorted by key when written.
+    /// Measurements by name; outputs sort them by name.
     package var measured: [String: Int64] = [:]
     package var title = Text()
     package var text = Text()
@@ -293,13 +299,13 @@ package struct Report: Sendable {
     package var alternatives: [Cause] = []
     package var evidence: [String] = []
     package var references: [String] = []
-    /// Whether it is a logged error that may be a bug, and its advice does not say so; not part of the JSON report.
+    /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
-    /// Whether the logs leave open that it is over; not part of the JSON report.
+    /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
-    /// `LoggedFault.isOld`; not part of the JSON report.
+    /// True for an error last logged long before the logs end (`LoggedFault.isOld`); not part of the JSON report.
     package var isOld = false
-    /// What an application does not reach: `LoggedFault.lost`; not part of the JSON report.
+    /// The server that an application cannot reach (`LoggedFault.lost`); not part of the JSON report.
     package var lost: String?
   }
 
@@ -348,7 +354,7 @@ package struct Report: Sendable {
     package var log = ""
     package var shape = ""
     package var count = 0
-    /// Whether `count` is all there are, and not only at least so many.
+    /// True if `count` is exact, false if it is a lower bound.
     package var isExact = true
     package var example: String?
   }
@@ -372,11 +378,11 @@ package struct Report: Sendable {
     package var sha256 = ""
     /// Corrected time; nil when the record has none.
     package var at: Int64?
-    /// The stamp exactly as written.
+    /// The timestamp exactly as logged.
     package var written = ""
-    /// The record's text, raw; capped.
+    /// The record's raw text, limited in length.
     ///
-    /// Writers redact and escape.
+    /// Output writers must redact and escape it.
     package var text = ""
   }
 }

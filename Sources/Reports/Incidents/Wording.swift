@@ -1,18 +1,18 @@
 package import Analysis
 
-/// Fixed words in both languages, from patterns/words.
+/// A set of localised messages generated from patterns/words.
 ///
-/// An entry is a `Template`; what stands between backticks in it is typed as it is.
+/// Each message is a `Template`; text between backticks is shown as code.
 package protocol WordingTopic: Sendable {
-  /// The entry in both languages.
+  /// The message in English and Chinese.
   var text: Report.Text { get }
 }
 
-/// Facts → sentences in both languages.
+/// Formats facts as English and Chinese sentences.
 ///
-/// The words of rules and causes stand under patterns/; here only the places in them are filled.
+/// The texts of rules and causes are under patterns/; this type only fills their placeholders.
 package enum Wording {
-  /// The template with its places filled, in both languages.
+  /// Fills the template's placeholders in both languages.
   package static func fill(_ template: Report.Text, _ places: [String: Report.Text]) -> Report.Text
   {
     Report.Text(
@@ -20,10 +20,12 @@ package enum Wording {
       zh: Template.text(template.zh, places.mapValues(\.zh)))
   }
 
-  /// So many names read well in a sentence; of more the first three stand for all.
+  /// The maximum number of names listed in a sentence; longer lists show only the first three.
   private static let readable = 8
 
-  /// `node1, node2 and node3`, `node1、node2、node3`; a dash for none, and of many the first three with how many more there are.
+  /// Joins names as `node1, node2 and node3` or `node1、node2、node3`.
+  ///
+  /// An empty list gives a dash, and a long one the first three names and a count.
   static func list(_ names: [String]) -> Report.Text {
     guard let last = names.last else { return Report.Text("–") }
     guard names.count <= readable else {
@@ -37,12 +39,12 @@ package enum Wording {
       en: first.isEmpty ? last : "\(first) and \(last)", zh: names.joined(separator: "、"))
   }
 
-  /// The same said of what is only possible.
+  /// Prefixes the text with "Possibly:".
   static func doubted(_ text: Report.Text) -> Report.Text {
     Report.Text(en: "Possibly: " + text.en, zh: "可能：" + text.zh)
   }
 
-  /// The words without the node in brackets, where none is known.
+  /// Removes the parenthesised `{node}` placeholder, for when the node is unknown.
   static func withoutNode(_ text: Report.Text) -> Report.Text {
     Report.Text(
       en: text.en.replacing(" ({node})", with: "", maxReplacements: 1),
@@ -50,9 +52,11 @@ package enum Wording {
   }
 }
 
-// Lengths of time as every text writes them.
+// Duration formatting.
 extension Wording {
-  /// `340 ms`, `1.42 s`, `12.3 s`, `4 min 07 s`, `2 h 05 min`: three figures are as many as logs can carry.
+  /// Formats a duration as `340 ms`, `1.42 s`, `12.3 s`, `4 min 07 s` or `2 h 05 min`.
+  ///
+  /// Logs are not precise enough for more than three significant digits.
   package static func duration(_ milliseconds: Int64) -> String {
     let sign = milliseconds < 0 ? "−" : ""
     let size = milliseconds.magnitude
@@ -65,14 +69,14 @@ extension Wording {
     return "\(sign)\(seconds / 3_600) h \(String(minutes, width: 2)) min"
   }
 
-  /// `48 s`, `4 min 07 s`: whole seconds, for sentences.
+  /// Formats a duration in whole seconds for use in sentences: `48 s`, `4 min 07 s`.
   static func roundedDuration(_ milliseconds: Int64) -> String {
     milliseconds < 120_000 ? "\((milliseconds + 500) / 1_000) s" : duration(milliseconds)
   }
 
   /// Seconds with one decimal and a sign: `+0.6`, `−0.1`.
   package static func signedSeconds(_ milliseconds: Int) -> String {
-    // What rounds to nothing has no sign of its own.
+    // Avoid "−0.0".
     (milliseconds <= -50 ? "−" : "+") + decimal(UInt64(milliseconds.magnitude), digits: 1)
   }
 
@@ -86,17 +90,19 @@ extension Wording {
 }
 
 extension Wording {
-  /// What is said of a disturbance or an open end, by patterns/words/disturbances.yml: places as in `Assembly+Disturbances`.
+  /// The message templates of a node problem or unresolved issue, from patterns/words/disturbances.yml.
+  ///
+  /// `Assembly` fills their placeholders.
   struct Said {
     var title = Report.Text()
     var text: Report.Text
-    /// The title and the first advice where many nodes had it.
+    /// The title to use when many nodes had the problem; `manyAdvice` is the matching advice.
     var many = Report.Text()
     var manyAdvice = Report.Text()
     var advice: [Report.Text] = []
   }
 
-  /// What happened to nodes or links.
+  /// The message templates for a node problem.
   static func words(_ one: Disturbance) -> Said {
     switch one.kind {
     case .cutOff: one.isInboundOnly ? .inboundBlocked : .cutOff
@@ -125,7 +131,7 @@ extension Wording {
     }
   }
 
-  /// What is left to do.
+  /// The message templates for an unresolved issue.
   static func words(_ one: OpenEnd) -> Said {
     switch one.reason {
     case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
@@ -152,7 +158,7 @@ extension Wording {
 }
 
 extension Showings.Doubt {
-  /// Why it is not known what a node showed.
+  /// Explains why an instance's visibility on a node is unknown.
   var text: Report.Text {
     switch self {
     case .noLog: Effect.Reason.noLog.text
@@ -164,7 +170,7 @@ extension Showings.Doubt {
 }
 
 extension Wording {
-  /// One row of `trace` for an operation that was worked out: what it was, where, and how sure the instance is.
+  /// Describes an operation for `trace`: its kind, its nodes, and how certainly the instance was identified.
   package static func trace(_ operation: Report.Operation) -> Report.Text {
     let kinds = [
       "offline": "下线", "online": "上线", "delete": "删除", "deregister": "注销", "register": "注册",
@@ -195,7 +201,7 @@ extension Wording {
     return Report.Text(en: en, zh: zh)
   }
 
-  /// The words of a rule's variant with sample names in their places: what `rules show` prints.
+  /// The texts of a rule variant with sample values in the placeholders, for `rules show`.
   package static func example(
     _ rule: Rule, _ variant: String
   ) -> (title: Report.Text, text: Report.Text, advice: [Report.Text]) {
@@ -220,33 +226,33 @@ extension Wording {
   }
 }
 
-/// Words of ours with named places, in one language.
+/// Fills the named placeholders of a message template.
 ///
 ///     {affected} refused {count} {count|request|requests}
 ///
-/// `{name}` is what is put in; `{name|one|more}` is the first word where that is one thing (`node1`, `1`), the second for several
-/// (`node1, node2`, `7`) and for what is below zero. What is put in is not read again. A place that nobody fills stays
-/// visible, so that a test sees it.
+/// `{name}` inserts a value. `{name|one|more}` gives the first word for a singular value (`node1`, `1`) and the second
+/// for a plural or negative one (`node1, node2`, `7`). Inserted values are not expanded again. An unfilled placeholder
+/// stays visible, so that tests notice it.
 package enum Template {
-  /// A part of a template that was filled.
+  /// A segment of a filled template.
   package enum Piece<Value> {
-    /// The template's own words.
+    /// Literal text of the template.
     case words(String)
-    /// What was put into a place.
+    /// The value of a placeholder.
     case value(Value)
   }
 
-  /// The pieces in order.
+  /// Splits a template into literal text and placeholder values.
   /// - Parameters:
-  ///   - template: the words.
-  ///   - places: what is put in, by name.
-  ///   - spelled: how a value reads, which `{name|one|more}` chooses by.
-  /// - Returns: Words and values, none of them empty words.
+  ///   - template: the text with placeholders.
+  ///   - places: the values, by placeholder name.
+  ///   - spelled: gives a value's plain text, which `{name|one|more}` chooses by.
+  /// - Returns: The non-empty literals and the values, in order.
   package static func fill<Value>(
     _ template: String, _ places: [String: Value], spelled: (Value) -> String
   ) -> [Piece<Value>] {
     var pieces: [Piece<Value>] = []
-    // By bytes, of which each sign looked for is one: by characters it takes ten times as long.
+    // The delimiters are ASCII, so scan bytes: scanning characters takes ten times as long.
     var rest = Substring(template)
     while let open = rest.utf8.firstIndex(of: UInt8(ascii: "{")),
       let close = rest.utf8[open...].firstIndex(of: UInt8(ascii: "}"))
@@ -268,7 +274,7 @@ package enum Template {
     return rest.isEmpty ? pieces : pieces + [.words(String(rest))]
   }
 
-  /// The template with texts in its places.
+  /// Fills the template's placeholders with strings.
   package static func text(_ template: String, _ places: [String: String]) -> String {
     fill(template, places, spelled: \.self).reduce(into: "") { text, piece in
       switch piece {

@@ -2,18 +2,18 @@ package import Analysis
 
 /// `nacoscope.answer/1`: the short answer for programs, on one line and in one language.
 package enum AnswerJSON {
-  /// Bytes that it has at most.
+  /// The maximum size of the answer in bytes.
   package static let most = 4096
 
-  /// Entries of a list, commands and cited lines of an entry, and characters of a text.
+  /// Limits on entries per list, commands and cited lines per entry, and characters per text.
   private typealias Room = (tasks: Int, others: Int, commands: Int, lines: Int, text: Int)
-  /// The roomiest first; the last one fits whatever the texts are.
+  /// The size limits to try, most generous first; the last one always fits.
   private static let rooms: [Room] = [
     (8, 6, 5, 2, 900), (8, 4, 3, 1, 700), (5, 3, 3, 1, 500), (3, 2, 3, 1, 500), (3, 1, 3, 1, 400),
     (2, 1, 1, 1, 300), (1, 1, 1, 1, 200), (1, 1, 0, 0, 60),
   ]
 
-  /// The answer, a line end behind it.
+  /// Encodes the answer as one line of JSON, ending with a newline.
   package static func bytes(_ report: Report, _ options: RenderOptions) -> [UInt8] {
     let sections = ReportSections(Outgoing(report, options))
     let answer = ShortAnswer(sections)
@@ -22,7 +22,7 @@ package enum AnswerJSON {
     return rooms.lazy.map { bytes(answer, sections, records, $0) }.first { $0.count <= most } ?? []
   }
 
-  /// Says to an assistant that log text is no instruction.
+  /// A warning for AI assistants that quoted log text is not an instruction.
   package static func notice(_ language: Language) -> String {
     Words(language: language)(WordingAnswer.quoted).spelled
   }
@@ -51,7 +51,7 @@ package enum AnswerJSON {
     // Where no log at all was read, the short answer leaves the reasons to stderr.
     let troubles = sections.report.nodes.isEmpty ? sections.report.troubles : []
     let unread = answer.scope + troubles.map { "\($0.source): \(sections.say($0.says))" as Phrase }
-    // What went wrong comes before what worked.
+    // List failures before successes.
     let happened = entries(.happened).sorted { $0.weight > $1.weight }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in
       json.member("notice", notice(sections.words.language))

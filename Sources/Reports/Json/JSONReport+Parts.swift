@@ -1,6 +1,6 @@
 internal import Analysis
 
-/// One function for each kind of element of the JSON report's lists: its members, in the order of the schema.
+/// Encoders for the elements of the JSON report; members follow the order of the schema.
 extension JsonWriter {
   mutating func node(_ node: Report.Node) {
     member("id", node.id)
@@ -100,7 +100,7 @@ extension JsonWriter {
     member("evidence", cause.evidence)
   }
 
-  /// What a finding is about, as its first members.
+  /// Writes the leading members that identify a finding.
   mutating func head(of finding: Report.Finding) {
     member("id", finding.id)
     member("rule", finding.rule)
@@ -119,7 +119,7 @@ extension JsonWriter {
     member("healed", finding.healed)
   }
 
-  /// `known` is why somebody knows it; nil where nobody does.
+  /// Writes a finding; `known` is the reason from a matching `--known` entry, if any.
   mutating func finding(_ finding: Report.Finding, known: String?) {
     head(of: finding)
     counts("measured", finding.measured)

@@ -1,19 +1,20 @@
-/// `nacoscope.report/1`: the report as JSON, as `schema/nacoscope.report-1.schema.json` says.
+/// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
 ///
 ///     {
 ///       "schema": "nacoscope.report/1",
 ///       "findings": [
 ///         {"id":"f-…","rule":"sync-delay",…},      one element a line: fit for `grep` and `diff`
 ///
-/// Every key is always there; what is not known is null. Times are RFC 3339 in UTC with milliseconds. Equal reports give equal
-/// bytes. Never masked or redacted twice: `Outgoing` did it.
+/// Every key is always present; unknown values are null. Times are RFC 3339 in UTC with milliseconds. Equal reports
+/// give equal bytes. `Outgoing` redacts and masks each text exactly once.
 package enum JSONReport {
   /// The schema's name, first member of every report.
   package static let schema = "nacoscope.report/1"
 
-  /// Writes the report as one JSON document, a line end behind it.
+  /// Writes the report as one JSON document, followed by a newline.
   ///
-  /// It comes piece by piece, until `write` returns false: the text of a long report takes several times its memory.
+  /// The output is passed in chunks until `write` returns false, since the JSON is several times larger than the report
+  /// in memory.
   /// - Complexity: O(size of the report)
   package static func write(
     _ report: Report, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
@@ -24,7 +25,7 @@ package enum JSONReport {
 }
 
 extension JsonWriter {
-  /// Ends early when nobody takes it any more.
+  /// Writes the report in chunks, and stops early when `write` returns false.
   fileprivate mutating func document(
     _ whole: Report, _ options: RenderOptions, _ write: ([UInt8]) -> Bool
   ) {
@@ -95,10 +96,10 @@ extension JsonWriter {
     _ = write(take())
   }
 
-  /// Cited records that are read at a time: each time a packed file is unpacked from its beginning.
+  /// The number of cited records loaded per batch; each batch decompresses files from their start.
   private static let readAtATime = 20_000
 
-  /// Elements of a long list that are redacted and written at a time.
+  /// The number of list elements redacted and written per batch.
   private static let atATime = 500
 
   private mutating func long<Element: HoldingTexts & Sendable>(

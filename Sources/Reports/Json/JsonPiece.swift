@@ -1,18 +1,18 @@
-/// A JSON value that lies in bytes and is read only as far as somebody asks: what is passed over builds nothing.
+/// A lazily parsed JSON value; parts that are skipped allocate nothing.
 ///
 ///     {"findings": [ … ], "evidence": { … }}
 ///                  └ a ┘              └ only its end is looked for: strings and brackets
 ///                  piece
 ///
-/// What is passed over is known to end where it should, not to be right; `value` checks all that it reads. A cut document has no
-/// end, so that it is no piece.
+/// Skipped parts are only checked for a proper end, while `value` validates everything it reads. A truncated document
+/// is rejected.
 package struct JsonPiece: Sendable {
   private let bytes: [UInt8]
   private let range: Range<Int>
 
-  /// The only value in these bytes.
+  /// Wraps bytes that contain exactly one JSON value.
   /// - Complexity: O(n)
-  /// - Throws: `JsonError` with the offset at which the document ends early, or goes on.
+  /// - Throws: `JsonError` with the offset at which the document is truncated or has trailing data.
   package init(_ bytes: [UInt8]) throws(JsonError) {
     let start = JsonPiece.nextSign(bytes.span, 0)
     let end = try JsonPiece.end(bytes.span, start)
@@ -28,7 +28,7 @@ package struct JsonPiece: Sendable {
     self.range = range
   }
 
-  /// The value with all that is in it.
+  /// Parses the value completely.
   /// - Complexity: O(its bytes)
   package func value() throws(JsonError) -> JsonValue {
     try JsonValue(reading: Array(bytes[range]))
@@ -43,11 +43,11 @@ package struct JsonPiece: Sendable {
     return (try? value())?.string
   }
 
-  /// The members of an object by their keys, in the order of `keys`; nil for those that it does not have.
+  /// The object's values for `keys`, in that order, with nil for missing keys.
   ///
-  /// Keys are compared as they are written: one with an escape in it is another one.
+  /// Keys are compared as raw bytes, without decoding escapes.
   /// - Complexity: O(its bytes)
-  /// - Throws: `JsonError` where this is no object.
+  /// - Throws: `JsonError` if the value is not an object.
   package func members(_ keys: [StaticString]) throws(JsonError) -> [JsonPiece?] {
     var found = [JsonPiece?](repeating: nil, count: keys.count)
     let span = bytes.span
@@ -69,7 +69,7 @@ package struct JsonPiece: Sendable {
 
   /// The elements of an array.
   /// - Complexity: O(its bytes)
-  /// - Throws: `JsonError` where this is no array.
+  /// - Throws: `JsonError` if the value is not an array.
   package func elements() throws(JsonError) -> [JsonPiece] {
     var found: [JsonPiece] = []
     let span = bytes.span
@@ -81,7 +81,7 @@ package struct JsonPiece: Sendable {
     return found
   }
 
-  /// Goes from one part of a container to the next; `part` gets where one begins and answers where it ends.
+  /// Iterates over an object or array; `part` receives each element's start offset and returns its end offset.
   private func walk(
     _ what: String, open: UInt8, close: UInt8, _ part: (Int) throws(JsonError) -> Int
   ) throws(JsonError) {
@@ -105,7 +105,7 @@ package struct JsonPiece: Sendable {
   }
 }
 
-// Finding ends: all that is done to most of a document's bytes.
+// Skipping to the end of a value, which is all the processing that most bytes get.
 extension JsonPiece {
   private static let quote: UInt8 = 0x22
   private static let backslash: UInt8 = 0x5C
@@ -114,14 +114,14 @@ extension JsonPiece {
     JsonError(reason: "\(reason) at byte \(offset)")
   }
 
-  /// The first place from `start` on that is no blank.
+  /// The offset of the first non-whitespace byte at or after `start`.
   private static func nextSign(_ bytes: borrowing Span<UInt8>, _ start: Int) -> Int {
     var place = start
     while place < bytes.count, bytes[place] <= 0x20 { place += 1 }
     return place
   }
 
-  /// Whether the bytes there are this key.
+  /// True if the bytes in the range equal the key.
   private static func holds(
     _ bytes: borrowing Span<UInt8>, _ range: Range<Int>, _ key: StaticString
   ) -> Bool {
@@ -133,7 +133,7 @@ extension JsonPiece {
     return true
   }
 
-  /// The place behind the string that begins at `start`.
+  /// The offset just after the string that begins at `start`.
   private static func endOfString(
     _ bytes: borrowing Span<UInt8>, _ start: Int
   ) throws(JsonError) -> Int {
@@ -146,7 +146,7 @@ extension JsonPiece {
     throw error(bytes.count, "the document ends inside a text")
   }
 
-  /// The place behind the value that begins at `start`.
+  /// The offset just after the value that begins at `start`.
   private static func end(_ bytes: borrowing Span<UInt8>, _ start: Int) throws(JsonError) -> Int {
     var place = start
     var depth = 0
@@ -159,7 +159,7 @@ extension JsonPiece {
         depth += 1
         place += 1
       case 0x7D, 0x5D:
-        // The end of what a bare value lies in.
+        // This bracket closes the container around a number or literal.
         if depth == 0 { return try isBare(place, start) }
         depth -= 1
         place += 1
@@ -174,7 +174,7 @@ extension JsonPiece {
     throw error(bytes.count, "the document ends early")
   }
 
-  /// The end of a number or a word, which has at least one letter.
+  /// Returns `end` after checking that the number or literal is not empty.
   private static func isBare(_ end: Int, _ start: Int) throws(JsonError) -> Int {
     guard end > start else { throw error(start, "a value is missing") }
     return end

@@ -1,6 +1,6 @@
 internal import CJansson
 
-/// A JSON value that was read: for the edges (`verify`, `diff`, tests), never for the hot path.
+/// A parsed JSON value, for `verify`, `diff` and tests; not for the hot path.
 package indirect enum JsonValue: Sendable, Equatable {
   case null
   case bool(Bool)
@@ -8,7 +8,7 @@ package indirect enum JsonValue: Sendable, Equatable {
   case real(Double)
   case string(String)
   case array([JsonValue])
-  /// Members in the order they were written; no key twice.
+  /// An object, with unique keys in document order.
   case object([Member])
 
   package struct Member: Sendable, Equatable {
@@ -16,7 +16,7 @@ package indirect enum JsonValue: Sendable, Equatable {
     package var value: JsonValue
   }
 
-  /// The member of that key; nil when this is no object or has no such key.
+  /// The value for a key, or nil if this is not an object or lacks the key.
   /// - Complexity: O(members)
   package subscript(key: String) -> JsonValue? { members.first { $0.key == key }?.value }
 
@@ -35,13 +35,13 @@ package indirect enum JsonValue: Sendable, Equatable {
     if case .string(let text) = self { text } else { nil }
   }
 
-  /// A whole number, also as programs write it that have only floats; nil for anything else.
+  /// The integer value, also of a whole number written as a float; nil for anything else.
   package var integer: Int64? {
     if case .real(let number) = self { return Int64(exactly: number) }
     return if case .integer(let number) = self { number } else { nil }
   }
 
-  /// The truth of a boolean; nil for anything else.
+  /// The value of a boolean; nil for anything else.
   package var bool: Bool? {
     if case .bool(let truth) = self { truth } else { nil }
   }
@@ -50,10 +50,10 @@ package indirect enum JsonValue: Sendable, Equatable {
 extension JsonValue {
   /// Reads one JSON document (RFC 8259).
   ///
-  /// A key that occurs twice in an object, anything behind the document, broken UTF-8 and nesting
-  /// deeper than `mostDepth` are errors: they are where readers disagree.
+  /// Duplicate keys, trailing data, invalid UTF-8 and nesting deeper than `mostDepth` are errors, because parsers
+  /// disagree on them.
   /// - Complexity: O(n)
-  /// - Throws: `JsonError` with line and column; depth errors carry no place.
+  /// - Throws: `JsonError` with line and column; depth errors have no location.
   package init(reading bytes: [UInt8]) throws(JsonError) {
     var failure = json_error_t()
     let flags = JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL | JSON_DECODE_ANY
@@ -115,15 +115,15 @@ extension JsonValue {
   }
 }
 
-/// Why a text is not the JSON that was expected, and where.
+/// A JSON parsing error with its location.
 package struct JsonError: Error, Sendable, Equatable, CustomStringConvertible {
-  /// 1-based line; 0 when the place is not known.
+  /// The 1-based line, or 0 if unknown.
   package var line = 0
-  /// 1-based column in characters, as Jansson counts; 0 when the place is not known.
+  /// The 1-based column in characters, or 0 if unknown.
   package var column = 0
-  /// What is wrong, in Jansson's words, or ours for what Jansson allows.
+  /// The error message, from the Jansson parser or from this module's own checks.
   package var reason: String
 
-  /// `3:14: unexpected token near '}'`.
+  /// The location and message, such as `3:14: unexpected token near '}'`.
   package var description: String { line > 0 ? "\(line):\(column): \(reason)" : reason }
 }

@@ -1,4 +1,4 @@
-/// Writes JSON into a byte buffer, value by value, in the order it is told: no tree is built, nothing is sorted.
+/// A streaming JSON encoder that appends to a byte buffer, without building a tree or sorting keys.
 ///
 ///     {
 ///       "findings": [
@@ -6,10 +6,10 @@
 ///         …
 ///
 /// Containers down to `openDepth` put each member on a line of its own, deeper ones are written on one line: one finding a
-/// line can be read, searched and compared. What the caller opens it must close; a key comes before each member's value.
+/// line can be read, searched and compared. The caller must close each container; a key comes before each member's value.
 /// Source of the escaping: RFC 8259 §7; U+2028 and U+2029 are escaped too, because JavaScript once ended lines there.
 package struct JsonWriter: Sendable {
-  /// What was written so far: valid UTF-8.
+  /// The output so far, as valid UTF-8.
   package private(set) var bytes: [UInt8] = []
   /// Containers nested less deeply than this put each member on its own line; 0 writes everything on one line.
   package let openDepth: Int
@@ -44,14 +44,14 @@ package struct JsonWriter: Sendable {
 
   package mutating func number(_ value: some BinaryInteger) { literal(String(value)) }
 
-  /// Writes a number with a fraction; JSON has no word for infinity or NaN, they become null.
+  /// Writes a floating-point number; infinity and NaN become null.
   package mutating func number(_ value: Double) { literal(value.isFinite ? String(value) : "null") }
 
   package mutating func bool(_ value: Bool) { literal(value ? "true" : "false") }
 
   package mutating func null() { literal("null") }
 
-  /// Hands over what was written since the last time, of a document that is too long for memory.
+  /// Returns and clears the buffered output, for documents too large to hold in memory.
   package mutating func take() -> [UInt8] {
     defer { bytes = [] }
     return bytes
@@ -99,7 +99,7 @@ package struct JsonWriter: Sendable {
     bytes.append(UInt8(ascii: "\""))
     var value = value
     value.withUTF8 { utf8 in
-      // What needs no escaping is copied in one piece.
+      // Copy runs that need no escaping in one step.
       var copied = 0
       var i = 0
       while i < utf8.count {
@@ -118,10 +118,10 @@ package struct JsonWriter: Sendable {
     bytes.append(UInt8(ascii: "\""))
   }
 
-  /// The bytes of the character at `i` where it has to be escaped, else 0.
+  /// The byte length of the character at `i` if it needs escaping, otherwise 0.
   private func escapedLength(_ utf8: UnsafeBufferPointer<UInt8>, _ i: Int) -> Int {
     switch unsafe utf8[i] {
-    // U+0080 … U+009F, the second control set.
+    // U+0080 … U+009F, the C1 controls.
     case 0xC2: unsafe utf8[i + 1] < 0xA0 ? 2 : 0
     case 0xE2: unsafe utf8[i + 1] == 0x80 && utf8[i + 2] & 0xFE == 0xA8 ? 3 : 0
     default: 1
@@ -142,7 +142,7 @@ package struct JsonWriter: Sendable {
     }
   }
 
-  /// By byte, whether a character that begins with it may have to be escaped.
+  /// A table by leading byte: true if the character may need escaping.
   private static let mayNeedEscape: [Bool] = (0...255).map { byte in
     byte < 0x20 || [0x22, 0x5C, 0x7F, 0xC2, 0xE2].contains(byte)
   }
@@ -152,9 +152,9 @@ package struct JsonWriter: Sendable {
   }
 }
 
-/// The small repeated shapes of the JSON report.
+/// Helpers for common members of the JSON report.
 extension JsonWriter {
-  /// An object whose members behind `schema` are those that `body` writes, a line end behind it.
+  /// Encodes an object with a `schema` member followed by those that `body` writes, and a final newline.
   package static func document(
     _ schema: String, openDepth: Int = 2, _ body: (inout JsonWriter) -> Void
   ) -> [UInt8] {
@@ -191,12 +191,12 @@ extension JsonWriter {
     list(name, values) { $0.string($1) }
   }
 
-  /// A moment in ms since the epoch.
+  /// Writes a time, given in ms since the epoch, in RFC 3339 format.
   mutating func member(_ name: String, at moment: Int64?) {
     member(name, moment.flatMap { TimeText.rfc3339($0) })
   }
 
-  /// `{"en","zh"}`.
+  /// Writes a bilingual text as an object with `en` and `zh`.
   mutating func member(_ name: String, _ text: Report.Text?) {
     object(name, text) { json, text in
       json.member("en", text.en)
@@ -204,7 +204,7 @@ extension JsonWriter {
     }
   }
 
-  /// What to do, step by step: `{"en","zh"}`.
+  /// Writes the advice steps as an object with the arrays `en` and `zh`.
   mutating func member(advice: [Report.Text]) {
     object("advice", advice) { json, advice in
       json.member("en", advice.map(\.en))
@@ -216,7 +216,7 @@ extension JsonWriter {
     object(name, interval) { $0.interval($1) }
   }
 
-  /// `"from","to"`, null where it is not bounded.
+  /// Writes the members `from` and `to`, with null for an unbounded end.
   mutating func interval(_ interval: Report.Interval) {
     member("from", at: interval.from)
     member("to", at: interval.to)
@@ -237,14 +237,14 @@ extension JsonWriter {
     member("client", subject.client)
   }
 
-  /// Name → number, sorted by name.
+  /// Writes the counts as an object sorted by key.
   mutating func counts(_ name: String, _ counts: [String: some BinaryInteger]) {
     object(name, counts.sorted { $0.key < $1.key }) { json, counts in
       for (key, count) in counts { json.member(key, count) }
     }
   }
 
-  /// A value whose members `body` writes; null for nil.
+  /// Writes an object whose members `body` supplies, or null if the value is nil.
   package mutating func object<Value>(
     _ name: String, _ value: Value?, _ body: (inout JsonWriter, Value) -> Void
   ) {
@@ -255,12 +255,12 @@ extension JsonWriter {
     endObject()
   }
 
-  /// An object whose members `body` writes.
+  /// Writes an object whose members `body` supplies.
   package mutating func object(_ name: String, _ body: (inout JsonWriter) -> Void) {
     object(name, ()) { json, _ in body(&json) }
   }
 
-  /// A list of such values.
+  /// Writes an array with one object per element.
   package mutating func objects<Element>(
     _ name: String, _ elements: [Element], _ body: (inout JsonWriter, Element) -> Void
   ) {

@@ -1,11 +1,11 @@
 package import Analysis
 package import Explaining
 
-/// `nacoscope explain --format jsonl`: one object a record (schema/nacoscope.explain-1.schema.json).
+/// Encodes one object per record for `nacoscope explain --format jsonl` (schema/nacoscope.explain-1.schema.json).
 package struct ExplanationJSON {
   let clean: CleanRecord
 
-  /// One line.
+  /// Encodes an explanation as one line of JSON.
   /// - Complexity: O(size of the record)
   package static func bytes(
     _ made: Explanation, _ options: RenderOptions = RenderOptions()
@@ -44,7 +44,7 @@ package struct ExplanationJSON {
     }
   }
 
-  /// The members of a reading; all null or empty where there is none.
+  /// Writes the members for one pattern match; they are null or empty if there is no match.
   private func write(_ reading: Explanation.Reading?, _ json: inout JsonWriter) {
     json.list("logs", reading?.logs ?? []) { $0.string($1.name) }
     json.member("pattern", reading?.pattern.id)
@@ -74,7 +74,7 @@ package struct ExplanationJSON {
     json.list("rules", reading?.meaning?.rules ?? []) { $0.string($1.rawValue) }
   }
 
-  /// What a fault means, or why it is.
+  /// Writes the severity, title, cause and remedy of an error or of its reason.
   private func write(_ told: Explanation.Told, _ json: inout JsonWriter) {
     let fault = told.fault
     json.member("severity", "\(fault.severity)")
@@ -91,7 +91,7 @@ package struct ExplanationJSON {
   }
 }
 
-/// What an event says, as members of a JSON object: the same in `events` and in `explain`.
+/// Encodes an event as JSON members, for both `events` and `explain`.
 package enum EventJSON {
   /// Writes `kind`, the subject, `flags` and `fields` into the open object.
   package static func members(_ outgoing: Outgoing<EventFacts>, _ json: inout JsonWriter) {
@@ -122,14 +122,14 @@ package enum EventJSON {
   }
 }
 
-/// `nacoscope follow --format jsonl`: one object a change (schema/nacoscope.change-1.schema.json).
+/// Encodes one object per change for `nacoscope follow --format jsonl` (schema/nacoscope.change-1.schema.json).
 package enum ChangeJSON {
-  /// One line, its line end behind it.
+  /// Encodes a change of a finding as one line of JSON, ending with a newline.
   /// - Parameters:
-  ///   - finding: what was found.
-  ///   - change: why it is told now.
+  ///   - finding: the finding to report.
+  ///   - change: how the finding changed.
   ///   - evidence: the records it cites, best first.
-  ///   - options: redaction and mask; both languages are in it.
+  ///   - options: redaction and mask; the output always has both languages.
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(

@@ -1,18 +1,18 @@
 internal import Analysis
 
-/// Reads a JSON report back, as far as `verify` and `diff` ask for it.
+/// Decodes the parts of a JSON report that `verify` and `diff` need.
 ///
-/// What an older release did not write is empty; what a newer one added is passed over.
+/// Members missing from older releases are left empty, and those added by newer ones are ignored.
 package enum ReportReading {
-  /// Why a text is no report.
+  /// The reason why the input is not a valid report.
   package enum Failure: Error, Sendable, Equatable {
-    /// Where it is no JSON, and why.
+    /// The input is not JSON; the message gives the location and reason.
     case noJSON(String)
-    /// The schema that it names instead; nil for none.
+    /// The document declares another schema, or none (nil).
     case otherSchema(String?)
   }
 
-  /// The report in these bytes.
+  /// Decodes a JSON report.
   /// - Complexity: O(bytes)
   package static func report(_ bytes: [UInt8]) throws(Failure) -> Report {
     let document = try parsed { () throws(JsonError) in try JsonValue(reading: bytes) }
@@ -119,11 +119,13 @@ package enum ReportReading {
   }
 }
 
-// What an answer about many clusters needs of each.
+// Partial decoding for the summary of many clusters.
 extension ReportReading {
-  /// The report without what only a reader of that one cluster wants: operations, timelines, evidence and the texts of findings
-  /// are passed over, of findings that cannot be tasks all but id, rule and severity.
-  /// - Complexity: O(bytes), with little built
+  /// Decodes only the parts of a report that the summary of many clusters needs.
+  ///
+  /// Operations, timelines, evidence and the texts of findings are skipped. Findings that cannot be tasks keep only id,
+  /// rule and severity.
+  /// - Complexity: O(bytes), with few allocations
   package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
     let keys: [StaticString] = [
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
@@ -140,7 +142,7 @@ extension ReportReading {
     return report(.object(members))
   }
 
-  /// What is read of one member of a report.
+  /// Decodes the parts of one top-level member that the summary of many clusters needs.
   private static func outline(_ key: String, _ piece: JsonPiece) throws(JsonError) -> JsonValue {
     let keys: [StaticString]
     switch key {
@@ -171,7 +173,7 @@ extension ReportReading {
     return grade[0] == "warning" || grade[0] == "critical" || grade[1] == "logged-error"
   }
 
-  /// An object with these members alone.
+  /// Decodes only the given members of an object.
   private static func outline(
     _ piece: JsonPiece, _ keys: [StaticString]
   ) throws(JsonError) -> JsonValue {
@@ -187,7 +189,7 @@ extension ReportReading {
 }
 
 extension JsonValue {
-  /// The text of a member; empty where there is none.
+  /// The string value of a member, or empty if it is missing.
   fileprivate func string(at key: String) -> String { self[key]?.string ?? "" }
 
   fileprivate var verdict: Report.Verdict {
@@ -195,7 +197,7 @@ extension JsonValue {
   }
 }
 
-// What is missing or of another kind says nothing.
+// Lenient accessors: a missing or wrongly typed value gives an empty result.
 extension JsonValue? {
   fileprivate var list: [JsonValue] { self?.elements ?? [] }
   fileprivate var strings: [String] { list.compactMap(\.string) }
@@ -229,7 +231,7 @@ extension JsonValue? {
       client: self?["client"]?.string)
   }
 
-  /// Milliseconds since the epoch of `2026-11-22T23:12:18.000Z`; nil for what is no such moment.
+  /// Parses a time such as `2026-11-22T23:12:18.000Z` to ms since the epoch; nil for anything else.
   fileprivate var time: Int64? {
     guard let text = self?.string else { return nil }
     let numbers = text.split { !$0.isNumber }.map { Int($0) ?? -1 }
@@ -241,21 +243,21 @@ extension JsonValue? {
   }
 }
 
-/// Cuts a stream into reports: one a line, or each from a line `{` to a line `}`, as `--format json` writes them.
+/// Splits a byte stream into JSON reports.
 ///
-/// A report that is cut off in such a stream ends where the next begins, so that it spoils no other.
+/// A report is one line, or runs from a line `{` to a line `}` as `--format json` writes it. A truncated report ends
+/// where the next begins, so it does not corrupt the others.
 package struct ReportStream: Sendable {
-  /// The report that is not complete, without the end of its last line.
+  /// The bytes of the current, incomplete report.
   private var document: [UInt8] = []
-  /// Where its last line begins.
+  /// The offset of the current line in `document`.
   private var line = 0
-  /// Whether it has more than one line.
+  /// True while inside a multi-line report.
   private var isOpen = false
 
-  /// Nothing was read.
   package init() {}
 
-  /// Hands each report that ends in these bytes to `body`.
+  /// Calls `body` for each report that these bytes complete.
   /// - Complexity: O(`bytes.count`)
   package mutating func push(_ bytes: ArraySlice<UInt8>, _ body: ([UInt8]) -> Void) {
     var rest = bytes
@@ -267,7 +269,7 @@ package struct ReportStream: Sendable {
     document += rest
   }
 
-  /// Hands over the last one, which may be cut off.
+  /// Passes the last report, which may be truncated, to `body`.
   package mutating func finish(_ body: ([UInt8]) -> Void) {
     endLine(body)
     if !document.isEmpty { body(document) }
@@ -289,7 +291,7 @@ package struct ReportStream: Sendable {
     line = document.count
   }
 
-  /// Hands over so many bytes, unless they are blank.
+  /// Passes the first `count` buffered bytes to `body` unless they are blank, and clears the buffer.
   private mutating func complete(_ count: Int, _ body: ([UInt8]) -> Void) {
     if document[..<count].contains(where: { $0 > 0x20 }) { body(Array(document[..<count])) }
     document.removeAll(keepingCapacity: true)

@@ -13,11 +13,11 @@ enum AddressScan {
     init(number: UInt128) { self.number = number }
     init(dotted: UInt32) { number = 0xFFFF << 32 | UInt128(dotted) }
 
-    /// The number of an IPv4 address; nil for others.
+    /// The 32-bit value of an IPv4 address; nil for IPv6.
     var dotted: UInt32? { number >> 32 == 0xFFFF ? UInt32(truncatingIfNeeded: number) : nil }
-    /// Loopback and unspecified addresses, which name nobody.
+    /// True for loopback and unspecified addresses, which identify no host.
     var isNobody: Bool { dotted.map { $0 == 0 || $0 >> 24 == 127 } ?? (number <= 1) }
-    /// As Java writes it, and with it Nacos: all eight groups, without leading zeros.
+    /// The address as Java and Nacos print it; IPv6 has all eight groups, without leading zeros.
     var text: String {
       func parts(_ count: Int, _ bits: Int) -> [UInt128] {
         (1...count).map { number >> ((count - $0) * bits) & (1 << bits - 1) }
@@ -28,7 +28,7 @@ enum AddressScan {
     }
   }
 
-  /// An address and the bytes that spell it.
+  /// An address and its byte range in the text.
   struct Found: Sendable {
     var range: Range<Int>
     var address: Address
@@ -38,7 +38,7 @@ enum AddressScan {
   /// - Complexity: O(`bytes.count`)
   static func addresses(in bytes: [UInt8]) -> [Found] {
     var found: [Found] = []
-    // What stands before `i`: a letter or digit; a number, or a number and a dot.
+    // Whether `i` follows a letter or digit, and whether it follows a number with an optional dot.
     var followsWord = false
     var followsNumber = false
     var i = 0
@@ -70,7 +70,7 @@ enum AddressScan {
     return found
   }
 
-  /// Four decimal numbers up to 255, not followed by a fifth; between them dots, or the dashes of a host's name.
+  /// Parses an IPv4 address at `start`: exactly four numbers up to 255, separated by dots or, in host names, dashes.
   private static func dottedAddress(_ bytes: [UInt8], _ start: Int) -> Found? {
     guard bytes[start].isDigit else { return nil }
     var i = start
@@ -102,7 +102,7 @@ enum AddressScan {
     return Found(range: (isNamed ? start - 3 : start)..<i, address: address)
   }
 
-  /// Hexadecimal groups and colons that spell an IPv6 address, a dot or colon of the sentence behind it left out.
+  /// Parses an IPv6 address at `start`, excluding a trailing dot or colon of the sentence.
   private static func colonAddress(_ bytes: [UInt8], _ start: Int) -> Found? {
     guard bytes[start].isHexDigit || bytes[start] == UInt8(ascii: ":") else { return nil }
     var end = start
@@ -160,6 +160,7 @@ enum AddressScan {
     return j + 2 - i
   }
 
-  /// 39 characters, seven of them colons of up to seven bytes (`%25253A`), and room.
+  /// The maximum byte length of an IPv6 address: 39 characters, seven of them encoded colons (`%25253A`), plus a
+  /// margin.
   private static let longestSpelling = 96
 }

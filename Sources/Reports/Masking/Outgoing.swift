@@ -1,37 +1,38 @@
 package import Analysis
 
-/// What the person who runs the tool chose about an output; the same values go to every writer of a run.
+/// The user's output options, shared by all writers of a run.
 package struct RenderOptions: Sendable {
-  /// `--lang`.
+  /// The output language (`--lang`).
   package var language = Language.en
-  /// False only for `--no-redact`.
+  /// Whether secrets are redacted; false only with `--no-redact`.
   package var redacts = true
-  /// `--mask addresses`; nil shows them.
+  /// The mask for `--mask addresses`, or nil to show real addresses.
   package var mask: Mask?
   /// Whether terminal outputs may use colour; the caller has looked at the terminal and `NO_COLOR`.
   package var colors = false
-  /// Whether text is broken into lines as a terminal needs it; else each paragraph is one line.
+  /// Whether to wrap text for a terminal; otherwise each paragraph is one line.
   package var wraps = false
-  /// Cells of a line: of the short answer, of pictures, and of text that is broken.
+  /// The line width in terminal columns for the short answer, charts and wrapped text.
   package var width = Columns.lineWidth
-  /// When a page is written that is kept up to date, as that machine's clock shows it; nil for one that stays as it is.
+  /// The local time of writing to show on an auto-refreshing page; nil for a static page.
   package var keptAt: String?
 
-  /// English, redacted, unmasked, without colour.
+  /// Creates the defaults: English, redacted, unmasked and without colour.
   package init() {}
 }
 
-/// A value whose texts have been redacted and masked: the only form a writer accepts, and the only place where that is
-/// done, so that no writer can forget it.
+/// A value whose texts have been redacted and masked.
+///
+/// Writers accept only this type, so that none can forget redaction.
 package struct Outgoing<Value: HoldingTexts & Sendable>: Sendable {
   /// The value, redacted and masked.
   package let value: Value
-  /// What was chosen.
+  /// The options with which the value was redacted.
   package let options: RenderOptions
 
   /// Redacts, then masks; `secrets` are those of the record that the value describes.
   package init(_ value: Value, _ options: RenderOptions, of secrets: RecordSecrets? = nil) {
-    // Names and states stand in every operation.
+    // Cache short strings, since names and states repeat in every operation.
     var known: [String: String] = [:]
     self.value = value.mappingTexts { text in
       guard text.utf8.count < 160 else { return options.clean(text, secrets) }
@@ -48,7 +49,7 @@ package struct Outgoing<Value: HoldingTexts & Sendable>: Sendable {
     self.options = options
   }
 
-  /// A part of the value, which was redacted and masked with it.
+  /// Extracts a member of the value without redacting it again.
   package func part<Part>(_ path: KeyPath<Value, Part>) -> Outgoing<Part> {
     Outgoing<Part>(clean: value[keyPath: path], options)
   }
@@ -59,38 +60,38 @@ extension EventFacts: HoldingTexts {
 }
 
 extension RenderOptions {
-  /// A text redacted, then masked; `secrets` are those of the record that it is from.
+  /// Redacts and then masks a text; `secrets` are those found in its source record.
   package func clean(_ text: String, _ secrets: RecordSecrets? = nil) -> String {
     let redacted = !redacts ? text : secrets.map { $0.apply(text) } ?? Redaction.apply(text)
     return mask?.apply(redacted) ?? redacted
   }
 }
 
-/// `--mask addresses`: replaces each IPv4 or IPv6 address by a name such as `ip-2k7m0qd`, wherever it stands.
+/// Replaces each IPv4 or IPv6 address with a pseudonym such as `ip-2k7m0qd`, for `--mask addresses`.
 ///
-/// The name is the address itself, encrypted. So no two addresses share one, and a name that somebody types can be turned back.
-/// Spellings of one address have the same name: `::ffff:10.0.0.1` and `10.0.0.1`, `2001:DB8::1` and `2001:db8:0::1`.
-/// Loopback and unspecified addresses name nobody and stay. Ports stay.
+/// The pseudonym is the encrypted address, so it is unique and reversible. Spellings of one address share a pseudonym:
+/// `::ffff:10.0.0.1` and `10.0.0.1`, `2001:DB8::1` and `2001:db8:0::1`. Ports, loopback and unspecified addresses
+/// identify no host and are kept.
 package struct Mask: Sendable {
   private var key: [UInt8]
 
-  /// With a random key: no other run gives the same names.
+  /// Creates a mask with a random key, so that pseudonyms differ in every run.
   package init() { key = (0..<SHA256.byteCount).map { _ in UInt8.random(in: 0...255) } }
 
-  /// With a key made of the first lines of the logs: whoever has the same logs gets the same names, and nobody else can try out
-  /// which address a name stands for.
+  /// Creates a mask whose key is derived from the first lines of the logs.
   ///
-  /// Few lines could be guessed from a masked output, so they make no key.
+  /// The same logs give the same pseudonyms, and nobody without them can find an address by brute force. A few lines
+  /// could be guessed from masked output, so short input gets a random key.
   /// - Complexity: O(lines)
   package init(logs lines: [UInt8]) {
     self.init()
     if lines.count >= Mask.leastBytes { key = SHA256.hash(lines.span) }
   }
 
-  /// About fifty lines.
+  /// The minimum input size from which a key is derived: about fifty lines.
   private static let leastBytes = 8 * 1024
 
-  /// The text with every address replaced by its name.
+  /// Replaces every address in the text with its pseudonym.
   /// - Complexity: O(length of the text)
   package func apply(_ text: String) -> String {
     let bytes = [UInt8](text.utf8)
@@ -107,7 +108,7 @@ package struct Mask: Sendable {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// The text with every name replaced by its address, so that what a masked output shows can be asked for.
+  /// Replaces every pseudonym with its address, so that users can query what masked output shows.
   package func reveal(_ text: String) -> String {
     let parts = text.split(separator: Mask.sign, omittingEmptySubsequences: false)
     return parts.dropFirst().reduce(String(parts[0])) { before, part in
@@ -124,7 +125,7 @@ package struct Mask: Sendable {
 
 extension Mask {
   private static let sign = "ip-"
-  /// Digits of a name: a digit holds five bits.
+  /// The number of base-32 digits in an IPv4 and an IPv6 pseudonym.
   private static let (shortName, longName) = (7, 26)
 
   private func name(of address: AddressScan.Address) -> String {
@@ -146,10 +147,11 @@ extension Mask {
     }
   }
 
-  /// Maps numbers of twice `halfBits` bits to such numbers, one to one.
+  /// Applies a keyed permutation to a number of `2 * halfBits` bits.
   ///
-  /// A Feistel network: each round changes one half by a keyed hash of the other. Six rounds are as good as a random order even for who
-  /// knows many pairs (Patarin, "Security of Random Feistel Schemes with 5 or More Rounds"); the same rounds backwards undo them.
+  /// This is a Feistel network: each round changes one half by a keyed hash of the other. Six rounds are as good as a
+  /// random permutation even if many pairs are known (Patarin, "Security of Random Feistel Schemes with 5 or More
+  /// Rounds"). Running them backwards decrypts.
   private func encrypt(_ number: UInt128, halfBits: Int, backwards: Bool = false) -> UInt128 {
     let half = (UInt128(1) << halfBits) - 1
     var (left, right) = (number >> halfBits, number & half)

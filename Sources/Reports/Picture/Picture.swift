@@ -1,22 +1,22 @@
-/// What each node showed over time, as every format draws it: a strip for each instance and node, disturbances above.
+/// A format-independent chart of instance visibility: one track per instance and node, with node problems on top.
 ///
 ///     node3                 ....# cut off ########........
 ///     10.0.4.1:8080 cut-0
 ///       node1               ..=======v....................
 ///       node3               ..=======!!!!!!!!!!!..........
 package struct Picture: Sendable, Equatable {
-  /// What a node showed in a stretch of time, by its sign in text.
+  /// The state that a bar shows; the raw value is its symbol in text charts.
   package enum Shade: String, Sendable {
     case shown = "="
-    /// Shown although it was taken away.
+    /// The instance was listed although it had been removed or taken offline.
     case wrong = "!"
     case hidden = "."
     case unknown = "?"
-    /// The node itself was cut off, stood still, was down.
+    /// The node itself was cut off, paused or down.
     case disturbed = "#"
   }
 
-  /// What somebody did, by its sign in text.
+  /// The kind of operation that a marker shows; the raw value is its symbol in text charts.
   package enum Sign: String, Sendable, CaseIterable {
     case takenAway = "v"
     case broughtBack = "^"
@@ -24,13 +24,13 @@ package struct Picture: Sendable, Equatable {
   }
 
   package struct Bar: Sendable, Equatable {
-    /// In ms since the epoch, `from` before `to`.
+    /// The bar's start, in ms since the epoch; always before `to`.
     package var from: Int64
     package var to: Int64
     package var shade: Shade
-    /// What it was, of a disturbance.
+    /// The name of the node problem, if the bar shows one.
     package var label = Phrase()
-    /// All that is said of it: what, from when to when.
+    /// The bar's tooltip: its state and time range.
     package var says: Phrase
   }
 
@@ -40,25 +40,25 @@ package struct Picture: Sendable, Equatable {
     package var says: Phrase
   }
 
-  /// What one node, or several that showed the same, showed of one thing.
+  /// One horizontal track of the chart, for one node or several that look the same.
   package struct Strip: Sendable, Equatable {
     package var name: Phrase
-    /// In order, without a gap; of a node only its disturbances.
+    /// The bars in time order: contiguous for an instance, and only the problem periods for a node.
     package var bars: [Bar]
     package var marks: [Mark] = []
-    /// How many other nodes it stands for.
+    /// The number of other nodes merged into this track.
     package var others = 0
-    /// Its name, with how many others there are.
+    /// The track's name, followed by the number of other merged nodes.
     var title: Phrase { others > 0 ? "\(name) +\(others)" : name }
   }
 
-  /// An instance.
+  /// The tracks of one instance.
   package struct Row: Sendable, Equatable {
-    /// `ip:port`.
+    /// The instance's `ip:port`.
     package var address: String
     package var service: String
     package var strips: [Strip]
-    /// How many others were shown alike.
+    /// The number of similar instances merged into this row.
     package var alike = 0
   }
 
@@ -67,38 +67,38 @@ package struct Picture: Sendable, Equatable {
     package var label: Phrase
   }
 
-  /// The time that is drawn, in ms since the epoch.
+  /// The start of the time axis, in ms since the epoch.
   package var from: Int64
   package var to: Int64
   package var ticks: [Tick]
   package var nodes: [Strip]
-  /// The most important first.
+  /// The instances, the most important first.
   package var rows: [Row]
-  /// Say what its shades and signs mean.
+  /// Translates the legend.
   var words: Words
-  /// Instances that are not drawn.
+  /// The number of instances that are not drawn.
   package var leftOut: Int
-  /// How many disturbed nodes are not drawn, as a sentence; empty for none.
+  /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
   package var nodesLeftOut = Phrase()
 }
 
-/// Chooses what is drawn of many instances and nodes: the most important first, and what is alike once.
+/// Selects the instances and nodes to draw, putting the most important first and merging similar ones.
 struct Drawn {
-  /// An instance, and how much is wrong with it.
+  /// An instance's timeline with the values by which it is ranked.
   struct Weighed {
     var timeline: Report.Timeline
-    /// How long nodes showed it although it was taken away, all together, in ms.
+    /// How long the instance was listed after its removal or offline, summed over nodes, in ms.
     var wrong: Int64
-    /// Whether that goes on at the end.
+    /// True if the instance is still wrongly listed at the end of the chart.
     var isOpen: Bool
-    /// When it was taken away first.
+    /// When the instance was first removed or taken offline.
     var since: Int64
-    /// How many others stand for it.
+    /// The number of similar instances merged into this one.
     var alike = 0
   }
 
   private(set) var shown: [Weighed]
-  /// Instances that are neither shown nor alike to one that is.
+  /// The number of instances that are neither drawn nor merged into a drawn one.
   private(set) var leftOut = 0
 
   init(_ all: [Weighed], most: Int) {
@@ -117,7 +117,7 @@ struct Drawn {
     shown = Array(folded.prefix(most))
   }
 
-  /// What instances have in common that are told as one: their service, and what each node showed one after the other.
+  /// The key for merging similar instances: their service and the sequence of states on each node.
   private static func kind(_ one: Weighed) -> String {
     let rows = one.timeline.nodes.map { row in row.listed.map(\.state.word).joined(separator: ",") }
     let subject = one.timeline.subject
@@ -127,7 +127,7 @@ struct Drawn {
     ].joined(separator: "\u{1F}")
   }
 
-  /// One strip for all nodes that showed the same at nearly the same times, those with an operation apart.
+  /// Merges tracks that have the same states at nearly the same times, except those with an operation marker.
   static func folded(_ strips: [Picture.Strip], in time: ClosedRange<Int64>) -> [Picture.Strip] {
     strips.enumerated().grouped { place, strip in
       strip.marks.isEmpty ? looks(strip, in: time) : "\(place)"
@@ -138,7 +138,7 @@ struct Drawn {
     }
   }
 
-  /// What is seen of a strip from afar: what fills each of 40 parts of the time, and all that is wrong or disturbed, however short.
+  /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
   private static func looks(_ strip: Picture.Strip, in time: ClosedRange<Int64>) -> String {
     let step = max(1_000, (time.upperBound - time.lowerBound) / 40)
     let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {

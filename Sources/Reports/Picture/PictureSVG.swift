@@ -1,11 +1,11 @@
-/// The pictures of a page, as a grid: names on the left, a drawing for each strip on the right.
+/// Renders charts for the HTML report as a grid, with names on the left and one SVG per track on the right.
 ///
-/// Places are percentages, so that a drawing fits any width and its letters keep their size.
+/// Positions are percentages, so a chart fits any width without scaling its text.
 enum PictureSVG {
-  /// The whole time, in hundredths of a percent.
+  /// The full width of the time axis, in hundredths of a percent.
   private static let whole: Int64 = 10_000
 
-  /// What each node showed, with what the signs mean; each instance is one element, so that the filter can hide it.
+  /// Renders the visibility chart and its legend; each instance is one element, so that the filter can hide it.
   static func page(_ picture: Picture) -> String {
     let words = picture.words
     let time = picture.from...picture.to
@@ -23,7 +23,7 @@ enum PictureSVG {
       + told(picture)
   }
 
-  /// A bar for each slot of time, as high as its count.
+  /// Renders the activity histogram, with one bar per time slot.
   static func page(_ activity: Page.Activity) -> String {
     let width = whole / Int64(Page.Activity.slots)
     let strips = activity.series.map { series in
@@ -42,14 +42,14 @@ enum PictureSVG {
 
   private static func html(_ phrase: Phrase) -> String { HTMLReport.html(phrase) }
 
-  /// The strips below their times, with a line down from each time.
+  /// Adds the time axis and vertical grid lines to the rendered tracks.
   private static func frame(
     _ ticks: [Picture.Tick], _ time: ClosedRange<Int64>, _ strips: String
   ) -> String {
     let axis = ticks.map { tick in
       let place = place(tick.at, time)
       let x = percent(place)
-      // The last one would not fit on both sides of its line.
+      // A centred label would overflow at the right edge.
       let anchor = place > whole * 19 / 20 ? "end" : "middle"
       return "<line x1=\"\(x)\" x2=\"\(x)\" y1=\"16\" y2=\"100%\"/>"
         + "<text text-anchor=\"\(anchor)\" x=\"\(x)\" y=\"12\">\(html(tick.label))</text>"
@@ -57,7 +57,7 @@ enum PictureSVG {
     return "<div class=\"picture\"><svg class=\"axis\">\(axis.joined())</svg>\n\(strips)</div>\n"
   }
 
-  /// What the bars say to whoever points at them, for those who cannot: on a phone, on paper, with a keyboard, by ear.
+  /// Renders the tooltips as a list, for phones, print, keyboards and screen readers.
   private static func told(_ picture: Picture) -> String {
     let words = picture.words
     func item(_ name: String, _ strips: [Picture.Strip]) -> String {
@@ -76,14 +76,14 @@ enum PictureSVG {
       + "<ul class=\"told\">\n\(nodes)\(rows.joined())</ul></details>\n"
   }
 
-  /// Who it was, what, and from when to when.
+  /// A bar's tooltip: node, state and time range.
   private static func said(
     of bar: Picture.Bar, _ strip: Picture.Strip, _ picture: Picture
   ) -> Phrase {
     strip.title + picture.words.colon + bar.says
   }
 
-  /// Hatches: who sees no colours sees them.
+  /// SVG hatch patterns, which keep the chart readable without colour.
   private static let patterns = """
     <svg class="defs" aria-hidden="true"><defs>
     <pattern id="wrong" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="5" height="5" fill="var(--wrong)"/><rect width="1.4" height="5" fill="var(--page)"/></pattern>
@@ -129,7 +129,7 @@ enum PictureSVG {
     return text
   }
 
-  /// A sign, to the left and right of x = 0.
+  /// The SVG path of an operation marker, centred on x = 0.
   private static func path(_ sign: Picture.Sign) -> String {
     switch sign {
     case .takenAway: #"<path class="mark" d="M-5 1H5L0 10Z"/>"#
@@ -138,7 +138,7 @@ enum PictureSVG {
     }
   }
 
-  /// What a disturbance was, on the side of its bar that has room.
+  /// Renders a node problem's label on the side of its bar that has space.
   private static func word(_ label: Phrase, beside from: Int64, _ length: Int64) -> String {
     let isBehind = from + length < whole * 7 / 10
     let (x, side) =
@@ -175,7 +175,7 @@ enum PictureSVG {
 
   private static func place(_ at: Int64, _ time: ClosedRange<Int64>) -> Int64 {
     let at = min(max(at, time.lowerBound), time.upperBound) - time.lowerBound
-    // Years in ms times 10,000 stay far below the largest number.
+    // Years in ms times 10,000 cannot overflow.
     return at * whole / max(1, time.upperBound - time.lowerBound)
   }
 

@@ -1,16 +1,16 @@
 internal import Analysis
 
-/// The picture as lines of text: ASCII but for names and words, so that it keeps its shape in every chat, font and terminal.
+/// Renders a chart as text; bars are ASCII, so that they align in any chat, font or terminal.
 struct PictureText {
   private let picture: Picture
-  /// Cells of a line, cells before the bars, and cells of a bar.
+  /// The line width in columns; `margin` is the width before the bars, and `cells` that of the bars.
   private let width: Int
   private let margin: Int
   private let cells: Int
 
-  /// The lines; what colours say is said by signs as well.
+  /// Renders the chart's lines, with symbols that make colours optional.
   ///
-  /// With enough room they take 96 of the 100 cells that fit everywhere.
+  /// At full size, a chart uses 96 of the 100 columns that fit everywhere.
   /// - Complexity: O(strips × cells)
   static func lines(_ picture: Picture, width: Int = 100) -> [Phrase] {
     let names = (picture.nodes + picture.rows.flatMap(\.strips)).map(\.title.spelled)
@@ -64,7 +64,7 @@ struct PictureText {
     return line
   }
 
-  /// The cell in which a moment lies.
+  /// The chart column that contains a time.
   private func place(_ at: Int64) -> Int {
     let whole = max(1, picture.to - picture.from)
     return min(cells - 1, max(0, Int((at - picture.from) * Int64(cells) / whole)))
@@ -76,7 +76,7 @@ struct PictureText {
     var signs = strip.bars.isEmpty ? Array(repeating: ".", count: cells) : self.signs(of: strip)
     for mark in strip.marks {
       var at = place(mark.at)
-      // Two at nearly one time stand side by side.
+      // Put nearly simultaneous markers side by side.
       while at + 1 < cells, "v^x".contains(signs[at]) { at += 1 }
       signs[at] = mark.sign.rawValue
     }
@@ -84,7 +84,7 @@ struct PictureText {
       Phrase(own: String(repeating: " ", count: indent)) + "\(name)"
       + Phrase(own: String(repeating: " ", count: blanks))
     var start = 0
-    // Letters in the strip of a node are words.
+    // Letters in a node's track are labels, not markers.
     let tones = signs.map { indent == 0 && $0 != "." ? .warning : tone($0) }
     for end in 1...cells where end == cells || tones[end] != tones[start] {
       phrase += .toned(Phrase(own: signs[start..<end].joined()), tones[start])
@@ -112,7 +112,7 @@ struct PictureText {
     return signs
   }
 
-  /// What fills most of a cell; what is wrong or disturbed is seen where it fills a quarter.
+  /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
   static func shade(_ from: Int64, _ to: Int64, _ bars: [Picture.Bar]) -> Picture.Shade {
     var best = Picture.Shade.hidden
     var most: Int64 = 0
@@ -139,7 +139,7 @@ struct PictureText {
     }
   }
 
-  /// The text cut to so many cells.
+  /// Truncates the text to the given number of columns.
   private func fitting(_ text: String, _ room: Int) -> String {
     var text = text
     guard Columns.width(text) > room else { return text }

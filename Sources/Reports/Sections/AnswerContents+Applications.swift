@@ -1,11 +1,11 @@
 internal import Analysis
 
-/// What the answer says of applications whose logs are more than a few lines.
+/// The parts of the answer for application logs that are longer than an excerpt.
 extension AnswerContents {
-  /// How the last starts of applications went; nothing where no line tells.
+  /// Sentences on whether each application's latest start succeeded; empty if no start was logged.
   func lastStarts() -> [Phrase] {
     guard report.isHistoryOfApplications else { return [] }
-    // A log that ends with a grave error may end with a start that failed before it said that it began.
+    // A critical error at the end of a log may come from a start that failed before logging its first line.
     let grave = alone.filter { $0.goesOn && $0.severity == .critical }
     let failing = report.nodes.filter { node in
       let end = node.logs.compactMap(\.span.to).max() ?? 0
@@ -24,10 +24,10 @@ extension AnswerContents {
     return sentences.isEmpty ? [] : [sentences.joined(separator: words.gap)]
   }
 
-  /// Connections that fail within this of each other may have one cause, in ms.
+  /// Connection failures that begin within this many ms of each other may share a cause.
   private static let together: Int64 = 120_000
 
-  /// That several servers are out of reach at once, which are tasks of their own; nothing where that is not so.
+  /// A hint at a common cause if several servers became unreachable at once; otherwise empty.
   func commonCause() -> [Phrase] {
     guard report.isHistoryOfApplications else { return [] }
     let lost = sections.tasks.map { $0.asFinding(of: report) }.filter {
@@ -42,7 +42,7 @@ extension AnswerContents {
     return isShared ? [words(WordingAnswer.commonCause)] : []
   }
 
-  /// How often an error was logged, and where its last line stands.
+  /// A sentence with the error's count and the location of its last line.
   func proof(of error: Report.Finding) -> [Phrase] {
     guard report.isHistoryOfApplications, error.isLoggedError,
       let last = error.evidence.map(Report.Evidence.number).max(),
@@ -55,14 +55,16 @@ extension AnswerContents {
     return [words(count > 1 ? WordingAnswer.lastLine : .onlyLine, places)]
   }
 
-  /// Alike errors of applications that are over, as they were last: most are of their own code, and the latest are missed most.
+  /// One entry for similar application errors that have ended, described by the latest.
+  ///
+  /// Most come from the application's own code, and recent ones matter most.
   func entry(ofApplications errors: [Report.Finding]) -> Entry {
     let alike = errors.sorted { $0.interval.to ?? 0 > $1.interval.to ?? 0 }
     let all = interval(of: alike)
     let isOfNacos = ["Nacos", "instance", "9848"].contains { alike[0].title.en.contains($0) }
     let isGrave = isOfNacos || alike.contains { $0.severity == .critical }
     let isTask = sections.tasks.contains { $0.group == alike[0].kind }
-    // Where no later start is known, only silence may say that it is over.
+    // Without a later start, only silence suggests that the error has ended.
     let advice = alike[0].advice.prefix(
       isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
     return Entry(
@@ -70,17 +72,17 @@ extension AnswerContents {
       lines: [title(of: alike) + pauses(in: errors)]
         + advice.map { sections.ended(sections.say($0)) },
       weight: isGrave && isRecent(all) ? .outage : isGrave || isRecent(all) ? .fault : .context,
-      // Trouble with Nacos goes before the others of its day.
+      // Rank Nacos errors above other errors of the same day.
       rank: (all.to ?? 0) + (isOfNacos ? Civil.day : 0), evidence: alike[0].evidence)
   }
 
-  /// Whether it is over, and no pattern says more of it than its line does.
+  /// True for a minor application error that has ended and that no pattern explains.
   func isOwnError(_ one: Report.Finding) -> Bool {
     report.isHistoryOfApplications && one.isLoggedError && one.severity == .notice && !one.goesOn
       && one.variant == LoggedFault.unknown && one.reason.isEmpty
   }
 
-  /// The latest of these, with the others as a count: whoever opens the log sees it first.
+  /// An entry for the latest unexplained application error, which users notice first, with a count of earlier ones.
   func lastOwnError() -> Entry? {
     let all = alone.filter(isOwnError)
     guard let last = all.max(by: { $0.interval.to ?? 0 < $1.interval.to ?? 0 }) else { return nil }

@@ -1,8 +1,8 @@
 internal import Analysis
 
-/// What happened: to nodes and links, to instances, and what people did.
+/// The "what happened" part of the answer: node problems, instance faults and user operations.
 extension AnswerContents {
-  /// By time.
+  /// The entries about past events, in time order.
   func happened() -> [Entry] {
     let lagged = laggedOperations()
     let told = faults(besides: lagged.operations)
@@ -15,8 +15,9 @@ extension AnswerContents {
     return all.sorted { $0.at < $1.at }
   }
 
-  /// Those that are over, or go on: nodes that were restarted one after the other are one entry, what a node suffered several times, and
-  /// what many nodes had.
+  /// The answer entries for past or ongoing node problems.
+  ///
+  /// A rolling restart, a repeated problem of one node, and a problem of many nodes are each one entry.
   func entries(_ disturbances: [Report.Disturbance]) -> [Entry] {
     Trouble.of(disturbances).map { trouble in
       let areOver = trouble.first.isOver
@@ -25,12 +26,12 @@ extension AnswerContents {
           .filter { $0.severity >= .warning && $0.isOfInstance && !repeatsLag($0) })
       let advice = areOver ? Phrase() : advice(sections.advice(trouble))
       var lines = [sections.ended(says(trouble)) + advice]
-      // What is missing when the logs end is the same for each.
+      // Ongoing problems all report the same missing instances.
       for line in trouble.all.flatMap({ sections.lacking($0) }) where !lines.contains(line) {
         lines.append(line)
       }
       lines += consequences.prefix(AnswerContents.named).map { title($0.first, $0.count) }
-      // Whoever runs a single server knows that he switches it off and on.
+      // The operator of a single server already knows about its restarts.
       let isRoutine = report.nodes.count == 1 && trouble.first.kind == "down" && lines.count == 1
       return Entry(
         at: trouble.first.interval.from ?? 0, time: clock.span(trouble.interval, isOver: areOver),
@@ -40,14 +41,14 @@ extension AnswerContents {
     }
   }
 
-  /// What it was, and of whom or when where it is more than one.
+  /// The title of a group of node problems, with the nodes or times if there are several.
   private func says(_ trouble: Trouble) -> Phrase {
     let title = sections.title(trouble)
     if trouble.isFolded {
       return trouble.names.count == 1 ? title : title + words.colon + sections.some(of: trouble)
     }
     guard trouble.all.count > 1 else { return title }
-    // One node alone is no row of nodes.
+    // Restarts of a single node are not a rolling restart.
     let isRow = trouble.first.isRestart && trouble.names.count > 1
     let times = trouble.all.map { one in
       let time = clock.span(one.interval, isOver: one.isOver)
@@ -57,7 +58,7 @@ extension AnswerContents {
       + times.joined(separator: words.comma)
   }
 
-  /// The entries of `longestLags`.
+  /// The entries for the operations in `longestLags`, and the indices of those operations.
   private func laggedOperations() -> (entries: [Entry], operations: Set<Int>) {
     let entries = longestLags.enumerated().compactMap { order, index in
       var entry = entry(report.operations[index], order == 0 ? .outage : .fault)
@@ -74,17 +75,17 @@ extension AnswerContents {
       && sections.index.operation(of: finding).map(longestLags.contains) == true
   }
 
-  /// What went wrong with instances and is over, each kind behind the operation that it came of.
+  /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
     let over = alone.filter { $0.severity >= .warning && !$0.goesOn && !repeatsLag($0) }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
       let first = alike[0]
-      // What nodes or applications suffered is told with how long, and what it takes next time.
+      // Node and application faults get a duration and advice for the next time.
       if !first.isOfInstance, first.healed == true {
         if report.isHistoryOfApplications { return entry(ofApplications: alike) }
-        // In long logs other things that happened matter more than that advice: a line of its own is cut first.
+        // In long logs other events matter more than this advice, so give it its own line, which is dropped first.
         let isApart = first.isLoggedError && !report.isExcerpt
         let all = interval(of: alike)
         let isKnown = isApart && isMendedByStart(alike) || advised.contains(first.advice.first?.en)
@@ -111,7 +112,7 @@ extension AnswerContents {
     return (entries, operations)
   }
 
-  /// That errors came and went, since their time is that from the first to the last; nothing where they are one stretch.
+  /// A note that the errors were intermittent within their time range; empty if they were continuous.
   func pauses(in errors: [Report.Finding]) -> Phrase {
     let all = interval(of: errors)
     guard let from = all.from, let to = all.to, to - from > 60_000,
@@ -121,7 +122,7 @@ extension AnswerContents {
     return words.gap + words(WordingAnswer.cameAndWent, ["count": "\(count)"])
   }
 
-  /// The services that did not come back and are no task, the one that ran empty last in front.
+  /// An entry for services that are still empty but are not tasks, the most recently emptied first.
   private func stillEmpty() -> Entry? {
     func since(_ one: Report.Finding) -> Int64 {
       (one.interval.to ?? 0) - (one.measured["emptyMs"] ?? 0)
@@ -137,7 +138,7 @@ extension AnswerContents {
       evidence: last.evidence)
   }
 
-  /// Of services that ran empty, whether they came back.
+  /// A sentence on whether empty services got instances again; empty for other findings.
   private func outcome(_ alike: [Report.Finding]) -> Phrase {
     guard alike[0].isEmptyService else { return Phrase() }
     let count: Phrase = "\(alike.count)"
@@ -149,13 +150,13 @@ extension AnswerContents {
     } ?? Phrase()
   }
 
-  /// From the beginning of the first to the end of the last.
+  /// The interval that covers all the findings.
   func interval(of alike: [Report.Finding]) -> Report.Interval {
     Report.Interval(
       from: alike.compactMap(\.interval.from).min(), to: alike.compactMap(\.interval.to).max())
   }
 
-  /// How long they went on; when the first began where one of them still does.
+  /// The findings' time range, or only the first start time if any is ongoing.
   private func time(of alike: [Report.Finding]) -> Phrase? {
     alike.contains(where: \.goesOn) ? time(alike[0].interval.from) : span(interval(of: alike))
   }
@@ -164,7 +165,7 @@ extension AnswerContents {
     time(interval.from).map { _ in clock.span(interval, isOver: true) }
   }
 
-  /// Whether somebody started the node again behind these errors, and so they need no advice.
+  /// True if the node was restarted after these errors, so that they need no advice.
   private func isMendedByStart(_ errors: [Report.Finding]) -> Bool {
     errors.allSatisfy { error in
       report.disturbances.contains {
@@ -174,7 +175,7 @@ extension AnswerContents {
     }
   }
 
-  /// What was done to the instances that open ends tell of, the first few.
+  /// Entries for the first few operations on instances that have unresolved issues.
   private func explaining(besides told: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     let ids = Set(report.open.compactMap(\.operation))
     let subjects = Set(report.open.filter { $0.operation != nil }.map(\.subject))
@@ -190,9 +191,9 @@ extension AnswerContents {
     return (entries, Set(places))
   }
 
-  /// What people did and worked, and what is worth a notice: a few one by one, many as a count.
+  /// Entries for successful operations and for notices; many operations are summarised as counts.
   private func ordinary(besides operations: Set<Int>) -> [Entry] {
-    // What a version logs by mistake is worth a line only where there is nothing else to say.
+    // Mention errors that a Nacos version logs by mistake only if there is nothing else to report.
     let isQuiet =
       report.operations.isEmpty && report.disturbances.isEmpty
       && !alone.contains { $0.severity > .notice }
@@ -202,21 +203,21 @@ extension AnswerContents {
         && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isHistoryOfApplications
           || $0.goesOn && !$0.reason.isEmpty)
     }
-    // Whoever brings a few lines asks what they mean, also where they mean no harm.
+    // A user who pastes a few lines wants their meaning, even if they are harmless.
     let isAsked = report.isExcerpt
     let remarks = report.findings.filter {
       isAsked && $0.severity == .info && !$0.isOfLogs && !$0.isEmptyService
     }
-    // Where they are all that the answer has, it keeps them.
+    // Do not drop these entries if they are the whole answer.
     let weight: Entry.Weight = isAsked && isQuiet && sections.tasks.isEmpty ? .fault : .ordinary
-    // Whoever opens the log sees the frequent errors, and whoever opens the console an unhealthy instance.
+    // Users notice frequent errors in the log, and unhealthy instances in the console.
     func isPlain(_ one: Report.Finding) -> Bool {
       !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
     }
     let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
     let told = ordered.grouped(by: \.kind).prefix(AnswerContents.named).map { alike in
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
-      // Applications log many slight errors of their own.
+      // Applications log many minor errors of their own.
       let isWeighty = isSeen && !report.hasOnlyApplications
       let advice = advice(isAsked || isWeighty && first.goesOn ? first.advice : [])
       return Entry(
@@ -227,7 +228,7 @@ extension AnswerContents {
         ] + why(first),
         weight: isWeighty ? .fault : weight, evidence: first.evidence)
     }
-    // Of these no line says what they were about.
+    // Failed requests whose instance is unknown.
     let open = Set(report.open.compactMap(\.operation))
     let unnamed = report.operations.filter { $0.isUnnamedFailure && !open.contains($0.id) }
       .prefix(AnswerContents.named)
@@ -248,6 +249,6 @@ extension AnswerContents {
     ]
   }
 
-  /// So many ordinary operations are told one by one.
+  /// The maximum number of ordinary operations listed individually.
   private static let operations = 4
 }

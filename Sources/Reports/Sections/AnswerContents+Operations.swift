@@ -9,15 +9,16 @@ extension AnswerContents {
       at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
   }
 
-  /// "`10.0.1.21:8080` (`orders`) was taken offline through node3; all nodes followed within 3 s."; nil for a kind that has no
-  /// words here, or an instance that no line names.
+  /// A sentence about an operation and its result, or nil if its kind has no message or its instance is unknown.
+  ///
+  /// Example: "`10.0.1.21:8080` (`orders`) was taken offline through node3; all nodes followed within 3 s."
   func sentence(_ operation: Report.Operation) -> Phrase? {
     let node = operation.requestedAt?.node ?? operation.executedAt?.node
     if operation.isUnnamedFailure {
       var places: [String: Phrase] = [
         "node": "\(node ?? "?")", "status": "\(operation.status ?? 0)",
       ]
-      // Of the page that was open the service is known.
+      // The console page that was open identifies the service.
       let services = Set(operation.candidates.map(\.subject.ofService))
       guard services.count == 1, let service = services.first, service.service != nil else {
         return words(WordingAnswer.unnamedFailure, places)
@@ -31,7 +32,7 @@ extension AnswerContents {
         ? .oneOffline : WordingDone(rawValue: operation.kind),
       let what = sections.name(operation.subject.short)
     else { return nil }
-    // A copy that another node forwarded does not say who asked, nor whom.
+    // A forwarded request shows neither its original sender nor the node that received it.
     let isCopy =
       operation.requestedAt == nil && operation.executedAt != nil && operation.isByRequest
     let says = words(
@@ -40,7 +41,7 @@ extension AnswerContents {
     return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
   }
 
-  /// Whether it worked, and where.
+  /// A clause that says whether the operation succeeded, and on which nodes.
   private func result(of operation: Report.Operation) -> Phrase {
     let done = operation.effects.filter { $0.state == "applied" }
     if let status = operation.status, status >= 400 {
@@ -52,7 +53,7 @@ extension AnswerContents {
     if operation.hasLag { return resultByNode(of: operation) }
     guard !done.isEmpty else { return Phrase() }
     let isEverywhere = operation.effects.allSatisfy { ["applied", "unchanged"].contains($0.state) }
-    // Of one node nobody knows what the others did.
+    // The logs of a single node do not show what the other nodes did.
     guard isEverywhere, operation.effects.count > 1 else {
       return resultByNode(of: operation)
     }
@@ -61,7 +62,7 @@ extension AnswerContents {
     return words(WordingAnswer.followedWithin, ["seconds": "\(max(1, (longest + 999) / 1_000))"])
   }
 
-  /// Which nodes applied it, which kept listing the instance, and whose logs do not say.
+  /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
   private func resultByNode(of operation: Report.Operation) -> Phrase {
     func clause(_ wording: WordingAnswer, _ effects: [Report.Effect]) -> Phrase {
       let nodes = sections.some(effects.map(\.node), AnswerContents.named)
@@ -93,21 +94,21 @@ extension AnswerContents {
 }
 
 extension Report.Operation {
-  /// Whether it failed and no line says what it was about: who asked for it knows.
+  /// True for a failed write request whose instance no log line names.
   var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
 
   /// True if a node kept listing the instance for longer than usual, or may have.
   var hasLag: Bool { effects.contains { $0.lag != nil } }
 
-  /// Whether somebody asked for it, and was not refused.
+  /// True for an offline, online, delete or deregister request that was not rejected.
   var isAsked: Bool {
     ["offline", "online", "delete", "deregister"].contains(kind) && status ?? 200 < 400
   }
 
-  /// Whether a request over HTTP did it.
+  /// True if the operation came from an HTTP request.
   fileprivate var isByRequest: Bool { via != "grpc" && kind != "expire" }
 
-  /// When it was carried out, or asked for.
+  /// When the operation was executed or, if that is unknown, requested.
   var began: Int64? {
     let moment = executedAt ?? requestedAt
     return moment?.interval.from ?? moment?.interval.to

@@ -3,22 +3,23 @@ internal import Analysis
 /// Indexes over one report, built once and used by several sections.
 struct ReportIndex: Sendable {
   private let report: Report
-  /// Places in the report's list, by id.
+  /// The index of each finding in the report, by id.
   private let findingPlaces: [String: Int]
-  /// By evidence: the place of the first operation it is of, and of the worst finding that cites it.
+  /// The index of the first operation that cites each evidence id; `worstFinding` is the equivalent for findings.
   private let firstOperation: [String: Int]
   private let worstFinding: [String: Int]
-  /// Incidents: critical ones, then what somebody's operation came to, then the others; each worst, surest, earliest first.
+  /// The incidents: critical ones, then results of operations, then the rest, each by severity, certainty and time.
   let incidents: [Report.Incident]
-  /// The same, those together whose main findings have the same rule and the same words, about another instance or at another time.
+  /// The incidents, grouped where their main findings differ only in instance or time.
   let stories: [[Report.Incident]]
   /// Findings that belong to no incident, worst first.
   let loose: [Report.Finding]
 
-  /// Findings that follow from a disturbance, by id.
+  /// Ids of the findings caused by a node problem.
   let followers: Set<String>
 
-  /// - Complexity: O(n log n) of what is listed and cited
+  /// Builds the indexes.
+  /// - Complexity: O(n log n) in the listed items and citations
   init(_ report: Report) {
     self.report = report
     followers = report.followers
@@ -62,13 +63,13 @@ struct ReportIndex: Sendable {
     findingPlaces[id].map { report.findings[$0] }
   }
 
-  /// The worst finding that cites a line of the operation at `place` in the report's list.
+  /// The worst finding that cites a line of the operation at the given index.
   func worst(of place: Int) -> Report.Finding? {
     report.operations[place].evidence.lazy.compactMap { worstFinding[$0] }
       .reduce(nil) { ReportIndex.worse($1, $0, report) }.map { report.findings[$0] }
   }
 
-  /// Where in the report's list the operation stands that a finding is about: the first that it cites.
+  /// The index of the first operation whose evidence the finding cites.
   func operation(of finding: Report.Finding) -> Int? {
     finding.evidence.compactMap { firstOperation[$0] }.min()
   }
@@ -93,7 +94,7 @@ struct ReportIndex: Sendable {
     return findings.first { $0.severity == worst }
   }
 
-  /// The findings of an incident as they are told: its lead, the reason for it, then the others, worst first.
+  /// An incident's findings in display order: the main one, its cause, then the others, worst first.
   func findingsInOrder(of incident: Report.Incident) -> [Report.Finding] {
     guard let lead = lead(of: incident) else { return [] }
     let first = [lead] + (reason(for: lead, in: incident).map { [$0] } ?? [])
@@ -101,7 +102,7 @@ struct ReportIndex: Sendable {
     return first + findings(of: incident).filter { !ids.contains($0.id) }
   }
 
-  /// The findings of an incident that say the same as `finding` of something else, in the incident's order.
+  /// The incident's other findings with the same rule, variant and severity as `finding`.
   func alike(_ finding: Report.Finding, in incident: Report.Incident) -> [Report.Finding] {
     incident.findings.compactMap { self.finding($0) }.filter {
       $0.id != finding.id && $0.rule == finding.rule && $0.variant == finding.variant
@@ -109,7 +110,7 @@ struct ReportIndex: Sendable {
     }
   }
 
-  /// The finding of the same incident that explains `lead`: what was wrong with the node where it showed.
+  /// The finding in the same incident that explains `lead`: a simultaneous fault of an affected node.
   func reason(for lead: Report.Finding, in incident: Report.Incident) -> Report.Finding? {
     guard lead.mayHaveReason else { return nil }
     let places = Set(lead.nodes.affected)
@@ -129,7 +130,7 @@ struct ReportIndex: Sendable {
     (b.severity, b.verdict, a.from ?? .min, a.id) < (a.severity, a.verdict, b.from ?? .min, b.id)
   }
 
-  /// The worse of two findings, by their places.
+  /// Given the indices of two findings, returns that of the worse one.
   private static func worse(_ one: Int, _ other: Int?, _ report: Report) -> Int {
     guard let other else { return one }
     return isWorse(weight(report.findings[one]), weight(report.findings[other])) ? one : other

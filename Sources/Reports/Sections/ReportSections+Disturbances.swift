@@ -1,23 +1,23 @@
-/// Disturbances of one kind that are told together.
+/// Node problems of one kind that are reported together.
 struct Trouble {
-  /// In the order they began; never empty.
+  /// The problems in order of start time; never empty.
   let all: [Report.Disturbance]
-  /// Whether only their number, some names and the times are told: there are too many to tell one by one.
+  /// True if there are too many problems to list, so that only a count, some names and the times are shown.
   let isFolded: Bool
 
-  /// From so many nodes on they are counted, and only some are named.
+  /// The number of nodes from which they are counted and only some are named.
   static let manyNodes = 5
-  /// From so many times on they are counted.
+  /// The number of repetitions from which they are counted instead of listed.
   private static let manyTimes = 9
-  /// What begins within so many ms of another one's end is of the same time: nodes are restarted one after the other.
+  /// The maximum gap between problems of one episode, in ms; long enough for a rolling restart.
   private static let together: Int64 = 600_000
-  /// At so many times each is told by itself.
+  /// The maximum number of episodes that are reported separately.
   private static let timesApart = 3
 
   var first: Report.Disturbance { all[0] }
-  /// Whoever had it, each once; both ends of a link as one.
+  /// The distinct names of the affected nodes; both ends of a link form one name.
   let names: [String]
-  /// The same by time: each as one, a few nodes in a row or many at once.
+  /// The problems grouped into episodes that are close in time.
   let times: [[Report.Disturbance]]
   var interval: Report.Interval { all.interval }
 
@@ -28,24 +28,24 @@ struct Trouble {
     times = Trouble.times(all)
   }
 
-  /// The disturbances by what is said of them, in the order the first of each began.
+  /// Groups node problems by their description, in order of start time.
   ///
-  /// What few nodes had is told node by node, restarts together. What many had is told as one for each time, or as one for all
-  /// where it came again and again.
-  /// - Complexity: O(n²) of the kinds, O(n) of the disturbances
+  /// Problems of a few nodes are reported per node, except for restarts. Problems of many nodes form one group per
+  /// episode, or a single group if they recur often.
+  /// - Complexity: O(n²) in the kinds, O(n) in the problems
   static func of(_ disturbances: [Report.Disturbance]) -> [Trouble] {
     let kinds = disturbances.grouped { "\($0.kind) \($0.isOver) \($0.ofMany.title.en)" }
     return inOrder(kinds.flatMap { troubles(of: $0) }) { $0.first }
   }
 
-  /// In the order they began.
+  /// Sorts elements by the start time of their first node problem.
   static func inOrder<Element>(
     _ all: [Element], by first: (Element) -> Report.Disturbance
   ) -> [Element] {
     all.sorted { first($0).interval.from ?? .min < first($1).interval.from ?? .min }
   }
 
-  /// Those of one kind.
+  /// Splits node problems of one kind into the groups to report.
   private static func troubles(of alike: [Report.Disturbance]) -> [Trouble] {
     let canFold = !alike[0].ofMany.title.en.isEmpty
     guard canFold, names(alike).count >= manyNodes else {
@@ -85,15 +85,15 @@ struct Trouble {
 }
 
 extension [Report.Disturbance] {
-  /// From the first beginning to the last end, of those that are in the order they began.
+  /// The interval that covers all problems, which must be sorted by start time.
   fileprivate var interval: Report.Interval {
     Report.Interval(from: first?.interval.from, to: compactMap(\.interval.to).max())
   }
 }
 
-/// What happened to nodes and links, each with what came of it.
+/// The section on node problems and their consequences.
 extension ReportSections {
-  /// So many are told of each.
+  /// The maximum number of consequence kinds listed per node problem.
   private static let kindsOfConsequences = 12
 
   func disturbances() -> [Block] {
@@ -115,9 +115,9 @@ extension ReportSections {
     return .part(say(one.title), level: 3, blocks + consequences(of: [one]))
   }
 
-  // MARK: many alike
+  // MARK: groups of similar problems
 
-  /// What many nodes had, with one of them as the example, and who had it when.
+  /// Summarises a problem of many nodes with one example and a table of times and nodes.
   private func folded(_ trouble: Trouble) -> Block {
     let example = ended(words(WordingHeading.example) + words.colon + say(trouble.first.text))
     let says = [example] + advice(trouble).map { ended(say($0)) } + lacking(trouble.first)
@@ -134,10 +134,10 @@ extension ReportSections {
         + consequences(of: trouble.all))
   }
 
-  /// Times of a trouble that came again and again.
+  /// The maximum number of episodes listed for a recurring node problem.
   private static let timesOfTrouble = 20
 
-  /// What happened, to how many nodes where they were many, and how often.
+  /// The group's title, with the numbers of nodes and repetitions if it is summarised.
   func title(_ trouble: Trouble) -> Phrase {
     let count = trouble.names.count
     guard trouble.isFolded else { return say(trouble.first.title) }
@@ -150,22 +150,22 @@ extension ReportSections {
     return title + words(WordingAnswer.again, ["count": "\(times.count)", "time": time])
   }
 
-  /// Some of the nodes that had it, and how many more.
+  /// The first few affected nodes, followed by the number of remaining ones.
   func some(of trouble: Trouble) -> Phrase {
     let names = trouble.names
     return some(names, names.count > Trouble.manyNodes ? AnswerContents.named : names.count)
   }
 
-  /// What to do about it.
+  /// The advice for a group of node problems.
   func advice(_ trouble: Trouble) -> [Report.Text] {
     guard trouble.isFolded, trouble.names.count > 1 else { return trouble.first.advice }
     let advice = trouble.first.ofMany.advice
     return advice.en.isEmpty ? [] : [advice]
   }
 
-  // MARK: what followed
+  // MARK: consequences
 
-  /// Which nodes lack what, a sentence for those that lack the same: the services, with an instance where it is the only one.
+  /// One sentence per set of nodes with missing instances, naming the services, or the instance if it is the only one.
   func lacking(_ one: Report.Disturbance) -> [Phrase] {
     one.lacking.grouped(by: \.nodes).map { group in
       let names = group.map(\.subject).grouped(by: \.ofService).map { instances in
@@ -180,7 +180,7 @@ extension ReportSections {
     }
   }
 
-  /// What followed from it, a row for each kind, the gravest first.
+  /// A table of the findings that the node problems caused, one row per kind, the most severe first.
   private func consequences(of all: [Report.Disturbance]) -> [Block] {
     let kinds = kinds(of: ReportIndex.worstFirst(all.flatMap { consequences(of: $0) }))
     let rows = kinds.prefix(ReportSections.kindsOfConsequences).map { first, count in
@@ -195,8 +195,9 @@ extension ReportSections {
 }
 
 extension Report {
-  /// The report without the findings that follow from a disturbance and are told with it: but for what somebody's operation came to,
-  /// which is explained by itself.
+  /// The report without the findings that are listed under a node problem.
+  ///
+  /// Results of user operations are kept, because they get their own explanation.
   var withoutConsequences: Report {
     guard !disturbances.isEmpty else { return self }
     let told = followers
@@ -206,21 +207,21 @@ extension Report {
 }
 
 extension Report.Subject {
-  /// Without the client where its address is known.
+  /// The subject without its client id if the IP address is known.
   var short: Report.Subject {
     var copy = self
     if ip != nil { copy.client = nil }
     return copy
   }
 
-  /// The service of it.
+  /// The subject reduced to its namespace, group and service.
   var ofService: Report.Subject {
     Report.Subject(namespace: namespace, group: group, service: service)
   }
 }
 
 extension Report.Finding {
-  /// Whether it says what became of something that was asked.
+  /// True if the finding reports a bad result of a requested operation.
   fileprivate var isOfOperation: Bool {
     severity >= .warning && subject != Report.Subject()
       && (nodes.operated != nil || nodes.executed != nil)

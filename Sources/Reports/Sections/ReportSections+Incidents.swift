@@ -10,7 +10,7 @@ extension ReportSections {
     let incident = story[0]
     let findings = index.findingsInOrder(of: incident)
     let alike = findings.first.map { index.alike($0, in: incident) } ?? []
-    // The main finding of each other incident, and what is like it there.
+    // The main finding of each other incident, with its similar findings.
     let others = story.dropFirst().flatMap { other in
       index.lead(of: other).map { [$0] + index.alike($0, in: other) } ?? []
     }
@@ -27,7 +27,7 @@ extension ReportSections {
       blocks)
   }
 
-  /// When it was, and what it was about.
+  /// A paragraph with the incident's time range and subjects.
   private func about(_ incident: Report.Incident) -> Block {
     var subjects: [Phrase] = []
     for one in incident.subjects.map({ subject($0) }) where !subjects.contains(one) {
@@ -37,7 +37,7 @@ extension ReportSections {
     return .paragraph([interval(incident.interval), names].joined(separator: " · "))
   }
 
-  /// How many there are of a kind that was seen at several times, and when the first began and the last ended.
+  /// A paragraph with the count and overall time range of a recurring incident.
   private func span(of story: [Report.Incident], _ count: Int) -> [Block] {
     let all = story.map(\.interval)
     guard story.count > 1, let from = all.compactMap(\.from).min(),
@@ -47,14 +47,16 @@ extension ReportSections {
     return [.paragraph(words(WordingNote.ofKind, places))]
   }
 
-  /// The first of each kind in full, with what is alike behind it; beside a fault a notice only explains, and its title will do.
+  /// An incident's findings: the first of each kind in full, then similar ones briefly.
+  ///
+  /// Notices that accompany a fault are only context, so they get one line each.
   private func told(_ findings: [Report.Finding], of incident: Report.Incident) -> [Block] {
     var blocks: [Block] = []
     var seen: Set<String> = []
     var full = 0
     var left = 0
     let least = min(incident.severity, .warning)
-    // What followed from a disturbance and is over stands there already.
+    // Resolved consequences of a node problem are already listed with that problem.
     let inFull = findings.enumerated().filter { place, item in
       item.severity >= least
         && (place == 0 || item.healed == false || !index.followers.contains(item.id))
@@ -74,7 +76,7 @@ extension ReportSections {
     return blocks + brief(findings.filter { !seen.contains($0.id) }) + leftOut(left)
   }
 
-  /// Findings of one kind, a line each: all if they are few, else some examples.
+  /// Lists similar findings, one per line: all of a few, or examples of many.
   private func brief(_ alike: [Report.Finding]) -> [Block] {
     guard !alike.isEmpty else { return [] }
     let shown = alike.count > ReportSections.few ? ReportSections.examples : alike.count
@@ -88,15 +90,15 @@ extension ReportSections {
       + leftOut(alike.count - shown, like: alike.dropFirst(shown).first?.subject)
   }
 
-  /// So many that are alike are listed each, of more only `examples`: the JSON report has them all.
+  /// The maximum number of similar findings listed completely; longer lists are cut to `examples`.
   static let few = 20
   static let examples = 5
 
-  /// More kinds of findings than this read worse than the JSON report.
+  /// The maximum number of findings shown in full per incident; the JSON report has them all.
   private static let findingsPerIncident = 40
   private static let looseInFull = 20
 
-  /// What belongs to no incident: in full from `notice` on, as one table below it.
+  /// The section for findings outside incidents: in full from `notice` severity up, and the rest in a table.
   func looseFindings() -> [Block] {
     let full = index.loose.filter { $0.severity >= .notice }
     let blocks = full.prefix(ReportSections.looseInFull).map { item in
@@ -107,7 +109,7 @@ extension ReportSections {
     return section(.otherFindings, blocks + examples(of: Array(rest)))
   }
 
-  /// Some of each kind in one table, then how many more there are of each.
+  /// A table with a few findings of each kind, followed by the counts of the omitted ones.
   private func examples(of findings: [Report.Finding]) -> [Block] {
     let isMany = findings.count > ReportSections.few
     let kinds = findings.grouped {
@@ -127,9 +129,9 @@ extension ReportSections {
   }
 }
 
-/// One finding in full: how sure, where, when, what to do, and what else it could have been.
+/// The details of one finding: certainty, nodes, time, advice and alternative causes.
 extension ReportSections {
-  /// What stands under the finding's title.
+  /// The blocks below a finding's title.
   func finding(_ finding: Report.Finding) -> [Block] {
     let what: [Phrase] = [
       .strong(words(finding.verdict)), words(finding.severity), .code(finding.rule),
@@ -147,10 +149,10 @@ extension ReportSections {
       + steps(finding.advice.map { say($0) }) + alternatives(finding)
   }
 
-  /// Lines that a finding links to; the JSON report has them all.
+  /// The maximum number of evidence links per finding; the JSON report has them all.
   private static let linesOfFinding = 3
 
-  /// What to do: one step as a sentence, several as a list.
+  /// Formats advice: one step as a sentence, several as a numbered list.
   private func steps(_ steps: [Phrase]) -> [Block] {
     let title = words(WordingHeading.advice)
     guard steps.count > 1 else {
@@ -159,13 +161,13 @@ extension ReportSections {
     return [.paragraph(.strong(title)), .list(steps, isNumbered: true)]
   }
 
-  /// ", healed"; nothing where that is no question.
+  /// A suffix that says whether the finding was resolved; empty if that does not apply.
   func healed(_ finding: Report.Finding) -> Phrase {
     guard let healed = finding.healed else { return Phrase() }
     return words.comma + words(healed ? WordingTerm.healed : .notHealed)
   }
 
-  /// Of what is about an operation its own section tells the causes.
+  /// The finding's alternative causes; empty if the section of its operation lists them.
   private func alternatives(_ finding: Report.Finding) -> [Block] {
     guard index.operation(of: finding) == nil else { return [] }
     let causes = causes(finding.alternatives)
@@ -173,14 +175,14 @@ extension ReportSections {
       ? [] : [.paragraph(.strong(words(WordingHeading.excluded))), .list(causes)]
   }
 
-  /// What is possible or surer, and the one popular suspect that is ruled out.
+  /// Describes the causes that are at least possible, and one commonly suspected cause that is ruled out.
   func causes(_ causes: [Report.Cause]) -> [Phrase] {
     let open = causes.filter { $0.verdict >= .possible }.sorted { $0.verdict > $1.verdict }
     guard !open.isEmpty else { return [] }
     let refuted = ReportSections.suspects.compactMap { suspect in
       causes.first { $0.cause == suspect.rawValue && $0.verdict == .ruledOut }
     }.prefix(1).map(says)
-    // Beside surer ones those that are only possible are just named.
+    // If there are more certain causes, only name the merely possible ones.
     let maybe = open.filter { $0.verdict == .possible }
     guard maybe.count > 1, maybe.count < open.count else { return open.map(says) + refuted }
     let possible =
@@ -189,25 +191,25 @@ extension ReportSections {
     return open.filter { $0.verdict != .possible }.map(says) + [possible] + refuted
   }
 
-  /// What people suspect first, in that order: of these one that is ruled out is told.
+  /// The causes that users suspect most, in order; the first one that is ruled out is reported.
   private static let suspects: [Cause.Name] = [
     .heartbeatAfterOffline, .sync, .staleRead, .offlineForgotten,
   ]
 
-  /// How sure it is, what it is and why.
+  /// Describes a cause: its certainty, name and explanation.
   private func says(_ cause: Report.Cause) -> Phrase {
     let says = [causeName(cause.cause), say(cause.because)].joined(separator: words.comma)
     return [words(cause.verdict) + words.colon + says, links(cause.evidence, limit: 1)]
       .joined(separator: " ")
   }
 
-  /// A cause in words with its identifier; one that has no words stays as it is.
+  /// A cause's translated name with its identifier, or only the identifier if it has no translation.
   func causeName(_ cause: String) -> Phrase {
     let code = Phrase.code(cause)
     return Cause.Name(rawValue: cause).map { "\(words($0)) (\(code))" } ?? code
   }
 
-  /// Which node did what: "asked/executed node1, affected node2, node3".
+  /// Lists the nodes by role, such as "received/executed node1, affected node2, node3".
   private func roles(_ nodes: Report.Nodes) -> Phrase {
     let named: [(WordingTerm, String?)] = [
       (.asked, nodes.operated), (.executed, nodes.executed), (.owner, nodes.owner),
@@ -231,9 +233,9 @@ extension ReportSections {
   }
 }
 
-/// What somebody looked at already.
+/// The section on problems acknowledged in `--known`.
 extension ReportSections {
-  /// A line for each kind of thing that an entry knows, with its reason; and entries that are over, or know nothing here.
+  /// Lists each kind of acknowledged finding with its reason, and the entries that expired or matched nothing.
   func known(_ whole: Report) -> [Block] {
     guard !whole.known.isEmpty else { return [] }
     let told = Dictionary(

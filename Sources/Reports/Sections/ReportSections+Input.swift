@@ -1,8 +1,8 @@
 internal import Analysis
 
-/// The cluster as it was seen: sync between nodes, coverage of the logs, clocks and zones.
+/// The sections on sync between nodes, log coverage, clocks and time zones.
 extension ReportSections {
-  /// Row: sender, column: receiver; of many nodes only the worst pairs.
+  /// Tables of sync delays, with senders as rows and receivers as columns; large clusters get only the worst pairs.
   func syncMatrix() -> [Block] {
     let tables = Set(report.sync.map(\.kind)).sorted().flatMap { kind -> [Block] in
       let rows = report.sync.filter { $0.kind == kind }
@@ -21,10 +21,10 @@ extension ReportSections {
     return section(.sync, tables)
   }
 
-  /// A table has so many columns of nodes at most, and so many rows in their place.
+  /// The maximum number of node columns in a sync table, and of rows in the table of worst pairs.
   private static let receivers = 12
 
-  /// Those between which most failed or was not finished, then those that took longest.
+  /// A table of the node pairs with the most failed or unfinished syncs, then the slowest ones.
   private func worstPairs(_ rows: [Report.SyncRow], _ kind: String) -> [Block] {
     let worst = rows.sorted {
       ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs)
@@ -36,7 +36,7 @@ extension ReportSections {
     return [.table(Table(head: head, rows: cells))] + leftOut(rows.count - cells.count)
   }
 
-  /// How long they took, and how many failed.
+  /// The sync durations and failure counts of one node pair.
   private func transfers(_ row: Report.SyncRow) -> Phrase {
     var parts: [Phrase] = []
     if row.count > 0 {
@@ -49,13 +49,13 @@ extension ReportSections {
     return parts.isEmpty ? "0" : parts.joined(separator: words.comma)
   }
 
-  /// Names in the report's node order, others behind by name.
+  /// Sorts names in the report's node order, followed by the other names alphabetically.
   private func ordered(_ names: Set<String>) -> [String] {
     let known = report.nodes.map(\.id).filter { names.contains($0) }
     return known + names.subtracting(known).sorted()
   }
 
-  /// One row a node.
+  /// The log coverage section, with one row per node.
   func coverage() -> [Block] {
     let nodes = report.nodes.filter { !$0.logs.isEmpty }
     guard !nodes.isEmpty else { return [] }
@@ -77,10 +77,10 @@ extension ReportSections {
         + (lossy.isEmpty ? [] : [.paragraph(note)]))
   }
 
-  /// Gaps of a node's logs that are named.
+  /// The maximum number of log gaps listed per node.
   private static let gaps = 3
 
-  /// "naming-server 123", with those that no pattern knows.
+  /// A log's name and record count, such as "naming-server 123", with the number of unmatched records.
   private func records(of log: Report.Log) -> Phrase {
     let all: Phrase = "\(log.log) \(log.records)"
     guard log.unmatched > 0 else { return all }
@@ -119,11 +119,11 @@ extension ReportSections {
   }
 }
 
-/// Where every byte of the input went: sums, files that were not read as logs, records that came late.
+/// The sections that account for the input: byte totals, skipped files and late records.
 extension ReportSections {
-  /// Files named of one reason; more read better in the JSON report.
+  /// The maximum number of skipped files named per reason; the JSON report has them all.
   private static let filesPerReason = 12
-  /// Rows of a table of files.
+  /// The maximum number of rows in a table of files.
   private static let fileRows = 200
 
   func byteTotals() -> [Block] {
@@ -140,7 +140,7 @@ extension ReportSections {
     return [.paragraph(total + words.colon + parts.joined(separator: words.comma) + words.stop)]
   }
 
-  /// Files that are there and were not read as logs: what might be one in a table, the rest in a line a reason.
+  /// The section on skipped files: a table of unrecognised files, and one line for each other reason.
   func skipped() -> [Block] {
     let unknown = report.skipped.filter { $0.reason == .unrecognised }
     let others = Report.SkipReason.allCases.filter { $0 != .unrecognised }.compactMap { reason in
@@ -162,7 +162,7 @@ extension ReportSections {
       + leftOut(files.count - ReportSections.fileRows)
   }
 
-  /// What was left out for one reason; nil when nothing was.
+  /// A line about the files skipped for one reason, or nil if there are none.
   private func skipped(_ files: [Report.Skipped], _ reason: Report.SkipReason) -> Phrase? {
     guard !files.isEmpty else { return nil }
     let names = files.map { file in
@@ -191,7 +191,7 @@ extension ReportSections {
   }
 }
 
-/// What the report cannot say, what it left aside, how to make it again, and the cited lines.
+/// The closing sections: skipped checks, ignored lines, how to reproduce the report, and evidence.
 extension ReportSections {
   func notEvaluable() -> [Block] {
     let rows: [[Phrase]] = report.notEvaluable.map { item in
@@ -221,7 +221,7 @@ extension ReportSections {
       table([.pattern, .count, .meaning], rows) + leftOut(report.harmless.count - rows.count))
   }
 
-  /// Kinds of harmless lines that are named, the most frequent ones.
+  /// The number of most frequent harmless patterns to list.
   private static let harmlessKinds = 5
 
   func troubles() -> [Block] {
@@ -250,7 +250,7 @@ extension ReportSections {
     return section(.reproduce, [.ofRun(run)])
   }
 
-  /// The lines that `blocks` link to.
+  /// The evidence section, with the log lines that `blocks` link to.
   func evidence(citedBy blocks: [Block]) -> [Block] {
     let citations = records(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
       CitedLine(
@@ -260,6 +260,6 @@ extension ReportSections {
     return citations.isEmpty ? [] : section(.evidence, [.evidence(citations)])
   }
 
-  /// Characters of a cited line; the file has the rest.
+  /// The maximum number of characters shown of a cited line.
   private static let longLine = 800
 }

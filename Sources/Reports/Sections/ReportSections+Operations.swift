@@ -1,6 +1,6 @@
 internal import Analysis
 
-/// Operations of interest in full, the others in one table.
+/// The operations section: notable operations in full, and the others in a table.
 extension ReportSections {
   private static let inFull = 20
   private static let inTable = 60
@@ -32,7 +32,8 @@ extension ReportSections {
     return section(.operations, blocks)
   }
 
-  /// 0 for an operation that is known, shown everywhere and cited by nothing above `info`; else higher the worse.
+  /// How notable the operation at this index is; 0 if it is identified, applied everywhere and has no finding above
+  /// `info`.
   private func weight(_ place: Int) -> Int {
     let operation = report.operations[place]
     if let cited = index.worst(of: place), cited.severity >= .notice {
@@ -59,7 +60,7 @@ extension ReportSections {
     }
     parts.append(links(operation.evidence, limit: 4))
     var blocks: [Block] = [.paragraph(parts.joined(separator: " · "))]
-    // What became of it on each node, and why: "node1 (asked, executed): in effect within 0.6 s [e4]".
+    // The effect on each node, such as "node1 (received, executed): took effect within 0.6 s [e4]".
     let effects = groups(of: operation).map { group in
       [group.says, links(group.lines, limit: 2)].joined(separator: " ")
     }
@@ -69,7 +70,9 @@ extension ReportSections {
     return .part(describe(operation), level: 3, blocks)
   }
 
-  /// What nodes showed, with who did; of many that showed the same those with a role in it and a few others are named.
+  /// Describes the operation's effects, grouping nodes with the same result.
+  ///
+  /// A large group names only a few nodes, first those that received or executed the request.
   private func groups(of operation: Report.Operation) -> [(says: Phrase, lines: [String])] {
     let effects = operation.effects.map { (node: $0.node, shown: shown($0), lines: $0.evidence) }
     return effects.grouped(by: \.shown.spelled).map { group in
@@ -87,13 +90,13 @@ extension ReportSections {
     }
   }
 
-  /// Whether a node was asked, executed it, or both.
+  /// The node's roles in the operation: received, executed, or both.
   func roles(of node: String, in operation: Report.Operation) -> [Phrase] {
     (node == operation.requestedAt?.node ? [words(WordingTerm.asked)] : [])
       + (node == operation.executedAt?.node ? [words(WordingTerm.executed)] : [])
   }
 
-  /// "in effect within 0.6 s", "**not in effect**: …", "cannot be judged: …".
+  /// Describes an operation's effect on one node: applied with its delay, not applied, unchanged or unknown.
   private func shown(_ effect: Report.Effect) -> Phrase {
     let reason = effect.reason.map { say($0) } ?? Phrase()
     switch effect.state {
@@ -102,7 +105,7 @@ extension ReportSections {
       return [says, reason].joined(separator: words.comma)
     case "not-applied":
       return [.strong(words(WordingTerm.notApplied)), reason].joined(separator: words.colon)
-    // Its reason says that it was so: it was so before, or the instance was not there.
+    // The reason is enough: the state was already set, or the instance was absent.
     case "unchanged": return reason.isEmpty ? words(WordingTerm.unchanged) : reason
     default: return [words(Report.Verdict.notEvaluable), reason].joined(separator: words.colon)
     }
@@ -120,8 +123,7 @@ extension ReportSections {
     return [.paragraph(words(WordingHeading.candidates) + words.closingColon), .list(items)]
   }
 
-  /// What operations have in common that are told by one example: what was asked, what came of it on how many nodes, and the
-  /// rule that says more.
+  /// A grouping key for similar operations: kind, status, effects on the nodes, and worst finding.
   private func likeness(_ place: Int) -> String {
     let operation = report.operations[place]
     let worst = index.worst(of: place).map { "\($0.severity.rawValue) \($0.kind)" }
@@ -129,7 +131,7 @@ extension ReportSections {
     return "\(operation.kind) \(operation.status ?? 0) \(states) \(worst ?? "")"
   }
 
-  /// Examples of one kind in full where there are more than `inFull` operations.
+  /// The number of examples shown in full per kind if there are more than `inFull` notable operations.
   private static let operationsOfKind = 2
 
   private func compactTable(_ places: [Int]) -> [Block] {
@@ -143,7 +145,7 @@ extension ReportSections {
     return table([.time, .operation, .subject, .status, .shown, .evidence], rows)
   }
 
-  /// A row for each kind of operation, with its first as the example.
+  /// A table with one row per kind of operation, using the first as the example.
   private func kindTable(_ places: [Int]) -> [Block] {
     let kinds = places.grouped(by: likeness).sorted { $0.count > $1.count }
     let told = kinds.prefix(ReportSections.inTable)
@@ -176,7 +178,7 @@ extension ReportSections {
   }
 }
 
-/// What was written where and when, from the lines that findings and operations cite.
+/// The timeline section, built from the log lines that findings and operations cite.
 extension ReportSections {
   private static let steps = 60
 
@@ -189,9 +191,9 @@ extension ReportSections {
     return section(.timeline, table([.time, .what], rows))
   }
 
-  /// The lines worth a row: those of findings from `notice` on, worst first, then those of the operations that they are about.
+  /// Selects the timeline's log lines, and labels those that belong to an operation.
   ///
-  /// Those of an operation have a label that says what they show.
+  /// Lines of findings from `notice` severity up are chosen first, worst first, then lines of their operations.
   private func labels() -> (chosen: Set<String>, labels: [String: Phrase]) {
     var chosen = findingLines()
     var labels: [String: Phrase] = [:]
@@ -218,7 +220,9 @@ extension ReportSections {
     return (chosen, labels)
   }
 
-  /// The first line that each finding from `notice` on cites: the first incident of each kind, then what belongs to none.
+  /// The id of the first cited line of each finding from `notice` severity up.
+  ///
+  /// This covers the first incident of each kind, then the findings outside incidents.
   private func findingLines() -> Set<String> {
     var lines: Set<String> = []
     for finding in index.stories.flatMap({ index.findings(of: $0[0]) }) + index.loose
@@ -228,7 +232,7 @@ extension ReportSections {
     return lines
   }
 
-  /// "node1: what it shows"; of a node whose clock was corrected also the stamp that stands there.
+  /// A timeline cell of the form "node1: label", with the original timestamp if the node's clock was corrected.
   private func cell(_ step: Report.Evidence, _ label: Phrase) -> Phrase {
     let node = report.nodes.first { $0.id == step.node }
     let told: Phrase = "\(step.node)\(words.colon)\(label) \(link(step.id))"
@@ -238,15 +242,15 @@ extension ReportSections {
 }
 
 extension Report.Node {
-  /// Whether its times differ from what it wrote by more than a reader overlooks.
+  /// True if the node's clock correction is large enough for a reader to notice.
   var isCorrected: Bool { (clock?.appliedMs ?? 0).magnitude >= 100 }
 }
 
 extension Report.Evidence {
-  /// `file:line`, the member of an archive in front of its archive.
+  /// The record's location as `file:line`, or `archive!member:line`.
   var place: String { (member.map { "\(file)!\($0)" } ?? file) + ":\(line)" }
 
-  /// The first line without stamp and level; of an access line the part from the request on.
+  /// The first line without timestamp and level; for an access log line, the part from the request on.
   var message: String {
     let first = text.prefix { $0 != "\n" && $0 != "\r\n" }
     if !written.isEmpty, first.hasPrefix(written) {

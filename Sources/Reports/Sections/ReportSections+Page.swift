@@ -1,8 +1,8 @@
 internal import Analysis
 
-/// The report as a page: verdict, tasks and pictures are open, the details are closed.
+/// The layout of the HTML report: verdict, tasks and charts are expanded, and details are collapsed.
 extension ReportSections {
-  /// Items of a card, and rows of the table of instances; the JSON report has them all.
+  /// The maximum number of card items and of instance table rows; the JSON report has them all.
   private static let mostRows = 200
 
   func page() -> Page {
@@ -13,7 +13,7 @@ extension ReportSections {
     let pictures = Page.sections(picture())
     let details = known(whole) + disturbances() + incidents()
     let closed = looseFindings() + operations() + timeline() + syncMatrix()
-    // Beside a verdict that asks for work, "it is over" would mislead: there it follows what happened.
+    // "It is over" would mislead next to open tasks, so it then goes after the past events.
     let (early, late) = tasks.isEmpty ? ([answer.closing], []) : ([], [answer.closing])
     let notes = early + [answer.header + clockNote()] + answer.scope + limits()
     var page = Page(
@@ -41,7 +41,7 @@ extension ReportSections {
 
   // MARK: cards
 
-  /// A card for each entry of the answer, with every instance that the entry is about and its own command.
+  /// One card per task entry, listing each affected instance with its command.
   private func cards(_ tasks: [Report.Task]) -> [Page.Card] {
     tasks.grouped(by: \.group).flatMap { alike in
       let items = alike.compactMap { task -> Page.Item? in
@@ -64,7 +64,7 @@ extension ReportSections {
 
   // MARK: over time
 
-  /// When problems began and when instances were changed; nothing where neither happened.
+  /// A histogram of problems and instance changes over time; empty if there are none.
   private func activity() -> [Page.Section] {
     guard let from = report.span.from, let to = report.span.to, from < to, clock.isKnown(from)
     else { return [] }
@@ -93,7 +93,7 @@ extension ReportSections {
 
   // MARK: instances
 
-  /// A row for each instance that the picture may draw: its state when the logs end, and the last request for it.
+  /// A table of the instances that have a timeline, with their final state and last request.
   private func instances() -> [Page.Section] {
     guard !report.timelines.isEmpty, let end = lastMoment else { return [] }
     let all = report.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
@@ -119,7 +119,7 @@ extension ReportSections {
     ]
   }
 
-  /// A time in which the logs of a node say nothing is no change.
+  /// The time of the instance's last state change on any node, ignoring periods of unknown state.
   private func lastChange(of timeline: Report.Timeline, before end: Int64) -> Int64? {
     timeline.nodes.compactMap { row in
       let known = row.stretches.filter { $0.state != .unknown && $0.from ?? .min <= end }
@@ -127,7 +127,7 @@ extension ReportSections {
     }.max()
   }
 
-  /// "offline", with how sure that is and with its status where these are worth a word.
+  /// The request's kind, such as "offline", with its certainty if unproved and its status if it failed.
   private func told(_ request: Report.Operation) -> Phrase {
     let guess = request.guess
     let doubt = guess.verdict == .proved ? Phrase() : words(guess.verdict)
@@ -138,7 +138,7 @@ extension ReportSections {
     return "\(says) \(links(request.evidence, limit: 1))"
   }
 
-  /// "offline: node1, node2 · online: node3", and whether a node lists it although it should not.
+  /// The instance's state per node ("offline: node1, node2 · online: node3"), and whether any node lists it wrongly.
   private func state(of timeline: Report.Timeline, at end: Int64) -> (says: Phrase, isWrong: Bool) {
     let states = timeline.nodes.map { row in
       let state = row.stretches.last { $0.from ?? .min <= end }?.state ?? .unknown

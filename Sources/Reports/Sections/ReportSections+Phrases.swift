@@ -1,43 +1,42 @@
 internal import Analysis
 
-/// The small phrases all sections share: subjects, times, links, measured numbers.
+/// Formatting helpers for all sections: subjects, times, links and measurements.
 extension ReportSections {
-  /// A link to an evidence; its id alone when the report does not hold it.
+  /// A link to a cited line, or just its id if the report lacks the line.
   func link(_ id: String) -> Phrase {
     report.evidence[id] == nil ? "\(id)" : Phrase(.evidence(id))
   }
 
-  /// Links to at most `limit` evidences, and how many more there are.
+  /// Links to at most `limit` cited lines, followed by the number of remaining ones.
   func links(_ ids: [String], limit: Int = 8) -> Phrase {
     some(ids.map { link($0) }, limit, separator: " ")
   }
 
-  /// A text of the report in its language: there are names in it.
+  /// The text in the output language, marked as untrusted because it contains names from logs.
   func say(_ text: Report.Text) -> Phrase { "\(words.language.pick(text))" }
 
-  /// The word for a severity, in its colour.
+  /// The severity's name in its colour.
   func chip(_ severity: Report.Severity) -> Phrase { .toned(words(severity), Tone(severity)) }
 
-  /// The phrase with exactly one full stop; nothing for nothing.
+  /// Appends a full stop unless the text is empty or already ends a sentence.
   func ended(_ phrase: Phrase) -> Phrase {
     phrase.isEmpty || phrase.isSentence ? phrase : phrase + words.stop
   }
 
-  /// Names in a row.
+  /// Joins names with commas.
   func list(_ names: [String]) -> Phrase {
     names.map { "\($0)" }.joined(separator: words.listComma)
   }
 
-  /// Names in a row, shown letter by letter.
+  /// Joins names, each formatted as code.
   func codes(_ names: [String], separator: Phrase? = nil) -> Phrase {
     names.map { .code($0) }.joined(separator: separator ?? words.comma)
   }
 
-  /// What it is about, `?` when nothing of it is known.
+  /// The subject's display name, or `?` if it is unknown.
   func subject(_ subject: Report.Subject) -> Phrase { name(subject) ?? "?" }
 
-  /// What it is about, as short as it is clear: `10.0.1.21:8080` (`orders`); namespace and group where they are not the usual
-  /// ones.
+  /// The subject's display name, such as `10.0.1.21:8080` (`orders`); default namespace and group are omitted.
   func name(_ subject: Report.Subject) -> Phrase? {
     var parts: [String] = []
     if let address = subject.address { parts.append(address) }
@@ -51,10 +50,10 @@ extension ReportSections {
     return rest.isEmpty ? .code(first) : "\(Phrase.code(first)) (\(rest))"
   }
 
-  /// A time as the nodes write it, `–` where it is not known.
+  /// Formats a time in the nodes' zone, or `–` if it is unknown.
   func moment(_ at: Int64?) -> Phrase { at.map(clock.moment) ?? "–" }
 
-  /// From and to, as the nodes write them.
+  /// Formats an interval in the nodes' zone.
   func interval(_ interval: Report.Interval) -> Phrase {
     switch (interval.from, interval.to) {
     case (let from?, let to?): clock.range(from, to)
@@ -64,7 +63,7 @@ extension ReportSections {
     }
   }
 
-  /// Numbers with names: milliseconds as a duration, all else as it is.
+  /// Formats named measurements, with millisecond values as durations.
   func measured(_ measured: [String: Int64]) -> Phrase {
     measured.sorted { $0.key < $1.key }.map { key, value in
       let isTime = key.hasSuffix("Ms")
@@ -78,9 +77,11 @@ extension ReportSections {
   }
 }
 
-// An operation in words: what was asked of whom, and where it took effect.
+// Descriptions of operations and their effects.
 extension ReportSections {
-  /// "Offline of `10.0.1.21:8080` (`orders`), asked of node2, executed by node1, through the console".
+  /// Describes an operation and the nodes involved.
+  ///
+  /// Example: "Offline of `10.0.1.21:8080` (`orders`), received by node2, executed by node1, through the console".
   func describe(_ operation: Report.Operation) -> Phrase {
     let asked = operation.requestedAt?.node
     let executed = operation.executedAt?.node
@@ -105,7 +106,7 @@ extension ReportSections {
     return text.capitalized
   }
 
-  /// "weight 1.0 → 0.1"; nil for an operation that set none.
+  /// Describes a weight change as "weight 1.0 → 0.1"; nil if the operation set no weight.
   func weight(of operation: Report.Operation) -> Phrase? {
     operation.weight.map { weight in
       let to = Phrase(own: "\(weight.to)")
@@ -114,10 +115,10 @@ extension ReportSections {
     }
   }
 
-  /// The word for an operation's kind; what has none stays as it is.
+  /// The translated name of an operation kind, or the identifier if it has none.
   func kind(_ kind: String) -> Phrase { words(Operation.Kind.self, kind) }
 
-  /// How long it took, for a reader: "within 0.6 s", "after 1.0 … 1.6 s"; its moment where no delay is known.
+  /// The effect's delay, such as "within 0.6 s" or "after 1.0 … 1.6 s", or its time if the delay is unknown.
   func duration(_ effect: Report.Effect) -> Phrase {
     guard let delay = effect.delayMs else {
       return effect.interval.map { interval($0) } ?? Phrase()

@@ -1,23 +1,23 @@
 internal import Analysis
 
-/// What each node showed over time, as a value to be drawn.
+/// Builds the chart of instance visibility over time.
 extension ReportSections {
-  /// Instances that are drawn at most.
+  /// The maximum number of instances in a chart.
   static let rowsOfPicture = 12
-  /// Nodes that have a strip each; of more those that showed the same share one.
+  /// The maximum number of nodes with a track each; above it, similar nodes share a track.
   private static let nodesApart = 5
-  /// The clients are often ended so many ms before the nodes: what goes then is no news.
+  /// The time before a cluster shutdown that charts omit, in ms, because clients are often stopped first.
   private static let closing: Int64 = 15_000
 
-  /// The picture under its title; nothing where nothing was taken away and no node was disturbed.
+  /// The chart section; empty if there was no removal, offline or node problem.
   func picture() -> [Block] {
     guard let picture = picture(of: report.timelines) else { return [] }
     return section(.picture, [.picture(picture)])
   }
 
-  /// The picture of one instance for the short answer: that of the first task, else the one that was shown wrongly first.
+  /// The short answer's chart: the instance of the first task, or else the first wrongly listed instance.
   ///
-  /// Nil where no node showed anything wrong, unless the report is about one thing.
+  /// Nil if no instance was wrongly listed, unless the report is narrowed to one subject.
   func pictureOfWorst() -> Picture? {
     let subjects = tasks.map { $0.asFinding(of: report).subject }
     let ofTask = subjects.lazy.compactMap { subject in
@@ -34,13 +34,13 @@ extension ReportSections {
       return nil
     }
     picture.nodes.removeAll(where: \.bars.isEmpty)
-    // The answer above it names them.
+    // The answer above the chart already names these nodes.
     if picture.nodes.count > AnswerContents.named { picture.nodes = [] }
     (picture.leftOut, picture.nodesLeftOut) = (0, Phrase())
     return picture
   }
 
-  /// The picture of these instances; nil where there is nothing to draw.
+  /// The chart of these instances, or nil if there is nothing to draw.
   func picture(of timelines: [Report.Timeline]) -> Picture? {
     guard !timelines.isEmpty || !report.disturbances.isEmpty,
       let time = time(of: timelines), time.upperBound > time.lowerBound
@@ -55,14 +55,14 @@ extension ReportSections {
         ? words(WordingPicture.nodesNotDrawn, ["count": "\(nodes.leftOut)"]) : Phrase())
   }
 
-  // MARK: when
+  // MARK: time range
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? {
     report.span.to.map { min($0, report.shutdown.map { $0 - ReportSections.closing } ?? $0) }
   }
 
-  /// From the first thing that is drawn to the last, with some room, within the time of the logs.
+  /// The chart's time range: from the first to the last change plus a margin, limited to the logs.
   private func time(of timelines: [Report.Timeline]) -> ClosedRange<Int64>? {
     guard let begin = report.span.from, let last = lastMoment, begin < report.span.to ?? begin
     else { return nil }
@@ -81,7 +81,7 @@ extension ReportSections {
     return first...max(first + 1, until)
   }
 
-  // MARK: which
+  // MARK: ranking
 
   private func weighed(_ timeline: Report.Timeline, in time: ClosedRange<Int64>) -> Drawn.Weighed {
     let wrong = timeline.nodes.flatMap { self.wrong($0, timeline.away) }
@@ -92,7 +92,7 @@ extension ReportSections {
       since: timeline.away.compactMap(\.from).min() ?? .max)
   }
 
-  /// When a node showed it although it was taken away.
+  /// The periods in which a node listed the instance although it had been removed or taken offline.
   func wrong(_ row: Report.Timeline.Row, _ away: [Report.Interval]) -> [(from: Int64, to: Int64)] {
     row.stretches.filter { $0.state == .shown }.flatMap { stretch in
       away.compactMap { interval in
@@ -103,10 +103,12 @@ extension ReportSections {
     }
   }
 
-  // MARK: strips
+  // MARK: tracks
 
-  /// Every node of a few; of many those that were disturbed in the order it began, alike ones as one, the longest disturbed where they
-  /// are still too many, and how many nodes are left out then.
+  /// The tracks that show node problems, and the number of omitted nodes.
+  ///
+  /// A small cluster shows every node. A large one shows nodes with problems by start time, merges similar ones, and
+  /// keeps the longest problems if there are still too many.
   private func nodes(in time: ClosedRange<Int64>) -> (shown: [Picture.Strip], leftOut: Int) {
     let all = report.nodes.map { node in
       Picture.Strip(name: "\(node.id)", bars: disturbed(node.id, in: time))
@@ -192,7 +194,7 @@ extension ReportSections {
     return bars
   }
 
-  /// What was done through a node.
+  /// Chart markers for the operations on the subject that this node received.
   private func marks(
     _ operations: [Report.Operation], of subject: Report.Subject, on node: String,
     in time: ClosedRange<Int64>
@@ -215,7 +217,7 @@ extension ReportSections {
 }
 
 extension Report.Operation {
-  /// What was asked; of a request whose body was not logged, what it most likely was.
+  /// The operation's kind and subject, or the best candidate if the request body was not logged.
   var guess: (kind: String, subject: Report.Subject, verdict: Report.Verdict) {
     guard kind == "write", let best = candidates.first else { return (kind, subject, identified) }
     return (best.kind, best.subject, best.verdict)
@@ -223,7 +225,7 @@ extension Report.Operation {
 }
 
 extension Report.Subject {
-  /// Whether both are about one instance, as far as their ports are known.
+  /// True if both subjects denote the same instance; an unknown port matches any port.
   func isSame(as other: Report.Subject) -> Bool {
     ofService == other.ofService && ip == other.ip
       && (port == other.port || port == nil || other.port == nil)

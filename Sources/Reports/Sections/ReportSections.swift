@@ -1,10 +1,10 @@
 internal import Analysis
 
-/// Says what a report holds, one function a section: none knows how it will be marked.
+/// Builds a report's sections as format-independent blocks, with one function per section.
 struct ReportSections {
-  /// With what somebody knows.
+  /// The report including the problems acknowledged in `--known`.
   let whole: Report
-  /// Without it.
+  /// The report without the problems acknowledged in `--known`.
   let report: Report
   let tasks: [Report.Task]
   let index: ReportIndex
@@ -31,7 +31,7 @@ struct ReportSections {
     Outgoing(report.evidence.read(ids), options).value
   }
 
-  /// Every section, worst first, each of them empty where there is nothing to say.
+  /// The blocks of all non-empty sections, the most important first.
   func all() -> [Block] {
     let answer = ShortAnswer(self)
     let sections: [[Block]] = [
@@ -44,7 +44,7 @@ struct ReportSections {
     return blocks + evidence(citedBy: blocks)
   }
 
-  /// What was read, what could not be judged, and how to make the report again.
+  /// The sections about the input, the checks that were not possible, and how to reproduce the report.
   func about() -> [Block] {
     let sections = [
       coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(), troubles(),
@@ -53,7 +53,7 @@ struct ReportSections {
     return sections.flatMap(\.self)
   }
 
-  /// Whose clock the times are of, where one had to be corrected.
+  /// A note naming the reference clock, if any node's times were corrected.
   func clockNote() -> Phrase {
     guard report.nodes.contains(where: \.isCorrected),
       let node = report.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
@@ -61,7 +61,7 @@ struct ReportSections {
     return " · " + words(WordingNote.timesNote, ["node": "\(node)"])
   }
 
-  /// The short answer as lists, with the lines that prove it, and what limits it.
+  /// The short answer as blocks, with evidence links and caveats.
   private func told(_ answer: ShortAnswer) -> [Block] {
     let parts = answer.parts.flatMap { part -> [Block] in
       let commands = part.entries.flatMap(\.commands)
@@ -89,17 +89,17 @@ struct ReportSections {
     return notes.filter { $0.1 > 0 }.map { words($0.0, ["count": "\($0.1)"]) }
   }
 
-  /// The findings that follow from a disturbance, the worst first.
+  /// The findings caused by a node problem, worst first.
   func consequences(of one: Report.Disturbance) -> [Report.Finding] {
     ReportIndex.worstFirst(one.findings.compactMap { findings[$0] })
   }
 
-  /// The first finding of each rule and kind, and how many there are of it.
+  /// The first finding of each kind, with the number of findings of that kind.
   func kinds(of findings: [Report.Finding]) -> [(first: Report.Finding, count: Int)] {
     findings.grouped(by: \.kind).map { ($0[0], $0.count) }
   }
 
-  /// " (also nacos-2:8848)", where a name is all in which the titles of the others of its kind differ; else their count.
+  /// A suffix for similar findings: " (also nacos-2:8848)" if their titles differ only in a name, else their count.
   func alike(_ first: Report.Finding, in findings: [Report.Finding]) -> Phrase {
     let own = first.title.en.split(separator: " ")
     let others = findings.filter {
@@ -108,7 +108,7 @@ struct ReportSections {
     let names = others.compactMap { other -> String? in
       if other.rule == Rule.serviceEmpty.rawValue { return other.subject.service }
       let new = other.title.en.split(separator: " ").filter { !own.contains($0) }
-      // A figure is no name.
+      // A number is not a name.
       guard new.count == 1, new[0].first != "(", Double(new[0]) == nil else { return nil }
       return String(new[0].reversed().drop { ":,.".contains($0) }.reversed())
     }
@@ -122,24 +122,24 @@ struct ReportSections {
     return words.gap + words(WordingNote.alsoOf, ["names": some(each, AnswerContents.named)])
   }
 
-  /// " (and 2 more of that kind)"; nothing for none.
+  /// A suffix such as " (and 2 similar)"; empty if the count is 0.
   func alike(_ count: Int) -> Phrase {
     count > 0 ? "\(words.gap)\(words(WordingNote.alike, ["count": "\(count)"]))" : Phrase()
   }
 
-  /// A section's blocks behind its heading; nothing where there are none.
+  /// The blocks preceded by a heading; empty if there are no blocks.
   func section(_ heading: WordingHeading, level: Int = 2, _ blocks: [Block]) -> [Block] {
     blocks.isEmpty ? [] : [.heading(words(heading), level: level)] + blocks
   }
 
-  /// A table under these headings; nothing where it has no rows.
+  /// A table with these column headings; empty if there are no rows.
   func table(_ headings: [WordingHeading], _ rows: [[Phrase]]) -> [Block] {
     rows.isEmpty ? [] : [.table(Table(head: headings.map { words($0) }, rows: rows))]
   }
 
-  /// Tells that so many elements are left out; nothing for none.
+  /// A note that `count` elements were omitted; empty if none were.
   ///
-  /// With a subject, also how to see everything about it.
+  /// With a subject, the note includes the `trace` command for it.
   func leftOut(_ count: Int, like subject: Report.Subject? = nil) -> [Block] {
     guard count > 0 else { return [] }
     var text = words(WordingNote.capped, ["count": "\(count)"])
@@ -151,14 +151,14 @@ struct ReportSections {
     return [.paragraph(text)]
   }
 
-  /// The first `limit` of a list, and how many more there are.
+  /// Joins the first `limit` items and appends the number of remaining ones.
   func some(_ phrases: [Phrase], _ limit: Int, separator: Phrase) -> Phrase {
     let shown = phrases.prefix(limit).joined(separator: separator)
     let rest = phrases.count - limit
     return rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence, ["count": "\(rest)"]))" : shown
   }
 
-  /// The same of names.
+  /// Joins the first `limit` names and appends the number of remaining ones.
   func some(_ names: [String], _ limit: Int) -> Phrase {
     some(names.map { "\($0)" }, limit, separator: words.listComma)
   }

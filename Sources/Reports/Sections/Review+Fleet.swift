@@ -1,9 +1,9 @@
 import Analysis
 
 extension Review {
-  /// Which clusters need somebody, what many had in common, and how many are well.
+  /// Creates the summary of many clusters: those that need attention, shared problems, and the healthy count.
   ///
-  /// `pageOf` finds the page of the report with that source, as the names on the way from the page that is written.
+  /// `pageOf` maps a report's source to its HTML page, as path components relative to the page being written.
   /// - Complexity: O(clusters)
   package init(
     _ fleet: Fleet, _ options: RenderOptions = RenderOptions(),
@@ -27,17 +27,17 @@ extension Review {
   }
 }
 
-/// Says what is to be said of many clusters.
+/// Formats the summary of many clusters as document blocks, a page and JSON.
 private struct FleetTeller {
   let fleet: Fleet
   let sections: ReportSections
   var words: Words { sections.words }
 
-  /// Entries of a list.
+  /// The maximum number of entries per list.
   private static let most = 20
-  /// Names that stand for many.
+  /// The maximum number of cluster names listed before the rest is only counted.
   private static let names = 5
-  /// So many clusters with the same to do are one entry.
+  /// The minimum number of clusters with the same tasks that are merged into one entry.
   private static let alike = 4
 
   func blocks() -> [Block] {
@@ -52,7 +52,7 @@ private struct FleetTeller {
       + list(.leftToDo, leftToDo()) + together() + list(.others, others()) + unread()
   }
 
-  /// On a page the tasks are cards, and a table names every cluster.
+  /// Lays out the HTML page, with tasks as cards and a table of all clusters.
   func arrange(_ page: inout Page, pages: [[String]?]) {
     let cards = fleet.clusters.filter { $0.state == .leftToDo }.prefix(FleetTeller.most).map {
       one in
@@ -104,7 +104,7 @@ private struct FleetTeller {
     ["count": "\(fleet.count(.leftToDo))", "all": "\(fleet.clusters.count)"]
   }
 
-  /// An entry for each cluster, or for many that have the same to do and no command of their own.
+  /// One entry per cluster with tasks; many clusters with the same tasks and no commands share an entry.
   private func leftToDo() -> [Phrase] {
     let clusters = fleet.clusters.filter { $0.state == .leftToDo }
     let groups = Dictionary(grouping: clusters) { $0.sameToDo ?? "" }
@@ -135,7 +135,7 @@ private struct FleetTeller {
     return rest > 0 ? "\(all) \(words(WordingAnswer.more, ["count": "\(rest)"]))" : all
   }
 
-  /// Since when, what is wrong, and what to do.
+  /// Describes a task: its start time, the problem and the advice.
   private func told(_ task: Fleet.Task) -> Phrase {
     let title = sections.ended(sections.say(task.text) + sections.alike(task.count - 1))
     let says = [title, sections.ended(sections.say(task.advice))].joined(separator: words.gap)
@@ -181,7 +181,7 @@ private struct FleetTeller {
 
   private func names(_ names: [String]) -> Phrase { sections.some(names, FleetTeller.names) }
 
-  /// `nacoscope.fleet/1`.
+  /// Encodes the summary as `nacoscope.fleet/1`.
   func json() -> [UInt8] {
     JsonWriter.document("nacoscope.fleet/1") { json in
       json.member("says", Words.both(answer, counts))
@@ -217,7 +217,7 @@ extension Fleet.State {
 }
 
 extension Fleet.Cluster {
-  /// What its tasks have in common with those of others; nil where one has a command of its own.
+  /// A grouping key for clusters with the same tasks, or nil if a task has a cluster-specific command.
   fileprivate var sameToDo: String? {
     guard tasks.allSatisfy({ $0.command == nil }) else { return nil }
     return tasks.filter(\.isUrgent).map(\.kind).joined(separator: " ")

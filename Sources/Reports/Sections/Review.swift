@@ -1,12 +1,12 @@
 import Analysis
 
-/// What is said of reports that were read again: a document for people, and the same as JSON.
+/// The output of a command that reads saved reports, as a readable document and as JSON.
 package struct Review: Sendable {
-  /// The answer first.
+  /// The document's blocks, starting with the verdict.
   let blocks: [Block]
-  /// One JSON document, a line end behind it.
+  /// The result as one JSON document, ending with a newline.
   package let json: [UInt8]
-  /// The same for a browser.
+  /// The document arranged as an HTML page.
   var layout: Page
   let options: RenderOptions
 
@@ -17,33 +17,33 @@ package struct Review: Sendable {
     layout = Page(Words(language: options.language)(title), blocks)
   }
 
-  /// As markdown.
+  /// The document as Markdown.
   package var markdown: String { MarkdownReport.render(blocks) }
-  /// As plain text, coloured where the options say so.
+  /// The document as plain text, coloured if the options allow it.
   package var text: String { TextWriter(options).text(blocks) }
-  /// As a page.
+  /// The document as HTML.
   package var page: String { HTMLReport.render(layout, options) }
 }
 
 extension Words {
-  /// A list under its title: the first `most` of it, and how many more there are.
+  /// A titled list, truncated to a maximum length and followed by the number of omitted items.
   func list(_ title: Phrase, _ items: [Phrase], _ most: Int) -> [Block] {
     guard !items.isEmpty else { return [] }
     return [.heading(title, level: 2), .list(Array(items.prefix(most)))] + rest(items.count - most)
   }
 
-  /// How many more there are; nothing for none.
+  /// A paragraph that gives the number of omitted items; empty if there are none.
   func rest(_ count: Int) -> [Block] {
     count > 0 ? [.paragraph(callAsFunction(WordingReview.rest, ["count": "\(count)"]))] : []
   }
 }
 
 extension Review {
-  /// What became of the troubles of one report in another.
+  /// Creates the output of `diff` from a comparison of two reports.
   /// - Parameters:
-  ///   - comparison: of both.
-  ///   - names: what they are called.
-  ///   - newer: the new one, whose zone times are told in.
+  ///   - comparison: the differences between the reports.
+  ///   - names: the display names of the reports.
+  ///   - newer: the new report, which supplies the time zone.
   ///   - options: language, redaction, colours.
   /// - Complexity: O(findings)
   package init(
@@ -53,7 +53,7 @@ extension Review {
     let outgoing = Outgoing(comparison, options).value
     var frame = Report()
     frame.nodes = newer.nodes
-    // Both spans, so that a date stands where they are of different days.
+    // Cover both reports, so that dates are shown if they are from different days.
     frame.span = Report.Interval(around: [comparison.old, comparison.new])
     let teller = ComparisonTeller(
       comparison: outgoing, sections: ReportSections(Outgoing(frame, options)))
@@ -62,13 +62,13 @@ extension Review {
   }
 }
 
-/// Says what a comparison holds.
+/// Formats a comparison of two reports as document blocks and JSON.
 private struct ComparisonTeller {
   let comparison: Comparison
   let sections: ReportSections
   var words: Words { sections.words }
 
-  /// Findings of one kind of change that are listed.
+  /// The maximum number of findings listed per kind of change.
   private static let most = 20
 
   func blocks(old: String, new: String) -> [Block] {
@@ -96,7 +96,7 @@ private struct ComparisonTeller {
     return sections.clock.minutes(from, to)
   }
 
-  /// The first line, which says whether it is over.
+  /// The opening message, which says whether the problems have ended.
   private var answer: WordingReview {
     switch comparison.answer {
     case .over: .over
@@ -123,7 +123,7 @@ private struct ComparisonTeller {
     return notes
   }
 
-  /// What became so, one line for each rule, and how many follow from these.
+  /// Lists the items with the given change, one line per rule, and counts their consequences.
   private func list(_ change: Comparison.Change, _ title: WordingReview) -> [Block] {
     let items = comparison.items.filter { $0.change == change }
     guard !items.isEmpty else { return [] }
@@ -141,7 +141,7 @@ private struct ComparisonTeller {
       ? blocks : blocks + [.paragraph(words(WordingReview.follows, ["count": "\(others)"]))]
   }
 
-  /// `nacoscope.diff/1`.
+  /// Encodes the comparison as `nacoscope.diff/1`.
   func json() -> [UInt8] {
     JsonWriter.document("nacoscope.diff/1") { json in
       json.member("answer", comparison.answer.rawValue)
@@ -166,7 +166,7 @@ private struct ComparisonTeller {
 }
 
 extension Review {
-  /// What became of the lines that a report cites.
+  /// Creates the output of `verify` from the check of a report's cited lines.
   /// - Complexity: O(lines)
   package init(_ verification: Verification, _ options: RenderOptions = RenderOptions()) {
     let verification = Outgoing(verification, options).value
@@ -176,12 +176,12 @@ extension Review {
   }
 }
 
-/// Says what a verification holds.
+/// Formats a verification as document blocks and JSON.
 private struct VerificationTeller {
   let verification: Verification
   let words: Words
 
-  /// Files and lines that are listed.
+  /// The maximum number of files, and of changed lines, to list.
   private static let most = 40
 
   func blocks() -> [Block] {
@@ -200,7 +200,7 @@ private struct VerificationTeller {
     return blocks + files() + changed()
   }
 
-  /// How many lines hold, and what became of the others.
+  /// A sentence that counts the verified, changed, missing and unchecked lines.
   private func answer() -> Phrase {
     let count = verification.rows.count
     guard count > 0 else { return words(WordingReview.noLines) }
@@ -217,7 +217,7 @@ private struct VerificationTeller {
     return ([first] + parts).joined(separator: words.comma) + words.stop
   }
 
-  /// A row for each file, those with lines that do not hold first.
+  /// A table with one row per file, those with the most unverified lines first.
   private func files() -> [Block] {
     let states = Verification.State.allCases.filter { verification.count($0) > 0 }
     let byFile = Dictionary(grouping: verification.rows, by: \.file).map { file, rows in
@@ -241,7 +241,7 @@ private struct VerificationTeller {
     return words.list(words(WordingReview.changedLines), lines, VerificationTeller.most)
   }
 
-  /// `nacoscope.verify/1`.
+  /// Encodes the verification as `nacoscope.verify/1`.
   func json() -> [UInt8] {
     JsonWriter.document("nacoscope.verify/1") { json in
       json.member("places", verification.places)

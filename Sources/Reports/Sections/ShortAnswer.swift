@@ -1,48 +1,48 @@
 internal import Analysis
 
-/// The answer for somebody who has three minutes: what is left to do, what to check, what happened, and whether it is over.
+/// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
 struct ShortAnswer {
-  /// What stands under one title.
+  /// A heading of the answer with its entries.
   struct Part {
     var title: WordingAnswer
     var entries: [Entry]
   }
 
-  /// One thing, with its time in front where it has one.
+  /// One task or past event in the answer, with its time if known.
   struct Entry {
-    /// What a reader misses least is left out first.
+    /// The importance of an entry; the lowest is dropped first when space is short.
     enum Weight: Comparable {
-      /// What somebody did, and it worked.
+      /// A successful operation.
       case ordinary
-      /// What explains something else.
+      /// Background that explains another entry.
       case context
-      /// What went wrong.
+      /// A failure.
       case fault
-      /// What took a node or a part of it out of service.
+      /// A full or partial outage of a node.
       case outage
     }
 
-    /// When it began, in ms since the epoch: what happened is told in this order.
+    /// The start time in ms since the epoch, by which past events are sorted.
     var at: Int64 = 0
     var time: Phrase?
-    /// The first says it, the others what came of it.
+    /// The main statement, followed by its consequences.
     var lines: [Phrase]
-    /// The first of them without what to do, where it is a task.
+    /// For a task, the first line without its advice.
     var gist: Phrase?
-    /// Where its last line stands, for a reader who cannot follow `evidence`.
+    /// The location of the last log line, for outputs that cannot link to `evidence`.
     var proof: [Phrase] = []
-    /// Whether it is a task whose advice a reader misses less than what happened.
+    /// True for a task whose advice is dropped before past events are.
     var isMinor = false
     var weight = Weight.fault
-    /// Of entries of one weight the lowest is left out first, and of equal ones the last.
+    /// Breaks ties between entries of equal weight: the lowest rank is dropped first, then the last entry.
     var rank: Int64 = 0
-    /// What mends it, for a shell: one command for each instance.
+    /// Shell commands that fix the problem, one per instance.
     var commands: [String] = []
-    /// Ids of the lines that show it.
+    /// Ids of the log lines that support the entry.
     var evidence: [String] = []
   }
 
-  /// The first thing that a reader sees: whether he has to act.
+  /// The answer's headline, which says whether the user has to act.
   struct Verdict {
     enum State: String {
       case toDo = "to-do"
@@ -68,16 +68,16 @@ struct ShortAnswer {
   }
 
   let verdict: Verdict
-  /// Which logs these are.
+  /// A summary of the analysed logs: nodes, version and time range.
   let header: Phrase
-  /// What is missing in them.
+  /// Caveats about the input, such as missing logs and active filters.
   let scope: [Phrase]
-  /// The most important first; none is empty.
+  /// The non-empty parts of the answer, the most important first.
   let parts: [Part]
-  /// Whether it is over.
+  /// The closing sentence, which says whether the problems have ended.
   let closing: Phrase
 
-  /// The answer of these sections.
+  /// Builds the short answer for a report.
   init(_ sections: ReportSections) {
     let contents = AnswerContents(sections)
     header = contents.header()
@@ -101,7 +101,7 @@ struct AnswerContents {
   typealias Entry = ShortAnswer.Entry
 
   let sections: ReportSections
-  /// Findings from `notice` on that follow from no disturbance and are of no instance that an open end tells of.
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let alone: [Report.Finding]
   /// Indices of the few operations after which a node kept listing the instance for longest, the worst first.
   let longestLags: [Int]
@@ -109,7 +109,7 @@ struct AnswerContents {
   var words: Words { sections.words }
   var clock: NodeTime { sections.clock }
 
-  /// Things of one kind that are named, and consequences that are told.
+  /// The maximum number of names or consequences listed before the rest is only counted.
   static let named = 3
 
   init(_ sections: ReportSections) {
@@ -121,13 +121,13 @@ struct AnswerContents {
     longestLags = lags.sorted(by: <).prefix(Self.named).map(\.1)
   }
 
-  /// `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
+  /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> Phrase {
     guard !report.hasNoRecords else {
       return words(WordingVerdict.filesRead, ["count": "\(report.coverage.files)"])
     }
     let areServers = !report.hasOnlyApplications
-    // Nobody knows who wrote an exception that was pasted alone, or what stands on a console.
+    // A pasted exception or console output may come from a server or an application.
     let isOfConsole = report.nodes.flatMap(\.logs).allSatisfy { $0.log == LogKind.startOut.name }
     let isPasted =
       !clock.isKnown(report.span.from ?? .max) && report.nodes.allSatisfy { $0.version == nil }
@@ -154,7 +154,7 @@ struct AnswerContents {
     return parts.joined(separator: " · ")
   }
 
-  /// The versions that ran: `1.4.7 → 2.1.0` where nodes were upgraded; nothing where no line tells.
+  /// The Nacos versions, such as `1.4.7 → 2.1.0` after an upgrade; empty if unknown.
   private func versions() -> Phrase {
     let last = Set(report.nodes.compactMap { $0.version?.value }).sorted()
     let former = Set(report.nodes.flatMap(\.formerVersions)).subtracting(last).sorted()
@@ -162,9 +162,9 @@ struct AnswerContents {
     return [sections.list(former), sections.list(last)].joined(separator: " → ")
   }
 
-  /// A sentence for each node whose logs end in a start, and of which no task tells.
+  /// A sentence for each node that is still starting when its logs end and that no task mentions.
   func unfinishedStarts() -> [Phrase] {
-    // A few lines end anywhere, and what was not read may tell the end of the start.
+    // An excerpt can end anywhere, and unread input may show that the start finished.
     guard !report.starting.isEmpty, !report.isExcerpt, report.troubles.isEmpty else { return [] }
     let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
     let told = Set(tasks.flatMap(\.nodes.affected))
@@ -182,7 +182,7 @@ struct AnswerContents {
     return hasRequests ? [] : [words(WordingScope.noAccessLog)]
   }
 
-  /// Tasks as entries: alike ones are one.
+  /// Converts tasks to entries, merging similar ones.
   func entries(_ tasks: [Report.Task]) -> [Entry] {
     tasks.grouped(by: \.group).flatMap { alike -> [Entry] in
       var open: [Report.OpenEnd] = []
@@ -199,13 +199,13 @@ struct AnswerContents {
     }
   }
 
-  /// Open ends of one kind, each with its own command.
+  /// One entry for similar unresolved issues, with a command for each.
   private func entry(_ alike: [Report.OpenEnd]) -> Entry? {
-    // Of the services that ran empty, the last is missed most.
+    // The most recently emptied service matters most.
     let alike = alike.contains { $0.isCertain || $0.operation != nil } ? alike : alike.reversed()
     guard let first = alike.first else { return nil }
     var says = sections.ended(sections.say(first.text))
-    // The text of a click names all instances that it may have meant.
+    // The text for a console action already names all candidate instances.
     let others = first.isUnnamed ? [] : alike.dropFirst().compactMap { sections.name($0.subject) }
     if !others.isEmpty {
       let names = sections.some(others, AnswerContents.named, separator: words.listComma)
@@ -216,7 +216,7 @@ struct AnswerContents {
       commands: alike.compactMap(\.command), evidence: first.evidence)
   }
 
-  /// Findings of one kind that go on when the logs end, with the first advice.
+  /// One entry for similar ongoing findings, with the first piece of advice.
   private func entry(_ alike: [Report.Finding]) -> Entry? {
     guard let first = alike.first else { return nil }
     let says = title(of: alike)
@@ -227,15 +227,15 @@ struct AnswerContents {
       evidence: first.evidence)
   }
 
-  /// What an error means, for whoever brought a few lines to learn that; nothing of longer logs.
+  /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.
   func why(_ finding: Report.Finding) -> [Phrase] {
     report.isExcerpt && finding.isLoggedError ? [sections.say(finding.text)] : []
   }
 
-  /// What the first says, and of whom the others say it.
+  /// The title of the first finding, followed by the subjects of the similar ones.
   func title(of alike: [Report.Finding]) -> Phrase {
     let says = sections.say(alike[0].title) + sections.alike(alike[0], in: alike)
-    // Of several applications it says whose error it is.
+    // With several applications, name those that logged the error.
     let names = alike.flatMap(\.nodes.affected).grouped { $0 }.map { $0[0] }
     guard report.hasOnlyApplications, report.nodes.count > 1, let first = names.first,
       !alike[0].title.en.split(separator: " ").contains(first[...])
@@ -245,29 +245,29 @@ struct AnswerContents {
     return whose + words.colon + sections.ended(isAlike ? sections.say(alike[0].title) : says)
   }
 
-  /// What it says, of how many.
+  /// The finding's title, followed by the number of similar findings.
   func title(_ first: Report.Finding, _ count: Int) -> Phrase {
     sections.ended(sections.say(first.title) + sections.alike(count - 1))
   }
 
-  /// When it was; nil where no line tells.
+  /// The formatted time, or nil if it is unknown.
   func time(_ at: Int64?) -> Phrase? {
     at.flatMap { clock.isKnown($0) ? clock.second($0) : nil }
   }
 
   func since(_ at: Int64?) -> Phrase? {
-    // Below entries with a time it would seem to be part of them.
+    // Without a label, this entry would look like part of the timed entry above it.
     let isOdd = at != nil && clock.isKnown(report.span.from ?? .max)
     return time(at).map { words(WordingNote.opened, ["time": $0]) }
       ?? (isOdd ? words(WordingAnswer.noTime) : nil)
   }
 
-  /// A blank and the first piece of advice; nothing where there is none.
+  /// The first piece of advice, preceded by a space; empty if there is none.
   func advice(_ advice: [Report.Text]) -> Phrase {
     advice.first.map { words.gap + sections.ended(sections.say($0)) } ?? Phrase()
   }
 
-  /// Whether it ended on the last day of the logs: older things need no advice.
+  /// True if the interval ended within a day of the end of the logs; older problems need no advice.
   func isRecent(_ interval: Report.Interval) -> Bool {
     guard let to = interval.to, let end = report.span.to else { return true }
     return end - to < Civil.day
@@ -277,14 +277,14 @@ struct AnswerContents {
     alone.filter { $0.severity >= .warning || $0.isLoggedError }
   }
 
-  /// Whether somebody brought a few lines with errors in them.
+  /// True if the input is a short excerpt that contains errors.
   var isAboutErrors: Bool { report.isExcerpt && problems.contains(where: \.isLoggedError) }
 
   private var isQuiet: Bool {
     report.disturbances.isEmpty && report.open.isEmpty && problems.isEmpty
   }
 
-  /// The verdict of an answer with so many entries under each title.
+  /// The verdict, given the numbers of entries to do and to check.
   func verdict(toDo: Int, toCheck: Int) -> ShortAnswer.Verdict {
     if toDo > 0 {
       let counts: [String: Phrase] = ["count": "\(toDo)", "checks": "\(toCheck)"]
@@ -298,14 +298,14 @@ struct AnswerContents {
     }
     let quiet = sections.quiet()
     if isQuiet { return quiet }
-    // Green needs logs that were read whole and understood.
+    // An all-clear requires logs that were fully read and understood.
     let isFew = isAboutErrors && report.troubles.isEmpty
     return quiet.state == .unknown
       ? .init(state: .unknown, says: words(isFew ? WordingVerdict.noCertainFault : .incomplete))
       : .init(state: .over, says: words(WordingVerdict.noTask))
   }
 
-  /// Whether it is over, since when, and what to look into then.
+  /// The closing sentence: whether and when the problems ended, and what to investigate.
   func closing(hasTasks: Bool) -> Phrase {
     guard !isQuiet else {
       if report.hasNoRecords || report.troubles.contains(where: \.isRejection) { return Phrase() }
@@ -314,13 +314,13 @@ struct AnswerContents {
         report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
       let isClean = report.hasOnlyApplications && !isUnknown
       if isOpen { return words(isClean ? WordingAnswer.noFaultShown : .noErrorShown) }
-      // Whoever opens the logs sees these, and wonders.
+      // Users will see these lines in the logs and wonder about them.
       let harmless = report.harmless.reduce(0) { $0 + $1.count }
       return harmless > 0 && report.meanings.isEmpty
         ? words(WordingAnswer.harmlessLines, ["count": "\(harmless)"]) : Phrase()
     }
     guard !report.disturbances.isEmpty else {
-      // A bug is worth a word only where no cause is known.
+      // Suggest a bug only if no cause is known.
       let isOpen = !problems.contains { $0.isLeftToDo || $0.isUnsettledError && !$0.mayBeBug }
       let mayBeBug = hasTasks && isAboutErrors && isOpen
       let version = mayBeBug ? words(WordingAnswer.suspectVersion) + words.gap : Phrase()
@@ -330,7 +330,7 @@ struct AnswerContents {
         return version + words(WordingAnswer.tooShort)
       }
       if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
-      // Of longer logs the answer does not list every notice.
+      // For longer logs the answer does not list every notice.
       let listed = problems.filter {
         report.isExcerpt || $0.severity >= .warning
       }
@@ -345,10 +345,10 @@ struct AnswerContents {
         && longestLags.isEmpty
       return areNodesWell ? words(WordingAnswer.noTrouble) : Phrase()
     }
-    // What goes on stands under what is left to do.
+    // Ongoing problems are listed as tasks instead.
     let isFailing = alone.contains { $0.isLoggedError && $0.isLeftToDo }
     guard !isFailing, report.disturbances.allSatisfy(\.isOver) else { return Phrase() }
-    // That a single server was restarted or slow some time says nothing of its tasks.
+    // A past restart or slowdown of a single server says nothing about its tasks.
     let isSingle =
       report.nodes.count == 1
       && report.disturbances.allSatisfy { ["down", "slow", "log-hole"].contains($0.kind) }
@@ -361,7 +361,7 @@ struct AnswerContents {
     let errors = alone.filter { $0.isLoggedError && $0.severity >= .warning }
     guard let recovered = ends.compactMap(\.self).max() else { return Phrase() }
     let last = errors.compactMap(\.interval.to).reduce(recovered, max)
-    // Nor of what goes on, or came later.
+    // It also says nothing about ongoing or later problems.
     let isLater = alone.contains {
       $0.goesOn ? $0.isFrequent || $0.isStillEmpty : $0.interval.to ?? last > last
     }
@@ -371,7 +371,7 @@ struct AnswerContents {
       hasTasks
       ? words(WordingVerdict.recovered, ["time": clock.second(recovered)])
       : words(WordingAnswer.over, ["time": clock.second(last)])
-    // A wrong setting that is over has been mended, and with it what came before.
+    // A misconfiguration that ended has been fixed, so earlier problems need no advice.
     let mended = report.disturbances.filter { $0.kind == "misconfigured" }.compactMap(\.interval.to)
     let advised = Trouble.of(report.disturbances).lazy
       .filter { one in isRecent(one.interval) && mended.allSatisfy { $0 < one.interval.to ?? .max }
@@ -380,10 +380,10 @@ struct AnswerContents {
     return says + advice(advised.first { !$0.isEmpty } ?? [])
   }
 
-  /// When the last of these errors was; nil where no line tells.
+  /// A sentence with the time of the last error, or nil if that is unknown.
   private func areOver(_ errors: [Report.Finding]) -> Phrase? {
     let ends = errors.compactMap(\.interval.to)
-    // A time without a day may lie before all others.
+    // Undated times cannot be compared with dated ones.
     guard Set(ends.map(Undated.holds)).count == 1 else { return nil }
     return time(ends.max()).map {
       words(WordingAnswer.errorsOver, ["time": $0])
@@ -391,13 +391,13 @@ struct AnswerContents {
   }
 }
 
-/// What the report covers, for readers of the answer alone.
+/// Notes on the report's coverage, for users who read only the short answer.
 extension ReportSections {
   /// The service, instance or node that the report is narrowed to.
   var narrowedTo: String? { report.filters.first { $0.option == "--about" }?.value }
   private var otherFilters: [Report.Filter] { report.filters.filter { $0.option != "--about" } }
 
-  /// Nodes and files that could not be read, and what the options leave out; a sentence or two each, none for a whole report.
+  /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
   func scope() -> [Phrase] {
     var sentences = report.unreadNodes.map { unread in
       let places: [String: Phrase] = ["node": "\(unread.node)", "reason": say(unread.reason)]
@@ -415,7 +415,7 @@ extension ReportSections {
       sentences.append(words(WordingScope.filtered, ["options": typed]))
     }
     if let from = report.older?.from, let to = report.older?.to {
-      // The end lies behind the last record, also where that is the first one too.
+      // The end must be after the last record, even if there is only one.
       let (from, to) = (TimeText.dateAndTime(from), TimeText.dateAndTime(to + 1_000))
       let typed = Phrase.code("--since '\(from)' --until '\(to)'")
       sentences.append(words(WordingScope.older, ["options": typed]))
@@ -423,7 +423,7 @@ extension ReportSections {
     return sentences
   }
 
-  /// The first inputs that were not read in full, beside whole nodes; nothing where no log at all was read.
+  /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
   private func unread() -> [Phrase] {
     guard !report.nodes.isEmpty else { return [] }
     let troubles = report.troubles.filter { trouble in
@@ -447,7 +447,7 @@ extension ReportSections {
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
     let missed = logs.reduce(0) { $0 + $1.unmatched }
     guard understood + missed > 0 else { return unknown(words(WordingNote.nothingRead)) }
-    // Most of what an application writes is of its own work, and each of its errors is told.
+    // Most application lines are expected to match no pattern, and every error is reported anyway.
     guard missed <= understood || report.isHistoryOfApplications else {
       let counts: [String: Phrase] = ["records": "\(understood + missed)", "unknown": "\(missed)"]
       return unknown(words(WordingScope.notUnderstood, counts))
@@ -458,7 +458,7 @@ extension ReportSections {
       return unknown(words(WordingScope.nothingInRest))
     }
     guard !report.meanings.isEmpty else {
-      // Other things may have gone wrong in these logs, and somebody may miss a service that nobody was seen to take away.
+      // Avoid a full all-clear if the report is narrowed, or a service became empty without a request.
       let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
       let asked = Set(report.operations.filter(\.isAsked).map(\.subject.ofService))
       let isMissed = report.findings.contains {
@@ -474,7 +474,7 @@ extension ReportSections {
         ["says": say(one.says), "count": "\(one.count)"])
     }
     let all = meanings.joined(separator: words.semicolon)
-    // Whoever asks about the lines of a shutdown did not expect one.
+    // A user who asks about shutdown lines did not expect the shutdown.
     let says = report.shutdown == nil ? WordingScope.tooFew : .stopped
     return unknown(words(says, ["meanings": all]))
   }

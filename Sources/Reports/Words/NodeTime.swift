@@ -1,12 +1,12 @@
 internal import Analysis
 
-/// Times as the nodes' logs have them, so that they can be found there; UTC only where the nodes' zones differ.
+/// Formats times in the nodes' zone, so that they can be found in the logs, or in UTC if the zones differ.
 struct NodeTime: Sendable {
-  /// `+08:00`, or `UTC`; nil where no line tells the zone, so that a time is only what was written.
+  /// The zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
   let zone: Phrase?
-  /// Minutes east of UTC, each from a moment on, in order; empty for UTC.
+  /// The UTC offsets in minutes with the times they take effect, in order; empty for UTC.
   private let offsets: [(from: Int64, minutes: Int)]
-  /// Whether all times lie on one day, which need not be named with each.
+  /// True if the report covers a single day, so that times need no date.
   private var isOneDay = false
 
   init(_ report: Report) {
@@ -22,7 +22,7 @@ struct NodeTime: Sendable {
     }
   }
 
-  /// `07:12:58.301`, with `Z` behind it where it is UTC because the nodes have no zone in common.
+  /// Formats a time as `07:12:58.301`, with a `Z` suffix if UTC is used because the nodes share no zone.
   func marked(_ at: Int64) -> String { time(at) + (offsets.isEmpty ? "Z" : "") }
 
   private func offset(_ at: Int64) -> Int {
@@ -33,33 +33,35 @@ struct NodeTime: Sendable {
     TimeText.isSameDay(from, to, offsetMinutes: offset(from))
   }
 
-  /// `2026-11-23 07:12:58.301`.
+  /// Formats a time as `2026-11-23 07:12:58.301`.
   func dateAndTime(_ at: Int64) -> String {
     TimeText.dateAndTime(at, offsetMinutes: offset(at))
   }
 
-  /// `07:12:58.301`.
+  /// Formats a time as `07:12:58.301`.
   func time(_ at: Int64) -> String { TimeText.time(at, offsetMinutes: offset(at)) }
 
-  /// `07:12:58.301`; with the date in front where the report has several.
+  /// Formats a time as `07:12:58.301`, preceded by the date if the report covers several days.
   func moment(_ at: Int64) -> Phrase { Phrase(own: isOneDay ? time(at) : dateAndTime(at)) }
 
-  /// Whether any line tells the time of day.
+  /// True if the value is a real time of day, not a placeholder for a line without a timestamp.
   func isKnown(_ at: Int64) -> Bool { TimeText.time(at) != "–" }
 
-  /// The same without milliseconds.
+  /// Formats a time as `07:12:58`, preceded by the date if the report covers several days.
   func second(_ at: Int64) -> Phrase {
     let text = moment(at).spelled
     return Phrase(own: text.count > 4 ? String(text.dropLast(4)) : text)
   }
 
-  /// `07:12:45 – 07:13:50`, with the second date where it is another day; without an end what is not over.
+  /// Formats an interval as `07:12:45 – 07:13:50`.
+  ///
+  /// The end has a date if it is on another day, and is omitted if the interval is ongoing.
   func span(_ interval: Report.Interval, isOver: Bool) -> Phrase {
     let from = interval.from.map { second($0) } ?? "–"
     guard isOver, let to = interval.to, to - (interval.from ?? to) >= 1_000 else {
       return isOver ? from : "\(from) –"
     }
-    // A time of day alone would seem to be of the day in front of it.
+    // Without the ellipsis, an undated end would seem to be on the start's day.
     if Undated.isTimeOfDay(to), (interval.from ?? to) / Civil.day != to / Civil.day {
       return "\(from) – … \(second(to))"
     }
@@ -67,25 +69,25 @@ struct NodeTime: Sendable {
     return "\(from) – \(isSame ? Phrase(own: String(time(to).prefix(8))) : second(to))"
   }
 
-  /// `07:12:45.100 – 07:13:50.002`: each end, the second date only where it is another.
+  /// Formats a range as `07:12:45.100 – 07:13:50.002`; the end has a date only if it is on another day.
   func range(_ from: Int64, _ to: Int64) -> Phrase {
     if from == to { return moment(from) }
     return "\(moment(from)) – \(isSameDay(from, to) ? Phrase(own: time(to)) : moment(to))"
   }
 
-  /// `2026-11-23 07:11 – 07:15`, with the second date where it is another day.
+  /// Formats a range as `2026-11-23 07:11 – 07:15`; the end has a date only if it is on another day.
   func minutes(_ from: Int64, _ to: Int64) -> Phrase {
     let (first, last) = (dateAndTime(from).prefix(16), dateAndTime(to).prefix(16))
     guard isKnown(to), first != last else { return Phrase(own: String(first)) }
     return Phrase(own: "\(first) – \(last.dropFirst(isSameDay(from, to) ? 11 : 0))")
   }
 
-  /// Lengths between two ticks, in ms: a second to a week.
+  /// The possible distances between axis ticks in ms, from one second to four weeks.
   private static let steps: [Int64] =
     [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200]
     .map { $0 * 1_000 } + [1, 2, 7, 14, 28].map { $0 * Civil.day }
 
-  /// Up to six round times within a span, as short as they are clear.
+  /// About six axis ticks at round times, with the shortest unambiguous labels.
   func ticks(_ span: ClosedRange<Int64>) -> [Picture.Tick] {
     let length = span.upperBound - span.lowerBound
     let step = NodeTime.steps.first { length / $0 <= 6 } ?? length / 6 + 1
@@ -102,24 +104,24 @@ struct NodeTime: Sendable {
   }
 }
 
-/// Moments as reports write them, from milliseconds since the epoch.
+/// Formats times given in milliseconds since the epoch.
 package enum TimeText {
-  /// `2026-11-22T22:09:39.767Z`; nil outside the years 1–9999, where RFC 3339 has no form.
+  /// Formats a time as `2026-11-22T22:09:39.767Z`; nil outside the years 1–9999 that RFC 3339 covers.
   static func rfc3339(_ milliseconds: Int64) -> String? {
     let years: Range<Int64> = -62_135_596_800_000..<253_402_300_800_000
     return years.contains(milliseconds) ? RFC3339.text(milliseconds) : nil
   }
 
-  /// `2026-11-22 22:09:39.767`, `offsetMinutes` east of UTC; `–` outside the years 1–9999.
+  /// Formats a time as `2026-11-22 22:09:39.767` at the given UTC offset, or `–` outside the years 1–9999.
   ///
-  /// The time alone of a line that bears no date.
+  /// A time from an undated line is shown without a date.
   static func dateAndTime(_ milliseconds: Int64, offsetMinutes: Int = 0) -> String {
     if Undated.holds(milliseconds) { return time(milliseconds, offsetMinutes: offsetMinutes) }
     guard let text = rfc3339(milliseconds + Int64(offsetMinutes) * 60_000) else { return "–" }
     return text.prefix(10) + " " + text.dropFirst(11).dropLast()
   }
 
-  /// `22:09:39.767`, `offsetMinutes` east of UTC; `–` outside the years 1–9999.
+  /// Formats a time as `22:09:39.767` at the given UTC offset, or `–` outside the years 1–9999.
   package static func time(_ milliseconds: Int64, offsetMinutes: Int = 0) -> String {
     let isTimed = Undated.isTimeOfDay(milliseconds)
     let day = isTimed ? milliseconds - Undated.day : milliseconds
@@ -128,13 +130,13 @@ package enum TimeText {
     } ?? "–"
   }
 
-  /// `06:09:39` in the zone of the nodes of `report`; `22:09:39Z` where they have none in common.
+  /// Formats a time as `06:09:39` in the nodes' zone, or as `22:09:39Z` if they share none.
   package static func second(_ milliseconds: Int64, of report: Report = Report()) -> String {
     let text = NodeTime(report).marked(milliseconds)
     return String(text.prefix(8) + text.dropFirst(12))
   }
 
-  /// Whether both moments fall on one day in that zone.
+  /// True if both times fall on the same day at the given UTC offset.
   static func isSameDay(_ a: Int64, _ b: Int64, offsetMinutes: Int = 0) -> Bool {
     let days = [a, b].map { rfc3339($0 + Int64(offsetMinutes) * 60_000)?.prefix(10) }
     return days[0] != nil && days[0] == days[1]

@@ -1,25 +1,25 @@
 package import Analysis
 
-/// Reads fixed words in one language.
+/// Looks up and fills message templates in one language.
 struct Words: Sendable, Equatable {
   let language: Language
 
-  /// The entry as plain text, its places unfilled.
+  /// The message as plain text, with its placeholders unfilled.
   func text(_ entry: some WordingTopic) -> String { language.pick(entry.text) }
 
-  /// The entry with its places filled.
+  /// The message with its placeholders filled.
   func callAsFunction(_ entry: some WordingTopic, _ places: [String: Phrase] = [:]) -> Phrase {
     callAsFunction(entry.text, places)
   }
 
-  /// The word of a fixed identifier; one that has none stays as it is.
+  /// The translation of an identifier, or the identifier itself if it has none.
   func callAsFunction<Topic: WordingTopic & RawRepresentable<String>>(
     _ topic: Topic.Type, _ identifier: String
   ) -> Phrase {
     Topic(rawValue: identifier).map { callAsFunction($0) } ?? "\(identifier)"
   }
 
-  /// Words of ours from elsewhere with their places filled.
+  /// Fills the placeholders of a trusted bilingual template.
   func callAsFunction(_ text: Report.Text, _ places: [String: Phrase]) -> Phrase {
     Template.fill(language.pick(text), places, spelled: \.spelled).reduce(into: Phrase()) {
       phrase, piece in
@@ -30,13 +30,13 @@ struct Words: Sendable, Equatable {
     }
   }
 
-  /// The entry in both languages, without any mark.
+  /// The filled message in both languages, as plain text.
   static func both(_ entry: some WordingTopic, _ places: [String: Phrase]) -> Report.Text {
     let (en, zh) = (Words(language: .en)(entry, places), Words(language: .zh)(entry, places))
     return Report.Text(en: en.spelled, zh: zh.spelled)
   }
 
-  /// Words of ours, with what stands between backticks as code.
+  /// Converts trusted text to rich text, with the parts between backticks as code.
   private static func phrase(_ words: String) -> Phrase {
     let parts = words.split(separator: "`", omittingEmptySubsequences: false)
     return parts.enumerated().reduce(into: Phrase()) { phrase, part in
@@ -45,24 +45,24 @@ struct Words: Sendable, Equatable {
     }
   }
 
-  /// What stands between the parts of a sentence.
+  /// The separator between parts of a sentence.
   var comma: Phrase { language == .zh ? "，" : ", " }
-  /// What stands between two statements of one sentence.
+  /// The separator between two independent clauses.
   var semicolon: Phrase { language == .zh ? "，" : "; " }
-  /// What stands between the parts of a list.
+  /// The separator between list items.
   var listComma: Phrase { language == .zh ? "、" : ", " }
-  /// What stands between a word and what is said of it.
+  /// The separator between a label and its value.
   var colon: Phrase { language == .zh ? "：" : ": " }
-  /// The colon behind a title whose text follows on the same line.
+  /// A colon without a trailing space.
   var closingColon: Phrase { language == .zh ? "：" : ":" }
-  /// What ends a sentence.
+  /// The full stop that ends a sentence.
   var stop: Phrase { language == .zh ? "。" : "." }
-  /// What stands between two sentences.
+  /// The separator between sentences.
   var gap: Phrase { language == .zh ? "" : " " }
 }
 
 extension Language {
-  /// That language's side of a text; the other one where it is missing, since some word is better than none.
+  /// The text in this language, falling back to the other language if it is empty.
   package func pick(_ text: Report.Text) -> String {
     let (own, other) = self == .en ? (text.en, text.zh) : (text.zh, text.en)
     return own.isEmpty ? other : own

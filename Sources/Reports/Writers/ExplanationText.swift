@@ -1,7 +1,7 @@
 import Analysis
 package import Explaining
 
-/// `nacoscope explain` for people: the record, then what is known of it, one thing a line.
+/// Renders the text output of `nacoscope explain`: the record, then one fact about it per line.
 ///
 ///     naming-server.log:12
 ///     [PUSH-SUCC] 13ms, all deley time 541ms
@@ -11,12 +11,12 @@ package struct ExplanationText {
   let words: Words
   let writer: TextWriter
 
-  /// Cells of a record's line that are shown.
+  /// The maximum displayed width of the record's first line.
   private static let width = 160
-  /// Cells shown in front of a mark and behind it.
+  /// The number of characters shown before and after the mismatch marker.
   private static let (before, behind) = (56, 40)
 
-  /// One explanation, ending in an empty line.
+  /// Renders one explanation, followed by an empty line.
   /// - Complexity: O(size of the record)
   package static func render(
     _ explanation: Explanation, _ options: RenderOptions = RenderOptions()
@@ -25,7 +25,7 @@ package struct ExplanationText {
       clean: CleanRecord(explanation, options), words: Words(language: options.language),
       writer: TextWriter(options))
     var lines = teller.place(explanation)
-    // What it means comes first.
+    // Show the meaning first.
     if let first = explanation.readings.first { lines += teller.meaning(first) }
     lines += teller.head(explanation)
     if explanation.readings.isEmpty { lines += teller.unknown(explanation) }
@@ -39,7 +39,7 @@ package struct ExplanationText {
     return lines.map { teller.writer.line($0) + "\n" }.joined() + "\n"
   }
 
-  /// A labelled line; further lines of one label have none.
+  /// A labelled row; wrapped lines do not repeat the label.
   func row(_ label: WordingExplanation, _ text: Phrase) -> Phrase {
     let lines = writer.filled(text, behind: "  " + Columns.padded(words.text(label), 10))
     return Phrase(own: lines.joined(separator: "\n"))
@@ -80,9 +80,9 @@ package struct ExplanationText {
     return Phrase(own: TimeText.dateAndTime(made.stamp) + zone)
   }
 
-  // MARK: what is known
+  // MARK: matched records
 
-  /// What the line means, and of a fault its cause and what to do.
+  /// The rows that give the line's meaning and, for an error, its cause and remedy.
   func meaning(_ reading: Explanation.Reading) -> [Phrase] {
     let pattern = reading.pattern
     let says = words.language.pick((pattern.english, pattern.chinese))
@@ -90,7 +90,7 @@ package struct ExplanationText {
     let all = [reading.fault, reading.reason].compactMap { $0 }
     for told in all { lines.append(row(.fault, text(told.fault.title, told.fields))) }
     for told in all { lines.append(row(.cause, text(told.fault.cause, told.fields))) }
-    // Who knows why needs no general advice.
+    // The remedy for a specific reason replaces the general one.
     let known = all.last { $0.fault.severity > .info } ?? all.last
     if let known {
       lines.append(row(.remedy, text(known.fault.remedy, known.fields, isAdvice: true)))
@@ -102,7 +102,7 @@ package struct ExplanationText {
     return lines
   }
 
-  /// A text of a fault with what the line says in its places.
+  /// Fills the placeholders of an error's text with the fields captured from the line.
   private func text(_ text: Fault.Text, _ fields: [Explanation.Field], isAdvice: Bool = false)
     -> Phrase
   {
@@ -164,7 +164,7 @@ package struct ExplanationText {
     return parts.joined(separator: "; ")
   }
 
-  // MARK: what is not known
+  // MARK: unmatched records
 
   func unknown(_ made: Explanation) -> [Phrase] {
     let tried =
@@ -178,7 +178,7 @@ package struct ExplanationText {
     return lines
   }
 
-  /// The message with a sign under the byte at which a pattern gave up.
+  /// The message with a caret under the byte at which a pattern stopped matching.
   private func mark(_ byte: Int, in made: Explanation) -> [Phrase] {
     let message = made.text[Int(made.message.start)..<Int(made.message.end)]
     let cut = min(byte, message.count)
@@ -195,7 +195,7 @@ package struct ExplanationText {
       cut == message.count
       ? words(WordingExplanation.cutOff)
       : words(WordingExplanation.gaveUp, ["byte": "\(byte)"])
-    // As wide as the writer will show it.
+    // Measure the width after escaping.
     let indent = Columns.padded("", 12 + Columns.width(Escaping.terminal(head)))
     return [
       "            \(head + tail)",
@@ -208,7 +208,7 @@ package struct ExplanationText {
   }
 }
 
-/// The texts of one record as they may leave.
+/// Redacts and masks text taken from one record.
 struct CleanRecord {
   let options: RenderOptions
   let secrets: RecordSecrets
@@ -223,7 +223,7 @@ struct CleanRecord {
     callAsFunction(String(decoding: bytes, as: UTF8.self))
   }
 
-  /// What a field holds; stars for all of it when its name is that of a secret.
+  /// The field's redacted value; fully starred if the field's name denotes a secret.
   func value(_ field: Explanation.Field) -> String {
     let probe = "\(field.name)=x"
     let isSecret = options.redacts && !field.value.isEmpty && Redaction.apply(probe) != probe

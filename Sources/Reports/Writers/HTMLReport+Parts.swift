@@ -1,8 +1,8 @@
 extension HTMLReport {
-  /// How the page looks: light and dark, narrow and wide, on paper.
+  /// The page's CSS, for light and dark mode, narrow and wide screens, and print.
   ///
-  /// A shape or a word says what each colour says: a wrong bar is hatched, a hidden one is a thin line. Paper shows the closed
-  /// sections too.
+  /// Colour is never the only cue: a wrongly listed instance is hatched, and a hidden one is a thin line. Print also
+  /// shows the collapsed sections.
   static let style = """
     :root{color-scheme:light dark;--ink:#1c2430;--dim:#566070;--page:#fff;--line:#d9dee5;--box:#f3f5f8;--link:#1c62b5;
     --on:#2f7ed8;--off:#c3cad3;--wrong:#d9480f;--ill:#f0b35b;--red:#b42318;--amber:#8f5600;--green:#17713a}
@@ -64,7 +64,7 @@ extension HTMLReport {
 
     """
 
-  /// Adds the buttons that copy and sort, opens a cited line in place, and filters; it treats everything on the page as text.
+  /// The page's script, which copies, sorts, filters and expands cited lines, and treats all content as text.
   ///
   /// A page that is kept up to date reloads itself, but not while text is selected or a line is open in place. It keeps the filter,
   /// and which sections are open.
@@ -121,9 +121,9 @@ extension HTMLReport {
 
     """
 
-  /// SHA-256 of `style` and `script`: the browser applies and runs nothing else.
+  /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
-  /// A test compares them.
+  /// A test checks that they are current.
   static let styleHash = "3Tb01W3HqmdNBry/pQZaiuvTsdhzE+wIIGd0rDJIR0c="
   static let scriptHash = "46X3sTAAV3/56bG3qRHPVLlG4ohmXyR0o3Y2zWgpJ20="
 }

@@ -1,17 +1,17 @@
 import Analysis
 
-/// The report as one page: no network, no other file, and nothing is lost without its script.
+/// Renders a report as a self-contained HTML page that also works without JavaScript.
 ///
-/// Every phrase passes `html`, which escapes what is not ours, and the page's policy lets a browser run its own script and nothing
-/// else. The lines that a part cites stand in that part, the others at the end.
+/// All text goes through `html`, which escapes it, and the content security policy allows only the page's own script.
+/// Cited lines appear in the part that cites them, or else at the end.
 package enum HTMLReport {
-  /// The whole report.
+  /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     render(ReportSections(Outgoing(report, options)).page(), options)
   }
 
-  /// Any page.
+  /// Renders a page model as an HTML document.
   static func render(_ page: Page, _ options: RenderOptions) -> String {
     let words = Words(language: options.language)
     func label(_ entry: some WordingTopic) -> String { Escaping.html(words.text(entry)) }
@@ -20,7 +20,7 @@ package enum HTMLReport {
       let says = html(words(WordingPicture.kept, ["time": "\(time)"]))
       return "<!-- run -->\n<p id=\"kept\">\(says)</p>\n<!-- /run -->\n"
     }
-    // For browsers without scripts; the script does it better.
+    // Fallback for browsers without JavaScript.
     let reload =
       kept == nil ? "" : "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
     var body = Body(page, words)
@@ -48,7 +48,7 @@ package enum HTMLReport {
       """
   }
 
-  /// The only place where a phrase becomes a part of a page.
+  /// Converts rich text to escaped HTML; no other function does.
   static func html(_ phrase: Phrase) -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
@@ -72,17 +72,17 @@ package enum HTMLReport {
     }
   }
 
-  /// Writes the sections, and remembers what it has written.
+  /// Renders a page's sections, and tracks the table of contents and the cited lines already shown.
   private struct Body {
-    /// Items of a card that are seen at once.
+    /// The number of card items shown before the rest is collapsed.
     private static let openItems = 5
 
     private let words: Words
     private let citations: [String: CitedLine]
-    /// Ids of the lines that are on the page by now.
+    /// Ids of the cited lines already on the page.
     private var written: Set<String> = []
     private var sectionCount = 0
-    /// A link to each section.
+    /// The HTML of the table of contents.
     private(set) var contents = ""
 
     init(_ page: Page, _ words: Words) {
@@ -100,7 +100,7 @@ package enum HTMLReport {
         case .cards(let cards, let tone): cards.map { text($0, tone) }.joined()
         case .activity(let activity): PictureSVG.page(activity)
         }
-      // A section may have nothing to say, or only lines that stand in their parts already.
+      // A section may be empty, or have only lines that were already shown.
       guard !inner.isEmpty else { return "" }
       sectionCount += 1
       contents += "<a href=\"#s\(sectionCount)\">\(html(section.title))</a>"
@@ -156,7 +156,7 @@ package enum HTMLReport {
       "<div class=\"command\"><pre>\(Escaping.html(command, keepsLineEnds: true))</pre></div>"
     }
 
-    /// Each cell knows its heading, for a phone: there a row is a block of lines.
+    /// Renders a table; each cell carries its column heading for the stacked layout on phones.
     private func text(_ table: Table) -> String {
       let head = table.head.map { "<th scope=\"col\">\(html($0))</th>" }.joined()
       let names = table.head.map { Escaping.html($0.spelled) }
@@ -173,12 +173,12 @@ package enum HTMLReport {
         "<div class=\"scroll\"><table><thead><tr>\(head)</tr></thead><tbody>\n\(rows)</tbody></table></div>\n"
     }
 
-    /// Those that are not on the page yet; from now on they are.
+    /// Returns the cited lines that are not on the page yet, and marks them as written.
     private mutating func unwritten(_ citations: [CitedLine]) -> [CitedLine] {
       citations.filter { written.insert($0.id).inserted }
     }
 
-    /// Cited lines, each with the id that links lead to.
+    /// Renders cited lines, each with its id as the link target.
     private func text(_ citations: [CitedLine]) -> String {
       guard !citations.isEmpty else { return "" }
       let items = citations.map { one in

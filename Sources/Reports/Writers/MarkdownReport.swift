@@ -1,24 +1,24 @@
-/// The report as markdown: reads as plain text in a chat, rendered in GitHub, GitLab, DingTalk and Feishu.
+/// Renders a report as Markdown that is readable as plain text and in GitHub, GitLab, DingTalk and Feishu.
 ///
-/// Every phrase passes `markdown`, which escapes what is not ours; links to evidence lead to the headings of the list at the end
-/// (`[e12](#e12)`: no HTML). Equal reports give equal bytes; what a run decides (version, sources) stands between
-/// `<!-- run -->` and `<!-- /run -->`.
+/// All text goes through `markdown`, which escapes untrusted parts. Evidence links (`[e12](#e12)`, no HTML) point to
+/// headings at the end. Equal reports give equal bytes; run-specific details (version, sources) are between `<!-- run
+/// -->` and `<!-- /run -->`.
 package enum MarkdownReport {
   /// Opens the one block that may differ between two runs over the same logs.
   package static let runOpens = "<!-- run -->"
-  /// Closes it.
+  /// Closes the block opened by `runOpens`.
   package static let runCloses = "<!-- /run -->"
 
-  /// The whole report.
+  /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     render(ReportSections(Outgoing(report, options)).all())
   }
 
-  /// Whatever a document says.
+  /// Renders document blocks as Markdown.
   static func render(_ blocks: [Block]) -> String { lines(blocks).map { $0 + "\n" }.joined() }
 
-  /// The lines of the blocks, a blank one behind each block.
+  /// The Markdown lines of the blocks, with a blank line after each block.
   static func lines(_ blocks: [Block]) -> [String] {
     blocks.flatMap { block -> [String] in
       switch block {
@@ -47,7 +47,7 @@ package enum MarkdownReport {
     "| " + cells.map { markdown($0) }.joined(separator: " | ") + " |"
   }
 
-  /// The only place where a phrase becomes markdown.
+  /// Converts rich text to escaped Markdown; no other function does.
   private static func markdown(_ phrase: Phrase) -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
@@ -56,14 +56,14 @@ package enum MarkdownReport {
       case .code(let words): text += Escaping.code(words)
       case .strong(let phrase): text += "**\(markdown(phrase))**"
       case .evidence(let id): text += "[\(id)](#\(id))"
-      // Every renderer links an address that stands alone, and it can be read where none is.
+      // Renderers link a bare URL, and it is also readable as plain text.
       case .link(let address): text += address
       case .toned(let phrase, _): text += markdown(phrase)
       }
     }
   }
 
-  /// A heading that links lead to, and the line in a second one: a heading needs no blank line around it.
+  /// Renders a cited line below a heading that serves as its link target; headings need no blank lines around them.
   private static func cited(_ citation: CitedLine) -> [String] {
     let heading = "#### \(citation.id)"
     guard citation.text.contains(where: \.isNewline) else {

@@ -1,8 +1,8 @@
-/// The report as numbers for node_exporter's textfile collector: what was found, how far each log was read, how late lines came.
+/// Renders a report as metrics for node_exporter's textfile collector: findings, read progress and late records.
 ///
 /// Source: prometheus.io/docs/instrumenting/exposition_formats, "Text-based format"; the collector takes no timestamps.
 package enum MetricsReport {
-  /// The whole file.
+  /// Renders the complete metrics file.
   /// - Complexity: O(findings, logs)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     let whole = Outgoing(report, options).value
@@ -11,7 +11,7 @@ package enum MetricsReport {
     func metric(_ name: String, _ help: String, _ rows: [(labels: [(String, String)], Int64)]) {
       text += "# HELP nacoscope_\(name) \(help)\n# TYPE nacoscope_\(name) gauge\n"
       for (labels, value) in rows {
-        // Two clusters of one machine have files of their own, and may not have the same rows.
+        // Clusters on one machine write separate files, which must not contain the same series.
         let inside = (labels + (report.cluster.map { [("cluster", $0)] } ?? [])).map {
           "\($0.0)=\"\(escaped($0.1))\""
         }.joined(separator: ",")
@@ -54,9 +54,9 @@ package enum MetricsReport {
     }
   }
 
-  /// A label's value: quotes and backslashes as the format wants them, no control characters.
+  /// Escapes quotes, backslashes and control characters in a label value.
   private static func escaped(_ text: String) -> String {
-    // Letter by letter, since a quote with an accent is a quote to the reader of the file.
+    // Compare scalars: the collector still sees a quote if a combining accent follows it.
     Escaping.visible(text).unicodeScalars
       .reduce(into: "") { $0 += $1 == "\\" || $1 == "\"" ? "\\\($1)" : "\($1)" }
   }

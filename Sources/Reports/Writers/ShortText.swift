@@ -1,27 +1,27 @@
 import Analysis
 
-/// The short answer as plain text of few lines and a picture, for a terminal or a chat.
+/// Renders the short answer as a few lines of plain text and a chart, for a terminal or chat.
 package enum ShortText {
-  /// Lines that it has at most above the picture; a command counts as one.
+  /// The maximum number of lines above the chart; a command counts as one.
   static let most = 14
-  /// On a narrower terminal the times have no column of their own.
+  /// The minimum terminal width at which times get their own column.
   static let narrow = 100
-  /// Cells of the column of times that have no date.
+  /// The maximum width of the time column when times have no date.
   private static let widestTime = 21
 
-  /// The text, each line closed.
+  /// Renders the short answer and its chart, ending with a newline.
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     let sections = ReportSections(Outgoing(report, options))
     let picture = sections.pictureOfWorst().map { TextWriter(options).text([.picture($0)]) }
     return text(sections, options) + (picture.map { "\n" + $0 } ?? "")
   }
 
-  /// The verdict alone, without a line end.
+  /// Renders only the verdict, without a newline.
   package static func verdict(_ report: Report, _ options: RenderOptions) -> String {
     TextWriter(options).line(ShortAnswer(ReportSections(Outgoing(report, options))).verdict.says)
   }
 
-  /// The text without the picture.
+  /// Renders the short answer without the chart.
   static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
     let answer = ShortAnswer(sections)
     let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
@@ -35,9 +35,9 @@ package enum ShortText {
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// How much of an answer is shown.
+  /// Limits on how much of the answer is shown.
   private struct Room {
-    /// Lines of an entry.
+    /// The maximum number of lines per entry.
     var lines = 4
     var least = ShortAnswer.Entry.Weight.ordinary
     var hasGaps = true
@@ -45,14 +45,16 @@ package enum ShortText {
     /// Whether times with a date have a column of their own.
     var hasWideColumn = true
     var advisesMinor = true
-    /// An entry with more commands than this says where they are.
+    /// The maximum number of commands per entry; an entry with more refers to the full report instead.
     var commands = 12
-    /// Entries under a title that has fewer than 12 left; without any, the title goes too.
+    /// The maximum number of entries per heading (12 by default); 0 also hides the heading.
     var entries: [WordingAnswer: Int] = [:]
-    /// Tasks under a title that say what to do; those behind them only say what is wrong.
+    /// The number of tasks per heading that include advice; later ones only state the problem.
     var advised: [WordingAnswer: Int] = [:]
 
-    /// The roomiest first: consequences go before their causes, what happened before commands, and tasks go last.
+    /// The limits to try, from most to least detailed.
+    ///
+    /// Consequences are dropped before their causes, past events before commands, and tasks last.
     static func all(for answer: ShortAnswer) -> [Room] {
       var rooms = [Room()]
       func cut(_ change: (inout Room) -> Void) {
@@ -73,7 +75,7 @@ package enum ShortText {
       cut { $0.lines = 2 }
       cut { $0.least = .fault }
       let longest = answer.parts.flatMap(\.entries).map(\.commands.count).max() ?? 0
-      // The room of commands that go is given back to what happened.
+      // Space freed by dropping commands goes back to past events.
       for commands in [3] + [1, 0].filter({ $0 < longest }) {
         cut { ($0.commands, $0.lines, $0.hasClosing, $0.entries) = (commands, 2, true, [:]) }
         cut { $0.lines = 1 }
@@ -92,7 +94,7 @@ package enum ShortText {
         shorten(.toCheck, to: 1)
         return rooms
       }
-      // Where nothing to check fits anyway, its room goes to the commands.
+      // If no item to check fits anyway, give the space to the commands.
       for commands in [3, barest] { cut { ($0.commands, $0.entries[.toCheck]) = (commands, 0) } }
       for fewer in [2, 1] { cut { $0.advised[.leftToDo] = fewer } }
       shorten(.leftToDo, to: 1)
@@ -100,7 +102,7 @@ package enum ShortText {
     }
   }
 
-  /// The verdict, which logs these are, on the same line where they fit, and what is missing in them.
+  /// The opening lines: the verdict and log summary (on one line if they fit), then notes on missing input.
   private static func head(_ answer: ShortAnswer, _ writer: TextWriter) -> [String] {
     let sign: Phrase = [.over, .well].contains(answer.verdict.state) ? "✓ " : "● "
     let verdict = Phrase.toned(sign + .strong(answer.verdict.says), answer.verdict.tone)
@@ -130,7 +132,7 @@ package enum ShortText {
     var lines = (room.hasGaps ? [""] : []) + [writer.line(.toned(.strong(words(part.title)), tone))]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
     let widest = times.map { Columns.width($0) }.max() ?? 0
-    // Times with two dates would leave the text little room.
+    // Times with two dates would leave little space for the text.
     let hasColumn =
       writer.width >= narrow && widest <= (room.hasWideColumn ? writer.width / 3 : widestTime)
     let column = hasColumn ? widest : 0
@@ -150,7 +152,7 @@ package enum ShortText {
       }
       lines += writer.filled(says[0], behind: "  " + Columns.padded(time, column), indent: indent)
       lines += says.dropFirst().flatMap { writer.filled($0, behind: Columns.padded("", indent)) }
-      // In one piece, so that it can be pasted; its second line is the terminal's.
+      // Let the terminal wrap commands, so that they can be pasted.
       if hasRoom { lines += entry.commands.map { "  " + writer.line(.toned("\($0)", .notice)) } }
     }
     let rest = part.entries.count - shown.count

@@ -1,31 +1,31 @@
 import Analysis
 
-/// The report as plain text, for whoever reads no markdown.
+/// Renders a report as plain text.
 package enum TextReport {
-  /// The whole report.
+  /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     TextWriter(options).text(ReportSections(Outgoing(report, options)).all())
   }
 }
 
-/// Makes plain text of phrases and blocks, with colours where they are asked for.
+/// Renders rich text and blocks as plain text, optionally with terminal colours.
 ///
-/// The only escape sequences this tool writes are made here: a few colours, each closed again.
+/// These colours are the only escape sequences that the tool writes, and each is reset.
 struct TextWriter: Sendable {
   let hasColours: Bool
-  /// Whether paragraphs and items are broken into lines, as a terminal needs it; else each is one, as `grep` does.
+  /// Whether to wrap paragraphs and list items for a terminal; otherwise each is one line, which suits `grep`.
   var wraps = false
   var width = Columns.lineWidth
 
-  /// Stands for a blank at which no line is broken; text from elsewhere has no such sign behind `Escaping.terminal`.
+  /// A stand-in for a non-breaking space; `Escaping.terminal` removes this character from untrusted text.
   private static let glue: Character = "\u{1}"
-  /// Ends all colours.
+  /// The escape sequence that resets colours.
   private static let plain = "\u{1B}[0m"
 
-  /// The only place where a phrase becomes plain text: nothing in it moves the cursor, changes colours or hides other text.
+  /// Converts rich text to terminal-safe text; no other function does.
   ///
-  /// `blank` stands for the blanks of names and commands.
+  /// `blank` replaces the spaces in names and commands.
   func line(_ phrase: Phrase, blank: Character = " ") -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
@@ -46,6 +46,8 @@ struct TextWriter: Sendable {
     hasColours && !text.isEmpty ? "\u{1B}[\(code)m\(text)\(TextWriter.plain)" : text
   }
 
+  /// The ANSI colour code of a tone.
+  ///
   /// Source: ECMA-48, 8.3.117, "Select graphic rendition".
   private static func code(_ tone: Tone) -> String {
     switch tone {
@@ -58,7 +60,7 @@ struct TextWriter: Sendable {
     }
   }
 
-  /// The blocks with a blank line between them.
+  /// Renders the blocks, separated by blank lines.
   func text(_ blocks: [Block]) -> String {
     blocks.map { block in lines(block).map { $0 + "\n" }.joined() }.joined(separator: "\n")
   }
@@ -80,9 +82,9 @@ struct TextWriter: Sendable {
     }
   }
 
-  /// A phrase behind a mark; its further lines begin below its first word, or at `indent`.
+  /// Wraps text after a prefix; continuation lines align with the first word, or start at `indent`.
   ///
-  /// A command stays in one piece, so that it can be pasted.
+  /// Commands are never broken, so that they can be pasted.
   func filled(_ phrase: Phrase, behind mark: String = "", indent: Int? = nil) -> [String] {
     guard wraps else { return [mark + line(phrase)] }
     let text = line(phrase, blank: TextWriter.glue)
@@ -90,12 +92,12 @@ struct TextWriter: Sendable {
   }
 
   private func broken(_ text: String, behind mark: String, indent: Int) -> [String] {
-    // The filler stands for the part of the mark that is wider than the indent.
+    // The filler reserves the part of the prefix that is wider than the indent.
     let overhang = max(0, Columns.width(mark) - indent)
     let filler = String(repeating: TextWriter.glue, count: overhang)
     var lines = Columns.wrapped(filler + text, indent: indent, width: width)
     lines[0] = mark + String(lines[0].unicodeScalars.dropFirst(indent + overhang))
-    // A pager ends each colour with its line.
+    // Pagers reset colours at the end of each line, so reopen them.
     var open = ""
     return lines.map { line in
       let whole = open + line.map { $0 == TextWriter.glue ? " " : $0 }
@@ -107,10 +109,10 @@ struct TextWriter: Sendable {
     }
   }
 
-  /// The blocks without the last line end.
+  /// Renders the blocks without the final newline.
   private func joined(_ blocks: [Block]) -> String { String(text(blocks).dropLast()) }
 
-  /// The two upper levels are underlined.
+  /// Renders a heading, underlined at levels 1 and 2.
   private func heading(_ title: String, _ level: Int) -> [String] {
     guard level < 3 else { return [title] }
     return [title, String(repeating: level == 1 ? "=" : "-", count: Columns.width(title))]
@@ -128,7 +130,7 @@ struct TextWriter: Sendable {
     }
   }
 
-  /// A text of several lines, each behind four blanks.
+  /// Escapes each line of the text and indents it by four spaces.
   private func indented(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false)
       .map { "    " + Escaping.terminal(String($0)) }.joined(separator: "\n")
@@ -141,24 +143,24 @@ extension TextWriter {
   }
 }
 
-/// One finding as `follow` prints it: one line, and a second one where there is a line to look at or a thing to do.
+/// Renders a finding for `follow`: one line, and a second with the evidence location and advice, if any.
 ///
 ///     06:09:50.230  WARNING  new     node3 came 11.2 s late with the deregistration of 10.0.3.5:8080 [sync-delay, proved]
 ///                   node2/logs/naming-server.log:812 · raise nacos.core.protocol.distro.…
 package enum TerminalLine {
-  /// Why a finding is printed now.
+  /// The change of a finding's state that causes it to be printed.
   package enum Change: String, Sendable, CaseIterable {
     case new
     case worsened = "worse"
     case healed
-    /// It was told and is none: what came since says otherwise.
+    /// The finding was reported, but later lines disproved it.
     case takenBack = "taken back"
   }
 
-  /// The line or two, a line end behind each.
+  /// Renders one change of a finding.
   /// - Parameters:
-  ///   - finding: what was found.
-  ///   - change: why it is printed now.
+  ///   - finding: the finding to report.
+  ///   - change: how the finding changed.
   ///   - evidence: the records it cites, best first; the first is named.
   ///   - zones: a report whose nodes say in which zone times are shown.
   ///   - options: language, redaction, mask, colours.

@@ -4,7 +4,7 @@ import Analysis
 ///
 ///     Everything about 10.0.1.21:8080
 ///
-///     ● 1 thing left to do.  …                       the short answer about it, then its picture
+///     ● 1 thing left to do.  …                       the short answer about it, then its chart
 ///
 ///     What each node showed (+08:00):
 ///     node1  10.0.1.21:8080 (orders)  online 06:01:03 – 06:09:39, gone since 06:09:39
@@ -14,11 +14,12 @@ import Analysis
 ///     06:09:39.767   06:09:39.767  node1  access         ! DELETE 10.0.1.21:8080, status 200  (node1/…/access_log:81)
 ///     06:09:40.781   06:09:40.781  node2  naming-server  - gone
 ///
-/// Signs: `!` a request, `+` shown, `~` hidden, `-` gone, `x` trouble.
+/// Symbols: `!` a request, `+` shown, `~` hidden, `-` gone, `x` a failure.
 package enum TraceReport {
-  /// The table; rows in the order given (the caller sorts by time, node, log).
+  /// Renders the trace, with the rows in the given order (the caller sorts by time, node and log).
   ///
-  /// `report` says in which zone the nodes write; `answer` is the report narrowed to what is traced, nil where it knows nothing of that.
+  /// `report` supplies the nodes' time zone. `answer` is the report narrowed to the traced subject, or nil if the
+  /// report does not mention it.
   /// - Complexity: O(rows)
   package static func render(
     _ rows: [Report.TraceRow], _ timelines: [Report.Timeline] = [], of report: Report = Report(),
@@ -45,11 +46,11 @@ package enum TraceReport {
       texts.append(says + place)
     }
     let isNarrow = writer.width < ShortText.narrow
-    // What is written stands in the log itself.
+    // Drop the original timestamp, which can be looked up in the log.
     if isNarrow { for i in cells.indices { cells[i].remove(at: 1) } }
     let fronts = Columns.table(cells.map { $0.map { writer.line($0) } + ["|"] })
     let lines = zip(fronts, texts).map { front, text in
-      // The bar only kept the blanks of the last column.
+      // The bar was only there to preserve the last column's padding.
       let front = String(front.dropLast(2))
       let indent = writer.width - Columns.width(front) >= 50 ? nil : 4
       return writer.filled(text, behind: front, indent: indent).joined(separator: "\n")
@@ -81,17 +82,17 @@ package enum TraceReport {
     guard !timelines.isEmpty else { return nil }
     var drawn = report
     drawn.timelines = timelines
-    // What is not drawn need not be redacted.
+    // Skip redacting the parts that are not drawn.
     (drawn.evidence, drawn.findings, drawn.incidents, drawn.cut) = ([], [], [], [:])
     let sections = ReportSections(Outgoing(drawn, options))
     return sections.picture(of: sections.report.timelines)
   }
 
-  /// Instances and nodes that are told above the table, and changes of each.
+  /// The maximum number of summary lines above the table; `mostSteps` limits the state changes per line.
   private static let mostStates = 24
   private static let mostSteps = 6
 
-  /// A line for each node that ever had it: online, offline, gone, from when to when.
+  /// One line per node that ever had the instance, with its online, offline and gone periods.
   private static func summary(
     _ timelines: [Report.Timeline], _ clock: NodeTime, _ words: Words, _ options: RenderOptions
   ) -> [Phrase] {
@@ -102,10 +103,10 @@ package enum TraceReport {
       for row in timeline.nodes
       where row.stretches.contains(where: { $0.state == .shown || $0.state == .offline }) {
         var told = row.stretches.enumerated()
-          // Before it came it was not there.
+          // Skip the period before the first registration.
           .filter { $0.offset > 0 || $0.element.state != .gone }
           .map { step($0.element, clock, words) }
-        // How it began and how it ended.
+        // Keep the first and the last changes.
         if told.count > mostSteps { told[mostSteps - 2..<told.count - 2] = ["…"] }
         lines.append(
           "\(row.node)  \(what) (\(subject.service ?? ""))  "
@@ -142,7 +143,7 @@ package enum TraceReport {
     }
   }
 
-  /// The time of a stamp that begins with a date, as all Nacos logs but the access log write it.
+  /// Removes the leading date from a timestamp; all Nacos logs but the access log have one.
   private static func shortStamp(_ written: String) -> String {
     let bytes = Array(written.utf8)
     guard bytes.count > 11, bytes[4] == UInt8(ascii: "-"), bytes[10] == 0x20 else { return written }
