@@ -1,10 +1,12 @@
 internal import Analysis
 internal import Reports
 
-/// What Alertmanager is to know: it forgets an alert that is not sent again within minutes, so that what goes on is sent every
-/// minute, and what is over once more with its end.
+/// The alerts to send to Alertmanager.
 ///
-/// Labels are what an alert is known by: they never change, and hold no count and no duration.
+/// Alertmanager expires alerts that are not repeated within minutes. Ongoing alerts are therefore resent every minute,
+/// and resolved ones once more with their end time.
+///
+/// Labels identify an alert, so they never change and contain no count or duration.
 ///
 /// Source: Prometheus, "Sending alerts" (alerts_api, clients).
 struct ActiveAlerts: AlertFeed {
@@ -16,21 +18,22 @@ struct ActiveAlerts: AlertFeed {
   private var pacing: Pacing
   private var lastRound: Int64 = .min / 2
   private var since: Int64 = 0
-  /// The numbers of the alerts under way, as they stood, and what was said to be left out; nil for none.
+  /// The revision numbers and dropped count of the alerts being sent, or nil if no request is in flight.
   private var sending: (numbers: [Int], leftOut: Int)?
   private var number = 0
 
-  /// Alerts at most; of more the least severe are left out and counted.
+  /// The maximum number of alerts; beyond it, the least severe are dropped and counted.
   private let most: Int
-  /// How often all are sent, in ms.
+  /// The interval at which all alerts are resent, in ms.
   static let round: Int64 = 60_000
-  /// How long something stays that was over before anybody was told, or that reports are without, in ms: an alert that is over at
-  /// once is shown to nobody.
+  /// How long an alert stays active if it ended before it was sent or vanished from the reports, in ms.
+  ///
+  /// Alertmanager notifies nobody of an alert that is already resolved.
   static let shortly: Int64 = 300_000
 
   private enum End: Equatable {
     case none
-    /// It ended then, in ms since the epoch.
+    /// The alert ended at this time, in ms since the epoch.
     case at(Int64)
     case shortly
   }
@@ -40,11 +43,11 @@ struct ActiveAlerts: AlertFeed {
     var start: Int64
     var end = End.none
     var isTold = false
-    /// Whether it ever arrived.
+    /// True if the alert was delivered at least once.
     var isKnown = false
-    /// Another one after each change.
+    /// A revision number that changes with every update of the alert.
     var number: Int
-    /// Since when reports are without it; nil while they have it.
+    /// When the finding disappeared from the reports, or nil while it is present.
     var missing: Int64?
   }
 
@@ -68,13 +71,13 @@ struct ActiveAlerts: AlertFeed {
       alert.end == .none && ActiveAlerts.isSame(alert.change, change)
     }
     if change.isBad {
-      // One that is told again has the same labels; and what never arrived gives way to what it became.
+      // Replace an alert with the same labels, and an earlier version that was never delivered.
       alerts.removeAll {
         $0.change.id == change.id && $0.change.severity == change.severity
           || !$0.isKnown && isFormer($0)
       }
     }
-    // Another severity is another label, and another alert.
+    // Severity is a label, so a new severity is a new alert.
     for place in alerts.indices where isFormer(alerts[place]) { end(place, wall) }
     guard change.isBad else { return }
     number += 1
@@ -85,12 +88,13 @@ struct ActiveAlerts: AlertFeed {
     if alerts.count > most { makeRoom() }
   }
 
-  /// A finding gets another id when a later line tells more of whom it is about.
+  /// True if both changes concern the same finding, whose id can change when a later line refines its subject.
   private static func isSame(_ a: AlertChange, _ b: AlertChange) -> Bool {
     a.id == b.id || b.kind != .new && a.rule == b.rule && a.at == b.at && a.node == b.node
   }
 
-  /// Ends what reports are without for long: the logs that told of it are gone, or somebody knows it now.
+  /// Ends alerts that have been absent from the reports for long, because their logs are gone or they were
+  /// acknowledged.
   mutating func see(_ present: Set<String>, now: Int64, wall: Int64) {
     for place in alerts.indices where alerts[place].end == .none {
       guard !alerts[place].change.signs.contains(where: present.contains) else {
@@ -105,7 +109,7 @@ struct ActiveAlerts: AlertFeed {
     }
   }
 
-  /// An end alone is shown to nobody: what is over before anybody heard of it stays for a while.
+  /// Resolves an alert; one that was never delivered stays active briefly, so that users still see it.
   private mutating func end(_ place: Int, _ wall: Int64) {
     alerts[place].end = alerts[place].isKnown ? .at(wall) : .shortly
     number += 1
@@ -153,7 +157,7 @@ struct ActiveAlerts: AlertFeed {
     let numbers = Set(sent.numbers)
     let isRefused = outcome != .delivered
     if !isRefused { leftOut -= sent.leftOut }
-    // What was refused would be refused again; what changed meanwhile is another message.
+    // Do not retry rejected alerts. Those updated in the meantime have a new number and stay.
     alerts.removeAll { numbers.contains($0.number) && (isRefused || $0.end != .none) }
     for place in alerts.indices where numbers.contains(alerts[place].number) {
       alerts[place].isTold = true

@@ -1,20 +1,21 @@
 package import Analysis
 package import Reports
 
-/// Tells receivers of changes: keeps what waits for each, starts what brings it there, and looks what became of it.
+/// Delivers alerts: queues changes per receiver, starts the delivery processes and checks their results.
 ///
-/// Nothing in it waits. It is asked often, by one thread; `now` is a clock that only goes on, `wall` the time of day, both in ms.
+/// No method blocks, and one thread polls it frequently. `now` is monotonic time and `wall` is wall-clock time, both in
+/// ms.
 package final class AlertDesk {
   private let counters: [Counter]
-  /// Says something about a receiver to the operator.
+  /// Reports a delivery problem to the operator.
   private let remark: (Report.Text) -> Void
-  /// Whether something changed that a restart needs, since this was set to false.
+  /// True if the persistent state has changed since the caller last reset this flag.
   package var isChanged = false
 
   /// How long a command may take, in ms; curl has limits of its own.
   private static let longestRun: Int64 = 60_000
 
-  /// Findings that go on and are remembered, at most.
+  /// The maximum number of ongoing findings tracked per receiver.
   private static let mostOpen = 10_000
 
   private final class Counter {
@@ -22,9 +23,9 @@ package final class AlertDesk {
     var feed: any AlertFeed
     var child: ChildProcess?
     var started: Int64 = 0
-    /// Ids of what it was told of and goes on: their end is told, however severe that is.
+    /// Ids of the ongoing findings sent to this receiver; their resolution is sent regardless of severity.
     var open: Set<String> = []
-    /// The last trouble, so that it is told once.
+    /// The last delivery error, stored so that it is reported only once.
     var trouble: Report.Text?
 
     init(_ receiver: AlertReceiver) {
@@ -37,8 +38,8 @@ package final class AlertDesk {
     counters = receivers.map { Counter($0) }
   }
 
-  /// Sends to these from now on: those that it has, as they were read again; what waits for one goes on to wait.
-  /// - Returns: whether it does; not where one would be told of other things than before, which takes a new desk.
+  /// Applies reloaded settings to the existing receivers, keeping their queues.
+  /// - Returns: False if the number of receivers or their kind of queue changed, which requires a new dispatcher.
   package func change(_ receivers: [AlertReceiver]) -> Bool {
     guard receivers.map(\.tellsWhatGoesOn) == counters.map(\.receiver.tellsWhatGoesOn) else {
       return false
@@ -50,10 +51,10 @@ package final class AlertDesk {
     return true
   }
 
-  /// Whether somebody takes the lines of `--format jsonl`.
+  /// True if any receiver needs the JSON lines of `--format jsonl`.
   package var takesLines: Bool { counters.contains { $0.receiver.takesLines } }
 
-  /// Takes a change for all who want to know of one that severe.
+  /// Queues a change for every receiver whose severity threshold it meets.
   package func take(_ change: AlertChange, now: Int64, wall: Int64) {
     for counter in counters {
       let wasTold = counter.open.contains(change.id)
@@ -70,7 +71,7 @@ package final class AlertDesk {
     }
   }
 
-  /// Learns what a report still tells, without what somebody knows.
+  /// Updates active alerts from the latest report, which must exclude acknowledged findings.
   /// - Complexity: O(findings) where there is an Alertmanager, else O(1)
   package func see(_ report: Report, now: Int64, wall: Int64) {
     guard counters.contains(where: \.receiver.tellsWhatGoesOn),
@@ -87,7 +88,7 @@ package final class AlertDesk {
     for counter in counters { counter.feed.see(present, now: now, wall: wall) }
   }
 
-  /// Does what is due; `isLast` where there is no later: then nothing is gathered any more.
+  /// Checks running deliveries and starts those that are due; `isLast` skips the batching delay before exit.
   package func turn(now: Int64, wall: Int64, isLast: Bool = false) {
     for counter in counters {
       if counter.child != nil { look(counter, now) }
@@ -98,23 +99,23 @@ package final class AlertDesk {
     }
   }
 
-  /// How long nothing is to be done, in ms; nil for as long as nothing comes.
+  /// The time until the next poll is needed, in ms, or nil if nothing is pending.
   package func rest(now: Int64) -> Int64? {
     counters.compactMap { counter in
       counter.child != nil ? AlertDesk.glance : counter.feed.due.map { max(0, $0 - now) }
     }.min()
   }
 
-  /// How often somebody who runs is looked at, in ms.
+  /// The interval for polling a running delivery process, in ms.
   private static let glance: Int64 = 100
 
   package var isIdle: Bool { counters.allSatisfy { $0.child == nil } }
 
-  /// Ends what runs, and tells what was not delivered where `isKept` does not say that the next run will do it.
+  /// Stops running deliveries and reports undelivered changes, unless `isKept` says they are saved for the next run.
   package func close(now: Int64, isKept: Bool) {
     for counter in counters {
       if let child = counter.child {
-        // A command that has got its lines may take its time.
+        // A command that has received all its input may keep running.
         let isLeft = !counter.receiver.needsCurl && child.leave()
         child.end()
         counter.child = nil
@@ -180,7 +181,7 @@ package final class AlertDesk {
     remark(Wording.fill(wording.text, ["name": name, "count": count, "reason": reason]))
   }
 
-  /// What a restart needs, by receiver: a section of a state file each.
+  /// The state to persist across restarts, as one state file section per receiver.
   package var sections: [String: [UInt8]] {
     var sections: [String: [UInt8]] = [:]
     for counter in counters where !counter.receiver.key.isEmpty {
@@ -192,8 +193,8 @@ package final class AlertDesk {
     return sections
   }
 
-  /// Takes the sections that another run left; those of receivers that are not given any more are passed over.
-  /// - Throws: what is wrong with one; the others stay empty.
+  /// Restores the state saved by an earlier run, ignoring receivers that are no longer configured.
+  /// - Throws: `CheckpointError` for a damaged section; the remaining queues stay empty.
   package func restore(_ sections: [String: [UInt8]]) throws(CheckpointError) {
     for counter in counters {
       guard let bytes = sections[AlertDesk.section(counter.receiver)] else { continue }
@@ -211,7 +212,7 @@ package final class AlertDesk {
   }
 }
 
-/// Changes that wait for a chat, a command or a program; what it has no room for is counted, the least severe first.
+/// A bounded queue of changes for a chat, command or webhook; when full, it drops and counts the least severe.
 struct AlertQueue: AlertFeed {
   var receiver: AlertReceiver {
     didSet { pacing = Pacing(receiver) }
@@ -220,15 +221,15 @@ struct AlertQueue: AlertFeed {
   private var bytes = 0
   private var leftOut = 0
   private var pacing: Pacing
-  /// When the first of those that wait came.
+  /// When the oldest waiting change was queued.
   private var since: Int64 = 0
-  /// What the message under way holds; nil for none.
+  /// The numbers of changes and dropped changes in the message being sent, or nil if there is none.
   private var sending: (changes: Int, leftOut: Int)?
 
   private let room: Int
-  /// How long changes are gathered before the first is told, in ms: what one thing causes is found within a few seconds.
+  /// How long changes are batched before sending, in ms; findings with one cause appear within a few seconds.
   static let gathering: Int64 = 2_000
-  /// A command that fails so often is not tried again with the same changes.
+  /// The maximum number of attempts to deliver the same changes to a command.
   private static let mostAttempts = 8
 
   init(_ receiver: AlertReceiver, room: Int = 2 << 20) {
@@ -250,7 +251,9 @@ struct AlertQueue: AlertFeed {
     if bytes > room { makeRoom() }
   }
 
-  /// Drops the least severe that are not under way, the oldest first, until a tenth is free.
+  /// Drops queued changes, least severe and oldest first, until a tenth of the capacity is free.
+  ///
+  /// Changes that are being sent are kept.
   private mutating func makeRoom() {
     let fixed = sending?.changes ?? 0
     for severity in Report.Severity.allCases where bytes > room / 10 * 9 {
@@ -272,7 +275,7 @@ struct AlertQueue: AlertFeed {
     let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: wall)
     sending = (message.count, leftOut)
     guard !message.body.isEmpty else {
-      // What came was taken back before anybody was told.
+      // All findings were retracted before they were sent.
       drop()
       return nil
     }
@@ -323,17 +326,16 @@ struct AlertQueue: AlertFeed {
   }
 }
 
-/// When the next message may go: not more often than a receiver takes, the less often the longer a storm lasts, and after a
-/// failure with growing pauses.
+/// Limits the message rate, with growing delays during alert storms and after failures.
 ///
-/// Times are of a clock that only goes on, in ms.
+/// Times are monotonic, in ms.
 struct Pacing: Sendable {
   private let perMinute: Int
-  /// Whether pauses grow in a storm.
+  /// Whether the delay between messages grows during an alert storm.
   private let slowsDown: Bool
-  /// Not before.
+  /// The earliest time at which the next message may be sent.
   private(set) var next = Int64.min
-  /// How often the message was tried in vain.
+  /// The number of failed attempts to send the current message.
   private(set) var attempts = 0
 
   private var gap: Int64
@@ -349,13 +351,15 @@ struct Pacing: Sendable {
     gap = 60_000 / Int64(perMinute)
   }
 
-  /// Whether a message may go now; `isLast` where there is no later.
+  /// True if a message may be sent now; `isLast` marks the final chance before exit.
   func isOpen(_ now: Int64, isLast: Bool) -> Bool {
     if isLast, attempts == 0 { return sent.count { $0 > now - 60_000 } < perMinute }
     return now >= next
   }
 
-  /// A message goes now, whose first change came at `since`: soon after the last message it is a storm that goes on.
+  /// Records that a message is being sent whose first change was queued at `since`.
+  ///
+  /// If that was soon after the previous message, a storm is under way and the delay doubles.
   mutating func begin(_ now: Int64, since: Int64) {
     let least = 60_000 / Int64(perMinute)
     let isStorm = slowsDown && attempts == 0 && sent.last.map { since < $0 + 2 * gap } ?? false
@@ -366,7 +370,7 @@ struct Pacing: Sendable {
 
   mutating func succeed() { attempts = 0 }
 
-  /// It did not arrive: the next try waits, at least `least` ms.
+  /// Records a failed delivery and delays the retry exponentially, by at least the given time in ms.
   mutating func fail(_ now: Int64, least: Int64) {
     let pause = min(Pacing.firstRetry << min(attempts, 10), Pacing.longestRetry)
     attempts += 1

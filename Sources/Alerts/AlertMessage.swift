@@ -2,19 +2,19 @@ internal import Analysis
 package import Reports
 
 struct AlertMessage: Equatable {
-  /// JSON, or lines of it.
+  /// The payload, as JSON or JSON Lines.
   var body: [UInt8]
-  /// How many of the changes, from the first on, are in it.
+  /// The number of changes from the front of the queue that the message contains.
   var count: Int
 
-  /// Bytes of lines in one message: what curl takes in one line of its configuration, with room for escapes.
+  /// The maximum bytes of JSON per HTTP request, so that the escaped body fits on one line of a curl config.
   static let longestBody = 40_000
-  /// Bytes of lines that a command gets at once.
+  /// The maximum bytes of JSON lines passed to one run of a command.
   static let longestInput = 1_000_000
 
-  /// The message for a chat, a command or a program, of changes in the order they came; empty where nothing is to be said.
+  /// Builds a message from changes in arrival order; the body is empty if there is nothing to send.
   ///
-  /// `leftOut` earlier changes cannot be told any more.
+  /// `leftOut` counts earlier changes that were dropped.
   init(_ changes: ArraySlice<AlertChange>, leftOut: Int, to receiver: AlertReceiver, wall: Int64) {
     guard receiver.preset.isForPeople else {
       self = AlertMessage(lines: changes, leftOut: leftOut, receiver)
@@ -76,7 +76,7 @@ struct AlertMessage: Equatable {
     return writer.bytes
   }
 
-  /// Paragraphs: what both robots show as lines.
+  /// Formats each line as a Markdown paragraph, which both DingTalk and WeCom show on its own line.
   private static func markdown(_ text: AlertText) -> String {
     (["**\(text.head)**"] + text.lines).joined(separator: "\n\n")
   }
@@ -86,30 +86,30 @@ struct AlertMessage: Equatable {
   }
 }
 
-/// One change of a finding, as receivers are told of it: redacted and masked already.
+/// A change of a finding to send to receivers, already redacted and masked.
 package struct AlertChange: Sendable, Equatable {
   package var id = ""
   package var kind = TerminalLine.Change.new
-  /// The rule, or the kind of a disturbance.
+  /// The rule id, or the kind of node problem.
   package var rule = ""
   package var severity = Report.Severity.info
-  /// When it began, in ms since the epoch.
+  /// When the finding began, in ms since the epoch.
   package var at: Int64?
-  /// The same as the nodes write it, `07:12:58`; it is not stored, so what waited through a restart is told in UTC.
+  /// The start time in the nodes' zone, such as `07:12:58`; not persisted, so UTC is shown after a restart.
   package var time: String?
-  /// Whether it is over; nil for what is told of one moment.
+  /// Whether the problem has ended; nil for a one-off event.
   package var isOver: Bool?
-  /// The nodes that suffer it, parted by commas; else the one it was done on.
+  /// The affected nodes, separated by commas, or else the node that handled the operation.
   package var node = ""
   package var title = Report.Text()
-  /// The first thing to do; empty where there is nothing.
+  /// The first recommended step; empty if there is none.
   package var advice = Report.Text()
-  /// What `--format jsonl` prints of it, with its line end; empty where no receiver takes it.
+  /// The change as a `--format jsonl` line with its newline; empty if no receiver needs it.
   package var line: [UInt8] = []
 
   package init() {}
 
-  /// What a finding says; it is taken as it stands.
+  /// Creates a change from a finding that is already redacted.
   package init(_ finding: Report.Finding, _ kind: TerminalLine.Change, line: [UInt8]) {
     id = finding.id
     self.kind = kind
@@ -128,14 +128,14 @@ package struct AlertChange: Sendable, Equatable {
     self.line = line
   }
 
-  /// What it is known by: a finding gets another id when a later line tells more of whom it is about.
+  /// Keys that identify the finding even if its id changes because a later line refines its subject.
   var signs: [String] { AlertChange.signs(id, rule, at) }
 
   static func signs(_ id: String, _ rule: String, _ at: Int64?) -> [String] {
     [id] + (at.map { ["\(rule) \($0)"] } ?? [])
   }
 
-  /// Whether something is bad, or became worse; else it is over or none.
+  /// True if the finding is new or worse, false if it was resolved or retracted.
   var isBad: Bool { kind == .new || kind == .worsened }
 
   var size: Int {
@@ -175,28 +175,29 @@ extension AlertChange {
   }
 }
 
-/// What waits for one receiver: it says when a message is due and what is in it, and is told what became of it.
+/// The pending alerts of one receiver, which decide when the next message is due and what it contains.
 ///
-/// It sends nothing. `now` is a clock that only goes on, `wall` the time of day, both in ms.
+/// The caller sends the message and reports the outcome. `now` is monotonic time and `wall` is wall-clock time, both in
+/// ms.
 protocol AlertFeed: Sendable {
-  /// Who it is for; once it is another one, nothing that went wrong before keeps the next message waiting.
+  /// The destination; setting it resets any retry delay.
   var receiver: AlertReceiver { get set }
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64)
-  /// Learns what a report still tells, by `AlertChange.signs`.
+  /// Updates the feed with the findings in the latest report, identified by `AlertChange.signs`.
   mutating func see(_ present: Set<String>, now: Int64, wall: Int64)
-  /// The message that is due, if one is; the same until `settle` is called for it.
+  /// The message that is due, if any; no other is returned until `settle` is called.
   mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]?
-  /// What became of the message that `next` gave; how many changes were dropped for good.
+  /// Records the delivery outcome of the last message, and returns the number of changes permanently dropped.
   mutating func settle(_ outcome: AlertOutcome, now: Int64) -> Int
-  /// When `next` may have something; nil while nothing waits.
+  /// The earliest time at which `next` may return a message, or nil if nothing is pending.
   var due: Int64? { get }
-  /// Changes that were not delivered.
+  /// The number of changes not yet delivered.
   var waiting: Int { get }
   func encode(_ writer: inout StateWriter)
   mutating func decode(_ reader: inout StateReader) throws(CheckpointError)
 }
 
 extension AlertFeed {
-  /// What was told once stays told.
+  /// Does nothing by default, since most receivers get each change only once.
   mutating func see(_ present: Set<String>, now: Int64, wall: Int64) {}
 }

@@ -1,7 +1,7 @@
 package import Analysis
 package import Reports
 
-/// Who is told of changes, and how.
+/// A destination for alerts, with its delivery settings.
 package struct AlertReceiver: Sendable {
   package enum Way: Sendable, Equatable {
     /// A command for the shell; it gets JSON lines on standard input.
@@ -9,24 +9,24 @@ package struct AlertReceiver: Sendable {
     case web(WebAddress)
   }
 
-  /// What it is called in messages; no secret is in it.
+  /// The receiver's display name, which contains no secret.
   package var name: String
   package var way: Way
   package var preset = AlertPreset.json
-  /// What signs messages, where a robot asks for it.
+  /// The key for signing messages, if the chat bot requires one.
   package var secret: String?
-  /// What stands on top of each message.
+  /// The heading of each message.
   package var title: String
-  /// A word that a robot wants in each message.
+  /// A keyword that the chat bot requires in each message.
   package var keyword: String?
   package var least = Report.Severity.warning
   package var language = Language.en
   package var perMinute: Int
-  /// Tells its queue from others in the state: a hash of what was typed.
+  /// A hash of the `--alert` argument, which identifies the receiver's queue in the state file.
   package var key: String
 
-  /// A receiver as typed behind `--alert`: `exec:COMMAND` or an address; messages bear the name of `cluster`.
-  /// - Throws: why it is none.
+  /// Parses an `--alert` argument, either `exec:COMMAND` or a URL; `cluster` becomes the message title.
+  /// - Throws: The reason why the argument is invalid.
   package init(
     _ typed: String, language: Language, cluster: String? = nil
   ) throws(WebAddress.Refusal) {
@@ -35,7 +35,7 @@ package struct AlertReceiver: Sendable {
     key = AlertReceiver.key(of: typed)
     if typed.hasPrefix(AlertReceiver.commandSign) {
       let command = typed.dropFirst(AlertReceiver.commandSign.count)
-      // What is set before a command may be a secret.
+      // Variable assignments before the command may contain secrets.
       guard let program = command.split(separator: " ").first(where: { !$0.contains("=") }) else {
         throw WebAddress.Refusal(reason: ReceiverWords.noCommand)
       }
@@ -56,27 +56,27 @@ package struct AlertReceiver: Sendable {
     String(SHA256.hexadecimal(Array(typed.utf8).span).prefix(16))
   }
 
-  /// Whether it takes what `--format jsonl` prints.
+  /// True if the receiver gets the JSON lines that `--format jsonl` prints.
   package var takesLines: Bool { preset == .json }
-  /// Whether it is told again and again of what goes on, not once of each change.
+  /// True if ongoing alerts are resent periodically, rather than once per change.
   var tellsWhatGoesOn: Bool { preset == .alertmanager }
   package var needsCurl: Bool { if case .web = way { true } else { false } }
 }
 
 extension AlertReceiver {
-  /// Reads a receiver's file.
+  /// Parses a receiver's YAML configuration file.
   ///
-  ///     preset: dingtalk                    # where the address does not tell it
+  ///     preset: dingtalk                    # if it cannot be inferred from the address
   ///     address: 'https://oapi.dingtalk.com/robot/send?access_token=…'
   ///     secret: SEC…                        # optional
-  ///     title: prod                         # what stands on top; optional
-  ///     keyword: nacos                      # a word that the robot wants in each message; optional
-  ///     severity: critical                  # what is less severe is not told (warning)
-  ///     language: zh                        # (that of the run)
+  ///     title: prod                         # message heading; optional
+  ///     keyword: nacos                      # a word that the bot requires in each message; optional
+  ///     severity: critical                  # minimum severity (default: warning)
+  ///     language: zh                        # default: the language of the run
   ///     rate: 5                             # messages a minute at most
   ///
-  /// The name of `cluster` stands on top where the file says no title.
-  /// - Throws: the first thing that is wrong, without the address.
+  /// The title defaults to `cluster`.
+  /// - Throws: The first error in the file; its message never contains the address.
   package init(
     file name: String, _ text: String, language: Language, cluster: String? = nil
   ) throws(YamlFileError) {
@@ -93,7 +93,7 @@ extension AlertReceiver {
     } catch {
       throw file.failure(ReceiverWords.ofAddress(reason: error.reason), at: place)
     }
-    // A queue outlives a new key of the robot.
+    // Key the queue by file name, so that it survives a change of the bot's token.
     key = AlertReceiver.key(of: "@" + name)
     self.name = name
     func choice<Word: CaseIterable & RawRepresentable<String>>(
@@ -124,10 +124,10 @@ extension AlertReceiver {
 
 package enum AlertPreset: String, Sendable, CaseIterable {
   case dingtalk, wecom, feishu, slack, alertmanager
-  /// Any other: what `follow --format jsonl` prints.
+  /// A generic receiver, which gets the lines that `follow --format jsonl` prints.
   case json
 
-  /// The one that an address tells: by the host of a chat robot, by the path of Alertmanager.
+  /// Infers the preset from a chat service's host name or from Alertmanager's path.
   package init(of address: WebAddress) {
     switch address.host {
     case "oapi.dingtalk.com", "oapi.dingtalk.io": self = .dingtalk
@@ -138,12 +138,13 @@ package enum AlertPreset: String, Sendable, CaseIterable {
     }
   }
 
-  /// Source: Alertmanager's API, version 2.
+  /// The path for posting alerts in Alertmanager's API, version 2.
   static let alertmanagerPath = "/api/v2/alerts"
 
-  /// Messages a minute that a receiver gets at most where nothing else is asked for.
+  /// The default limit on messages per minute.
   ///
-  /// Half of what DingTalk and WeCom take (20, then DingTalk takes none for ten minutes): a robot may have other senders.
+  /// DingTalk and WeCom accept 20, after which DingTalk blocks for ten minutes. They get half, since a bot may have
+  /// other senders.
   package var perMinute: Int {
     switch self {
     case .dingtalk, .wecom: 10
@@ -152,32 +153,32 @@ package enum AlertPreset: String, Sendable, CaseIterable {
     }
   }
 
-  /// Whether people read it: then a storm is one message with a few examples.
+  /// True for chat services, where a burst of changes is summarised in one message with a few examples.
   package var isForPeople: Bool { self != .alertmanager && self != .json }
 
-  /// Bytes of text that a message may have.
+  /// The maximum size of a chat message's text, in bytes.
   ///
-  /// WeCom takes 4,096 of markdown; more is nothing to read in a chat.
+  /// WeCom accepts 4,096 bytes of Markdown, and longer messages are hard to read in a chat.
   static let longestText = 4_000
 }
 
 enum AlertOutcome: Sendable, Equatable {
   case delivered
-  /// It did not arrive, and may the next time: why, and how long to wait at least, in ms.
+  /// Delivery failed but can be retried; holds the reason and the minimum delay in ms.
   case later(Report.Text, Int64 = 0)
-  /// It is refused, and would be again.
+  /// The message was rejected, and a retry would be too.
   case refused(Report.Text)
 }
 
 extension AlertOutcome {
-  /// Of a command, by its exit status.
+  /// Derives the outcome from a command's exit status.
   init(command status: Int32) {
     let words = WordingAlert.exit.filled(["code": String(status)])
     // sh(1): 126 cannot be run, 127 is not found.
     self = status == 0 ? .delivered : [126, 127].contains(status) ? .refused(words) : .later(words)
   }
 
-  /// Of curl: its exit status, and what it wrote, the answer of the receiver with the HTTP status in the last line.
+  /// Derives the outcome from curl's exit status and output: the response body, then a line with the HTTP status.
   init(curl status: Int32, _ answer: [UInt8], _ preset: AlertPreset) {
     guard status == 0 else {
       self = .later(AlertOutcome.failure(curl: status))
@@ -200,16 +201,16 @@ extension AlertOutcome {
   }
 
   private static let minute: Int64 = 60_000
-  /// What Feishu answers with status 400 to who asks too often.
+  /// Feishu's rate-limit error code, which comes with HTTP status 400.
   private static let larkTooFast: Int64 = 99_991_400
 
   private static func number(_ key: String, in body: ArraySlice<UInt8>) -> Int64? {
     (try? JsonValue(reading: Array(body)))?[key]?.integer
   }
 
-  /// Robots answer 200 to what they refuse, with a code in the body.
+  /// Derives the outcome from a 2xx response body, in which chat bots report errors by a code.
   ///
-  /// Only the code is told: the texts may repeat what was sent.
+  /// Only the code is shown, because the error text may echo the request.
   private static func ofAnswer(_ body: ArraySlice<UInt8>, _ preset: AlertPreset) -> AlertOutcome {
     let key: String
     switch preset {
@@ -222,13 +223,13 @@ extension AlertOutcome {
     case .slack, .alertmanager: return .delivered
     }
     guard let code = number(key, in: body) else {
-      // Who takes JSON need not answer with a code; a robot behind an address that is not known does.
+      // A generic receiver need not return a code, but a chat bot always does, even at an unrecognised URL.
       return preset == .json ? .delivered : .refused(WordingAlert.code.filled(["code": "–"]))
     }
     let words = { (wording: WordingAlert) in wording.filled(["code": String(code)]) }
     switch (preset, code) {
     case (_, 0): return .delivered
-    // Who sends too fast to DingTalk is not heard for ten minutes.
+    // DingTalk blocks a sender that exceeds its rate limit for ten minutes.
     case (.dingtalk, 130_101), (.dingtalk, 410_100):
       return .later(words(.tooFast), 10 * minute)
     case (.feishu, 11_232), (.wecom, 45_009): return .later(words(.tooFast), minute)
@@ -241,6 +242,8 @@ extension AlertOutcome {
     }
   }
 
+  /// The message for a curl exit status.
+  ///
   /// Source: curl(1), "exit codes".
   private static func failure(curl status: Int32) -> Report.Text {
     let wording: WordingAlert =

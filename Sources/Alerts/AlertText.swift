@@ -1,7 +1,7 @@
 internal import Analysis
 internal import Reports
 
-/// Many changes as people read them in a chat: how many of what, and a few examples, the worst first.
+/// A chat summary of many changes: counts by severity, then a few examples, worst first.
 ///
 ///     prod: 2 critical, 14 warning, 1 healed
 ///     CRITICAL new 22:09:39: node3 was cut off from node1 and node2
@@ -9,17 +9,16 @@ internal import Reports
 ///     WARNING new 22:09:50: node3 came 11.2 s late with … (and 13 like it)
 struct AlertText {
   let head: String
-  /// The examples and what is not among them, in their syntax.
+  /// The example lines and the counts of omitted changes, escaped for the chat service.
   let lines: [String]
-  /// Whether nothing is left to say: what was found was taken back before anybody was told.
+  /// True if there is nothing to send, because all findings were retracted before delivery.
   let isEmpty: Bool
 
   private static let examples = 5
-  /// Characters of a title or an advice at most.
+  /// The maximum number of characters in a title or piece of advice.
   private static let longestWords = 240
 
-  /// Puts changes into words, of which `escape` makes foreign text harmless in the syntax of the message; `leftOut` earlier ones
-  /// cannot be told any more.
+  /// Summarises the changes, using `escape` for untrusted text; `leftOut` counts earlier changes that were dropped.
   init(
     _ changes: [AlertChange], leftOut: Int, _ receiver: AlertReceiver,
     escape: (String) -> String
@@ -51,7 +50,7 @@ struct AlertText {
     self.lines = lines
   }
 
-  /// Each finding once, as it stands now; those that came and were taken back are none.
+  /// The latest change of each finding, omitting findings that were both raised and retracted in this batch.
   private static func settled(_ changes: [AlertChange]) -> [AlertChange] {
     var places: [String: Int] = [:]
     var result: [AlertChange?] = []
@@ -67,14 +66,14 @@ struct AlertText {
         continue
       }
       result[place] = change
-      // Nobody was told that it began.
+      // The receiver has not heard of this finding yet.
       if isNew { result[place]?.kind = .new }
       if result[place]?.advice.en.isEmpty == true { result[place]?.advice = before.advice }
     }
     return result.compactMap(\.self)
   }
 
-  /// Alike changes, which are told once: the worst first, what is over last; within that the order in which they came.
+  /// Groups similar changes: the most severe first, resolved ones last, and otherwise in arrival order.
   private static func groups(_ changes: [AlertChange]) -> [[AlertChange]] {
     func rank(_ change: AlertChange) -> Int { (change.isBad ? 10 : 0) + change.severity.rank }
     return changes.grouped { "\($0.rule) \($0.kind) \($0.severity)" }

@@ -1,26 +1,26 @@
 package import Analysis
 
-/// Where a message is posted to.
+/// A validated URL to which alerts are posted.
 ///
-/// All of it but the host is a secret: chat robots are known by a key in their address.
+/// Everything but the host is secret, because chat bot URLs contain an access token.
 package struct WebAddress: Sendable, Equatable {
   /// The whole address, as it is given to curl.
   package let text: String
-  /// The host in lower case, which may be told.
+  /// The lower-case host name, which is safe to show.
   package let host: String
-  /// Whether it is `http://`, which only goes to a host of one's own.
+  /// True for `http://`, which is allowed only for local and private hosts.
   package let isPlain: Bool
-  /// What follows the host and port, without `?` and `#`; it begins with `/` or is empty.
+  /// The URL's path without query or fragment; empty or starting with `/`.
   package let path: String
 
-  /// Why an address is refused: the end of a sentence that begins with its name.
+  /// The reason why a URL is invalid, worded to follow the URL's name in a sentence.
   package struct Refusal: Error, Sendable {
     package var reason: Bilingual
   }
 
-  /// Reads an address as typed.
+  /// Parses and validates a URL.
   ///
-  /// What one program could read otherwise than another is refused: blanks, controls, backslashes, numbers that stand for a host.
+  /// Anything that parsers may disagree on is rejected: spaces, controls, backslashes and unusual numeric hosts.
   package init(_ typed: String) throws(Refusal) {
     let scheme = typed.prefix { $0 != ":" }.lowercased()
     guard ["http", "https"].contains(scheme), typed.dropFirst(scheme.count).hasPrefix("://") else {
@@ -41,9 +41,9 @@ package struct WebAddress: Sendable, Equatable {
     if isPlain, !WebAddress.isOwn(host) { throw Refusal(reason: ReceiverWords.unencrypted) }
   }
 
-  /// The same place with something behind its path or its query.
+  /// The URL with text appended to its path or query.
   func appending(_ more: String) -> String {
-    // What follows a # is not sent.
+    // The fragment is never sent.
     String(text.prefix { $0 != "#" }) + more
   }
 
@@ -63,7 +63,7 @@ package struct WebAddress: Sendable, Equatable {
     guard host.count > (isNumbered ? 2 : 0), port.isEmpty || isPort(port.dropFirst()),
       host.lowercased().allSatisfy(signs.contains)
     else { return nil }
-    // Other spellings of IPv4 (one number, hexadecimal, octal) are read by curl and by nobody else.
+    // Reject other IPv4 notations (one number, hexadecimal, octal), which only curl would read as addresses.
     let last = host.lowercased().split(separator: ".").last ?? ""
     let isNumber = last.allSatisfy(\.isNumber) || last.hasPrefix("0x")
     return isNumber && octets(String(host)) == nil ? nil : host.lowercased()
@@ -73,7 +73,7 @@ package struct WebAddress: Sendable, Equatable {
     text.allSatisfy { $0.isNumber } && UInt16(text) != nil
   }
 
-  /// The four numbers of an IPv4 address in the one usual spelling.
+  /// The four octets of an IPv4 address in canonical dotted form, or nil.
   private static func octets(_ host: String) -> [UInt8]? {
     let parts = host.split(separator: ".", omittingEmptySubsequences: false)
     let numbers = parts.compactMap { part in UInt8(part).flatMap { "\($0)" == part ? $0 : nil } }
@@ -82,7 +82,7 @@ package struct WebAddress: Sendable, Equatable {
 
   /// Whether a host is this machine or one of a private network.
   ///
-  /// Source: RFC 1918, RFC 4193, RFC 6762, RFC 8375; names without a dot and those of a Kubernetes cluster are of a local resolver.
+  /// Source: RFC 1918, RFC 4193, RFC 6762, RFC 8375; names without a dot and Kubernetes names are resolved locally.
   private static func isOwn(_ host: String) -> Bool {
     if let octets = octets(host) {
       switch (octets[0], octets[1]) {
@@ -98,9 +98,9 @@ package struct WebAddress: Sendable, Equatable {
   }
 }
 
-/// What shows a chat robot that a message is from somebody who knows its secret.
+/// Computes the signatures with which chat bots authenticate messages.
 enum Signature {
-  /// DingTalk's, as it stands in the address; `milliseconds` since the epoch stand beside it.
+  /// DingTalk's URL-encoded signature for a timestamp in ms since the epoch.
   ///
   /// Source: DingTalk, "custom robot access": the secret is the key, time and secret are what is signed.
   static func dingtalk(_ secret: String, milliseconds: Int64) -> String {
@@ -110,17 +110,17 @@ enum Signature {
       "=", with: "%3D")
   }
 
-  /// Feishu's, as it stands in the body; `seconds` since the epoch stand beside it.
+  /// Feishu's signature for a timestamp in seconds since the epoch, sent in the request body.
   ///
-  /// Source: Feishu, "use custom bots in a group": time and secret are the key, nothing is signed.
+  /// Source: Feishu, "use custom bots in a group": time and secret form the key, and the signed message is empty.
   static func feishu(_ secret: String, seconds: Int64) -> String {
     Base64.text(HMAC.sha256(key: Array("\(seconds)\n\(secret)".utf8), message: []))
   }
 }
 
-/// Bytes as letters: RFC 4648 §4, with `=` at the end.
+/// Base64 encoding with padding (RFC 4648 §4).
 enum Base64 {
-  /// The text of these bytes.
+  /// Encodes the bytes as Base64.
   /// - Complexity: O(`bytes.count`)
   static func text(_ bytes: [UInt8]) -> String {
     var text: [UInt8] = []
@@ -139,17 +139,18 @@ enum Base64 {
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
 }
 
-/// A message as curl is told of it: by its configuration on standard input, so that no address, secret or text is in a list of
-/// processes.
+/// An HTTP request as a curl config for standard input, which keeps URL, secret and text out of the process list.
 ///
-/// Source: curl(1), `--config`: a text between quotes knows `\\`, `\"`, `\t`, `\n`, `\r`.
+/// Source: curl(1), `--config`: quoted strings support `\\`, `\"`, `\t`, `\n`, `\r`.
 struct CurlRequest {
   let configuration: [UInt8]
 
-  /// `-q` leaves out `.curlrc`, which could send it elsewhere or write it somewhere; by its long name old releases pass it over.
+  /// The curl command line.
+  ///
+  /// `-q` disables `.curlrc`, which could redirect or save the message; old releases ignore the option's long form.
   static let words = ["curl", "-q", "--config", "-"]
 
-  /// A message, JSON or lines of it, to a receiver, whose secret may belong to the address.
+  /// Creates the request that posts `body` to a receiver, signing the URL if the service requires it.
   init(_ body: [UInt8], to receiver: AlertReceiver, at address: WebAddress, wall: Int64) {
     var url = address.text
     if receiver.preset == .dingtalk, let secret = receiver.secret {
@@ -162,13 +163,13 @@ struct CurlRequest {
     let type = receiver.preset == .json ? "application/x-ndjson" : "application/json"
     var lines = [
       "url = \(CurlRequest.quoted(url))",
-      // Redirects are not followed: that is what curl does by itself.
-      // Between quotes: else curl takes the sign for a part of its own syntax, and allows all protocols.
+      // By default curl does not follow redirects.
+      // Without the quotes, curl reads `=` as config syntax and allows all protocols.
       "proto = \"\(address.isPlain ? "=http" : "=https")\"", "globoff", "silent",
       "header = \"Content-Type: \(type); charset=utf-8\"", "header = \"Expect:\"",
       "user-agent = \"nacoscope\"", "connect-timeout = 5", "max-time = 15",
       "write-out = \"\\n%{http_code}\"",
-      // `data-raw` is younger than the curl of CentOS 7, and no message begins with the sign of a file.
+      // The curl of CentOS 7 lacks `data-raw`. `data` is safe, since no message begins with `@`.
       "data = \(CurlRequest.quoted(String(decoding: body, as: UTF8.self)))",
     ]
     if address.isLoopback { lines.append("noproxy = \"*\"") }

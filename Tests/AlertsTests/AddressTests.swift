@@ -4,9 +4,9 @@ import Testing
 
 @testable import Alerts
 
-@Suite("An address is taken as curl reads it, or refused")
+@Suite("A URL is parsed the way curl parses it, or rejected")
 struct AddressTests {
-  @Test("the host is what stands before the port and behind a name and password")
+  @Test("the host excludes the credentials and the port")
   func hosts() throws {
     for (typed, host) in [
       ("https://hooks.example.com/services/T/B/x", "hooks.example.com"),
@@ -31,7 +31,7 @@ struct AddressTests {
     }
   }
 
-  @Test("the preset is that of the host, or of Alertmanager's path")
+  @Test("the preset is inferred from the host or from Alertmanager's path")
   func presets() throws {
     for (typed, preset) in [
       ("https://oapi.dingtalk.com/robot/send?access_token=x", AlertPreset.dingtalk),

@@ -3,7 +3,7 @@ import Testing
 @testable import Alerts
 @testable import Reports
 
-@Suite("Alertmanager hears of an alert for as long as it goes on")
+@Suite("Alerts are resent to Alertmanager while they are active")
 struct AlertmanagerTests {
   private static let start: Int64 = 1_779_283_500_000
 
@@ -12,7 +12,7 @@ struct AlertmanagerTests {
     return try JsonValue(reading: body).elements
   }
 
-  @Test("every minute while it goes on, then once with its end; labels never change")
+  @Test("an alert is sent every minute, then once with its end time, and its labels never change")
   func active() throws {
     var feed = ActiveAlerts(try Made.receiver(.alertmanager))
     feed.add(Made.change(1), now: 0, wall: Self.start)
@@ -30,20 +30,20 @@ struct AlertmanagerTests {
     #expect(last[0]["endsAt"]?.string == "2026-05-20T13:27:10.000Z")
     labels.append(last[0]["labels"])
     #expect(labels.allSatisfy { $0 == labels[0] })
-    // It is sent until it arrived.
+    // The resolution is retried until it is delivered.
     _ = feed.settle(.later(Report.Text(en: "down", zh: "")), now: 132_000)
     #expect(try alerts(&feed, at: 200_000)?.count == 1)
     _ = feed.settle(.delivered, now: 200_000)
     #expect(feed.due == nil)
   }
 
-  @Test("what was over before anybody heard of it is shown for a while")
+  @Test("an alert that ended before it was sent stays active for a while")
   func changes() throws {
     var feed = ActiveAlerts(try Made.receiver(.alertmanager))
     feed.add(Made.change(1), now: 0, wall: Self.start)
     feed.add(Made.change(1, .worsened, .critical), now: 0, wall: Self.start)
     feed.add(Made.change(2, isOver: true), now: 0, wall: Self.start)
-    // It has another id since a later line told more of it.
+    // The id has changed because a later line refined the finding.
     feed.add(Made.change(3, .takenBack, .critical), now: 1_000, wall: Self.start + 1_000)
     let sent = try alerts(&feed, at: 2_000) ?? []
     let told = sent.map {
@@ -55,7 +55,7 @@ struct AlertmanagerTests {
     #expect(feed.due == nil)
   }
 
-  @Test("what reports are without for long ends; what has another id there goes on")
+  @Test("an alert ends after a long absence from the reports, but survives a change of id")
   func missing() throws {
     var feed = ActiveAlerts(try Made.receiver(.alertmanager))
     feed.add(Made.change(1), now: 0, wall: Self.start)
@@ -73,7 +73,7 @@ struct AlertmanagerTests {
       try alerts(&feed, at: 1_212_000)?.first?["endsAt"]?.string == "2026-05-20T13:45:10.000Z")
   }
 
-  @Test("so many at most, the worst ones; how many are missing is an alert of its own")
+  @Test("only the most severe alerts are kept, and an extra alert counts the dropped ones")
   func bounded() throws {
     var feed = ActiveAlerts(try Made.receiver(.alertmanager), most: 10)
     feed.add(Made.change(0, .new, .critical), now: 0, wall: Self.start)

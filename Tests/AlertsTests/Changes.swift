@@ -3,7 +3,7 @@ import Analysis
 @testable import Alerts
 @testable import Reports
 
-/// Made-up changes and receivers.
+/// Sample changes and receivers for tests.
 enum Made {
   static func change(
     _ id: Int, _ kind: TerminalLine.Change = .new, _ severity: Report.Severity = .warning,
@@ -34,7 +34,7 @@ enum Made {
 }
 
 extension AlertFeed {
-  /// What is due at that moment, as text.
+  /// The message that is due at the given time, as a string.
   mutating func text(at now: Int64, isLast: Bool = false) -> String? {
     next(now: now, wall: 1_779_283_500_000 + now, isLast: isLast)
       .map { String(decoding: $0, as: UTF8.self) }

@@ -4,7 +4,7 @@ import Testing
 @testable import Alerts
 @testable import Reports
 
-@Suite("A message holds a few examples, and log text stays text in it")
+@Suite("Alert messages summarise changes and escape log text")
 struct MessageTests {
   private static let wall: Int64 = 1_779_283_500_000
 
@@ -16,7 +16,7 @@ struct MessageTests {
     return try JsonValue(reading: message.body)
   }
 
-  /// What a robot shows.
+  /// The text that the chat service would display for a request body.
   private func shown(_ preset: AlertPreset, _ body: JsonValue) -> String? {
     switch preset {
     case .dingtalk: body["markdown"]?["text"]?.string
@@ -26,7 +26,7 @@ struct MessageTests {
     }
   }
 
-  @Test("a storm is one message: the worst first, what is alike once, the rest counted")
+  @Test("an alert storm is one message: worst first, similar changes merged, the rest counted")
   func storm() throws {
     var changes = (0..<4_000).map { Made.change($0, rule: "rule-\($0 % 50)") }
     changes.append(Made.change(9_999, .new, .critical, title: "node3 was cut off"))
@@ -39,7 +39,7 @@ struct MessageTests {
     #expect(lines.suffix(2) == ["and 3680 more", "7 earlier changes could not be delivered."])
   }
 
-  @Test("a finding is told as it stands; one that came and was taken back is none")
+  @Test("only a finding's latest state is sent, and nothing if it was raised and retracted")
   func settled() throws {
     let changes = [
       Made.change(1), Made.change(2), Made.change(1, .takenBack), Made.change(3, .healed),
@@ -62,7 +62,7 @@ struct MessageTests {
   ]
 
   @Test(
-    "nobody is called, nothing becomes a link or an image, and the size holds", arguments: hostile)
+    "log text creates no mention, link or image, and the size limit holds", arguments: hostile)
   func nobodyIsCalled(_ title: String) throws {
     for preset in AlertPreset.allCases where preset.isForPeople {
       let changes = (0..<9).map { Made.change($0, rule: "r\($0)", title: title) }
@@ -80,7 +80,7 @@ struct MessageTests {
     }
   }
 
-  @Test("each robot gets its own form, with its keyword and signature")
+  @Test("each chat service gets its own format, keyword and signature")
   func forms() throws {
     let changes = [Made.change(1)]
     let ding = try json(
@@ -99,7 +99,7 @@ struct MessageTests {
     #expect(try json(changes, Made.receiver(.wecom))["msgtype"]?.string == "markdown")
   }
 
-  @Test("a program gets the lines, as many as a message holds, and how many are missing")
+  @Test("a JSON receiver gets as many lines as fit, and the count of dropped changes")
   func lines() throws {
     let changes = (0..<5_000).map { Made.change($0) }
     let message = AlertMessage(changes[...], leftOut: 3, to: try Made.receiver(.json), wall: 0)
@@ -109,7 +109,7 @@ struct MessageTests {
   }
 
   @Test(
-    "what curl reads holds the address and the text, what stands in a list of processes neither")
+    "the URL and text are in curl's config, not on its command line")
   func curl() throws {
     let receiver = try Made.receiver(.dingtalk) { $0.secret = "SECdemo" }
     guard case .web(let address) = receiver.way else { return }
@@ -126,7 +126,7 @@ struct MessageTests {
   }
 
   @Test(
-    "every sentence is there in both languages, with the same places",
+    "every message exists in both languages with the same placeholders",
     arguments: WordingAlert.allCases)
   func words(_ entry: WordingAlert) {
     let places = { (text: String) in Set(text.matches(of: /\{([a-z]+)/).map { String($0.1) }) }

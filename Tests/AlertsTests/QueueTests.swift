@@ -4,9 +4,9 @@ import Testing
 @testable import Alerts
 @testable import Reports
 
-@Suite("What waits for a receiver is told at its pace, kept within bounds, and not lost")
+@Suite("Alert queues are rate-limited, bounded and persistent")
 struct QueueTests {
-  @Test("changes are gathered, a storm gets fewer and fewer messages, quiet ends that")
+  @Test("changes are batched, and messages slow down during a storm until it ends")
   func pace() throws {
     var queue = AlertQueue(try Made.receiver(.slack))
     var sent: [Int64] = []
@@ -24,7 +24,7 @@ struct QueueTests {
     #expect(queue.due == 702_000)
   }
 
-  @Test("pauses grow after failures up to ten minutes; then all that came is one message")
+  @Test("retry delays grow to ten minutes, and the backlog is then sent as one message")
   func retries() throws {
     var queue = AlertQueue(try Made.receiver(.dingtalk))
     queue.add(Made.change(1), now: 0, wall: 0)
@@ -45,7 +45,7 @@ struct QueueTests {
     #expect(queue.settle(.delivered, now: now) == 0 && queue.waiting == 0)
   }
 
-  @Test("what is refused is dropped and counted in the next message, never sent again")
+  @Test("rejected changes are not retried, and the next message counts them")
   func refused() throws {
     var queue = AlertQueue(try Made.receiver(.slack))
     for i in 0..<3 { queue.add(Made.change(i), now: 0, wall: 0) }
@@ -71,7 +71,7 @@ struct QueueTests {
     #expect(text.contains("\(1_000 - kept) earlier changes"), "\(text)")
   }
 
-  @Test("a command that goes on failing is not called for ever")
+  @Test("a failing command is retried a limited number of times")
   func command() throws {
     var queue = AlertQueue(try AlertReceiver("exec:/bin/page --all", language: .en))
     queue.add(Made.change(1), now: 0, wall: 0)
@@ -84,7 +84,7 @@ struct QueueTests {
     #expect(tries == 8)
   }
 
-  @Test("who was told that something began is told of its end, which is less severe")
+  @Test("a receiver that got an alert also gets its resolution, even below its severity threshold")
   func ends() throws {
     let desk = AlertDesk([try Made.receiver(.slack) { $0.least = .critical }]) { _ in }
     let size = { desk.sections.values.reduce(0) { $0 + $1.count } }
@@ -97,7 +97,7 @@ struct QueueTests {
     #expect(one > empty && size() > one)
   }
 
-  @Test("a restart finds what waited; a damaged state is an error")
+  @Test("queues survive a restart, and damaged state is an error")
   func restart() throws {
     for preset in [AlertPreset.slack, .alertmanager] {
       let receiver = try Made.receiver(preset)
@@ -113,7 +113,9 @@ struct QueueTests {
     }
   }
 
-  @Test("answers tell what was refused for good, also behind a status of 200")
+  @Test(
+    "responses are classified as delivered, retryable or rejected, including errors with status 200"
+  )
   func answers() {
     func outcome(_ preset: AlertPreset, _ answer: String, curl: Int32 = 0) -> String {
       switch AlertOutcome(curl: curl, Array(answer.utf8), preset) {

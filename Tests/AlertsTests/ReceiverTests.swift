@@ -4,9 +4,9 @@ import Testing
 @testable import Alerts
 @testable import Reports
 
-@Suite("A receiver's file says who is told, and how")
+@Suite("Receiver configuration files and delivery processes")
 struct ReceiverTests {
-  @Test("what it leaves out is told by the address or by the run")
+  @Test("omitted settings default to values from the URL or the run")
   func file() throws {
     let short = try AlertReceiver(
       file: "a.yml", "address: 'https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=SECRET'\n",
@@ -27,7 +27,7 @@ struct ReceiverTests {
       """, language: .zh)
     #expect(long.preset == .feishu && long.secret == "demo" && long.perMinute == 5)
     #expect(long.title == "prod" && long.keyword == "alarm" && long.least == .critical)
-    // A new key of the robot does not lose what waits.
+    // Changing the bot's token keeps the queue.
     #expect(long.key == short.key)
     let command = try AlertReceiver(
       file: "b.yml", "address: exec:KEY=1 /bin/page\nseverity: info\n", language: .en)
@@ -35,7 +35,7 @@ struct ReceiverTests {
     #expect(try AlertReceiver("exec:KEY=1 /bin/page -v", language: .en).name == "exec:page")
   }
 
-  @Test("what is wrong is told with its place, and never the address")
+  @Test("errors give their location and never reveal the URL")
   func wrong() {
     for (text, message) in [
       ("preset: slack\n", "a.yml:1:1: the key 'address' is missing"),
@@ -67,7 +67,7 @@ struct ReceiverTests {
     }
   }
 
-  @Test("who does not read, writes without end or does not end holds up nobody")
+  @Test("a child process that never reads, writes endlessly or hangs does not block the caller")
   func children() throws {
     let input = [UInt8](repeating: 0x61, count: 1_000_000)
     let clock = ContinuousClock()

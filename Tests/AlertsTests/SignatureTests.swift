@@ -3,7 +3,7 @@ import Testing
 
 @testable import Alerts
 
-@Suite("Messages are signed as chat robots ask for it")
+@Suite("Messages are signed as chat services require")
 struct SignatureTests {
   @Test("DingTalk's and Feishu's signatures of known times and secrets")
   func robots() {
