@@ -1,24 +1,24 @@
 import CSQLite
 package import Reports
 
-/// Events in an SQLite file (docs/events.md has its schema).
+/// Writes events to an SQLite file (docs/events.md has the schema).
 ///
 /// Owns the connection and its one prepared statement.
 ///
-/// The file is made beside its place and put there when it is complete, so no journal is kept; a run that ends early leaves
-/// nothing that looks like a result.
+/// The file is written under a temporary name and renamed when complete, so it needs no journal, and an interrupted run
+/// leaves no partial result.
 @safe
 package final class EventDatabase {
   package struct Failure: Error, Sendable {
-    /// SQLite's own words.
+    /// SQLite's error message.
     package var message: String
   }
 
   private static let batch = 10_000
-  /// `nevt`, as file(1) shows it.
+  /// The SQLite application id: `nevt` in ASCII, as file(1) shows it.
   private static let application = 0x6E65_7674
 
-  /// Nil once it is closed.
+  /// The database handle, or nil after closing.
   private var connection: OpaquePointer?
   private var insertion: OpaquePointer?
   private var rows = 0
@@ -54,14 +54,14 @@ package final class EventDatabase {
     } + ["CREATE INDEX event_time ON event(at_ms)"]
 
   /// Appends an event.
-  /// - Throws: `Failure`: a full disk.
+  /// - Throws: `Failure`, for example if the disk is full.
   package func write(_ row: EventRow, _ options: RenderOptions) throws(Failure) {
     try insert(EventColumns.values(Outgoing(row, options)))
     rows += 1
     if rows % EventDatabase.batch == 0 { try run("COMMIT; BEGIN") }
   }
 
-  /// Writes what the patterns mean, makes the indexes and closes the file.
+  /// Writes the pattern descriptions, creates the indexes and closes the file.
   package func finish(patterns: [(id: String, en: String, zh: String)]) throws(Failure) {
     try prepare("INSERT INTO pattern VALUES(?,?,?)")
     for (id, en, zh) in patterns { try insert([.text(id), .text(en), .text(zh)]) }
@@ -70,13 +70,13 @@ package final class EventDatabase {
     close()
   }
 
-  /// SQLite takes nil for a statement and for a connection, and does nothing.
+  /// Closes the database; safe to call twice, since SQLite ignores nil handles.
   private func close() {
     unsafe sqlite3_finalize(insertion.take())
     unsafe sqlite3_close(connection.take())
   }
 
-  /// Makes this the statement that `insert` runs.
+  /// Prepares the SQL statement that `insert` runs.
   private func prepare(_ sql: String) throws(Failure) {
     unsafe sqlite3_finalize(insertion.take())
     try unsafe check(sqlite3_prepare_v2(connection, sql, -1, &insertion, nil))

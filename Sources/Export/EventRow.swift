@@ -1,29 +1,29 @@
 package import Analysis
 package import Reports
 
-/// One event as it leaves: what it says, when, and where it is written.
+/// An event for export, with its time and its location in the logs.
 package struct EventRow: Sendable {
   /// Milliseconds since the epoch on the reference clock.
   package var at: Int64
   /// By how much the true time may differ from `at`, in milliseconds; nil when nothing bounds the node's clock.
   package var bound: (low: Int, high: Int)?
-  /// As the node wrote it, in milliseconds since the epoch by its own clock.
+  /// The logged time, in milliseconds since the epoch on the node's own clock.
   package var written: Int64
   /// Minutes by which the node's zone is east of UTC.
   package var zoneMinutes: Int
   package var node = ""
   package var log = ""
   package var file = ""
-  /// Of the record's first line, from 1.
+  /// The 1-based number of the record's first line.
   package var line = 0
-  /// Bytes in front of the record in its file, uncompressed.
+  /// The record's byte offset in the uncompressed file.
   package var offset: Int64 = 0
   package var length = 0
-  /// Id of the pattern that matched; nil for what no single pattern tells.
+  /// Id of the pattern that matched, or nil if the event comes from no single pattern.
   package var pattern: String?
   package var facts: EventFacts
 
-  /// A row; where it is written is filled in by whoever knows.
+  /// Creates a row; the caller sets the location fields afterwards.
   package init(at: Int64, written: Int64, zoneMinutes: Int, facts: EventFacts) {
     self.at = at
     self.written = written
@@ -40,14 +40,14 @@ extension EventRow: HoldingTexts {
   }
 }
 
-/// Events as text, one a line.
+/// A text format for exporting events, one per line.
 package enum EventText: String, Sendable {
-  /// `nacoscope.event/1` (schema/nacoscope.event-1.schema.json).
+  /// JSON Lines, following schema/nacoscope.event-1.schema.json.
   case jsonl
-  /// RFC 4180, with a line of names; cells that a spreadsheet would take for formulas are text.
+  /// CSV (RFC 4180) with a header row; cells that look like spreadsheet formulas are escaped.
   case csv
 
-  /// What comes before the first event.
+  /// The header to write before the first event.
   package var head: [UInt8] {
     self == .csv ? Array((EventColumns.names.joined(separator: ",") + "\r\n").utf8) : []
   }
@@ -105,7 +105,7 @@ package enum EventColumns {
 
   static let numbers: Set<String> = ["at_ms", "low_ms", "high_ms", "line", "offset", "length"]
 
-  /// The values of a row, with nothing in them that acts on a terminal.
+  /// The row's column values, with control characters escaped.
   static func values(_ outgoing: Outgoing<EventRow>) -> [Value] {
     let row = outgoing.value
     func text(_ text: String?) -> Value { text.map { .text(Escaping.visible($0)) } ?? .null }
@@ -126,7 +126,7 @@ package enum EventColumns {
 }
 
 extension EventRow {
-  /// `2026-11-23T07:30:48.931+08:00`: what stands in the log, with the zone it was taken for.
+  /// The logged time with the node's inferred zone, such as `2026-11-23T07:30:48.931+08:00`.
   var writtenText: String {
     RFC3339.text(written + Int64(zoneMinutes) * 60_000).dropLast()
       + RFC3339.offset(minutes: zoneMinutes)

@@ -19,7 +19,7 @@ struct CSVTests {
     #expect(Escaping.csv(Self.cells[index].text) == Self.cells[index].cell)
   }
 
-  @Test("a row has a cell for each name, and no byte in it acts")
+  @Test("a row has one cell per column and no control characters")
   func row() {
     let names = Names()
     var bytes = Array("=HYPERLINK(\"x\"),\u{1B}[2J\u{202E}\r\n".utf8)
@@ -38,7 +38,7 @@ struct CSVTests {
     #expect(EventColumns.values(Outgoing(row, RenderOptions())).count == EventColumns.names.count)
   }
 
-  @Test("secrets leave in no format")
+  @Test("secrets are redacted in every format")
   func secrets() {
     let names = Names()
     var event = Event.sample
