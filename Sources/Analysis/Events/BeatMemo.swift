@@ -1,39 +1,40 @@
-/// What the heartbeats seen lately came to, by their whole request text: a client sends the same one every few seconds, so
-/// nearly every heartbeat costs one hash and one look-up.
+/// A cache from the request text of a heartbeat to its parsed instance and attributes.
+///
+/// A client repeats the same request every few seconds, so most heartbeats cost one hash and one lookup.
 ///
 ///     "PUT /nacos/v1/ns/instance/beat?app=unknown&serviceName=…&ip=10.20.32.102 HTTP/1.1"
 ///      └─ hashed, 64 bits ─────────────────────────────────────────────────────┘
 ///     set of 4 ┌ hash │ instance │ shape ┐ …  one cache line
 ///
-/// The text is not kept: the hash alone says which it is (`Words.secretHash`).
+/// The text itself is not stored; its hash (`Words.secretHash`) identifies it.
 struct BeatMemo: Sendable {
-  /// What heartbeats have in common that are told apart by their instance only.
+  /// The flags and cluster of a heartbeat, stored once for all instances that share them.
   struct Shape: Sendable, Equatable {
-    /// What the path and the query say.
+    /// The flags derived from the request's path and query.
     var flags: EventFlags
     var cluster: NameID
   }
 
   private struct Entry: Sendable {
     var hash: UInt64 = 0
-    /// `none` is a free place.
+    /// The cached instance, or `none` if the entry is free.
     var instance = InstanceID.none
     var shape: UInt32 = 0
   }
 
-  /// Entries of one set, which are looked at together.
+  /// The cache's associativity: the number of entries in one set.
   private static let ways = 4
-  /// Sets at the most: 8 MiB of entries.
+  /// The maximum number of cache sets, which limits the entries to 8 MiB.
   private static let mostSets = 1 << 17
-  /// Shapes at the most; clusters are names, which anyone can make up.
+  /// The maximum number of distinct attribute combinations, since clients can send arbitrary cluster names.
   private static let mostShapes = 1 << 10
 
   private var entries = BeatMemo.room(64)
-  /// The first set begins where a cache line begins: in an array that is some entries behind its first.
+  /// The index in `entries` of the first set, chosen so that sets are aligned to CPU cache lines.
   private var origin = 0
   private var sets = 64
   private var shapes: ContiguousArray<Shape> = []
-  /// Kept entries that had to go for another since the table grew.
+  /// The number of entries evicted since the table last grew.
   private var displaced = 0
 
   init() { align() }
@@ -67,17 +68,17 @@ struct BeatMemo: Sendable {
     origin &+ Int(truncatingIfNeeded: hash >> 20) & (sets &- 1) &* BeatMemo.ways
   }
 
-  /// Begins to fetch what `find` will look at.
+  /// Prefetches the memory that `find` will read for this hash.
   mutating func prefetch(_ hash: UInt64) {
     let first = home(hash)
     Prefetch.read(first, of: &entries)
   }
 
-  /// What the text of that hash came to; nil when it is not kept.
+  /// Returns the cached heartbeat for a request hash, or nil on a miss.
   mutating func find(_ hash: UInt64) -> (instance: InstanceID, shape: Shape)? {
     let first = home(hash)
     return unsafe entries.withUnsafeBufferPointer { entries in
-      // Which of the four it is nobody foresees: that is worked out, not tried out. No overflow: a set lies within the entries.
+      // The matching way is unpredictable, so compute it without branches. No overflow: a set lies within `entries`.
       let set = first..<(first &+ BeatMemo.ways)
       precondition(set.lowerBound >= 0 && set.upperBound <= entries.count)
       let way =
@@ -89,7 +90,7 @@ struct BeatMemo: Sendable {
     }
   }
 
-  /// Keeps what the text of that hash, which `find` did not find, came to.
+  /// Caches a parsed heartbeat after `find` missed its hash.
   mutating func keep(_ hash: UInt64, _ instance: InstanceID, _ shape: Shape) {
     guard !instance.isNone, let number = number(of: shape) else { return }
     let entry = Entry(hash: hash, instance: instance, shape: number)
@@ -100,11 +101,11 @@ struct BeatMemo: Sendable {
       keep(hash, instance, shape)
       return
     }
-    // The one that goes is as good as drawn.
+    // Evict a pseudo-random entry.
     entries[home(hash) + Int(truncatingIfNeeded: hash & UInt64(BeatMemo.ways - 1))] = entry
   }
 
-  /// Puts an entry into its set; false when that is full.
+  /// Inserts an entry into its cache set; returns false if the set is full.
   private mutating func place(_ entry: Entry) -> Bool {
     let first = home(entry.hash)
     guard
@@ -121,7 +122,7 @@ struct BeatMemo: Sendable {
     return UInt32(shapes.count - 1)
   }
 
-  /// Doubles the table; what then finds no place goes.
+  /// Doubles the table, dropping entries whose new set is full.
   private mutating func grow() {
     let old = entries
     sets *= 2
@@ -132,21 +133,20 @@ struct BeatMemo: Sendable {
   }
 }
 
-/// One absorbed heartbeat.
+/// One heartbeat request, which is stored in `RoutineTable` instead of becoming an event.
 package struct Beat: Sendable {
-  /// Its stamp as its node wrote it, in UTC: the second in which the request ended.
+  /// The logged timestamp, read as UTC: the second in which the request ended.
   package var written: Instant
-  /// Milliseconds it took.
+  /// The request's duration in milliseconds.
   package var took: UInt32
   package var instance: InstanceID
   /// Response size in bytes, capped.
   package var size: UInt16
   package var status: UInt16
-  /// `.forwarded`, `.unknownInstance`, API version.
+  /// The heartbeat's flags, such as `.forwarded`, `.unknownInstance` and the API version.
   package var flags: EventFlags
   package var evidence: RecordRef
 
-  /// A heartbeat that no table has taken yet.
   package init(
     written: Instant, took: UInt32, instance: InstanceID, size: UInt16, status: UInt16,
     flags: EventFlags, evidence: RecordRef
@@ -161,12 +161,13 @@ package struct Beat: Sendable {
   }
 }
 
-/// The last few agents with their senders, hashed: nearly every forwarded request has one of them, since a node has few peers.
+/// The hashes of the last four user agent and sender pairs, which cover most forwarded requests because a node has few
+/// peers.
 struct LastAgents {
   private var keys = InlineArray<4, UInt64>(repeating: 0)
   private var next = 0
 
-  /// Whether a key is none of the last four different ones.
+  /// Records a key and returns true if it is not among the last four distinct keys.
   @inline(__always)
   mutating func isNew(_ key: UInt64) -> Bool {
     if key == keys[0] || key == keys[1] || key == keys[2] || key == keys[3] { return false }
@@ -176,9 +177,9 @@ struct LastAgents {
   }
 }
 
-/// Numbers records of equal stamp and digest within one source, so that equal records get different ids.
+/// Numbers the records of one source that share a timestamp and digest, so that duplicates get distinct ids.
 ///
-/// Only the current stamp is remembered: a few records in a list, more in a table.
+/// Only the current timestamp is tracked: the first few digests in a list, the rest in a dictionary.
 struct Ordinals {
   private struct Row {
     var digest: UInt64 = 0
@@ -192,7 +193,7 @@ struct Ordinals {
   private var used = 0
   private var counts: [UInt64: UInt16] = [:]
 
-  /// How many records of this stamp and digest came before.
+  /// Counts a record and returns the number of earlier records with the same timestamp and digest.
   mutating func next(stamp: Int64, digest: UInt64) -> UInt16 {
     if stamp != self.stamp {
       self.stamp = stamp

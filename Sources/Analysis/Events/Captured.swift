@@ -1,18 +1,18 @@
-/// What the groups of a match captured, by what it is; numbers and texts of equal destination share a place.
+/// A borrowed view of a match's captures, indexed by the event field that they fill.
 ///
-/// A look at what a matcher or a `CapturedRoom` holds, valid as long as that stays as it is.
+/// Valid only while the underlying `Matcher` or `CapturedRoom` is unchanged.
 ///
-/// Audited: whoever makes one has both rows, with a number for each place and a group for each number, and asks it nothing once
-/// they are of another match.
+/// Safety: the creator supplies a group number for every slot and a group for every number, and does not use the view
+/// after the next match.
 @safe
 struct Captured {
-  /// Where the range of a field is kept.
+  /// The slot that holds a captured field; fields that fill the same part of an event share a slot.
   enum Place: UInt8, Sendable {
     case namespace, group, service, ephemeral, cluster, address, ip, port, metadataID, json
     case client, madeAt, knownSince, key, keys, removed, updated, peer, leader
     case name, subscriber, members, oldMembers, operation, revision, a, b, c, d, result
 
-    /// The place of a field.
+    /// Selects the slot for a named pattern field.
     init(_ field: EventField) {
       switch field {
       case .namespace: self = .namespace
@@ -49,31 +49,32 @@ struct Captured {
     }
   }
 
-  /// Places a table of them has, a few more than there are.
+  /// The size of a table indexed by slot, slightly more than the number of slots.
   static let places = 32
 
   private let groups: UnsafePointer<CapturedGroup>
   private let numbers: UnsafePointer<UInt8>
 
-  /// A look at `groups`, in which each place stands under its number in `numbers`: `CapturedGroup.noGroup`, or another of nothing,
-  /// where nothing fills it.
+  /// Creates a view of `groups`, where `numbers` maps each slot to its group number.
+  ///
+  /// An unfilled slot must map to an empty group, such as `CapturedGroup.noGroup`.
   @inline(__always)
   init(_ groups: UnsafePointer<CapturedGroup>, _ numbers: UnsafePointer<UInt8>) {
     unsafe self.groups = groups
     unsafe self.numbers = numbers
   }
 
-  /// What was captured for a place.
+  /// Returns the captured group that fills a slot.
   @inline(__always)
   private func group(_ place: Place) -> CapturedGroup {
     unsafe groups[Int(numbers[Int(place.rawValue)])]
   }
 
-  /// Whether a place was captured.
+  /// Whether the match captured a value for a slot.
   @inline(__always)
   func has(_ place: Place) -> Bool { self[place].exists }
 
-  /// What was captured for a place; `none` when nothing was.
+  /// The buffer range captured for a slot, or `none`.
   @inline(__always)
   subscript(_ place: Place) -> ByteRange { group(place).range }
 
@@ -95,7 +96,7 @@ struct Captured {
   var updated: ByteRange { self[.updated] }
   var peer: ByteRange { self[.peer] }
   var leader: ByteRange { self[.leader] }
-  /// A name, or else a subscriber.
+  /// The captured name, falling back to the captured subscriber.
   @inline(__always) var name: ByteRange {
     let name = self[.name]
     return name.exists ? name : self[.subscriber]
@@ -104,7 +105,7 @@ struct Captured {
   var members: ByteRange { self[.members] }
   var oldMembers: ByteRange { self[.oldMembers] }
 
-  /// The number captured for a place; nil when none was.
+  /// Returns the integer captured for a slot, or nil if there is none.
   @inline(__always)
   func number(_ place: Place, in buffer: Span<UInt8>) -> Int64? {
     let group = group(place)
@@ -113,13 +114,15 @@ struct Captured {
       ? Captured.read(group.range, in: buffer) : group.value
   }
 
-  /// Not inlined: a program has read nearly all of them.
+  /// Parses a captured integer.
+  ///
+  /// Not inlined, because field programs have already parsed most of them.
   @inline(never)
   private static func read(_ range: ByteRange, in buffer: Span<UInt8>) -> Int64? {
     Digits.decimal(buffer, from: Int(range.start), to: Int(range.end))
   }
 
-  /// 1 for a change, 2 for a removal, 3 for an addition; 0 for anything else.
+  /// Returns the captured Distro operation as a code: 1 for change, 2 for delete, 3 for add, otherwise 0.
   func operation(in buffer: Span<UInt8>) -> Int64 {
     let range = self[.operation]
     let text = buffer.extracting(Int(range.start)..<Int(range.end))
@@ -128,22 +131,22 @@ struct Captured {
     return Scan.equals(text, "ADD") ? 3 : 0
   }
 
-  /// `ephemeral=false` was said.
+  /// Whether the line contains `ephemeral=false`.
   @inline(__always)
   func isPersistent(in buffer: Span<UInt8>) -> Bool {
     has(.ephemeral) && QueryFields.truth(self[.ephemeral], in: buffer) == 0
   }
 
-  /// `result: true` was said.
+  /// Whether the line contains `result: true`.
   @inline(__always)
   func isOK(in buffer: Span<UInt8>) -> Bool {
     has(.result) && QueryFields.truth(self[.result], in: buffer) == 1
   }
 }
 
-/// Room for what a match captured, away from the matcher: each place under its own number.
+/// Storage for a copy of a match's captures, indexed by slot and independent of the matcher.
 ///
-/// Audited: both rows have one owner and room for all places, all of it initialised.
+/// Safety: both allocations have a single owner and an initialised element for every slot.
 @safe
 struct CapturedRoom: ~Copyable {
   private let groups: UnsafeMutablePointer<CapturedGroup>
@@ -161,10 +164,11 @@ struct CapturedRoom: ~Copyable {
     unsafe numbers.deallocate()
   }
 
-  /// A look at what it holds.
+  /// A view of the stored captures.
   var captured: Captured { unsafe Captured(groups, numbers) }
 
-  /// Takes what some steps find in the ranges from `first` on, one for each: of alternatives the last that took part.
+  /// Loads one range per step, starting at `found[first]`; if several groups share a slot, the last that participated
+  /// wins.
   mutating func take(
     _ steps: ArraySlice<ExtractionPlan.Step>, of found: borrowing Column<ByteRange>, at first: Int
   ) {
@@ -175,28 +179,28 @@ struct CapturedRoom: ~Copyable {
   }
 }
 
-// What it holds is reached only through it, which has one owner: it may go where that goes.
+// The memory is reachable only through this noncopyable value, so it can move between threads.
 extension CapturedRoom: @unchecked Sendable {}
 
-/// What the texts of a fault name, as one text that is interned like any name: a line for each field.
+/// The encoding of a logged error's placeholder values as one internable string, with a `name=value` line per field.
 ///
 ///     peer=10.77.0.3:8848⏎
 ///     why.name=config_info_gray⏎
 ///
-/// A value is of one line of a log and holds no line end.
+/// Each value comes from a single log line, so it contains no newline.
 package enum LoggedFields {
-  /// What stands before the fields of the reason.
+  /// The key prefix for fields captured by the reason pattern.
   package static let reason = "why."
-  /// What the record itself says, where no pattern explains it.
+  /// The key for the record's own message, used when no pattern explains it.
   package static let text = "text"
-  /// Where its stack trace says that it failed.
+  /// The key for the code location at which the stack trace shows the failure.
   package static let place = "place"
-  /// Is there, without a value, where that place is in Nacos or its client.
+  /// A key without a value, present if the failing code is in Nacos or its client.
   static let inNacos = "inNacos"
-  /// The innermost exception of its stack trace.
+  /// The key for the innermost exception of the stack trace.
   package static let innermost = "innermost"
 
-  /// The values by their names.
+  /// Decodes the `name=value` lines into a dictionary.
   package static func read(_ text: String) -> [String: String] {
     var fields: [String: String] = [:]
     for line in text.split(separator: "\n") {
@@ -207,7 +211,7 @@ package enum LoggedFields {
   }
 }
 
-/// The names a pattern may give its groups, and what each fills in an `Event`.
+/// The allowed names of a pattern's capturing groups, each of which fills a part of an `Event`.
 package enum EventField: String, CaseIterable, Sendable {
   // Services and instances
   /// Namespace id of the service; "" is `public`.
@@ -216,13 +220,13 @@ package enum EventField: String, CaseIterable, Sendable {
   case group
   /// Name of the service, bare or `group@@name`.
   case service
-  /// `false` sets `flags.persistent`.
+  /// The instance's ephemeral setting; `false` sets `flags.persistent`.
   case ephemeral
   /// Cluster of the instance.
   case cluster
   /// `ip:port` of the instance.
   case address
-  /// Ip of the instance; of the member, for events about one.
+  /// The IP address of the instance, or of the cluster member in membership events.
   case ip
   /// Port that belongs to `ip`.
   case port
@@ -236,9 +240,9 @@ package enum EventField: String, CaseIterable, Sendable {
   // Clients and keys
   /// Client id.
   case client
-  /// Inside `client`: its epoch milliseconds, of a connection made just now. Tells the zone.
+  /// The epoch milliseconds in the id of a new connection, used to infer the time zone.
   case madeAt
-  /// Inside `client`: its epoch milliseconds, of a connection that may be older. Tells the zone when two agree.
+  /// The epoch milliseconds in the id of a possibly older connection, used to infer the time zone once two agree.
   case knownSince
   /// A client id, or a datum key `com.alibaba.nacos.naming.iplist.[ephemeral.]<ns>##<group@@name>`.
   case key
@@ -250,51 +254,51 @@ package enum EventField: String, CaseIterable, Sendable {
   case updated
 
   // Nodes
-  /// `peer`.
+  /// The address of another node, stored in `Event.peer`.
   case peer
-  /// `peer`: the server something is sent to.
+  /// The destination server, stored in `Event.peer`.
   case target
-  /// `peer`: a leader; `null` or "" makes `raft-leader` a `raft-no-leader`.
+  /// The raft leader, stored in `Event.peer`; `null` or an empty value turns `raft-leader` into `raft-no-leader`.
   case leader
 
   // Texts
-  /// `name`.
+  /// Any text, stored in `Event.name`.
   case name
-  /// `name`; sets `flags.forSubscriber`.
+  /// A push subscriber, stored in `Event.name`; also sets `flags.forSubscriber`.
   case subscriber
-  /// `name`: UP, SUSPICIOUS, DOWN.
+  /// A member state (UP, SUSPICIOUS or DOWN), stored in `Event.name`.
   case state
-  /// `name`: a list, `a` its number of members.
+  /// A member list, stored in `Event.name` with its size in `Event.a`.
   case members
-  /// `other`: a list, `b` its number of members.
+  /// The previous member list, stored in `Event.other` with its size in `Event.b`.
   case oldMembers
-  /// `name`: a raft group.
+  /// A raft group name, stored in `Event.name`.
   case raftGroup
-  /// `name`: a version.
+  /// A Nacos version, stored in `Event.name`.
   case version
 
   // Numbers
-  /// `a`: 1 for a change, 2 for a delete, 3 for an add, else 0.
+  /// A Distro operation, stored in `Event.a` as 1 for change, 2 for delete, 3 for add, otherwise 0.
   case operation
-  /// `a`.
+  /// A raft term, stored in `Event.a`.
   case term
-  /// `a` of `client-change` and `client-remove`; of no use elsewhere.
+  /// A service revision, stored in `Event.a` for `client-change` and `client-remove` and ignored otherwise.
   case revision
-  /// `a`, in milliseconds.
+  /// A duration in milliseconds, stored in `Event.a`.
   case ms
-  /// `a`: consecutive errors.
+  /// A count of consecutive errors, stored in `Event.a`.
   case errors
-  /// `a`: an HTTP status.
+  /// An HTTP status, stored in `Event.a`.
   case status
-  /// `a`, in epoch milliseconds.
+  /// The time of the last heartbeat in epoch milliseconds, stored in `Event.a`.
   case lastBeat
-  /// `b`, in milliseconds.
+  /// A total duration in milliseconds, stored in `Event.b`.
   case totalMs
-  /// `c`.
+  /// The number of instances pushed, stored in `Event.c`.
   case size
-  /// `d`.
+  /// The number of instances before filtering, stored in `Event.d`.
   case originalSize
-  /// `flags.ok` when it is `true`.
+  /// An operation's result; `true` sets `flags.ok`.
   case result
 }
 

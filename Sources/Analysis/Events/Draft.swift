@@ -1,11 +1,11 @@
-/// An event as far as its record's bytes tell it: what it names is said by where it is written, since names are numbered later.
+/// A partly built event whose names are still byte ranges, because they are interned later.
 ///
-/// Nearly every record that becomes an event becomes one of these; those that become several, name what is found nowhere
-/// else, or say more than there is room for, are read from their captures.
+/// Nearly all events start as drafts. Records that produce several events, have unusual fields or do not fit are built
+/// from their captures instead.
 ///
-/// 128 bytes, two cache lines: it is written by one core and read by another.
+/// A draft is 128 bytes (two cache lines), since one core writes it and another reads it.
 struct Draft: BitwiseCopyable, Sendable {
-  /// What an event names, by where it is written.
+  /// The buffer ranges and hashes of an event's names before they are interned.
   struct Naming: BitwiseCopyable, Sendable {
     /// `Interner.hash` of the client and of the name; 0 when there is none.
     var clientHash: UInt64
@@ -14,17 +14,17 @@ struct Draft: BitwiseCopyable, Sendable {
     var serviceHash: UInt64
     var name: ByteRange
     var peer: ByteRange
-    /// The client, or the key of one.
+    /// The range of the client id, or of a Distro key that names a client.
     var client: ByteRange
     var namespace: ByteRange
     var group: ByteRange
-    /// The service; without a hash the key of a 1.x datum, which names one.
+    /// The range of the service name or, if `serviceHash` is 0, of a 1.x datum key that contains it.
     var service: ByteRange
   }
 
   private var stamp: Int64
   fileprivate var extent: RecordExtent
-  /// Hash of its record; 0 where nobody will cite it.
+  /// The hash of the record's bytes, or 0 if the event will never be cited as evidence.
   private(set) var digest: UInt64
   fileprivate var a: Int64
   var naming: Naming
@@ -37,10 +37,10 @@ struct Draft: BitwiseCopyable, Sendable {
   private(set) var source: SourceID
   private(set) var kind: EventKind
 
-  /// Its stamp as written, in ms.
+  /// The logged timestamp in milliseconds.
   var written: Int64 { stamp }
 
-  /// Whether nothing but the common places makes an event of that kind.
+  /// Whether a draft can represent events of this kind, which is true if they need no special handling.
   static func holds(_ kind: EventKind) -> Bool {
     switch kind {
     case .none, .datum, .checksumRepair, .version, .raftLeader, .raftBecameLeader, .raftNoLeader,
@@ -51,7 +51,7 @@ struct Draft: BitwiseCopyable, Sendable {
     }
   }
 
-  /// Whether what is captured for a place is in a draft.
+  /// Whether a draft can store the field captured in this slot.
   static func holds(_ place: Captured.Place) -> Bool {
     switch place {
     case .namespace, .group, .service, .ephemeral, .client, .madeAt, .knownSince, .key, .peer,
@@ -63,9 +63,9 @@ struct Draft: BitwiseCopyable, Sendable {
     }
   }
 
-  /// Takes what a match captured; false when there is no room for it.
+  /// Fills the draft from a match, and returns false if a value does not fit.
   ///
-  /// Each part of it, since what stood here may be of another record.
+  /// Overwrites every field, because the storage may hold an earlier record.
   @inline(__always)
   mutating func take(
     _ captured: Captured, _ entry: ExtractionPlan.Entry, _ record: Record,
@@ -90,7 +90,7 @@ struct Draft: BitwiseCopyable, Sendable {
     return Int64(b) == numbers.b && RecordExtent.holds(record.ref)
   }
 
-  /// Whether a key is that of a 1.x datum, which holds `##`.
+  /// Whether a key is a 1.x datum key, which contains `##`.
   fileprivate static func isDatum(_ key: ByteRange, in buffer: Span<UInt8>) -> Bool {
     unsafe buffer.withUnsafeBytes { raw in
       guard let base = raw.baseAddress, Int(key.end) <= raw.count else { return false }
@@ -108,7 +108,7 @@ struct Draft: BitwiseCopyable, Sendable {
 }
 
 extension PackedEvent {
-  /// Becomes that of a draft whose names have their numbers, each part of it: what stood here may be of another.
+  /// Overwrites every field of this reused value from a draft and its interned names.
   @inline(__always)
   mutating func take(_ draft: inout Draft, ordinal: UInt16, _ named: Extractor.Named) {
     digest = draft.digest
@@ -130,7 +130,7 @@ extension PackedEvent {
 }
 
 extension Draft.Naming {
-  /// Nothing named.
+  /// Creates a value without any names.
   init() {
     clientHash = 0
     nameHash = 0
@@ -143,12 +143,12 @@ extension Draft.Naming {
     service = .none
   }
 
-  /// How the service is spelled.
+  /// The ranges of the service's namespace, group and name.
   var spelled: SpelledServices.Parts {
     SpelledServices.Parts(namespace: namespace, group: group, name: service, isEscaped: false)
   }
 
-  /// Takes what a match captured, each part of it.
+  /// Replaces the ranges and hashes with those of a match's captures.
   @inline(__always)
   mutating func take(_ captured: Captured, in buffer: Span<UInt8>) {
     name = captured.name
@@ -181,7 +181,7 @@ extension Draft.Naming {
   }
 }
 
-/// The numbers and flags that a match captured; constants of the pattern stand in its entry.
+/// An event's numbers and flags, taken from a match's captures with the pattern's constants as defaults.
 struct Numbers {
   var a: Int64
   var b: Int64
@@ -213,34 +213,34 @@ struct Numbers {
   }
 }
 
-/// An event in a cache line: without its stamp, without what its source says, and without what nearly no kind fills.
+/// An event compacted to one cache line by omitting its timestamp, its source's properties and rarely used fields.
 ///
-/// Events travel and wait in this form, and are read whole only when their turn comes.
+/// Events are passed and queued in this form, and unpacked only when they are processed.
 public struct PackedEvent: BitwiseCopyable, Sendable {
   var digest: UInt64
   var extent: RecordExtent
-  /// `Event.a`.
+  /// The first kind-specific number (see `Event.a`).
   public var a: Int64
-  /// `Event.service`.
+  /// The service that the event concerns.
   public var service: ServiceID
-  /// `Event.client`.
+  /// The client that the event concerns.
   public var client: ClientID
-  /// `Event.peer`.
+  /// The other node named in the record.
   public var peer: NameID
-  /// `Event.name`.
+  /// A kind-specific name (see `Event.name`).
   public var name: NameID
   var line: UInt32
   var b: Int32
   var c: Int32
   var d: Int32
-  /// `Event.flags`.
+  /// The event's Boolean attributes.
   public var flags: EventFlags
   var ordinal: UInt16
   var file: UInt16
-  /// `Event.kind`.
+  /// The kind of the event.
   public var kind: EventKind
 
-  /// Whether nothing of an event is lost.
+  /// Whether an event can be packed without losing data.
   static func holds(_ event: borrowing Event) -> Bool {
     let rest = event.instance.rawValue | event.other.rawValue | event.took | UInt32(event.status)
     let isShort = Int64(Int32(truncatingIfNeeded: event.b)) == event.b
@@ -266,9 +266,9 @@ public struct PackedEvent: BitwiseCopyable, Sendable {
     kind = event.kind
   }
 
-  /// Puts the event into `event`, of which the rest is told.
+  /// Unpacks into `event`, taking the omitted fields from the arguments.
   ///
-  /// In place: an event that is handed back goes through registers, of which there are not half enough.
+  /// Writes in place, because a returned event would need more than twice the available registers.
   @inline(__always)
   public func unpack(
     into event: inout Event, written: Int64, node: NodeID, log: LogKind, source: SourceID

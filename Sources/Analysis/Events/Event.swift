@@ -1,62 +1,62 @@
-/// What one record tells, typed, in plain bits.
+/// A typed, fixed-size fact extracted from one log record.
 ///
-/// Which fields a kind fills, `EventKind` says; what is not said is `none` or 0.
+/// `EventKind` documents which fields each kind fills; unused fields are `none` or 0.
 public struct Event: BitwiseCopyable, Sendable {
-  /// Its stamp, on the reference clock once `Timelines` has placed it; until then equal to `written`.
+  /// The event's time on the reference clock; equal to `written` until `Timelines` corrects it.
   ///
-  /// For an access-log line the second in which the request ended.
+  /// For an access log line, this is the second in which the request ended.
   public var at: Instant
-  /// Its stamp as its node wrote it, in UTC by the node's zone.
+  /// The time by the node's own clock, converted to UTC with the node's time zone.
   public var written: Instant
-  /// How long before `at` it may have begun, in ms: 0 for a stamped line, the time taken for an access-log line.
+  /// The request's duration in ms for an access log line, so it may have begun that long before `at`; otherwise 0.
   public var took: UInt32
-  /// Whose log it is in.
+  /// The node that logged the event.
   public var node: NodeID
-  /// What it tells.
+  /// The kind of the event, which determines the meaning of the generic fields.
   public var kind: EventKind
-  /// Which log it is in.
+  /// The log that contains the event's record.
   public var log: LogKind
-  /// Its yes-or-no parts.
+  /// The event's Boolean attributes.
   public var flags: EventFlags
   /// HTTP status of an access-log line, else 0.
   public var status: UInt16
-  /// Ordinal among records of equal stamp and digest in its source; part of a finding's id.
+  /// The record's position among those with the same timestamp and digest in its source; part of a finding's id.
   public var ordinal: UInt16
-  /// The service it is about.
+  /// The service that the event concerns.
   public var service: ServiceID
-  /// The instance it is about.
+  /// The instance that the event concerns.
   public var instance: InstanceID
-  /// The client it is about.
+  /// The client that the event concerns.
   public var client: ClientID
   /// The other node, as the record names it.
   public var peer: NameID
-  /// A name whose sense depends on the kind.
+  /// A name whose meaning depends on `kind`.
   public var name: NameID
-  /// A second one.
+  /// A second name whose meaning depends on `kind`.
   public var other: NameID
-  /// A number whose sense depends on the kind, as of the next three.
+  /// The first of four numbers whose meaning depends on `kind`.
   public var a: Int64
-  /// See `a`.
+  /// The second number whose meaning depends on `kind`.
   public var b: Int64
-  /// See `a`.
+  /// The third number whose meaning depends on `kind`.
   public var c: Int32
-  /// See `a`.
+  /// The fourth number whose meaning depends on `kind`.
   public var d: Int32
-  /// Hash of the record's raw bytes: what a finding's id is made from.
+  /// The hash of the record's raw bytes, from which finding ids are derived.
   public var digest: UInt64
-  /// Where it is written.
+  /// The location of the event's record in its log file.
   public var evidence: RecordRef
 
-  /// Of no record: what stands where an event will be put.
+  /// A placeholder event for initialising storage that will be overwritten.
   @inlinable public static var nothing: Event {
     Event(
       written: Instant(0), node: NodeID(0), log: .unknown, kind: .none,
       evidence: RecordRef(source: SourceID(0), file: 0, offset: 0, length: 0, line: 0))
   }
 
-  /// An event of which only is known where and when it was written, and its kind.
+  /// Creates an event with its time, origin and kind, leaving all other fields empty.
   ///
-  /// Inlined: a whole event that is made elsewhere is copied, and read before it has been written.
+  /// Inlined, because an event built out of line is copied, which reads it back before the writes complete.
   @inlinable
   public init(written: Instant, node: NodeID, log: LogKind, kind: EventKind, evidence: RecordRef) {
     at = written
@@ -65,7 +65,7 @@ public struct Event: BitwiseCopyable, Sendable {
     self.node = node
     self.kind = kind
     self.log = log
-    // Spelled out: initial values of properties are calls from another room (Swift 6.3).
+    // Assigned explicitly: from another module, default property values are function calls (Swift 6.3).
     flags = EventFlags(rawValue: 0)
     status = 0
     ordinal = 0
@@ -84,24 +84,24 @@ public struct Event: BitwiseCopyable, Sendable {
   }
 }
 
-/// The yes-or-no parts of an event.
+/// The Boolean attributes of an event.
 public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
-  /// One bit a flag.
+  /// The bit mask, with one bit per flag.
   public let rawValue: UInt16
-  /// Flags by their bits.
+  /// Creates flags from a bit mask.
   public init(rawValue: UInt16) { self.rawValue = rawValue }
-  /// Whether all of `flags` are set; written out for the reason given at `EventKind.==`.
+  /// Whether all of `flags` are set; implemented here so that other modules can inline it.
   @inline(__always)
   public func contains(_ flags: EventFlags) -> Bool { rawValue & flags.rawValue == flags.rawValue }
   /// A node's forwarded copy or internal call: `nofix=1`, or an agent that contains `Nacos-Server`.
   package static let forwarded = EventFlags(rawValue: 1)
-  /// `enabled=true` (or `enable=`) was said.
+  /// The record contains `enabled=true` or `enable=true`.
   package static let enabled = EventFlags(rawValue: 2)
-  /// `enabled=false` was said.
+  /// The record contains `enabled=false`.
   package static let disabled = EventFlags(rawValue: 4)
-  /// `ephemeral=false` was said.
+  /// The record contains `ephemeral=false`.
   package static let persistent = EventFlags(rawValue: 8)
-  /// From the loopback address.
+  /// The request came from a loopback address.
   package static let loopback = EventFlags(rawValue: 16)
   /// The request came through the console (browser agent, `/v3/console`, or `?&accessToken=`).
   package static let console = EventFlags(rawValue: 32)
@@ -109,122 +109,123 @@ public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
   package static let v2 = EventFlags(rawValue: 64)
   /// API version 3 (`/v3/`).
   package static let v3 = EventFlags(rawValue: 128)
-  /// Ended well (`result: true`).
+  /// The operation succeeded (`result: true`).
   package static let ok = EventFlags(rawValue: 256)
-  /// Old and new are the same.
+  /// The old and new values are equal; on a `loggedError`, the line also produces another event.
   package static let same = EventFlags(rawValue: 512)
   /// A push for one new subscriber, not for a change.
   package static let forSubscriber = EventFlags(rawValue: 1024)
-  /// The `query` named neither instance nor service: what it did is in a body that was not logged.
+  /// The query names neither an instance nor a service, so the parameters are in a request body that was not logged.
   package static let bodyHidden = EventFlags(rawValue: 2048)
-  /// A beat answered "unknown instance" (20404, 21003), by its size.
+  /// The response size shows that a heartbeat was answered with "unknown instance" (code 20404 or 21003).
   package static let unknownInstance = EventFlags(rawValue: 4096)
-  /// Its record is later than the wait allows (`Timelines`).
+  /// The record arrived after the merged timeline had stopped waiting for it.
   package static let late = EventFlags(rawValue: 8192)
   /// The query of an update or a removal has a non-empty `accessToken`.
   package static let hasToken = EventFlags(rawValue: 32_768)
 }
 
-// What the numbers of an event mean, by kind: the same bits under names.
+// Named accessors for the kind-specific numbers of an event.
 
 // Requests
 extension Event {
-  /// Size of the answer in bytes; -1 when the line does not say.
+  /// The HTTP response size in bytes, or -1 if it was not logged.
   @inlinable public var answerSize: Int64 { a }
   /// The context path of a request about an instance: nil for `/nacos`, `.none` for the root.
   package var contextPath: NameID? {
     get { d == 0 ? nil : NameID(UInt32(bitPattern: d &- 1)) }
     set { d = newValue.map { Int32(bitPattern: $0.rawValue &+ 1) } ?? 0 }
   }
-  /// Whether a switch was changed on the node that was asked alone.
+  /// Whether a switch change applies only to the node that received the request.
   package var isOfOneNode: Bool { b == 1 }
-  /// What a `peerRequest` is for.
+  /// The purpose of a `peerRequest` event.
   package var peerRequest: PeerRequest { PeerRequest(rawValue: b) ?? .other }
 }
 
 // Pushes
 extension Event {
-  /// How long before the line the list was rebuilt, in ms.
+  /// The time in ms from rebuilding the instance list to logging the push.
   @inlinable public var sinceRebuilt: Int64 { a }
-  /// How long after the change the subscriber had it, in ms.
+  /// The time in ms from a change until the push reached the subscriber.
   @inlinable public var pushDelay: Int64 { b }
-  /// How many instances were sent.
+  /// The number of instances in a push.
   @inlinable public var listSize: Int32 { c }
-  /// How many there were before the hidden ones were left out; -1 when the line does not say.
+  /// The number of instances before hidden ones were filtered out of a push, or -1 if it was not logged.
   @inlinable public var publishedSize: Int32 { d }
 }
 
-// Faults
+// Logged errors
 extension Event {
-  /// The pattern that says what a `loggedError` means.
+  /// The index of the pattern that defines a `loggedError`, or -1 if none matched.
   package var troublePattern: Int { Int(a) }
-  /// The pattern that says why; nil where no reason is known.
+  /// The index of the pattern that identifies the error's cause, or nil if the cause is unknown.
   package var reasonPattern: Int? { b < 0 ? nil : Int(b) }
-  /// Whether it was written as an error.
+  /// Whether a `loggedError` has the level ERROR or higher.
   package var isError: Bool { c == 1 }
-  /// Whether its line is told by another event as well.
+  /// Whether this is a `loggedError` whose line also produces another event.
   package var isToldTwice: Bool { kind == .loggedError && flags.contains(.same) }
 }
 
 // Instances
 extension Event {
-  /// The weight that an instance got, or is to get; nil when the line does not say.
+  /// The instance's new or requested weight, or nil if it was not logged.
   package var weight: Weight? { Weight(stored: c) }
-  /// The weight that it had before.
+  /// The instance's weight before the change.
   package var formerWeight: Weight? { Weight(stored: d) }
-  /// Whether an update leaves as it is what it does not say; else an `enabled` that is not said means true.
+  /// Whether an update leaves omitted parameters unchanged; otherwise an omitted `enabled` means true.
   package var isPartial: Bool { b == 1 }
-  /// Whether a removal was asked through the interface that 3.x has for clients alone; operators have one of their own.
+  /// Whether a removal used the 3.x client API rather than the admin API.
   package var isOfClientInterface: Bool { b == 1 }
-  /// When a server heard the last heartbeat of what it removes, by its own clock; nil when the line does not say.
+  /// The time of a removed instance's last heartbeat by the server's clock, or nil if it was not logged.
   package var lastBeat: Instant? { a > 0 ? Instant(a) : nil }
   /// Whether a removal failed because the node's own HTTP client has stopped.
   package var isOwnClientDead: Bool { b == 1 }
-  /// Of `autoDeleteFailed`: the node answered its own request with 401 or 403.
+  /// Whether an `autoDeleteFailed` happened because the node answered its own request with 401 or 403.
   package var isOwnRequestRefused: Bool { b == 2 }
 }
 
 // Lists of 1.x, members, raft groups, zones
 extension Event {
-  /// Whether it is of the first datum of its key in this source: that says what was there, not what is new.
+  /// Whether the event comes from the first datum of its key in this source, and so shows existing state rather than a
+  /// change.
   @inlinable public var isOfFirstDatum: Bool { b == 1 }
   /// How many members are in the new list.
   @inlinable public var memberCount: Int64 { a }
   /// How many members were in the old list.
   @inlinable public var oldMemberCount: Int64 { b }
-  /// How many members the raft group has that a node leads now; 0 when not said.
+  /// The size of the raft group that the node now leads, or 0 if it was not logged.
   @inlinable public var groupSize: Int64 { b }
-  /// Whether it is said again and again for as long as it is so.
+  /// Whether the node logs this line repeatedly for as long as the condition lasts.
   @inlinable public var isRepeated: Bool { b == 1 }
-  /// Whether a standalone node, which has no other members, says the same.
+  /// Whether a standalone node also logs this line.
   @inlinable public var isSaidAlone: Bool { b == 1 }
-  /// Of `nodeStarting`: the node starts in cluster mode with an empty member list.
+  /// Whether a `nodeStarting` event is a start in cluster mode with an empty member list.
   var startsWithoutMembers: Bool { b == 1 }
   /// Whether a leader steps down because its group lost its majority.
   @inlinable public var hasLostMajority: Bool { b == 1 }
-  /// Minutes east of UTC.
+  /// The time zone of a `zoneSeen` event, in minutes east of UTC.
   @inlinable public var zoneMinutes: Int64 { a }
-  /// Whether a stamp names the zone; else it follows from an epoch inside a record.
+  /// Whether the time zone was explicit in a timestamp, rather than inferred from an epoch value in a message.
   @inlinable public var isZoneWritten: Bool { b == 1 }
-  /// Of `zoneSeen`: whether it is a guess by a number that looks like a moment.
+  /// Whether the time zone is only a guess from a number that looks like an epoch time.
   @inlinable public var isZoneLikely: Bool { b == 3 }
 }
 
-/// The events that one read of a source brought, in file order, on their way to the order.
+/// The events from one read of a source, in file order, before they are merged into the timeline.
 ///
-///     heads:   16 bytes each: what is asked of all of them
+///     heads:   16 bytes each: read for every event
 ///     packed:  64 bytes each
-///     wide:    the few that do not fit, as they are
+///     wide:    the few events that cannot be packed
 ///
-/// Filled and emptied over and over; memory of its own, so that nobody is asked whether somebody else holds it.
+/// A batch is reused. It owns its memory, which avoids copy-on-write checks.
 package struct EventBatch: ~Copyable, Sendable {
-  /// What is asked of every event.
+  /// The few fields that are read for every event in a batch.
   package struct Head: BitwiseCopyable, Sendable {
-    /// Its stamp as printed, in ms.
+    /// The logged timestamp in milliseconds.
     package var written: Int64
     /// Index in `wide`; -1 when the event is packed.
     package var wide: Int32 = -1
-    /// Which log it is in.
+    /// The log that contains the event's record.
     package var log: LogKind
 
     init(_ written: Int64, _ log: LogKind) {
@@ -233,33 +234,31 @@ package struct EventBatch: ~Copyable, Sendable {
     }
   }
 
-  /// One for each event.
+  /// The header of each event.
   package private(set) var heads = Column<Head>()
-  /// In the packed row of one that does not fit stands what there is room for.
+  /// The packed form of each event; incomplete for events that are also in `wide`.
   package private(set) var packed = Column<PackedEvent>()
-  /// Those that do not fit, named by their heads.
+  /// The events that cannot be packed without loss; their headers hold their indices.
   package private(set) var wide: [Event] = []
-  /// The source of the events, and whose log it is.
+  /// The source shared by all events of the batch.
   private var source = SourceID(0)
   private var node = NodeID(0)
 
-  /// Without any.
   package init() {}
 
-  /// With the events of one source.
+  /// Creates a batch from events that share one source.
   package init(_ events: some Sequence<Event>) { for event in events { append(event) } }
 
-  /// How many there are.
   package var count: Int { heads.count }
 
-  /// Takes them all out and keeps the room.
+  /// Removes all events, keeping the allocated capacity.
   package mutating func removeAll() {
     heads.removeAll()
     packed.removeAll()
     if !wide.isEmpty { wide.removeAll(keepingCapacity: true) }
   }
 
-  /// Puts an event behind the others, which must be of the same source.
+  /// Appends an event, which must have the same source as the others.
   package mutating func append(_ event: Event) {
     source = event.evidence.source
     node = event.node
@@ -272,7 +271,7 @@ package struct EventBatch: ~Copyable, Sendable {
     packed.append(PackedEvent(event))
   }
 
-  /// Puts the event of a draft behind the others; what it names has its numbers in `named`.
+  /// Appends the event made from a draft and its interned names.
   @inline(__always)
   mutating func append(
     _ draft: inout Draft, node: NodeID, log: LogKind, ordinal: UInt16, _ named: Extractor.Named
@@ -284,7 +283,7 @@ package struct EventBatch: ~Copyable, Sendable {
     packed[place].take(&draft, ordinal: ordinal, named)
   }
 
-  /// The event at `index`, read whole.
+  /// The unpacked event at `index`.
   package subscript(_ index: Int) -> Event {
     let head = heads[index]
     guard head.wide < 0 else { return wide[Int(head.wide)] }
@@ -294,6 +293,6 @@ package struct EventBatch: ~Copyable, Sendable {
     return event
   }
 
-  /// All of them, read whole.
+  /// All events of the batch, unpacked.
   package var all: [Event] { (0..<count).map { self[$0] } }
 }

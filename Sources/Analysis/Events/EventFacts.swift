@@ -1,24 +1,24 @@
-/// What an event says, in words instead of ids: for whoever shows or exports it.
+/// An event with its ids resolved to strings, for display and export.
 ///
-/// What is not said is nil, never guessed.
+/// Values missing from the log are nil, never guessed.
 package struct EventFacts: Sendable, Equatable {
   /// Raw name of the kind.
   package var kind: String
   package var namespace: String?
   package var group: String?
   package var service: String?
-  /// Cluster of the instance, as last said of it.
+  /// The instance's most recently logged cluster name.
   package var cluster: String?
-  /// `ip:port`.
+  /// The instance's address as `ip:port`.
   package var instance: String?
   /// Client id as written.
   package var client: String?
-  /// In the order of `EventFlags`.
+  /// The names of the event's flags, in the order of `EventFlags`.
   package var flags: [String]
-  /// In the order of `Event.parts`.
+  /// The kind-specific fields, in the order of `Event.parts`.
   package var parts: [EventPart]
 
-  /// The facts of an event of the run that `names` belongs to.
+  /// Resolves an event's ids with the symbol table of the same run.
   package init(_ event: Event, _ names: Names) {
     kind = event.kind.rawValue
     flags = event.flagNames
@@ -37,7 +37,7 @@ package struct EventFacts: Sendable, Equatable {
     if !event.client.isNone { client = names.text(event.client) }
   }
 
-  /// The facts with every text that may hold words from a log replaced by what `change` makes of it.
+  /// Returns a copy with `change` applied to every string that may contain log text.
   package func mappingTexts(_ change: (String) -> String) -> EventFacts {
     var copy = self
     copy.namespace = namespace.map(change)
@@ -53,20 +53,19 @@ package struct EventFacts: Sendable, Equatable {
   }
 }
 
-/// A named part of an event, for whoever shows or exports it; service, instance, client and flags are no parts.
+/// A named, kind-specific field of an event for display and export, other than its service, instance, client and flags.
 package struct EventPart: Sendable, Equatable {
-  /// What a part holds.
+  /// The typed value of an event field.
   package enum Value: Sendable, Equatable {
     case text(String)
     case number(Int64)
     case truth(Bool)
   }
 
-  /// One word in camel case, the same for the same thing in every kind.
+  /// The field's name in camel case, used consistently across event kinds.
   package var name: String
   package var value: Value
 
-  /// A part with its value.
   package init(_ name: String, _ value: Value) {
     self.name = name
     self.value = value
@@ -74,8 +73,7 @@ package struct EventPart: Sendable, Equatable {
 }
 
 extension Event {
-  /// What the fields of its kind say (`EventKind` tells which those are), by name, in a fixed order; what is not said is
-  /// left out.
+  /// Returns the event's kind-specific fields (see `EventKind`) in a fixed order, omitting values that were not logged.
   package func parts(_ names: Names) -> [EventPart] {
     var parts = Parts()
     switch kind {
@@ -100,12 +98,12 @@ extension Event {
     return parts.list
   }
 
-  /// The names of its flags, in the order of `EventFlags`.
+  /// The names of the event's flags, in the order of `EventFlags`.
   package var flagNames: [String] {
     Event.flagWords.compactMap { flags.contains($0.flag) ? $0.word : nil }
   }
 
-  /// Every flag with its name.
+  /// The display name of each exported flag.
   package static let flagWords: [(flag: EventFlags, word: String)] = [
     (.forwarded, "forwarded"), (.enabled, "enabled"), (.disabled, "disabled"),
     (.persistent, "persistent"), (.loopback, "loopback"), (.console, "console"), (.v2, "v2"),
@@ -198,39 +196,42 @@ extension Event {
   }
 }
 
-/// What the durations of an access log count: microseconds from 3.0 on, milliseconds before (`VersionFact.microseconds`).
+/// Detects whether an access log's durations are microseconds (Nacos 3.0 and later) or milliseconds.
 ///
-/// Nobody says it where a 3.x server is asked by old paths only. Then the requests do: none is over within 0.3 ms (the fastest of
-/// 40,000 on 3.x took 0.8 ms), while of a server that counts milliseconds every few take less than 300. A single one tells where it
-/// is about an instance and would have taken longer than servers wait for each other.
+/// See `VersionFact.microseconds`. If a 3.x server receives only old API paths, the unit is inferred from the values.
+/// No request finishes within 0.3 ms (the fastest of 40,000 on 3.x took 0.8 ms), while values below 300 are common in
+/// milliseconds. One instance request is enough if, read as milliseconds, it exceeds the timeouts between servers.
 struct DurationUnit: Sendable {
   private(set) var isMicroseconds = false
   private var isKnown = false
-  /// Answered requests that took longer than any number of milliseconds that is usual.
+  /// The number of successful requests whose duration is implausibly large for milliseconds.
   private var long = 0
 
-  /// What no request takes less of in microseconds, and few take more of in milliseconds.
+  /// A duration that every request reaches in microseconds, but few do in milliseconds.
   private static let least: Int64 = 300
-  /// Long polls take 30 s by right, which says nothing.
+  /// Durations from this value up are ignored, because long polls legitimately take 30 s.
   private static let most: Int64 = 20_000
-  /// What a request about instances that is answered 200 never takes in milliseconds: who forwards waits 4 s, raft 10 s.
+  /// The longest plausible successful instance request in ms: forwarding times out after 4 s, raft after 10 s.
   private static let mostOfInstances: Int64 = 10_500
-  /// So many in a row tell: of servers that count milliseconds none began with more than four, even on a busy host.
+  /// The number of consecutive large durations that implies microseconds; no millisecond log began with more than four,
+  /// even on a busy host.
   private static let enough = 5
 
-  /// A line says that the server is 3.x.
+  /// Sets the unit to microseconds, because a line shows that the server is 3.x.
   mutating func isOfV3() {
     isMicroseconds = true
     isKnown = true
   }
 
-  /// Takes the duration of a request that was answered 200, as it is written.
+  /// Updates the detection with the logged duration of a request that returned 200.
   @inline(__always)
   mutating func note(_ duration: Int64, _ kind: EventKind) {
     if !isKnown, duration >= 0 { weigh(duration, kind) }
   }
 
-  /// Not inlined: of nearly all logs the first lines tell.
+  /// Infers the unit from one duration.
+  ///
+  /// Not inlined, because the first lines of most logs settle it.
   @inline(never)
   private mutating func weigh(_ duration: Int64, _ kind: EventKind) {
     if duration > DurationUnit.mostOfInstances, kind.isOfInstances {
@@ -249,7 +250,7 @@ struct DurationUnit: Sendable {
 }
 
 extension EventKind {
-  /// Whether a request of that kind asks for something about instances, which no server answers late on purpose.
+  /// Whether this kind is an instance request, which a server never delays on purpose.
   fileprivate var isOfInstances: Bool {
     switch self {
     case .register, .deregister, .update, .beat, .listRead, .catalogRead: true
@@ -258,16 +259,16 @@ extension EventKind {
   }
 }
 
-/// What a request between servers over HTTP is for; pattern files give its number (`set: {b: 1}`).
+/// The purpose of an HTTP request between servers; pattern files set it by raw value (`set: {b: 1}`).
 package enum PeerRequest: Int64, CaseIterable, Sendable {
   case other
   case datumPut, checksumPut, datumGet, datumsGet
   case serviceStatus, clusterReport, serverStatus, instanceStatuses, raft
 
-  /// Whether it brings or fetches lists, where the others only report and check.
+  /// Whether the request transfers instance lists, rather than only reporting or checking status.
   package var carriesData: Bool { self == .datumPut || self == .datumGet || self == .datumsGet }
 
-  /// As in exported events.
+  /// The name used in exported events.
   package var name: String {
     switch self {
     case .other: "other"
@@ -284,18 +285,18 @@ package enum PeerRequest: Int64, CaseIterable, Sendable {
   }
 }
 
-/// The weight of an instance, by which clients share out their calls.
+/// The load-balancing weight of an instance.
 package struct Weight: BitwiseCopyable, Sendable, Hashable {
-  /// 1000 is the weight that an instance has when nobody sets one.
+  /// The weight multiplied by 1000; the default weight is stored as 1000.
   private let thousandths: Int32
 
-  /// A weight as an event holds it; nil where it holds none.
+  /// Decodes a weight stored in an event field; nil if the field is unset.
   init?(stored: Int32) {
     guard stored > 0 else { return nil }
     thousandths = stored - 1
   }
 
-  /// A decimal number without an exponent, `1` or `0.05`; nil for anything else.
+  /// Parses a decimal number without an exponent, such as `1` or `0.05`; nil for anything else.
   init?(_ range: ByteRange, in buffer: Span<UInt8>) {
     guard range.exists, !range.isEmpty, range.count <= 12 else { return nil }
     var value: Int64 = 0
@@ -303,7 +304,7 @@ package struct Weight: BitwiseCopyable, Sendable, Hashable {
     for i in Int(range.start)..<Int(range.end) {
       let digit = buffer[i] &- UInt8(ascii: "0")
       if digit < 10 {
-        // What is less than a thousandth is no weight that anybody sets.
+        // Ignore digits after the third decimal; real weights are not that precise.
         guard decimals < 3 else { continue }
         value = value * 10 + Int64(digit)
         if decimals >= 0 { decimals += 1 }
@@ -318,12 +319,11 @@ package struct Weight: BitwiseCopyable, Sendable, Hashable {
     thousandths = Int32(value)
   }
 
-  /// What an event holds: 0 is for none.
+  /// The encoding for an event field, offset by one so that 0 means unset.
   var stored: Int32 { thousandths + 1 }
 
-  /// As a number.
   package var value: Double { Double(thousandths) / 1_000 }
 
-  /// `1.0`, `0.1`, as Nacos writes it.
+  /// The weight formatted as Nacos logs it, such as `1.0` or `0.1`.
   package var text: String { "\(value)" }
 }

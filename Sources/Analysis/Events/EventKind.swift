@@ -1,106 +1,171 @@
-/// What a record tells.
+/// The type of an event extracted from a log record.
 ///
-/// The raw names are what pattern files write after `event:`.
+/// Pattern files use the raw values after `event:`.
 ///
-/// Beside each kind stand the fields it fills, in the words of `Event`. "service", "instance", "client" are the id
-/// fields; `name` an interned text; `a`, `b`, `c` numbers.
+/// Each case lists the `Event` fields that it fills: service, instance and client are ids; peer, name and other are
+/// interned strings; a to d are numbers.
 public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   // Access log (HTTP). All carry: status, took, flags, `name` = remote address (%h), `other` = user agent,
   // `peer` = Request-Source or `source=` of a checksum, a = response bytes (-1: "-").
-  /// POST instance: register. service, instance when the query says them.
+  /// A request to register an instance (POST).
+  ///
+  /// Fields: service and instance, if in the query.
   case register
-  /// DELETE instance. service, instance; b = 1 through the interface of clients (3.x).
+  /// A request to deregister an instance (DELETE).
+  ///
+  /// Fields: service, instance, b = 1 for the 3.x client API.
   case deregister
-  /// PUT or PATCH instance: enabled, weight, metadata. flags.enabled… when the query says so; service, instance
-  /// when it does; b = 1 where what is not said stays as it is; c = its `weight`.
+  /// A request to change an instance's enabled state, weight or metadata (PUT or PATCH).
+  ///
+  /// Fields: service, instance and flags.enabled or flags.disabled, if in the query; b = 1 if omitted values stay
+  /// unchanged; c = `weight`.
   case update
-  /// A heartbeat. Absorbed into `RoutineTable`; never in the merge.
+  /// A heartbeat, which is stored in `RoutineTable` and never enters the merged timeline.
   case beat
-  /// A heartbeat that was answered 401 or 403, or whose v1 or v2 API is gone: of these each is in the merge, too. service, instance.
+  /// A heartbeat rejected with 401 or 403, or because its v1 or v2 API is gone.
+  ///
+  /// Unlike other heartbeats, it also enters the merged timeline. Fields: service, instance.
   case beatRefused = "beat-refused"
-  /// GET instance/list by a client. Absorbed: counted only.
+  /// A client's request for an instance list (GET instance/list), which is only counted.
   case listRead = "list-read"
-  /// A console page of one service: GET catalog/instances, v3 console instance list. service.
+  /// A console request for one service's instances (GET catalog/instances, or the v3 console list).
+  ///
+  /// Fields: service.
   case catalogRead = "catalog-read"
-  /// Server to server over HTTP (distro, raft, status, cluster report); `b` = the number of a `PeerRequest`.
-  /// Of checksums, statuses and reports only the first of each remote address per source reaches the merge.
+  /// An HTTP request between servers, for Distro, raft, status or a cluster report.
+  ///
+  /// Fields: b = the raw value of a `PeerRequest`. For checksums, statuses and reports, only the first per remote
+  /// address and source enters the merged timeline.
   case peerRequest = "peer-request"
-  /// PUT operator/switches with its entry in the query. `other` = the entry, `peer` = its new value, b = 1 with `debug=true`.
+  /// A request to change a server switch (PUT operator/switches).
+  ///
+  /// Fields: other = the entry named in the query, peer = its new value, b = 1 with `debug=true`.
   case switchChanged = "switch-changed"
-  /// The service that a request to change an instance is about, as the node says that looks up whether its sender may do so: with
-  /// logins that is known also where the access log has no query. service.
+  /// The permission check for an instance update, which names the service even if the access log has no query.
+  ///
+  /// Logged only when authentication is on. Fields: service.
   case changeChecked = "change-checked"
-  /// Only in pattern files: the request whose permission is looked up next, which tells whether that is one of those above.
+  /// The start of a request's permission check, used only in pattern files to recognise a following `changeChecked`.
   case requestChecked = "request-checked"
-  /// `Invalid server identity value for … from P`. peer (an ip, perhaps with a port).
+  /// A peer's server identity was rejected (`Invalid server identity value for … from P`).
+  ///
+  /// Fields: peer (an IP, possibly with a port).
   case identityRefused = "identity-refused"
 
   // Clients and what they publish (2.x, 3.x)
-  /// client.
+  /// A client connected to the node.
+  ///
+  /// Fields: client.
   case clientConnect = "client-connect"
-  /// client.
+  /// A client disconnected from the node.
+  ///
+  /// Fields: client.
   case clientDisconnect = "client-disconnect"
-  /// service, client, a = revision.
+  /// A client published or changed an instance of a service.
+  ///
+  /// Fields: service, client, a = revision.
   case clientChange = "client-change"
-  /// service, client, a = revision.
+  /// A client's instance was removed from a service.
+  ///
+  /// Fields: service, client, a = revision.
   case clientRemove = "client-remove"
-  /// [Client-Add] Received distro client sync data. client.
+  /// The node received a copy of a client's data through Distro (`[Client-Add]`).
+  ///
+  /// Fields: client.
   case clientAdd = "client-add"
-  /// [Client-Delete]. client.
+  /// The node deleted its Distro copy of a client (`[Client-Delete]`).
+  ///
+  /// Fields: client.
   case clientDelete = "client-delete"
-  /// `remove instance from non-exist client`. client.
+  /// A removal named an unknown client (`remove instance from non-exist client`).
+  ///
+  /// Fields: client.
   case removeUnknownClient = "remove-unknown-client"
-  /// Remove expired metadata ExpiredMetadataInfo. service, instance (from metadataId `ip:port:cluster`; instance is
-  /// none for service metadata).
+  /// Expired instance or service metadata was removed (`ExpiredMetadataInfo`).
+  ///
+  /// Fields: service, instance (from the metadataId `ip:port:cluster`; none for service metadata).
   case metadataExpired = "metadata-expired"
-  /// [AUTO-DELETE-IP]. service, instance; flags.enabled as the JSON says when it says so; a = last beat in epoch ms or 0.
+  /// The node started removing an instance whose heartbeats stopped (`[AUTO-DELETE-IP]`).
+  ///
+  /// Fields: service, instance, flags.enabled if in the JSON, a = last heartbeat in epoch ms or 0.
   case autoDelete = "auto-delete"
-  /// `[IP-DEAD] failed to delete ip automatically`: it is still there. service, instance, b = 1 because the node's own HTTP
-  /// client has stopped, 2 because it refused its own request.
+  /// An automatic removal failed, so the instance remains (`[IP-DEAD] failed to delete ip automatically`).
+  ///
+  /// Fields: service, instance, b = 1 if the node's HTTP client has stopped, or 2 if the node rejected its own request.
   case autoDeleteFailed = "auto-delete-failed"
-  /// {IP-DISABLED}: unhealthy. service, instance; a = last beat in epoch ms or 0, b = 1 where the node probed it.
+  /// An instance was marked unhealthy (`{IP-DISABLED}`).
+  ///
+  /// Fields: service, instance, a = last heartbeat in epoch ms or 0, b = 1 if the node probed it.
   case unhealthy
-  /// {IP-ENABLED}: healthy again. service, instance.
+  /// An instance was marked healthy again (`{IP-ENABLED}`).
+  ///
+  /// Fields: service, instance.
   case healthy
-  /// services are automatically cleaned. service.
+  /// An empty service was removed (`services are automatically cleaned`).
+  ///
+  /// Fields: service.
   case serviceCleaned = "service-cleaned"
 
   // Distro. `peer` = target server, client = the key when it names a client, service when it names a datum key.
-  /// [DISTRO-START]. a = 1 change, 2 delete, 0 other.
+  /// A Distro sync to a peer started (`[DISTRO-START]`).
+  ///
+  /// Fields: a = 1 for change, 2 for delete, otherwise 0.
   case distroStart = "distro-start"
-  /// [DISTRO-END]. flags.ok.
+  /// A Distro sync to a peer ended (`[DISTRO-END]`).
+  ///
+  /// Fields: flags.ok.
   case distroEnd = "distro-end"
-  /// [DISTRO] Receive distro data. a = 1 CHANGE, 2 DELETE, 3 ADD, 0 other; `peer` = targetServer (the receiver itself).
+  /// The node received Distro data (`[DISTRO] Receive distro data`).
+  ///
+  /// Fields: a = 1 for CHANGE, 2 for DELETE, 3 for ADD, otherwise 0; peer = targetServer, the receiver itself.
   case distroReceive = "distro-receive"
-  /// Cancel distro sync caused by target server unhealthy.
+  /// A Distro sync was cancelled because the target server is unhealthy.
   case distroSyncCancelled = "distro-sync-cancelled"
-  /// Cancel distro verify.
+  /// A Distro verification was cancelled (`Cancel distro verify`).
   case distroVerifyCancelled = "distro-verify-cancelled"
-  /// Sync data change failed.
+  /// A Distro sync failed (`Sync data change failed`).
   case distroSyncFailed = "distro-sync-failed"
-  /// `distro task … takes Nms` / `task … takes Nms`. a = ms.
+  /// A Distro task was slow (`task … takes Nms`).
+  ///
+  /// Fields: a = duration in ms.
   case distroTaskSlow = "distro-task-slow"
-  /// [DISTRO-VERIFY-FAILED]. client.
+  /// A client's copy failed verification (`[DISTRO-VERIFY-FAILED]`).
+  ///
+  /// Fields: client.
   case verifyDiffers = "verify-differs"
-  /// `client X is invalid, get new client from P`. client, peer.
+  /// The node needs a new copy of a client (`client X is invalid, get new client from P`).
+  ///
+  /// Fields: client, peer.
   case verifyInvalid = "verify-invalid"
-  /// `Target P verify client X failed, sync new client`. client, peer.
+  /// The node resends a client after a failed verification (`Target P verify client X failed, sync new client`).
+  ///
+  /// Fields: client, peer.
   case verifyResent = "verify-resent"
-  /// 1.x `to remove keys: […], to update keys: […], source: P`, one event per key; lines with no key at all give
-  /// none (routine). service, a = 1 update, 2 remove, peer.
+  /// A 1.x node repairs a key after comparing checksums (`to remove keys: […], to update keys: […], source: P`).
+  ///
+  /// One event per key; routine lines without keys produce none. Fields: service, peer, a = 1 for update or 2 for
+  /// remove.
   case checksumRepair = "checksum-repair"
-  /// 1.x `receive responsible key timestamp of K from P`. service, peer.
+  /// Two 1.x nodes claim the same service (`receive responsible key timestamp of K from P`).
+  ///
+  /// Fields: service, peer.
   case ownerConflict = "owner-conflict"
-  /// `receive invalid redirect request from peer`. peer (an ip without port).
+  /// The node rejected a forwarded request (`receive invalid redirect request from peer`).
+  ///
+  /// Fields: peer (an IP without a port).
   case redirectRefused = "redirect-refused"
-  /// `Exception while request: URL`. peer = host:port of the URL, name = its path.
+  /// A request to another node failed (`Exception while request: URL`).
+  ///
+  /// Fields: peer = the URL's host:port, name = its path.
   case forwardFailed = "forward-failed"
-  /// `[DISTRO-INIT] load snapshot … from P`: a node that starts took over P's data (flags.ok), or could not. peer.
+  /// A starting node tried to load a peer's data (`[DISTRO-INIT] load snapshot … from P`).
+  ///
+  /// Fields: peer, flags.ok on success.
   case snapshotLoaded = "snapshot-loaded"
 
-  // 1.x data: the difference of one `datum is changed` line to the one before it of the same key in the same source.
-  // service, instance; b = 1 when it is the first datum of that key in this source. An unchanged datum gives
-  // `datumSame` with the service only.
+  // 1.x data: the differences between consecutive `datum is changed` lines with the same key and source. Fields:
+  // service, instance, b = 1 for the key's first datum in this source. An unchanged datum produces `datumSame`, with
+  // only the service.
   case datumAdded = "datum-added"
   case datumRemoved = "datum-removed"
   case datumEnabled = "datum-enabled"
@@ -108,130 +173,205 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case datumHealthy = "datum-healthy"
   case datumUnhealthy = "datum-unhealthy"
   case datumSame = "datum-same"
-  /// c = the `weight` it has now, d = the one before.
+  /// An instance's weight changed in a 1.x datum.
+  ///
+  /// Fields: c = the new `weight`, d = the previous one.
   case datumWeight = "datum-weight"
-  /// Only in pattern files: the record whose JSON is split into the seven above.
+  /// A 1.x `datum is changed` line, named only in pattern files; the extractor splits its JSON into the other datum
+  /// events.
   case datum
-  // The same from naming-event.log, where the datum lines are not at hand: service, instance.
-  /// It is in the list. b = 1 when that is the first of its service in this source.
+  // List changes from naming-event.log, for when datum lines are unavailable. Fields: service, instance.
+  /// An instance appeared in its service's list.
+  ///
+  /// Fields: b = 1 for the service's first list in this source.
   case listed
-  /// It left the list. b = 1 when the line names the instance, and no list before it has to tell that it was there.
+  /// An instance left its service's list.
+  ///
+  /// Fields: b = 1 if the line names the instance, so no earlier list is needed.
   case unlisted
-  /// Only in pattern files: the list that is compared with the one before of its service.
+  /// A full instance list, named only in pattern files; the extractor compares it with the service's previous list.
   case instanceList = "instance-list"
 
   // Push
-  /// [PUSH-SUCC]. service, a = first number (ms from rebuild to here), b = "all delay time" ms, c = DataSize,
-  /// d = originalSize (-1 when not written), flags.forSubscriber, name = target or subscriber.
+  /// An instance list was pushed to a subscriber (`[PUSH-SUCC]`).
+  ///
+  /// Fields: service, a = ms since the list was rebuilt, b = "all delay time" in ms, c = DataSize, d = originalSize (-1
+  /// if absent), flags.forSubscriber, name = target or subscriber.
   case push
-  /// [PUSH-FAIL]: service, name = target; a push over UDP that was given up: name = the subscriber's `ip,port`.
+  /// A push failed (`[PUSH-FAIL]`), or a UDP push was abandoned.
+  ///
+  /// Fields: service, name = target; for UDP, name = the subscriber's `ip,port`.
   case pushFailed = "push-failed"
-  /// A push over UDP was answered: name = the subscriber's ip; of an answer that Nacos took for late only peer = its address.
+  /// A subscriber acknowledged a UDP push.
+  ///
+  /// Fields: name = the subscriber's IP; if Nacos considered the acknowledgement late, only peer = its address.
   case pushAnswered = "push-answered"
 
   // Membership
-  /// `healthy server list changed`. name = the raw new list, other = the raw old list; flags.same when equal;
-  /// a = number of members in the new list, b = in the old.
+  /// The node updated its list of healthy servers (`healthy server list changed`).
+  ///
+  /// Fields: name and other = the raw new and old lists, a and b = their sizes, flags.same if they are equal.
   case healthyListChanged = "healthy-list-changed"
-  /// `failed to report new info to target node`. peer.
+  /// A status report to another member failed (`failed to report new info to target node`).
+  ///
+  /// Fields: peer.
   case memberReportFailed = "member-report-failed"
-  /// `report the metadata to the unhealthy node`. peer.
+  /// The node considers a member unhealthy (`report the metadata to the unhealthy node`).
+  ///
+  /// Fields: peer.
   case memberUnhealthy = "member-unhealthy"
-  /// A member's state as a line names it: peer, name = UP, SUSPICIOUS, DOWN.
+  /// The node logged a member's state.
+  ///
+  /// Fields: peer, name = UP, SUSPICIOUS or DOWN.
   case memberState = "member-state"
-  /// `[serverlist] changed/updated to`. name = raw.
+  /// The member list changed (`[serverlist] changed/updated to`).
+  ///
+  /// Fields: name = the raw list.
   case memberList = "member-list"
-  /// Where a node gets its members from. name = `StandaloneMemberLookup` for one that has none, else another class.
+  /// The node logged how it discovers cluster members.
+  ///
+  /// Fields: name = the lookup class, which is `StandaloneMemberLookup` on a standalone node.
   case memberLookup = "member-lookup"
-  /// It knows no member but itself, and waits for one; b = 1 where a standalone node writes the same.
+  /// The node knows no other member and is waiting for one.
+  ///
+  /// Fields: b = 1 if a standalone node logs the same line.
   case membersAwaited = "members-awaited"
-  /// Its cluster.conf could not be read. name = why.
+  /// The node could not read its cluster.conf.
+  ///
+  /// Fields: name = the error.
   case membersUnreadable = "members-unreadable"
-  /// Its own address is not among its members. peer = that address.
+  /// The node's own address is missing from its member list.
+  ///
+  /// Fields: peer = that address.
   case selfUnlisted = "self-unlisted"
-  /// A node that is not among its members reports as one. peer.
+  /// The node received a member report from a server outside its member list.
+  ///
+  /// Fields: peer.
   case strangerReported = "stranger-reported"
-  /// A gRPC port of another server did not answer. peer = host:port.
+  /// Another server's gRPC port did not respond.
+  ///
+  /// Fields: peer = host:port.
   case portUnanswered = "port-unanswered"
-  /// The gRPC client that wrote the log has a connection to a server again. peer (the server), where the line names it.
+  /// The gRPC client that wrote the log reconnected to a server.
+  ///
+  /// Fields: peer = the server, if named.
   case connected
-  /// An application registers an instance, as its own log says. service, instance.
+  /// An application logged that it is registering an instance.
+  ///
+  /// Fields: service, instance.
   case registering
-  /// An application got a list with instances; `name` is the service as it writes it.
+  /// An application received a non-empty instance list.
+  ///
+  /// Fields: name = the service as logged.
   case listReceived = "list-received"
-  /// Spring Boot begins to start an application.
+  /// A Spring Boot application is starting.
   case springStarting = "spring-starting"
-  /// Spring Boot says that its program has started.
+  /// A Spring Boot application has finished starting.
   case springStarted = "spring-started"
-  /// An application has registered itself, or was told of a new instance. service (in no namespace); instance, unless
-  /// its address looks virtual.
+  /// An application registered itself or was notified of a new instance.
+  ///
+  /// Fields: service (without a namespace), and instance unless its address looks virtual.
   case registered
-  /// An application has a connection to something else that it needs, such as its database. a = the number of the pattern.
+  /// An application connected to another dependency, such as its database.
+  ///
+  /// Fields: a = the pattern's index.
   case reached
 
   // Configurations
-  /// A client fetched one. peer = its ip, name = a `FetchedConfig`, a = the status where the line has one.
+  /// A client fetched a configuration.
+  ///
+  /// Fields: peer = the client's IP, name = a `FetchedConfig`, a = the status, if logged.
   case configFetched = "config-fetched"
-  /// Somebody published or removed one. name = a `FetchedConfig`, without a checksum where it was removed.
+  /// A configuration was published or removed.
+  ///
+  /// Fields: name = a `FetchedConfig`, without a checksum for a removal.
   case configChanged = "config-changed"
 
   // Raft. name = group.
-  /// A group has a leader as this node sees it. peer = leader, a = term.
+  /// The node sees a leader for a raft group.
+  ///
+  /// Fields: peer = leader, a = term.
   case raftLeader = "raft-leader"
-  /// This node became leader of the group. peer = itself, a = term, b = how many members the group has.
+  /// The node became the leader of a raft group.
+  ///
+  /// Fields: peer = the node itself, a = term, b = group size.
   case raftBecameLeader = "raft-became-leader"
-  /// A group has no leader as this node sees it; b = 1 where that is said again and again for as long as it is so.
+  /// The node sees no leader for a raft group.
+  ///
+  /// Fields: b = 1 if the line repeats while the condition lasts.
   case raftNoLeader = "raft-no-leader"
-  /// A peer refused to vote for this node (1.x). peer, a = HTTP status.
+  /// A peer refused to vote for this node (1.x).
+  ///
+  /// Fields: peer, a = HTTP status.
   case voteRefused = "vote-refused"
-  /// `start preVote`. peer = itself, a = term.
+  /// The node started a raft pre-vote (`start preVote`).
+  ///
+  /// Fields: peer = the node itself, a = term.
   case raftPreVote = "raft-pre-vote"
-  /// `ignore PreVoteRequest from P … lease is still valid`. peer = P.
+  /// The node ignored a pre-vote (`ignore PreVoteRequest from P … lease is still valid`).
+  ///
+  /// Fields: peer = P.
   case raftPreVoteIgnored = "raft-pre-vote-ignored"
-  /// A leader steps down (b = 1: because its group lost its majority), or a follower stops following.
+  /// A raft leader stepped down, or a follower stopped following.
+  ///
+  /// Fields: b = 1 if the group lost its majority.
   case raftStepDown = "raft-step-down"
-  /// `Fail to issue RPC to P`. peer, a = consecutive errors.
+  /// A raft call to a peer failed (`Fail to issue RPC to P`).
+  ///
+  /// Fields: peer, a = consecutive errors.
   case raftRpcFailed = "raft-rpc-failed"
-  /// Applying failed: critical errors of the state machine, metadata operation failed.
+  /// A raft entry could not be applied, because of a critical state machine error or a failed metadata operation.
   case raftApplyFailed = "raft-apply-failed"
 
   // Node
-  /// Its server is up: `started successfully`. name = `stand alone` where it says so.
+  /// The node finished starting (`started successfully`).
+  ///
+  /// Fields: name = `stand alone`, if logged.
   case nodeStarted = "node-started"
-  /// It begins to start (banner, raft starting). b = 1 in cluster mode with an empty member list.
+  /// The node began to start, as shown by its banner or by raft starting.
+  ///
+  /// Fields: b = 1 in cluster mode with an empty member list.
   case nodeStarting = "node-starting"
-  /// It shuts down by itself.
+  /// The node began a graceful shutdown.
   case nodeStopping = "node-stopping"
-  /// Somebody ran startup.sh on Windows, where the usual start does not write start.out.
+  /// The node was started with startup.sh on Windows, where the usual start script does not write start.out.
   case shellOnWindows = "shell-on-windows"
-  /// It names its own address: peer.
+  /// The node logged its own address.
+  ///
+  /// Fields: peer.
   case selfAddress = "self-address"
-  /// It names its version: name.
+  /// A line gives the Nacos version of the node or of a peer.
+  ///
+  /// Fields: name = the version.
   case version
-  /// `Upgrade to 2.0.X`: from here on it runs the v2 core.
+  /// The node switched to the v2 core (`Upgrade to 2.0.X`).
   case upgradedToV2 = "upgraded-to-v2"
-  /// It waits until all members are of 2.x and ready, and works as 1.x does: said every 5 s.
+  /// The node runs in 1.x mode until all members are on 2.x and ready; logged every 5 s.
   case upgradePending = "upgrade-pending"
-  /// All members run 3.x: from here on it refuses peers that do not show its server identity.
+  /// All members run 3.x, so the node now rejects peers that do not present its server identity.
   case identityChecked = "identity-checked"
 
-  /// A task of the server ran that it begins anew 3 s after its end, from 2.0 on. name = the task as written: `ConnectionMetrics`,
-  /// `Connection check task start` or `… end`.
+  /// A periodic server task ran, which repeats 3 s after it ends (Nacos 2.0 and later).
+  ///
+  /// Fields: name = `ConnectionMetrics`, `Connection check task start` or `… end`.
   case timerRan = "timer-ran"
-  /// `Nacos is starting...`, written every second in cluster mode until the start ends.
+  /// The node is still starting; in cluster mode it logs `Nacos is starting...` every second.
   case stillStarting = "still-starting"
 
-  /// A source tells its node's zone, first or anew: a = minutes east of UTC, b = 1 from a stamp that names it, 2 from an
-  /// epoch inside a record. Made by the extractor, never named in a pattern file.
+  /// A source revealed its node's time zone, or a change of it.
+  ///
+  /// Fields: a = minutes east of UTC; b = 1 from an explicit timestamp offset, 2 from a captured epoch value, 3 for a
+  /// guess. Synthesized by the extractor, never named in a pattern file.
   case zoneSeen = "zone-seen"
 
-  /// A line told of a fault that its pattern explains (`trouble:`), or of one of which a reason is known. a = the pattern's
-  /// number, b = that of the reason, -1 without one; name = what it is about, other = `LoggedFields`; instance, service, client and
-  /// peer as captured; flags.same when the line gives another event too.
-  /// Made by the extractor, never named in a pattern file.
+  /// A record reports an error, which its pattern's `trouble:` key or a reason pattern may explain.
+  ///
+  /// Fields: a = the pattern's index, b = the reason's index or -1, name = the subject, other = `LoggedFields`;
+  /// instance, service, client and peer as captured; flags.same if the line also produces another event. Synthesized by
+  /// the extractor, never named in a pattern file.
   case loggedError = "logged-error"
 
-  /// The first record of a source in a new second, whatever it says: the node is alive. Made by the extractor.
+  /// A sign that the node is running, synthesized for the first record of each second in a source.
   case alive
 
   // Recognised, without anything a rule needs
@@ -239,19 +379,19 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
 }
 
 extension EventKind {
-  /// Whether it tells only rules something, that a node lives: no reader asks for these.
+  /// Whether the event only shows the rules that a node is running, and is of no interest to users.
   package var isPulse: Bool {
     self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
   }
 
-  /// Its place in `allCases`, read without a call from other rooms (`==` says why).
+  /// The kind's index in `allCases`, computed so that other modules can inline it.
   @inline(__always)
   public var index: Int { Int(unsafe unsafeBitCast(self, to: UInt8.self)) }
 
-  /// Whether both are the same.
+  /// Whether two kinds are equal.
   ///
-  /// Written out and public: what is `package` is never inlined into another room (Swift 6.3), and this is asked several times an
-  /// event.
+  /// Explicit and public because it runs several times per event, and `package` functions are never inlined across
+  /// modules (Swift 6.3).
   @inline(__always)
   public static func == (a: EventKind, b: EventKind) -> Bool {
     unsafe unsafeBitCast(a, to: UInt8.self) == unsafeBitCast(b, to: UInt8.self)

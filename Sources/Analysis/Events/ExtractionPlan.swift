@@ -1,32 +1,32 @@
-/// What to do with a match of each pattern, worked out once for all sources: the event and which group fills what.
+/// A table, shared by all sources, that maps each pattern to its event kind and each capturing group to an event field.
 package struct ExtractionPlan: Sendable {
-  /// The part of one pattern.
+  /// The extraction settings for one pattern.
   struct Entry: Sendable {
     var kind = EventKind.none
-    /// Where its steps stand.
+    /// The index of the pattern's first element in `steps`.
     var first: Int32 = 0
     var count: Int32 = 0
-    /// Constants; 0 when not set.
+    /// The pattern's constant for `Event.a`, or 0 if unset; `b` to `d` work the same way.
     var a: Int64 = 0
     var b: Int64 = 0
     var c: Int32 = 0
     var d: Int32 = 0
-    /// Bit n: a group may fill the place of raw value n.
+    /// A bit set of the capture slots that the pattern's groups can fill, by raw value.
     var filled: UInt32 = 0
-    /// Whether `Draft` holds all that it captures, each in a place of its own.
+    /// Whether a `Draft` can store all captures, with no two groups sharing a slot.
     var isSimple = false
-    /// Whether its event has a digest, which who cites it needs.
+    /// Whether the event gets a digest, which is needed to cite it in a finding.
     var hasDigest = true
-    /// Whether a group tells the zone.
+    /// Whether a group captures an epoch time from which the time zone can be inferred.
     var tellsZone = false
-    /// Whether it tells of a fault and says what that means.
+    /// Whether the pattern declares an error definition.
     var isTrouble = false
-    /// Whether a record of it that is written as an error is a fault that nobody else looks at.
+    /// Whether a matching record at error level should be reported as a logged error.
     var isFaultAsError = false
-    /// Whether anything comes of a match.
+    /// Whether a match produces an event or time zone evidence.
     var isOfUse: Bool { kind != .none || tellsZone }
 
-    /// Whether the pattern has a group for any of some places.
+    /// Whether the pattern has a group for any of the four capture slots.
     @inline(__always)
     func mayHave(
       _ a: Captured.Place, or b: Captured.Place, _ c: Captured.Place, _ d: Captured.Place
@@ -38,22 +38,22 @@ package struct ExtractionPlan: Sendable {
     }
   }
 
-  /// One group and the place it fills.
+  /// The mapping from one capturing group to the slot that it fills.
   struct Step: Sendable {
     var place: Captured.Place
     var group: Int32
   }
 
-  /// The patterns.
   package let patterns: PatternSet
-  /// By `PatternIndex`.
+  /// The settings of each pattern, indexed by `PatternIndex`.
   private(set) var entries: [Entry]
   let steps: [Step]
-  /// By pattern and place the group that fills it, the last of several, `CapturedGroup.noGroup` where none does:
-  /// `Captured.places` for each pattern.
+  /// The group number for each pattern and capture slot, in one row of `Captured.places` entries per pattern.
+  ///
+  /// If several groups share a slot, the last wins; an unfilled slot has `CapturedGroup.noGroup`.
   let groups: [UInt8]
 
-  /// The plan of a set of patterns whose files were read with `PatternVocabulary.events`.
+  /// Builds the plan for patterns that were read with `PatternVocabulary.events`.
   /// - Complexity: O(number of patterns)
   package init(_ patterns: PatternSet) {
     self.patterns = patterns
@@ -67,7 +67,8 @@ package struct ExtractionPlan: Sendable {
       entry.isFaultAsError = definition.tellsFault
       entry.first = Int32(steps.count)
       for field in patterns.fields[index] {
-        // An expression with a larger one matches only when PCRE2 counts fewer, and then that one took no part.
+        // With more groups than the limit, an expression matches only if PCRE2 counts fewer, so the extra ones never
+        // capture.
         guard let known = EventField(rawValue: field.name), field.group <= Matcher.mostGroups
         else { continue }
         steps.append(Step(place: Captured.Place(known), group: Int32(field.group)))
@@ -86,7 +87,7 @@ package struct ExtractionPlan: Sendable {
       entry.isSimple =
         Draft.holds(entry.kind) && !hasAlternatives
         && steps[Int(entry.first)...].allSatisfy { Draft.holds($0.place) }
-      // What a push did not write is -1, not 0.
+      // A push without `originalSize` stores -1, not 0.
       if entry.kind == .push { entry.d = -1 }
       for constant in definition.constants {
         switch constant.name {
@@ -101,18 +102,18 @@ package struct ExtractionPlan: Sendable {
     }
     self.entries = entries
     self.steps = steps
-    // One row of nobody's, so that there is an address without patterns too.
+    // An unused extra row keeps the base address non-nil even without patterns.
     self.groups = groups + [UInt8](repeating: UInt8(CapturedGroup.noGroup), count: Captured.places)
   }
 
-  /// The plan of the patterns inside the binary.
-  /// - Throws: `PatternFileError`; the tests prove that there is none.
+  /// Returns the plan for the built-in patterns.
+  /// - Throws: `PatternFileError` if they are invalid, which the tests rule out.
   package static func shipped() throws(PatternFileError) -> ExtractionPlan {
     ExtractionPlan(try ShippedPatterns.set(vocabulary: .events))
   }
 
-  /// The plan of a run in which nobody cites events of some kinds: drafts of these have neither digest nor ordinal, which spares
-  /// reading their records once more.
+  /// Returns a plan that skips digests and ordinals for drafts of kinds that are never cited, saving a pass over their
+  /// bytes.
   /// - Complexity: O(number of patterns)
   package func citingNone(where isUncited: (EventKind) -> Bool) -> ExtractionPlan {
     var plan = self
@@ -122,46 +123,45 @@ package struct ExtractionPlan: Sendable {
     return plan
   }
 
-  /// The event a pattern becomes; `none` when it is known and of no use to a rule.
+  /// Returns the event kind that a pattern produces, or `none` if no rule needs its lines.
   package func kind(of pattern: PatternIndex) -> EventKind { entries[Int(pattern.rawValue)].kind }
 
-  /// Whether a reason says no more than why something else failed.
+  /// Whether a reason pattern is below warning severity, and so only explains another error.
   func isExplaining(_ reason: PatternIndex) -> Bool {
     patterns[reason].trouble.map { $0.severity < .warning } ?? false
   }
 
-  /// Whether a pattern becomes a `loggedError`, perhaps beside its own event.
+  /// Whether a pattern produces a `loggedError`, possibly in addition to its own event.
   package func isTrouble(_ pattern: PatternIndex) -> Bool {
     entries[Int(pattern.rawValue)].isTrouble
   }
 }
 
-/// What became of the records of one source; counts add up to `records`.
+/// Extraction statistics for one source; the matched, known, unmatched and unread counts add up to `records`.
 package struct ExtractTally: Sendable {
-  /// Records seen.
+  /// The total number of records.
   package var records = 0
-  /// Records a pattern with an event matched.
+  /// The number of records that matched a pattern with an event.
   package var matched = 0
-  /// Records a pattern without an event matched.
+  /// The number of records that matched a pattern without an event.
   package var known = 0
-  /// Records no pattern matched.
+  /// The number of server log records that matched no pattern.
   package var unmatched = 0
-  /// Records of logs that are not read: a client's own, or of an unknown kind.
+  /// The number of ignored records: unmatched application lines, and all lines of unknown logs.
   package var unread = 0
-  /// Heartbeats taken into the routine table.
+  /// The number of heartbeats seen.
   package var beats = 0
-  /// Events made, zone and version events included.
+  /// The number of events produced, including time zone and version events.
   package var events = 0
-  /// Places in the last batch of the records no pattern matched: for `Shapes`.
+  /// The indices of the last batch's unmatched records, to be grouped by `Shapes`.
   package var unmatchedInBatch: [Int32] = []
-  /// The newest stamp in the last batch, as `Record.stamp`; `Record.noStamp` when it had none.
+  /// The latest timestamp in the last batch, or `Record.noStamp` if it had none.
   package var newestInBatch = Record.noStamp
 
-  /// Nothing seen.
   package init() {}
 }
 
-/// Both halves of extraction in turn, for who reads a source alone.
+/// Runs `RecordScanner` and `Extractor` in sequence, for callers that read a single source.
 package struct WholeExtractor: ~Copyable {
   private var scanner: RecordScanner
   private var found = ScannedBatch()
@@ -174,13 +174,13 @@ package struct WholeExtractor: ~Copyable {
     extractor = Extractor(plan: plan, kind: kind, node: node)
   }
 
-  /// Expressions tried and records asked for, so far.
+  /// The number of expressions tried and of records looked up so far.
   package var dispatch: (tries: Int, asked: Int) { scanner.dispatch }
 
-  /// As `Extractor.byPattern`.
+  /// The number of records that each pattern has matched so far.
   package var byPattern: [PatternIndex: Int] { extractor.byPattern }
 
-  /// As `Extractor.extract`.
+  /// Scans a batch, appending its events to `events` and its heartbeats to `routine`.
   package mutating func extract(
     _ batch: borrowing RecordBatch, names: Names, routine: inout RoutineTable,
     into events: inout [Event], tally: inout ExtractTally
@@ -191,7 +191,7 @@ package struct WholeExtractor: ~Copyable {
     events += made.all
   }
 
-  /// As `Extractor.finish`.
+  /// Ends the source and appends the events still waiting for a timestamp.
   package mutating func finish(into events: inout [Event], tally: inout ExtractTally) {
     made.removeAll()
     extractor.finish(into: &made, tally: &tally)

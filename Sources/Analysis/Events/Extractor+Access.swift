@@ -1,31 +1,33 @@
-/// What an access log's extractor remembers from line to line.
+/// The state that the extractor keeps between the lines of an access log.
 struct AccessState {
-  /// The line being read, reused.
+  /// The current line, reused between records.
   var line = AccessLine()
-  /// How its request took, in ms.
+  /// The current request's duration in ms.
   var took: UInt32 = 0
-  /// Routine requests between servers whose first was told: remote address and what, hashed.
+  /// Hashes of the remote address and purpose of routine peer requests that have already produced an event.
   var peers: Set<UInt64> = []
 
-  /// Takes the line of a request apart once more.
+  /// Parses the record into `line`, since the scanner does not keep all of its fields.
   mutating func read(_ record: Record, in buffer: Span<UInt8>) {
     _ = line.parse(buffer, message: record.message, hostCount: record.hostCount)
     line.parseRest(buffer)
   }
 }
 
-/// One classified request.
+/// The classification of an HTTP request by its method and path.
 struct RequestMeaning: Sendable, Equatable, BitwiseCopyable {
   var kind: EventKind
-  /// 1, 2, 3; 0 when the path has no version.
+  /// The API version (1, 2 or 3), or 0 if the path has none.
   var version: UInt8
   var flags: EventFlags
-  /// What the pattern says of it, as `Event.b`.
+  /// The pattern's constant for `Event.b`.
   var b: Int32
 }
 
 extension Extractor {
-  /// The request is named by its place: handed over by value it would be copied twice a line.
+  /// Turns a scanned request into an event or a heartbeat.
+  ///
+  /// The request is passed by index, because passing it by value would copy it twice per line.
   mutating func extractRequest(
     _ found: inout ScannedBatch, _ record: Record, request place: Int,
     in buffer: Span<UInt8>, names: Names, routine: inout RoutineTable,
@@ -72,11 +74,11 @@ extension Extractor {
     names.beats.keep(beatHash, query.instance, BeatMemo.Shape(flags: flags, cluster: query.cluster))
   }
 
-  /// Whether it is known what heartbeat a request is, which then stands in it.
+  /// Fills a request's instance and attributes from the heartbeat cache; returns false on a miss.
   @inline(__always)
   private func isKnown(_ found: inout ScannedBatch, _ place: Int, names: Names) -> Bool {
     if !found.requests[place].instance.isNone { return true }
-    // The same may have come in between, for the first time.
+    // The heartbeat may have been cached since the lookahead missed it.
     guard let known = names.beats.find(found.requests[place].beatHash) else { return false }
     found.requests[place].instance = known.instance
     found.requests[place].shape = known.shape
@@ -101,7 +103,7 @@ extension Extractor {
 
   // MARK: heartbeats
 
-  /// Puts a heartbeat into `routine`; one that was refused is an event besides.
+  /// Stores a heartbeat in `routine`, and also emits an event if it was rejected.
   private mutating func append(
     _ instance: InstanceID, _ flags: EventFlags, _ found: inout ScannedBatch, at place: Int,
     _ record: Record, in buffer: Span<UInt8>, names: Names, routine: inout RoutineTable,
@@ -116,7 +118,7 @@ extension Extractor {
         instance, flags, record, took: found.requests[place].took, in: buffer, names: names,
         into: &events)
     }
-    // Nobody can ask for a beat whose instance is in a body that was not logged.
+    // Heartbeats are looked up by instance, so skip one whose instance is in an unlogged body.
     guard !instance.isNone else { return }
     var flags = flags
     if found.requests[place].isForwarded { flags.insert(.forwarded) }
@@ -131,7 +133,9 @@ extension Extractor {
         evidence: record.ref))
   }
 
-  /// Not inlined: nearly no heartbeat is refused.
+  /// Emits a `beatRefused` event.
+  ///
+  /// Not inlined, because heartbeats are rarely rejected.
   @inline(never)
   private mutating func emitRefused(
     _ instance: InstanceID, _ flags: EventFlags, _ record: Record, took: UInt32,
@@ -147,10 +151,11 @@ extension Extractor {
     events.append(made)
   }
 
-  /// The answer "unknown instance" by its size: 20404 of 1.x (relayed 40, local 51), 21003 of v3 (68).
+  /// Whether a heartbeat's response size in bytes indicates the error "unknown instance".
   ///
-  /// 1.x names the interval of heartbeats in it, of three to five digits; 2.x answers as if it knew the instance.
-  /// Source: docs/nacos.md, Heartbeats.
+  /// Code 20404 of 1.x takes 40 bytes when relayed and 51 locally, give or take one, since it includes a heartbeat
+  /// interval of three to five digits. Code 21003 of v3 takes 68. 2.x responds as if it knew the instance. Source:
+  /// docs/nacos.md, Heartbeats.
   static func isUnknownInstance(_ size: Int64, _ version: UInt8) -> Bool {
     version == 3 ? size == 68 : (39...41).contains(size) || (50...52).contains(size)
   }
@@ -198,9 +203,9 @@ extension Extractor {
     events.append(made)
   }
 
-  /// A request between servers.
+  /// Emits the event for a request between servers.
   ///
-  /// Of what comes every few seconds (checksum, status, report) only the first of each remote address.
+  /// Periodic requests (checksum, status, report) produce one only the first time for each remote address.
   private mutating func emitPeer(
     _ request: RequestMeaning, _ record: Record, in buffer: Span<UInt8>, names: Names,
     into events: inout EventBatch
@@ -222,7 +227,7 @@ extension Extractor {
     events.append(made)
   }
 
-  /// A switch that an operator set; what is in the body nobody knows.
+  /// Emits the event for a changed server switch, unless its name is only in the unlogged request body.
   private mutating func emitSwitch(
     _ request: RequestMeaning, _ record: Record, in buffer: Span<UInt8>, names: Names,
     into events: inout EventBatch
@@ -238,7 +243,7 @@ extension Extractor {
     events.append(made)
   }
 
-  /// The value of a parameter of the query, as written; none where it is not in it.
+  /// Returns the raw value of a query parameter, or `none` if it is absent.
   private static func parameter(
     _ name: StaticString, of query: ByteRange, in buffer: Span<UInt8>
   ) -> ByteRange {
@@ -265,7 +270,7 @@ extension Extractor {
       || Scan.equals(bytes, "0:0:0:0:0:0:0:1")
   }
 
-  /// A browser's agent, or the odd query that the console of 1.x and 2.x sends (`?&accessToken=`).
+  /// Whether a request has a browser's user agent, or the query `?&accessToken=` that the 1.x and 2.x consoles send.
   private static func isFromBrowser(
     _ agent: ByteRange, _ query: ByteRange, in buffer: Span<UInt8>
   ) -> Bool {
@@ -275,7 +280,7 @@ extension Extractor {
 }
 
 extension Extractor {
-  /// What a query names.
+  /// Parses a query and resolves the service, instance and cluster that it names.
   mutating func resolve(
     _ query: ByteRange, in buffer: Span<UInt8>, names: Names
   ) -> NameCache.Query {
@@ -283,7 +288,7 @@ extension Extractor {
     return resolve(QueryFields(query, in: buffer), in: buffer, names: names)
   }
 
-  /// What a query says besides names.
+  /// Returns a result with only the query's flags and weight filled in.
   private func flags(of fields: QueryFields, in buffer: Span<UInt8>) -> NameCache.Query {
     var result = NameCache.Query()
     if fields.isServer { result.flags.insert(.forwarded) }
@@ -320,7 +325,8 @@ extension Extractor {
     return result
   }
 
-  /// A full heartbeat carries its instance as escaped JSON, and the service too when the query does not say it.
+  /// Returns the address in a full heartbeat's percent-encoded JSON, and fills in the service and cluster if the query
+  /// lacks them.
   private mutating func resolve(
     beat: ByteRange, namespace: ByteRange, in buffer: Span<UInt8>, names: Names,
     _ result: inout NameCache.Query, _ cluster: inout NameID

@@ -1,13 +1,14 @@
-// Lines that tell of a fault: what their patterns say of it is found again by the patterns' numbers.
+// Extraction of `loggedError` events, which refer to their error definitions by pattern index.
 extension Extractor {
-  /// Bytes of a captured text that are kept.
+  /// The maximum number of bytes kept from a captured value.
   private static let longestValue = 200
-  /// Bytes of a line that are quoted: the reason often stands behind several long names of classes.
+  /// The maximum number of bytes quoted from a line; the cause often follows several long class names.
   private static let longestQuote = 360
-  /// Bytes behind an exception in which a frame is looked for that is none of Java.
+  /// The number of bytes after an exception to search for a stack frame outside the JDK.
   private static let longestTrace = 8_192
 
-  /// Appends the event of the fault whose match stands at `place`, perhaps with the reason behind it.
+  /// Emits the error event for the match at index `place`, using the next match as its reason if it is from the same
+  /// record.
   mutating func emitFault(
     _ place: Int, _ found: inout ScannedBatch, _ record: Record, in buffer: Span<UInt8>,
     names: Names, into events: inout EventBatch
@@ -18,7 +19,7 @@ extension Extractor {
       next < found.matches.count && found.matches[next].record == match.record
       ? found.matches[next] : nil
     let isTrouble = match.pattern >= 0 && plan.entries[Int(match.pattern)].isTrouble
-    // What only explains something is told with what it explains.
+    // A reason that only explains another error is reported as part of that error.
     let needsMore = reason.map { plan.isExplaining(PatternIndex(Int($0.pattern))) } ?? true
     if match.pattern < 0, needsMore {
       events.append(unknown(because: reason, found, record, in: buffer, names))
@@ -26,7 +27,7 @@ extension Extractor {
       emitFault(match, because: reason, found, record, in: buffer, names: names, into: &events)
     } else if let reason {
       let isToldTwice = match.pattern >= 0 && plan.entries[Int(match.pattern)].kind != .none
-      // Of a line that means no harm, or that a rule looks at, a reason alone makes no fault.
+      // An explanatory reason does not turn a harmless line, or one that a rule handles, into an error.
       emitFault(
         reason, because: nil, isToldTwice: isToldTwice,
         isFault: !needsMore || record.level == .none, found, record, in: buffer, names: names,
@@ -34,7 +35,8 @@ extension Extractor {
     }
   }
 
-  /// The event of an error that no pattern knows: what is alike but for numbers and names is one.
+  /// Creates the event for an error that matches no pattern; messages that differ only in numbers and names are
+  /// grouped.
   mutating func unknown(
     because reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, _ record: Record,
     in buffer: Span<UInt8>, _ names: Names
@@ -48,11 +50,12 @@ extension Extractor {
     return made
   }
 
-  /// Texts that are kept; all other records say the same.
+  /// The maximum number of distinct error texts to store; further errors share one placeholder text.
   private var mostTexts: Int { kind == .client ? 2_048 : 256 }
 
-  /// What a record says itself and why, as the first one said it that was alike: names are never forgotten, and each record may have
-  /// numbers of its own.
+  /// Returns the interned message, location and cause of an error, reusing those of the first similar record.
+  ///
+  /// Interned strings are never freed, and every record may contain different numbers.
   private mutating func said(
     by record: Record, like key: UInt64, _ reason: ScannedBatch.Match?,
     _ found: borrowing ScannedBatch, _ buffer: Span<UInt8>, _ names: Names
@@ -84,7 +87,7 @@ extension Extractor {
     return made
   }
 
-  /// Where the innermost exception below the message of a record begins; nil without one.
+  /// Returns the offset of the innermost exception after a record's message, or nil if there is none.
   private static func cause(in all: Span<UInt8>, behind message: ByteRange) -> Int? {
     var cause: Int?
     var at = Int(message.end)
@@ -97,7 +100,7 @@ extension Extractor {
     if cause == nil, let exception = Scan.find("Exception", in: all, from: at) {
       var start = exception
       while start > at, all[start - 1] != 10 { start -= 1 }
-      // A frame names what throws it, and what was suppressed caused nothing.
+      // Stack frames and suppressed exceptions are not causes.
       let isLine = start == 0 || all[start - 1] == 10
       let isAside =
         Scan.hasPrefix("at ", in: all, from: start)
@@ -111,7 +114,8 @@ extension Extractor {
     return cause
   }
 
-  /// Where the stack trace of a record says that it failed, as far as one is looked at, for `LoggedFields`; "" without one.
+  /// Returns the failing code location from the start of a record's stack trace in `LoggedFields` format, or "" if
+  /// there is none.
   private func place(of record: Record, in buffer: Span<UInt8>) -> String {
     let all = buffer.extracting(0..<Int(record.bytes.end))
     let start = Self.cause(in: all, behind: record.message) ?? Int(record.message.start)
@@ -124,11 +128,11 @@ extension Extractor {
       + (place.isInNacos ? "\(LoggedFields.inNacos)=\n" : "")
   }
 
-  /// What a record says itself: its message, and the innermost exception below it or behind the part that is quoted.
+  /// Returns the text to quote for an error: its message, plus the innermost exception that follows the quoted part.
   private static func text(of record: Record, in buffer: Span<UInt8>) -> String {
     let all = buffer.extracting(0..<Int(record.bytes.end))
     let start = Int(record.message.start)
-    // A routine line says nothing of what a shell or a runtime wrote behind it.
+    // An INFO message is unrelated to the failure that a shell or runtime printed after it.
     if record.level == .info, cause(in: all, behind: record.message) == nil,
       let line = FailureText.lines(from: start, in: all).first
     {
@@ -157,14 +161,15 @@ extension Extractor {
     return String(name.lastIndex(of: ".").map { told[told.index(after: $0)...] } ?? told[...])
   }
 
-  /// The innermost exception of a record for `LoggedFields`, as the first one said it that was alike; "" without one.
+  /// Returns a record's innermost exception in `LoggedFields` format, reusing the first similar one; "" if there is
+  /// none.
   private mutating func innermost(
     of record: Record, behind told: ByteRange, in buffer: Span<UInt8>, _ names: Names
   ) -> String {
     let all = buffer.extracting(0..<Int(record.bytes.end))
     guard let cause = Extractor.cause(in: all, behind: told) else { return "" }
     let text = Extractor.exception(at: cause, in: all)
-    // Spring and Nacos wrap the reason in these; a few letters are what is left of a name that was cut off.
+    // Skip the wrappers of Spring and Nacos, and short remnants of a truncated name.
     if text.utf8.count < 5 || Scan.find("Error creating bean", in: text.utf8.span) != nil
       || text.hasPrefix("ErrCode:")
     {
@@ -177,7 +182,7 @@ extension Extractor {
     return firstTexts[key].map { names.text($0) } ?? ""
   }
 
-  /// The line at `start`, without blanks and signs behind it, at most `longestQuote` bytes of it.
+  /// Returns up to `longestQuote` bytes of the line at `start`, without trailing whitespace or punctuation.
   private static func line(at start: Int, in all: Span<UInt8>) -> String {
     let end = Scan.find(10, in: all, from: start) ?? all.count
     var text = (start..<max(start, min(end, start + longestQuote))).map { all[$0] }
@@ -187,7 +192,7 @@ extension Extractor {
     return String(decoding: text, as: UTF8.self) + (isCut ? " …" : "")
   }
 
-  /// Appends the event of a match whose pattern tells of a fault; of another nothing.
+  /// Emits a `loggedError` event for a match, if its pattern can report an error.
   mutating func emitFault(
     _ match: ScannedBatch.Match, because reason: ScannedBatch.Match?, isToldTwice: Bool = false,
     isFault: Bool = true, _ found: borrowing ScannedBatch, _ record: Record, in buffer: Span<UInt8>,
@@ -197,7 +202,7 @@ extension Extractor {
     guard entry.isTrouble || plan.patterns[PatternIndex(Int(match.pattern))].tellsFault else {
       return
     }
-    // Of others nothing was captured.
+    // Captures were saved only for patterns with an error definition.
     let steps = plan.steps[
       Int(entry.first)..<Int(entry.first + (entry.isTrouble ? entry.count : 0))]
     room.take(steps, of: found.ranges, at: Int(match.first))
@@ -212,7 +217,7 @@ extension Extractor {
       return
     }
     let start = Int(record.message.start)
-    // The lines of a paragraph may be several faults, of one pattern too.
+    // A paragraph may hold several errors of the same pattern, so the key includes the capture offsets.
     let key = (0..<Int(entry.count)).reduce(
       Interner.hash(buffer.extracting(start..<Int(record.bytes.end)))
         ^ UInt64(match.pattern) << 32 ^ UInt64((reason?.pattern ?? -1) + 1)
@@ -224,7 +229,7 @@ extension Extractor {
     {
       let fields = fields(of: match, found, in: buffer)
       let about = fields.first { $0.name == trouble.about }.map { names.name($0.value) }
-      // A message that only wraps its reason may have it further on in the same line.
+      // A wrapper message may contain its cause later on the same line.
       let said =
         trouble.isWrapper
         ? ByteRange(start, min(start + 1, Int(record.message.end))) : record.message
@@ -238,7 +243,7 @@ extension Extractor {
     events.append(made)
   }
 
-  /// Numbers whom the line names.
+  /// Fills an error event's peer, client, service and instance from the current captures.
   private mutating func name(_ event: inout Event, in buffer: Span<UInt8>, names: Names) {
     var naming = Draft.Naming()
     naming.take(captured, in: buffer)
@@ -250,14 +255,14 @@ extension Extractor {
     let address = address(in: buffer, names)
     if !address.isNone { event.instance = names.instance(event.service, address) }
     if captured.json.exists {
-      // It says more of the instance than a fault has places for.
+      // Use a copy, because the JSON also sets fields that mean something else in an error event.
       var whole = event
       fillInstanceJSON(&whole, in: buffer, names: names)
       (event.service, event.instance) = (whole.service, whole.instance)
     }
   }
 
-  /// What a match captured, by the names of its fields.
+  /// Returns a match's captures as named strings.
   private func fields(
     of match: ScannedBatch.Match, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> [(name: String, value: String)] {
@@ -270,14 +275,14 @@ extension Extractor {
       guard range.exists else { continue }
       let end = min(Int(range.end), Int(range.start) + Extractor.longestValue)
       let bytes = (Int(range.start)..<end).map { buffer[$0] }
-      // A message that is quoted from the source code has its placeholders still.
+      // A message copied from source code still contains its `{}` placeholders.
       made.append(
         (field.name, bytes == [0x7B, 0x7D] ? "…" : String(decoding: bytes, as: UTF8.self)))
     }
     return made
   }
 
-  /// The same of the reason; "" where there is none.
+  /// Encodes the placeholder values of a reason in `LoggedFields` format; "" without a reason.
   private func text(
     ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> String {
@@ -287,7 +292,7 @@ extension Extractor {
     return text(fields(of: reason, found, in: buffer), in: why, LoggedFields.reason)
   }
 
-  /// The fields that the texts of a trouble name, for `LoggedFields`.
+  /// Encodes the fields that an error definition's texts use, in `LoggedFields` format.
   private func text(
     _ fields: [(name: String, value: String)], in trouble: Fault, _ prefix: String
   ) -> String {

@@ -3,7 +3,8 @@
 //     … ips: 10.0.4.11:9001_true,10.0.4.12:9001_false,
 //     … content: [10.0.4.12:9001:unknown:DEFAULT_1.0_true_false_DEFAULT]
 extension Extractor {
-  /// Compares an `[IP-UPDATED]` list with the one before of its service: an event for each instance that came or went.
+  /// Compares an `[IP-UPDATED]` list with the service's previous list, and emits an event per added or removed
+  /// instance.
   mutating func emitList(
     _ record: Record, in buffer: Span<UInt8>, names: Names, into events: inout EventBatch
   ) {
@@ -27,7 +28,7 @@ extension Extractor {
     lists[made.service] = fresh
   }
 
-  /// An event for each instance that an `{IP-DEAD}` line names.
+  /// Emits an `unlisted` event for each instance in an `{IP-DEAD}` line.
   mutating func emitUnlisted(
     _ record: Record, in buffer: Span<UInt8>, names: Names, into events: inout EventBatch
   ) {
@@ -46,7 +47,7 @@ extension Extractor {
       names: names)
   }
 
-  /// The `ip:port` with which each item of the captured list begins, each once, in its order.
+  /// Returns the distinct `ip:port` addresses in the captured instance list, in order.
   /// - Complexity: O(bytes of the list)
   private func addresses(in buffer: Span<UInt8>, names: Names) -> [AddressID] {
     guard captured.json.exists else { return [] }
@@ -60,7 +61,7 @@ extension Extractor {
       while stop < end, buffer[stop] != UInt8(ascii: ":"), buffer[stop] != UInt8(ascii: ",") {
         stop += 1
       }
-      // The port ends at the first byte that is no digit.
+      // The port ends at the first non-digit.
       if stop < end, buffer[stop] == UInt8(ascii: ":") { stop += 1 }
       while stop < end, buffer[stop] &- UInt8(ascii: "0") < 10 { stop += 1 }
       let address = names.address(buffer.extracting(start..<stop))
@@ -72,7 +73,7 @@ extension Extractor {
   }
 }
 
-/// One instance of the datum last seen of a key.
+/// The state of one instance in a 1.x datum (a service's instance list).
 struct DatumEntry {
   var address: AddressID
   var isEnabled: Bool
@@ -81,11 +82,11 @@ struct DatumEntry {
 }
 
 extension Extractor {
-  /// Splits a `datum is changed` record into the differences to the datum before it of the same key in this source.
+  /// Emits the differences between a `datum is changed` record and the previous datum with the same key in this source.
   ///
-  /// An event for every instance that came, went, or changed `enabled`, `healthy` or its weight, in the order of the new list,
-  /// then of those that went; `datumSame` when there is none. An instance that comes disabled gives `datumDisabled` behind its
-  /// `datumAdded`. A list whose JSON breaks off tells nothing, and the next of that key counts as the first.
+  /// Added instances and changes of `enabled`, `healthy` or weight come first, in list order, then removed instances.
+  /// Without differences the event is `datumSame`. An instance added as disabled produces `datumAdded`, then
+  /// `datumDisabled`. Truncated JSON produces no events, and the key's next datum counts as its first.
   mutating func emitDatum(
     _ record: Record, in buffer: Span<UInt8>, names: Names, into events: inout EventBatch
   ) {
@@ -108,7 +109,7 @@ extension Extractor {
     datums[key] = fresh
   }
 
-  /// The instances of the captured JSON, nil when it breaks off.
+  /// Parses the instances in the captured JSON; nil if it is truncated.
   private mutating func readDatum(
     _ service: ServiceID, in buffer: Span<UInt8>, names: Names
   ) -> [DatumEntry]? {
@@ -171,14 +172,14 @@ extension Extractor {
   }
 }
 
-// Permissions as core-auth.log has them, since 2.1 with their resource in parts:
+// Permission checks in core-auth.log, which list the parts of their resource since 2.1:
 //
 //     auth permission: Permission{resource='Resource{namespaceId='public', group='DEFAULT_GROUP', name='orders', type='naming',
 //     properties={action=w}}', action='w'}, nacosUser: …
 extension Extractor {
-  /// The service that a request to change an instance names.
+  /// Emits a `changeChecked` event for the service named in a permission check.
   ///
-  /// Source: `Resource.toString`, 2.1 and later; over gRPC the properties begin with another one.
+  /// Source: `Resource.toString`, 2.1 and later. For gRPC requests a different property comes first.
   mutating func emitChecked(
     _ record: Record, in buffer: Span<UInt8>, names: Names, into events: inout EventBatch
   ) {
@@ -195,7 +196,7 @@ extension Extractor {
     events.append(made)
   }
 
-  /// What stands behind `key` up to the next quote.
+  /// Returns the range between `key` and the next single quote.
   private static func value(
     _ key: StaticString, _ message: ByteRange, to end: Int, in buffer: Span<UInt8>
   ) -> ByteRange? {
@@ -207,25 +208,26 @@ extension Extractor {
   }
 }
 
-/// Finds the permissions in core-auth.log that are those of requests to change an instance: these may say in a body what they
-/// change, which no access log has.
+/// Finds the permission checks in core-auth.log that belong to instance updates, whose parameters may be missing from
+/// the access log.
 ///
 ///     auth start, request: PUT /v3/console/ns/instance                          `ask`
 ///     auth permission: Permission{resource='Resource{… name='orders', … }…      `isOfChange`
 ///
-/// Threads write in between each other. So many permissions are taken as requests waited for one then: the right one is among them.
+/// Lines from different threads interleave, so one permission is accepted per pending request; the right one is among
+/// them.
 struct PermissionWatch {
-  /// How long after its request a permission is written at the most, in ms; seen are up to 2.
+  /// The maximum delay in ms between a request and its permission line; observed delays are at most 2 ms.
   private static let latest: Int64 = 20
 
-  /// Requests that may still wait for their permission, and when the last of them came.
+  /// The number of requests that may still await their permission line; `newest` is the time of the last one.
   private var waiting = 0
   private var newest = Int64.min
-  /// How many permissions may still be that of a change, and until when.
+  /// The number of upcoming permission lines that may belong to an instance update, until the time `limit`.
   private var due = 0
   private var limit = Int64.min
 
-  /// Takes the line that begins the check of a request.
+  /// Records the line that starts a request's permission check.
   @inline(__always)
   mutating func ask(_ record: Record, in buffer: Span<UInt8>) {
     if record.stamp > newest &+ PermissionWatch.latest { waiting = 0 }
@@ -237,7 +239,7 @@ struct PermissionWatch {
     limit = record.stamp &+ PermissionWatch.latest
   }
 
-  /// Takes a permission; true when it may be that of a change.
+  /// Consumes a permission line and returns whether it may belong to an instance update.
   @inline(__always)
   mutating func isOfChange(_ record: Record) -> Bool {
     if waiting > 0 { waiting &-= 1 }
@@ -246,7 +248,7 @@ struct PermissionWatch {
     return record.stamp <= limit
   }
 
-  /// `… PUT /nacos/v1/ns/instance`: enabled, weight, metadata.
+  /// Whether the message names an instance update, such as `PUT /nacos/v1/ns/instance`.
   private static func isChange(_ message: ByteRange, in buffer: Span<UInt8>) -> Bool {
     let end: StaticString = "/ns/instance"
     let start = Int(message.end) - end.utf8CodeUnitCount

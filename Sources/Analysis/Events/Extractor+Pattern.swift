@@ -24,7 +24,7 @@ extension Extractor {
     case .version: emitVersion(record, in: buffer, names: names, into: &events)
     case .changeChecked: emitChecked(record, in: buffer, names: names, into: &events)
     default:
-      // A new process holds nothing: its first datum is no repetition of the last one before.
+      // A restarted node has no data, so do not compare its first datum with earlier ones.
       if entry.kind == .nodeStarting { datums.removeAll() }
       var made = event(entry.kind, record, in: buffer)
       let numbers = Numbers(captured, entry, in: buffer)
@@ -63,13 +63,13 @@ extension Extractor {
     }
   }
 
-  /// The status follows the response body, which may have several lines.
+  /// Whether the record reports status 401 or 403, which may follow a multi-line response body.
   private static func isRefused(_ record: Record, in buffer: Span<UInt8>) -> Bool {
     Scan.find("resp code: 403", in: buffer, range: record.bytes) != nil
       || Scan.find("resp code: 401", in: buffer, range: record.bytes) != nil
   }
 
-  /// Fills an event with what is captured beside the places of a draft.
+  /// Fills in the kind-specific fields that a `Draft` cannot hold.
   private mutating func fill(_ event: inout Event, in buffer: Span<UInt8>, names: Names) {
     switch event.kind {
     case .raftLeader, .raftBecameLeader: fillLeader(&event, in: buffer, names: names)
@@ -98,7 +98,7 @@ extension Extractor {
     }
   }
 
-  /// The raft group that the exception below a message names: `Fail to get leader of group G, Unknown leader`.
+  /// Returns the raft group named in a record's exception, as in `Fail to get leader of group G, Unknown leader`.
   private static func group(
     below record: Record, in buffer: Span<UInt8>, _ names: Names
   ) -> NameID {
@@ -131,7 +131,7 @@ extension Extractor {
     }
   }
 
-  /// Objects hold commas, and times that differ between two lists of the same members.
+  /// Counts and compares two JSON member lists by address, because the objects contain commas and changing timestamps.
   private func compareObjects(_ event: inout Event, _ names: Names) {
     let now = MemberList.addresses(names.text(event.name))
     let before = MemberList.addresses(names.text(event.other))
@@ -145,7 +145,7 @@ extension Extractor {
     if !address.isNone { event.peer = names.name(names.text(address)) }
   }
 
-  /// `ip:port:cluster`; without two colons it is metadata of the service.
+  /// Sets the instance and cluster from a metadata id `ip:port:cluster`; service metadata has no such id.
   private mutating func fillMetadata(_ event: inout Event, in buffer: Span<UInt8>, names: Names) {
     let range = captured.metadataID
     guard range.exists else { return }
@@ -178,7 +178,7 @@ extension Extractor {
     if found.enabled == 0 { event.flags.insert(.disabled) }
   }
 
-  /// Whether the stack trace of a request that a node sends itself says that its HTTP client takes none any more.
+  /// Whether the stack trace of a node's request to itself shows that its HTTP client has stopped.
   ///
   /// Source: `AbstractMultiworkerIOReactor` and `CloseableHttpAsyncClientBase` of HttpAsyncClient 4.
   private static func isClientDead(_ record: Record, in buffer: Span<UInt8>) -> Bool {
@@ -186,7 +186,7 @@ extension Extractor {
     return Scan.find("I/O reactor", in: whole, from: Int(record.message.start)) != nil
   }
 
-  /// The captured address of an instance, in one part or two; none where nothing was captured.
+  /// Returns the instance address captured as `address`, or as `ip` and `port`; `none` if absent.
   mutating func address(in buffer: Span<UInt8>, _ names: Names) -> AddressID {
     captured.address.exists
       ? names.address(buffer.extracting(Int(captured.address.start)..<Int(captured.address.end)))
@@ -229,7 +229,7 @@ extension Extractor {
     let peer = captured.peer
     let who =
       peer.exists ? Interner.hash(buffer.extracting(Int(peer.start)..<Int(peer.end))) : 0
-    // A banner belongs to this node and is told at every start; what peers say of themselves once.
+    // Emit the node's own banner version at every start, but each peer's version only once.
     if peer.exists, !versions.insert(Interner.hash(version) ^ who &* 31).inserted { return }
     var made = event(.version, record, in: buffer)
     made.name = names.name(version)
@@ -272,9 +272,9 @@ extension Extractor {
     return count
   }
 
-  /// The service of a datum key, and the flags with `persistent` when the key is of persistent instances.
+  /// Returns the service of a datum key, and `flags` with `persistent` added if the key is not ephemeral.
   ///
-  /// None for keys of other things. Source: `KeyBuilder`, 1.0–2.1.2.
+  /// The service is `none` for other kinds of keys. Source: `KeyBuilder`, 1.0–2.1.2.
   static func service(
     ofDatum key: ByteRange, _ flags: EventFlags, in buffer: Span<UInt8>,
     _ cache: inout NameCache, _ names: Names

@@ -1,4 +1,4 @@
-/// The second half of the way from records to events: names what `RecordScanner` found, and makes events of it.
+/// The second stage of event extraction, which interns the names that `RecordScanner` found and builds the events.
 ///
 /// Heartbeats go into the routine table, list reads are only counted.
 ///
@@ -6,36 +6,36 @@
 ///                        match → its captures → names ┤
 ///                        request → its query → names ─┴→ Beat
 ///
-/// The events keep the records' order. Their `written` is the record's stamp as if it were UTC; `Timelines` applies the zone.
-/// What a record gives depends on the records before it in its source alone, never on where a batch ends.
+/// Events keep the order of their records. Their `written` is the record's timestamp read as UTC; `Timelines` applies
+/// the zone. The output depends only on the source's records so far, never on batch boundaries.
 package struct Extractor: ~Copyable {
-  /// Which log the source is.
+  /// The kind of log being read.
   package let kind: LogKind
-  /// The node it is of.
+  /// The node that wrote the log.
   package let node: NodeID
   let plan: ExtractionPlan
   var cache = NameCache()
   var ordinals = Ordinals()
   var access = AccessState()
   var datums: [UInt64: [DatumEntry]] = [:]
-  /// The last list that naming-event.log told of each service.
+  /// The latest instance list of each service in naming-event.log.
   var lists: [ServiceID: [AddressID]] = [:]
-  /// Node and version, hashed, that were told already.
+  /// Hashes of the peer and version pairs that have already produced an event.
   var versions: Set<UInt64> = []
-  /// What the first record said of each kind of error that no pattern explains.
+  /// The interned text of the first record in each group of similar unexplained errors.
   var firstTexts: [UInt64: NameID] = [:]
-  /// What recent faults were about, and the fields of their texts.
+  /// Caches the interned subject and placeholder values of recent errors.
   var faultNames = RecordMemo<(about: NameID?, told: NameID)>()
-  /// Room for the events of one record without a stamp, used again.
+  /// A reusable batch for the events of one record without a timestamp.
   private var spare: EventBatch?
-  /// Events of records without a stamp that wait for the next stamp.
+  /// Events from records without a timestamp, held until the next timestamp is seen.
   private var waiting: [Event] = []
   private var lastStamp = Record.noStamp
-  /// Records so far that were each pattern.
+  /// The number of records that each pattern has matched so far.
   package private(set) var byPattern: [PatternIndex: Int] = [:]
-  /// What the record at hand captured that is no draft, reused.
+  /// Reusable storage for the captures of the current record, if it has no draft.
   var room = CapturedRoom()
-  /// A look at it.
+  /// A view of the current record's captures.
   var captured: Captured { room.captured }
 
   /// An extractor for one source of `node`, which is a log of `kind`.
@@ -48,10 +48,10 @@ package struct Extractor: ~Copyable {
   /// Prefetch distance, in drafts or requests.
   private static let ahead = 32
 
-  /// Appends the events of `batch`, of which `found` is what the scanner of the same log found, and the heartbeats to `routine`.
+  /// Converts a scanned batch, appending its events to `events` and its heartbeats to `routine`.
   ///
-  /// What the heartbeats in `found` are known for is noted there on the way.
-  /// - Complexity: O(what there is to do); allocates only for names never seen before and for growing results
+  /// `found` must be the scanner's result for `batch`; heartbeat cache hits are written into it.
+  /// - Complexity: O(work items); allocates only for new names and to grow the results
   package mutating func extract(
     _ batch: borrowing RecordBatch, _ found: inout ScannedBatch, names: Names,
     routine: inout RoutineTable, into events: inout EventBatch, tally: inout ExtractTally
@@ -105,7 +105,7 @@ package struct Extractor: ~Copyable {
     tally.events += events.count - before - alive
   }
 
-  /// Takes over what was counted in a batch of so many records.
+  /// Adds the scanner's counts for one batch to the running totals.
   private mutating func count(
     _ records: Int, _ found: inout ScannedBatch, _ tally: inout ExtractTally
   ) {
@@ -124,7 +124,7 @@ package struct Extractor: ~Copyable {
     }
     switch kind {
     case .unknown: tally.unread += records
-    // The rest of an application's log is no business of ours.
+    // Most of an application's log is unrelated to Nacos, so it does not count as unmatched.
     case .client: tally.unread += found.unmatched.count
     default:
       tally.unmatched += found.unmatched.count
@@ -132,7 +132,7 @@ package struct Extractor: ~Copyable {
     }
   }
 
-  /// Prefetches what the first drafts and heartbeats need: the loops prefetch `ahead` places ahead, so nothing did it for these.
+  /// Prefetches table entries for the first drafts and heartbeats, which the main loop's lookahead never covers.
   private static func fetchFirst(_ found: inout ScannedBatch, _ names: Names) {
     for place in 0..<min(Extractor.ahead, found.requests.count) {
       names.beats.prefetch(found.requests[place].beatHash)
@@ -142,7 +142,7 @@ package struct Extractor: ~Copyable {
     }
   }
 
-  /// Looks up the heartbeats behind `place` and prefetches what they need.
+  /// Looks up an upcoming heartbeat in the cache and prefetches the table entries that it will need.
   @inline(__always)
   private static func fetch(
     behind place: Int, _ found: inout ScannedBatch, _ names: Names,
@@ -164,7 +164,7 @@ package struct Extractor: ~Copyable {
     routine.prefetch(known.instance)
   }
 
-  /// Begins to fetch what a draft behind `place` needs.
+  /// Prefetches the symbol table entries for an upcoming draft.
   @inline(__always)
   private static func fetch(ahead place: Int, _ found: inout ScannedBatch, _ names: Names) {
     let far = place &+ Extractor.ahead
@@ -181,17 +181,17 @@ package struct Extractor: ~Copyable {
     Event(written: Instant(record.stamp), node: node, log: kind, kind: .alive, evidence: record.ref)
   }
 
-  /// What an event names, numbered.
+  /// The interned ids of the names in an event.
   struct Named {
     var name = NameID.none
     var peer = NameID.none
     var client = ClientID.none
     var service = ServiceID.none
-    /// What the service's spelling says beside.
+    /// Flags implied by the service's datum key, such as `persistent`.
     var flags = EventFlags(rawValue: 0)
   }
 
-  /// Numbers what an event names.
+  /// Interns the names of an event and returns their ids.
   @inline(__always)
   mutating func number(
     _ naming: inout Draft.Naming, in buffer: Span<UInt8>, names: Names
@@ -217,9 +217,10 @@ package struct Extractor: ~Copyable {
     return named
   }
 
-  /// Appends what waited for a stamp that never came: it gets the last one of the source.
+  /// Ends the source, appending the events that still lack a timestamp with the last one seen.
   ///
-  /// Without any stamp only faults are left, and what says whose they are: people paste stack traces and consoles alone, and ask what is wrong.
+  /// If the source has no timestamps, only errors and hints about their origin are kept, since users paste bare stack
+  /// traces and console output.
   package mutating func finish(into events: inout EventBatch, tally: inout ExtractTally) {
     if lastStamp == Record.noStamp {
       let hasFault = waiting.contains { $0.kind == .loggedError }
@@ -249,7 +250,7 @@ package struct Extractor: ~Copyable {
     events.append(seen)
   }
 
-  /// Makes the events of a paragraph without a stamp, whose matches begin at `first`; they wait for the next stamp.
+  /// Queues the events of a paragraph without a timestamp until the next timestamp; its matches start at index `first`.
   private mutating func emit(
     paragraph record: Record, at index: Int, from first: Int, _ found: inout ScannedBatch,
     in buffer: Span<UInt8>, names: Names
@@ -266,9 +267,9 @@ package struct Extractor: ~Copyable {
     spare = consume made
   }
 
-  /// An event of `record` with everything that all events have.
+  /// Creates an event with the fields common to all kinds.
   ///
-  /// Call once a record: it counts the ordinal.
+  /// Call it once per record, because it advances the ordinal.
   mutating func event(_ kind: EventKind, _ record: Record, in buffer: Span<UInt8>) -> Event {
     let stamp = record.stamp == Record.noStamp ? 0 : record.stamp
     var event = Event(

@@ -1,6 +1,6 @@
-/// What the words of a text tell of a failure that no pattern knows: whether there is one, of which family, and whose code it happened in.
+/// Heuristics for text that matches no pattern: whether it reports an error, of which category, and in whose code.
 package enum FailureText {
-  /// Words that programs have for what went wrong; parts of a setting's name, such as `fail-fast`, are none.
+  /// Matches common failure words, except inside setting names such as `fail-fast`.
   private static let words = LineExpression(
     known:
       #"(?si).*?(?:(?:(?<![-+\w])[\w.]*(?:error|exception)|(?<![\w.-])(?:fail(?:ed|s|ure)?|refused"#
@@ -9,37 +9,39 @@ package enum FailureText {
       + #"|can not|missing field|must (?:not )?be|not (?:allowed|permitted))|\[[\w-]{1,40}-error)(?![\w=-])"#
       + #"|\.py", line \d|\bcaused ?: |\bErrMsg:|: undefined: |失败|异常|错误|超时|无法|拒绝|不支持|不能为空)"#)
 
-  /// Longer texts are looked at so far.
+  /// The maximum number of bytes to examine in a message.
   private static let longest = 4_096
-  /// The same for a record with its stack trace.
+  /// The maximum number of bytes to examine in a record with its stack trace.
   static let longestTrace = 32_768
 
-  /// Whether a text tells that something failed.
+  /// Whether a text contains a word that indicates a failure.
   package static func tellsFailure(_ text: ArraySlice<UInt8>) -> Bool {
     words.match(text.prefix(longest)) != nil
   }
 
-  /// The lines from `start` on that tell that something failed, and are no frames of a stack trace.
+  /// Returns the lines from `start` on that contain a failure word, excluding stack frames.
   static func lines(from start: Int, in text: Span<UInt8>) -> [ByteRange] {
     (start..<text.count).map { text[$0] }.split(separator: 10).filter {
       $0.first ?? 0 > 0x20 && !$0.starts(with: "at ".utf8) && tellsFailure($0)
     }.map { ByteRange(start + $0.startIndex, start + $0.endIndex) }
   }
 
-  /// The class of an exception with its message behind it.
+  /// Matches an exception class name followed by its message.
   private static let exception = LineExpression(known: #"(?s).*?[a-z2](?:Exception|Error): "#)
 
-  /// Whether a text names an exception: then a program wrote it, whichever it was.
+  /// Whether a text names an exception, which shows that it is program output.
   package static func namesException(_ text: ArraySlice<UInt8>) -> Bool {
     exception.match(text.prefix(longest)) != nil
   }
 
   private static let last = LineExpression(known: #"(?s).*(?<!\w)([A-Z]\w*(?:Exception|Error):)"#)
 
-  /// Where the class of the last exception in a text begins, which is the innermost; nil without one.
+  /// Returns the offset of the last (innermost) exception class name in a text, or nil.
   static func lastException(in text: ArraySlice<UInt8>) -> Int? { last.match(text)?[1]?.lowerBound }
 
-  /// Errors that take the same first step, each with the words that it is known by; the first that fits counts.
+  /// A category of errors that share their first troubleshooting step.
+  ///
+  /// The raw value is the expression that recognises the category; the first match wins.
   enum Family: String, CaseIterable {
     case database = #"SQL\w*E|\bSQL\b|jdbc|DataAccess|StatementCallback|\bORA-\d|数据库"#
     case libraries =
@@ -72,12 +74,12 @@ package enum FailureText {
     }
   }
 
-  // MARK: where
+  // MARK: failure location
 
-  /// A frame of Java's stack traces that is none of Java itself, nor of a library inside the client: package, class, method.
+  /// Captures package, class and method of the first stack frame outside the JDK and the client's shaded libraries.
   private static let frame = frame(
     outside: #"java|javax|jdk|sun|com\.sun|com\.alibaba\.nacos\.shaded"#)
-  /// A frame that is none of the usual libraries either.
+  /// Matches the first stack frame outside the JDK and common libraries.
   private static let ownFrame = frame(
     outside:
       #"java|javax|jakarta|jdk|sun|org|io(?!\.github)|net|ch|reactor|rx|feign|okhttp3|okio|redis|freemarker|springfox|cn\.hutool"#
@@ -90,7 +92,7 @@ package enum FailureText {
         + #"((?:[a-z_]\w*\.)+)([A-Z][\w$]*)\.(?:lambda\$)?([\w<>]+)"#)
   }
 
-  /// The last call in a traceback that is none of Python itself, which stands nearest to the error: file, line.
+  /// Captures file and line of the innermost call in a Python traceback outside the standard library.
   private static let call = LineExpression(
     known:
       #"(?s).*\n[ \t]*File "(?![^"\n]*/python3[\d.]*+/(?!\w+-packages/))([^"\n]{1,300})", line (\d{1,7})"#
@@ -99,7 +101,7 @@ package enum FailureText {
   /// A kind of program that contains a package or wrote a line.
   enum Program { case server, application, any }
 
-  /// Whose packages these are, the longest first.
+  /// Maps Java package prefixes to product names and program kinds, with more specific prefixes first.
   private static let owners: [(packages: [String], name: String, program: Program)] = [
     (["com.alibaba.nacos.client."], "nacos-client", .any),
     (servers.map { "com.alibaba.nacos.\($0)." }, "Nacos", .server),
@@ -121,7 +123,7 @@ package enum FailureText {
     "core", "naming", "config.server", "console", "persistence", "Nacos",
   ]
 
-  /// Finds a frame or a logger of a package that only `program` contains, or one of `others`.
+  /// Builds an expression that matches `others`, or a frame or logger from a package that only `program` contains.
   private static func signs(of program: Program, or others: String) -> LineExpression {
     let own = owners.filter { $0.program == program }.flatMap(\.packages).map { #"\Q\#($0)\E"# }
     return LineExpression(
@@ -129,7 +131,9 @@ package enum FailureText {
   }
 
   private static let ofApplications = signs(of: .application, or: #"\] c\.a\.c\.n\."#)
-  /// Spring Boot shortens loggers, and `c.a.n.c` may be `client` or `core`: then the class, the port or the jar tells.
+  /// Matches evidence that a Nacos server wrote the text.
+  ///
+  /// Spring Boot shortens loggers, so `c.a.n.c` may be `client` or `core`; the class, port or jar then decides.
   private static let ofServers = signs(
     of: .server,
     or:
@@ -137,16 +141,16 @@ package enum FailureText {
       + #"|\.StartingApplicationListener|\.DistributedDatabaseOperateImpl|/nacos-server\.jar|with port\S* 8848 \(http"#
   )
 
-  /// Which kind of program wrote these lines.
+  /// Returns the kind of program that wrote the text, or `any` if unknown.
   static func program(of text: ArraySlice<UInt8>) -> Program {
     let text = text.prefix(longestTrace)
     if ofApplications.match(text) != nil { return .application }
     return ofServers.match(text) != nil ? .server : .any
   }
 
-  /// Where the stack trace in `text` says that it failed: `Dubbo (URLStrParser.parseURLBody)`; nil where none says it.
+  /// Returns the failing code location in a stack trace, such as `Dubbo (URLStrParser.parseURLBody)`, or nil.
   ///
-  /// `prefersOwn` asks for the code of the application that called a library, unless that is Nacos.
+  /// With `prefersOwn`, application code is preferred to the library that it called, unless that library is Nacos.
   static func place(in text: ArraySlice<UInt8>, prefersOwn: Bool = false) -> (
     name: String, isInNacos: Bool
   )? {

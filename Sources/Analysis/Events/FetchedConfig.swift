@@ -1,9 +1,9 @@
-/// What `config-fetched` and `config-changed` name: `dataId|group|namespace|md5`.
+/// The configuration named by a `config-fetched` or `config-changed` event, parsed from `dataId|group|namespace|md5`.
 struct FetchedConfig: Sendable {
   let name: String
   let group: String
   let namespace: String
-  /// That of the node; empty where it has no such configuration.
+  /// The MD5 of the node's copy; empty if the node has no such configuration.
   let checksum: String
 
   init(_ text: String) {
@@ -12,16 +12,16 @@ struct FetchedConfig: Sendable {
     (name, group, namespace, checksum) = (next(), next(), next(), next())
   }
 
-  /// Its name, with its namespace and group where they are not the usual ones.
+  /// The name for display, with namespace and group unless they are the defaults.
   var shown: String {
     let place = [namespace, group].filter { !["", "public", "DEFAULT_GROUP"].contains($0) }
     return place.isEmpty ? name : "\(name) (\(place.joined(separator: ", ")))"
   }
 
-  /// Its name with its namespace and group, also the usual ones.
+  /// The name with namespace and group, even if they are the defaults.
   var inFull: String { "\(name) (\(namespace.isEmpty ? "public" : namespace), \(group))" }
 
-  /// Its name in small letters, without an extension that names a format, be that misspelt.
+  /// The lowercased name without its format extension, even a misspelt one.
   var stem: String {
     let name = name.lowercased()
     guard let dot = name.lastIndex(of: ".") else { return name }

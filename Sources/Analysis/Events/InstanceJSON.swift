@@ -1,29 +1,29 @@
-/// One instance as JSON in a log line tells it (`Instances` of 1.x, `InstancePublishInfo` of 2.x, a client's `beat`).
+/// The fields of an instance logged as JSON (`Instances` in 1.x, `InstancePublishInfo` in 2.x, or a client's `beat`).
 ///
-/// Key order is not stable; what is not said stays as it is here.
+/// Keys may come in any order; missing keys keep their defaults.
 struct InstanceJSON {
   var ip = ByteRange.none
   var port: Int64 = -1
   var cluster = ByteRange.none
-  /// `serviceName`, in a beat.
+  /// The range of the `serviceName` value, which heartbeats include.
   var service = ByteRange.none
-  /// 1 true, 0 false, -1 not said.
+  /// The `enabled` value: 1 for true, 0 for false, -1 if absent.
   var enabled = -1
-  /// 1 true, 0 false, -1 not said.
+  /// The `healthy` value: 1 for true, 0 for false, -1 if absent.
   var healthy = -1
   var weight = ByteRange.none
-  /// When its last heartbeat came, in epoch ms; 0 when that is not said.
+  /// The time of the last heartbeat in epoch ms, or 0 if absent.
   var lastBeat: Int64 = 0
 }
 
-/// Walks JSON in a span by hand: only what instance lists need, nothing kept, nothing decoded.
+/// A minimal JSON scanner for instance lists that returns byte ranges without copying or decoding.
 ///
 ///     {"instanceList":[{"instanceId":"…","ip":"10.88.0.2","port":8080,…,"metadata":{…}},{…}]}
 ///                      └─ one `next()` ─────────────────────────────────────────────────┘
 struct InstanceScanner {
   private(set) var at: Int
   private let end: Int
-  /// Whether the list was read up to its `]`; false also when the text was cut.
+  /// Whether the list's closing `]` was reached; stays false for truncated text.
   private(set) var isComplete = false
 
   /// Scans from `start` up to `end`.
@@ -32,7 +32,7 @@ struct InstanceScanner {
     self.end = end
   }
 
-  /// Moves behind the `[` of `"instanceList"`; false when there is none.
+  /// Advances past the `[` of `"instanceList"`; returns false if there is none.
   mutating func openList(in bytes: Span<UInt8>) -> Bool {
     guard
       let key = Scan.find("\"instanceList\"", in: bytes.extracting(0..<end), from: at)
@@ -44,7 +44,7 @@ struct InstanceScanner {
     return take("[", bytes)
   }
 
-  /// The next instance of the list, nil at its end or where the text breaks off.
+  /// Returns the next instance, or nil at the end of the list or of truncated text.
   mutating func next(in bytes: Span<UInt8>) -> InstanceJSON? {
     skipBlanks(bytes)
     if take("]", bytes) {
@@ -55,7 +55,7 @@ struct InstanceScanner {
     return object(in: bytes)
   }
 
-  /// The instance that begins here, nil when the text is no object or breaks off.
+  /// Parses the instance at the current position; nil if it is not a complete JSON object.
   mutating func object(in bytes: Span<UInt8>) -> InstanceJSON? {
     guard take("{", bytes) else { return nil }
     var instance = InstanceJSON()
@@ -120,7 +120,7 @@ struct InstanceScanner {
     return true
   }
 
-  /// The inside of the string that begins here.
+  /// Consumes a JSON string and returns the range between its quotes.
   private mutating func string(_ bytes: Span<UInt8>) -> ByteRange? {
     guard take("\"", bytes) else { return nil }
     let start = at
@@ -138,7 +138,7 @@ struct InstanceScanner {
     return nil
   }
 
-  /// The value that begins here: the inside of a string, else its text; objects and lists are skipped as a whole.
+  /// Consumes a JSON value, including nested objects and arrays, and returns its range (without quotes for a string).
   private mutating func value(_ bytes: Span<UInt8>) -> ByteRange? {
     guard at < end else { return nil }
     let start = at
@@ -174,16 +174,16 @@ struct InstanceScanner {
   }
 }
 
-/// Lists of members as Nacos writes them.
+/// Parses the cluster member lists that Nacos logs.
 ///
-///     10.0.0.1:8848, 10.0.0.2:8848                                         DistroMapper, but for 1.2; cluster.conf
+///     10.0.0.1:8848, 10.0.0.2:8848                                         DistroMapper, except 1.2; cluster.conf
 ///     {"adWeight":0,…,"key":"10.0.0.1:8848",…}, {…}                        DistroMapper, 1.2
 ///     Member{ip='10.0.0.1', port=8848, state=UP, extendInfo={…}}, …        ServerMemberManager, 1.3 and later
 package enum MemberList {
-  /// The members as `host:port`, sorted by text as `DistroMapper` sorts them; a port that is not written stays away.
+  /// Returns the members as `host:port`, sorted as strings like `DistroMapper` does; a missing port is not added.
   package static func addresses(_ text: String) -> [String] {
     if text.utf8.contains(where: { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: "\"") }) {
-      // As JSON, and as 1.3.0 writes a member.
+      // The JSON format, and the format of 1.3.0.
       for mark in ["\"key\":\"", "Member{address='"] {
         let objects = text.split(separator: mark, omittingEmptySubsequences: false).dropFirst()
         if !objects.isEmpty {
@@ -197,7 +197,7 @@ package enum MemberList {
     return text.utf8.split { ", []".utf8.contains($0) }.map { String(Substring($0)) }.sorted()
   }
 
-  /// Of `10.0.0.1', port=8848, state=UP, …`.
+  /// Extracts `host:port` from a fragment such as `10.0.0.1', port=8848, state=UP, …`.
   private static func address(_ member: Substring) -> String {
     let host = member.prefix { $0 != "'" }
     let port = member.dropFirst(host.count).drop { !$0.isNumber }.prefix { $0.isNumber }
@@ -220,9 +220,10 @@ package enum MemberList {
     return numbers.count == 4 && numbers.allSatisfy { UInt8($0) != nil }
   }
 
-  /// The address as it may stand in a URL: nil for what can be none, so that nothing of a file gets into a command that people paste.
+  /// Returns an address as `host:port` for a URL, or nil if it is invalid, so that log text cannot inject into a
+  /// suggested command.
   ///
-  /// A host has letters, digits, `-`, `_` and dots, or is an IPv6 address in brackets; the port of Nacos is 8848 where none is written.
+  /// A host consists of letters, digits, `-`, `_` and dots, or is a bracketed IPv6 address. The default port is 8848.
   package static func urlHost(_ address: String) -> String? {
     let isIPv6 = address.hasPrefix("[")
     if isIPv6, !address.contains("]") { return nil }

@@ -1,14 +1,14 @@
-/// Names as a log spells them → ids, so that what was seen before costs one look-up and no allocation.
+/// Resolves raw names in a log to ids; a name seen before costs one lookup and no allocation.
 struct NameCache {
-  /// What a query's parameters came to.
+  /// The parameters of an HTTP query, resolved to ids and flags.
   struct Query {
     var service = ServiceID.none
     var instance = InstanceID.none
-    /// As the query or its heartbeat spells it; none when neither does.
+    /// The cluster named in the query or its heartbeat JSON, or `none`.
     var cluster = NameID.none
-    /// Only what the query says: forwarded, enabled, disabled, persistent, bodyHidden.
+    /// The flags derived from the query alone: forwarded, enabled, disabled, persistent and bodyHidden.
     var flags: EventFlags = []
-    /// `heartBeat=true`.
+    /// Whether the query contains `heartBeat=true`.
     var isBeat = false
     var weight: Weight?
   }
@@ -17,7 +17,7 @@ struct NameCache {
   private var lastSpelling: [UInt8] = []
   private var lastCluster = NameID.none
 
-  /// The service whose parts are spelled so in `buffer`; a part that is not there counts as empty.
+  /// Returns the id of the service named by ranges of `buffer`; a missing part counts as empty.
   mutating func service(
     namespace: ByteRange, group: ByteRange, name: ByteRange, isEscaped: Bool = false,
     in buffer: Span<UInt8>, names: Names
@@ -28,7 +28,7 @@ struct NameCache {
     return hash == 0 ? .none : service(parts, hash: hash, in: buffer, names: names)
   }
 
-  /// The service of a spelling whose `SpelledServices.hash` is known and not 0.
+  /// Returns the id of a service, given its precomputed, non-zero `SpelledServices.hash`.
   mutating func service(
     _ parts: SpelledServices.Parts, hash: UInt64, in buffer: Span<UInt8>, names: Names
   ) -> ServiceID {
@@ -42,7 +42,7 @@ struct NameCache {
     return id
   }
 
-  /// The address of an ip and a port that stand apart.
+  /// Returns the id of the address formed by separate IP and port ranges.
   mutating func address(
     ip: ByteRange, port: ByteRange, isEscaped: Bool = false, in buffer: Span<UInt8>,
     names: Names
@@ -64,7 +64,7 @@ struct NameCache {
     return names.address(scratch.span)
   }
 
-  /// Bytes of `ip:port` that are put together on the stack.
+  /// The maximum length in bytes of an `ip:port` that is assembled on the stack.
   private static let longestAddress = 64
 
   private static func address(_ host: Span<UInt8>, _ port: Span<UInt8>, names: Names) -> AddressID {
@@ -84,7 +84,7 @@ struct NameCache {
     }
   }
 
-  /// The name of a cluster as a query spells it; the same as the last time nearly always.
+  /// Interns a percent-encoded cluster name, caching the last one because it rarely changes.
   mutating func cluster(_ range: ByteRange, in buffer: Span<UInt8>, names: Names) -> NameID {
     guard range.exists, !range.isEmpty else { return .none }
     let bytes = buffer.extracting(Int(range.start)..<Int(range.end))
@@ -103,7 +103,7 @@ struct NameCache {
     return true
   }
 
-  /// The address of an ip and a port number.
+  /// Returns the id of the address formed by an IP range and a port number.
   mutating func address(
     ip: ByteRange, port: Int64, in buffer: Span<UInt8>, names: Names
   ) -> AddressID {

@@ -1,6 +1,6 @@
-/// The names of one run: what the ids in events stand for.
+/// The symbol table that maps strings, services, addresses, instances and clients to the ids used in events.
 ///
-/// One table for all sources; names live as long as the run.
+/// All sources share one table, and its entries live for the whole run.
 package final class Names {
   private var texts = Interner()
   private var services = Interner()
@@ -8,14 +8,14 @@ package final class Names {
   private var addresses = Interner()
   private var addressParts: [AddressParts] = [AddressParts()]
   private var instances = WordTable()
-  /// Services as logs spell them.
+  /// A cache from the raw text of a service name to its id.
   var spelledServices = SpelledServices()
-  /// Instances by the heartbeats that name them.
+  /// A cache from the text of a heartbeat request to its instance.
   var beats = BeatMemo()
   private var instanceParts: [InstanceParts] = [InstanceParts()]
   private var clients = Interner()
   private var clientParts: [ClientParts] = [ClientParts()]
-  /// `ClientParts.isConnection` once more, close together: it is asked for at nearly every event.
+  /// A compact copy of each client's `ClientParts.isConnection`, which is read for nearly every event.
   var connections: [Bool] = [false]
   private struct ServiceParts {
     var namespace = "", group = "", name = ""
@@ -42,13 +42,13 @@ package final class Names {
   // MARK: text
 
   package func name(_ bytes: Span<UInt8>) -> NameID { NameID(texts.intern(bytes)) }
-  /// The same; `hash` is `Interner.hash` of the bytes.
+  /// Interns a name, given the precomputed `Interner.hash` of its bytes.
   func name(_ bytes: Span<UInt8>, hash: UInt64) -> NameID {
     NameID(texts.intern(bytes, hash: hash))
   }
   package func name(_ text: String) -> NameID { NameID(texts.intern(text)) }
   package func text(_ id: NameID) -> String { texts.text(id.rawValue) }
-  /// Whether a name ends so; it makes no text of it.
+  /// Whether a name has the given suffix, checked without creating a string.
   func ends(_ id: NameID, with end: StaticString) -> Bool {
     texts.withBytes(id.rawValue) {
       Scan.hasPrefix(end, in: $0, from: max(0, $0.count - end.utf8CodeUnitCount))
@@ -57,13 +57,13 @@ package final class Names {
 
   // MARK: services
 
-  /// The service of a namespace ("" is `public`), a group ("" is `DEFAULT_GROUP`) and a name.
+  /// Interns a service; an empty namespace means `public` and an empty group `DEFAULT_GROUP`.
   ///
-  /// A name that holds `group@@name` brings its own group.
+  /// A name of the form `group@@name` overrides `group`.
   package func service(namespace: String, group: String, name: String) -> ServiceID {
     var group = group
     var bare = name
-    // By bytes: `firstRange` takes eight thousand instructions.
+    // Search the bytes: `firstRange` takes eight thousand instructions.
     if let cut = Scan.find("@@", in: name.utf8.span) {
       let mark = name.utf8.index(name.startIndex, offsetBy: cut)
       group = String(name[..<mark])
@@ -85,9 +85,7 @@ package final class Names {
 
   // MARK: addresses
 
-  /// The address `ip:port`; the port is what follows the last colon.
-  ///
-  /// None when there is no port.
+  /// Interns an `ip:port` address, split at the last colon; returns `none` without a valid port.
   package func address(_ bytes: Span<UInt8>) -> AddressID {
     var colon = bytes.count - 1
     while colon > 0, bytes[colon] != UInt8(ascii: ":") { colon -= 1 }
@@ -117,9 +115,9 @@ package final class Names {
 
   // MARK: instances
 
-  /// The instance at `address` of `service`.
+  /// Interns the instance of `service` at `address`.
   ///
-  /// Its cluster is what was last said of it.
+  /// The cluster is not part of its identity; the most recently logged one is kept.
   package func instance(_ service: ServiceID, _ address: AddressID) -> InstanceID {
     guard !service.isNone, !address.isNone else { return .none }
     let key = UInt64(service.rawValue) << 32 | UInt64(address.rawValue)
@@ -131,7 +129,7 @@ package final class Names {
     return id
   }
 
-  /// Begins to fetch what is asked of an instance.
+  /// Prefetches an instance's entry into the CPU cache.
   @inline(__always)
   func prefetch(_ id: InstanceID) {
     Prefetch.read(Int(id.rawValue), of: &instanceParts)
@@ -150,7 +148,7 @@ package final class Names {
     let cluster = instanceParts[Int(id.rawValue)].cluster
     return cluster.isNone ? "DEFAULT" : text(cluster)
   }
-  /// The instance at `address` of `service` when it was ever seen.
+  /// Returns the instance of `service` at `address`, or nil if it has never been seen.
   package func knownInstance(_ service: ServiceID, _ address: AddressID) -> InstanceID? {
     let known = instances.find(UInt64(service.rawValue) << 32 | UInt64(address.rawValue))
     return known == 0 ? nil : InstanceID(known)
@@ -158,12 +156,12 @@ package final class Names {
 
   // MARK: clients
 
-  /// The client of an id as written: `<epochMs>_<ip>_<port>` (gRPC) or `ip:port#true|false` (HTTP, persistent).
+  /// Interns a client id of the form `<epochMs>_<ip>_<port>` (gRPC) or `ip:port#true|false` (HTTP or persistent).
   package func client(_ bytes: Span<UInt8>) -> ClientID {
     client(bytes, hash: Interner.hash(bytes))
   }
 
-  /// The same; `hash` is `Interner.hash` of the bytes.
+  /// Interns a client id, given the precomputed `Interner.hash` of its bytes.
   func client(_ bytes: Span<UInt8>, hash: UInt64) -> ClientID {
     let id = clients.intern(rare: bytes, hash: hash)
     if Int(id) == clientParts.count {
@@ -173,7 +171,7 @@ package final class Names {
     return ClientID(id)
   }
 
-  /// Begins to fetch what `client` looks at for a client whose id has that `Interner.hash`.
+  /// Prefetches the hash table entry for the client id with this `Interner.hash`.
   @inline(__always)
   func prefetch(client hash: UInt64) { clients.prefetch(hash) }
 
@@ -185,19 +183,19 @@ package final class Names {
   package func text(_ id: ClientID) -> String { clients.text(id.rawValue) }
   /// The `ip:port` of an HTTP client; none for a connection.
   package func address(_ id: ClientID) -> AddressID { clientParts[Int(id.rawValue)].address }
-  /// The ip it connects from (gRPC) or stands for (HTTP).
+  /// The IP that a gRPC client connects from, or that an HTTP client represents.
   package func ip(_ id: ClientID) -> NameID { clientParts[Int(id.rawValue)].ip }
   /// Whether a client is a connection (gRPC), not an HTTP client.
   @inline(__always)
   package func isConnection(_ id: ClientID) -> Bool { connections[Int(id.rawValue)] }
-  /// Begins to fetch what is known of a client.
+  /// Prefetches a client's entries into the CPU cache.
   @inline(__always)
   package func prefetch(_ id: ClientID) {
     Prefetch.read(Int(id.rawValue), of: &connections)
     Prefetch.read(Int(id.rawValue), of: &clientParts)
   }
   package func isPersistent(_ id: ClientID) -> Bool { clientParts[Int(id.rawValue)].isPersistent }
-  /// The server's clock in the connection id: when the connection was made; 0 for an HTTP client.
+  /// The time at which a gRPC client connected, by the server's clock; 0 for an HTTP client.
   package func epochMilliseconds(_ id: ClientID) -> Int64 {
     clientParts[Int(id.rawValue)].epochMilliseconds
   }
@@ -236,20 +234,22 @@ package final class Names {
   }
 }
 
-/// Services by how a record spells them, its parts standing apart: looked up in place, nothing is copied.
+/// A cache from a service's raw namespace, group and name to its id, looked up without copying.
 ///
-/// The hash alone says which it is (`Words.secretHash`).
+/// The text itself is not stored; its hash (`Words.secretHash`) identifies it.
 struct SpelledServices: Sendable {
-  /// The parts as ranges of a buffer; one that is not there counts as empty.
+  /// The buffer ranges of a service's namespace, group and name; a missing part counts as empty.
   struct Parts: BitwiseCopyable, Sendable {
     var namespace: ByteRange
     var group: ByteRange
     var name: ByteRange
-    /// Percent-escaped spellings mean other names.
+    /// Whether the parts are percent-encoded, in which case the same bytes can mean a different name.
     var isEscaped: Bool
 
-    /// All three with what stands between them, when they stand close together in this order, as the server writes them
-    /// (`Service{namespace='…', group='…', name='…'`): then they are one text, which is hashed as one.
+    /// One range spanning namespace, group and name so that they can be hashed at once, or nil unless they are close
+    /// together and in order.
+    ///
+    /// Servers log them that way: `Service{namespace='…', group='…', name='…'`.
     fileprivate var whole: ByteRange? {
       guard namespace.start >= 0, group.start &- namespace.end < 32, group.start >= namespace.end,
         name.start &- group.end < 32, name.start >= group.end, !isEscaped
@@ -257,18 +257,18 @@ struct SpelledServices: Sendable {
       return ByteRange(Int(namespace.start), Int(name.end))
     }
 
-    /// Whether all lie in a buffer of `count` bytes.
+    /// Whether all three ranges lie within a buffer of `count` bytes.
     fileprivate func fit(_ count: Int) -> Bool {
       Int(namespace.end) <= count && Int(group.end) <= count && Int(name.end) <= count
     }
   }
 
-  /// Begun anew beyond this: hostile spellings would let it grow for ever.
+  /// The size above which the cache is cleared, so that hostile input cannot grow it without bound.
   private static let most = 1 << 18
 
   private var services = WordTable()
 
-  /// What a spelling is looked up by; 0 when it has no name or does not lie in the buffer.
+  /// Returns the cache key for a service, or 0 if its name is empty or a range is out of bounds.
   /// - Complexity: O(bytes of the parts)
   static func hash(_ parts: Parts, in buffer: Span<UInt8>) -> UInt64 {
     guard parts.fit(buffer.count), parts.name.exists, !parts.name.isEmpty else { return 0 }
@@ -284,11 +284,11 @@ struct SpelledServices: Sendable {
   ) -> UInt64 {
     if let whole {
       let text = unsafe Words.secretHash(base + Int(whole.start), count: whole.count)
-      // Where the parts stand in it: one may hold what stands between them, which is shorter than 32 bytes.
+      // Mix in the boundaries, because a part may itself contain the separator text (under 32 bytes).
       let between =
         (parts.group.start &- parts.namespace.end) &<< 5 | (parts.name.start &- parts.group.end)
       let counts = parts.namespace.count &<< 37 ^ parts.group.count &<< 10
-      // Spellings whose parts stand apart have no highest bit there.
+      // The top bit distinguishes this key from those of separately hashed parts.
       return Words.mix(text, UInt64(truncatingIfNeeded: counts ^ Int(between)) | 1 << 63)
     }
     let name = unsafe hash(parts.name, base)
@@ -298,21 +298,21 @@ struct SpelledServices: Sendable {
     return Words.mix(name, rest & ~(1 << 63))
   }
 
-  /// A part that is not there has no byte, and its start is not looked at.
+  /// Hashes one part of a service name; returns 0 for a missing part without reading its offset.
   @inline(__always)
   private static func hash(_ part: ByteRange, _ base: UnsafeRawPointer) -> UInt64 {
     part.isEmpty ? 0 : unsafe Words.secretHash(base + Int(part.start), count: part.count)
   }
 
-  /// Begins to fetch what `find` will look at.
+  /// Prefetches the memory that `find` will read for this hash.
   @inline(__always)
   mutating func prefetch(_ hash: UInt64) { services.prefetch(hash) }
 
-  /// The service of a spelling of that hash; none when it was not added.
+  /// Returns the cached service for a hash, or `none` on a miss.
   @inline(__always)
   func find(_ hash: UInt64) -> ServiceID { ServiceID(services.find(hash)) }
 
-  /// Adds a spelling that `find` did not find.
+  /// Caches a service after `find` missed its hash.
   mutating func add(_ hash: UInt64, _ service: ServiceID) {
     if services.count > SpelledServices.most { services = WordTable() }
     services.set(hash, service.rawValue)

@@ -1,43 +1,37 @@
-/// The parameters of an HTTP query that tell of instances, as raw ranges: still percent-escaped.
+/// The instance-related parameters of an HTTP query, as ranges that are still percent-encoded.
 ///
 ///     app=unknown&serviceName=DEFAULT_GROUP%40%40orders&namespaceId=public&port=8080&&?encoding=UTF-8&nofix=1
 ///     └ skipped ┘ └ name ───┘ └ value ───────────────┘                              ↑ an empty segment, then one with a second `?`
 ///
-/// Odd segments are skipped; of equal names the first counts.
+/// Malformed segments are skipped. If a name repeats, the first value wins.
 package struct QueryFields: Sendable, Equatable {
-  /// `ip`.
   package var ip = ByteRange.none
-  /// `port`.
   package var port = ByteRange.none
-  /// `serviceName`, or `dom` of old clients: bare or `group@@name`.
+  /// The `serviceName` parameter (`dom` in old clients), either a bare name or `group@@name`.
   package var service = ByteRange.none
-  /// `groupName`.
+  /// The `groupName` parameter.
   package var group = ByteRange.none
-  /// `namespaceId`; empty is `public`.
+  /// The `namespaceId` parameter; empty means `public`.
   package var namespace = ByteRange.none
-  /// `clusterName` or `cluster`.
+  /// The `clusterName` or `cluster` parameter.
   package var cluster = ByteRange.none
-  /// `enabled`, which is read before `enable`.
+  /// The `enabled` parameter, which takes precedence over `enable`.
   package var enabled = ByteRange.none
-  /// `enable`.
   package var enable = ByteRange.none
-  /// `ephemeral`.
   package var ephemeral = ByteRange.none
-  /// `weight`.
   package var weight = ByteRange.none
-  /// `heartBeat` of v3.
+  /// The `heartBeat` parameter, which marks a v3 registration as a heartbeat.
   package var heartBeat = ByteRange.none
-  /// `beat`: JSON of a full heartbeat.
+  /// The `beat` parameter, which holds the JSON of a full heartbeat.
   package var beat = ByteRange.none
-  /// `source` of a checksum: `ip:port` of the sender.
+  /// The `source` parameter of a checksum request: the sender's `ip:port`.
   package var source = ByteRange.none
-  /// `nofix=1`: sent by a server.
+  /// Whether the query contains `nofix=1`, which only servers send.
   package var isServer = false
 
-  /// Nothing found.
   package init() {}
 
-  /// Reads `query` of `buffer`.
+  /// Parses the query string at the range `query` of `buffer`.
   /// - Complexity: O(`query.count`)
   package init(_ query: ByteRange, in buffer: Span<UInt8>) {
     guard query.exists else { return }
@@ -49,7 +43,7 @@ package struct QueryFields: Sendable, Equatable {
 
   private mutating func scan(_ base: UnsafeRawPointer, from: Int, to: Int, limit: Int) {
     var at = unsafe QueryFields.behindMark(base, from, to)
-    // The first `=` of the segment that begins at `at`; -1 before it.
+    // The first `=` of the segment that starts at `at`, or -1 until one is found.
     var equals = -1
     var block = from
     while block < to {
@@ -73,7 +67,7 @@ package struct QueryFields: Sendable, Equatable {
     if equals > at { unsafe take(base, at, equals, end: to, limit: limit) }
   }
 
-  /// Where a segment that begins at `at` does so in earnest: one `?` does not count.
+  /// Returns the start of a query segment after skipping one leading `?`.
   @inline(__always)
   private static func behindMark(_ base: UnsafeRawPointer, _ at: Int, _ to: Int) -> Int {
     let isMark =
@@ -94,7 +88,7 @@ package struct QueryFields: Sendable, Equatable {
     }
   }
 
-  /// A name so close to the end of the buffer that eleven bytes cannot be read there.
+  /// Stores a parameter via a padded copy of its name, which is too close to the buffer's end to read eleven bytes.
   private mutating func take(
     near base: UnsafeRawPointer, name: Int, equals: Int, value: ByteRange
   ) {
@@ -109,11 +103,12 @@ package struct QueryFields: Sendable, Equatable {
     }
   }
 
-  /// Takes a parameter whose name is the `count` bytes, at most 11, at `name`, where eleven can be read.
+  /// Stores a parameter's value in the field for its name, if there is one.
   ///
-  /// Names are compared as numbers, their first byte lowest: eight bytes at once instead of a call each.
+  /// The name has `count` bytes, at most eleven, and eleven must be readable. Names are compared as little-endian
+  /// integers, eight bytes at a time.
   ///
-  /// Not inlined: each field would get a place of its own on the stack besides.
+  /// Not inlined, or every field would get an extra stack slot.
   @inline(never)
   private mutating func take(
     _ name: UnsafeRawPointer, count: Int, _ base: UnsafeRawPointer, value: ByteRange
@@ -182,13 +177,13 @@ package struct QueryFields: Sendable, Equatable {
     }
   }
 
-  /// Of equal names the first counts.
+  /// Sets a field unless an earlier parameter has already set it.
   @inline(__always)
   private static func set(_ field: inout ByteRange, _ value: ByteRange) {
     if !field.exists { field = value }
   }
 
-  /// Whether a value reads true (any case): 1 yes, 0 no, -1 when it was not there or is neither.
+  /// Parses a Boolean value, ignoring case: 1 for true, 0 for false, -1 if absent or invalid.
   ///
   /// `yes`, `on`, `no`, `off`, `0` and their like are read as Nacos does (`ConvertUtils`).
   package static func truth(_ value: ByteRange, in buffer: Span<UInt8>) -> Int {
@@ -208,7 +203,9 @@ package struct QueryFields: Sendable, Equatable {
     return bytes.isEmpty || bytes.count > 3 ? -1 : shortTruth(bytes)
   }
 
-  /// Not inlined: nearly every value is spelled out.
+  /// Parses a short Boolean such as `on` or `no`.
+  ///
+  /// Not inlined, because these forms are rare.
   @inline(never)
   private static func shortTruth(_ bytes: Span<UInt8>) -> Int {
     var word: UInt32 = 0

@@ -1,4 +1,4 @@
-// All other logs: the pattern of each message, and the event that comes of it.
+// Scanning of all logs except access logs: matches each message and drafts its event.
 extension RecordScanner {
   mutating func scanMessages(_ batch: borrowing RecordBatch, into found: inout ScannedBatch) {
     let groups = plan.groups
@@ -8,7 +8,7 @@ extension RecordScanner {
     }
   }
 
-  /// `groups` are the plan's.
+  /// Matches every record of a batch; `groups` points to the plan's table of group numbers.
   private mutating func scanMessages(
     _ batch: borrowing RecordBatch, _ groups: UnsafePointer<UInt8>,
     into found: inout ScannedBatch
@@ -51,12 +51,13 @@ extension RecordScanner {
     }
   }
 
-  /// Columns that are taken for a part of the message end within so many bytes.
+  /// The number of leading message bytes to search for the end of unrecognised layout columns.
   private static let longestColumns = 160
 
-  /// The pattern of a message behind columns of an application that the reader of records does not know; -1 for none.
+  /// Retries matching after skipping application layout columns that the framer did not recognise; returns the pattern
+  /// index or -1.
   ///
-  /// Whatever they are, they stand in brackets, or end with a logger or a number and then ` - ` or ` : `, in some layouts on a second line.
+  /// Such columns are bracketed, or end in a logger or number followed by ` - ` or ` : `, sometimes on a second line.
   @inline(never)
   private mutating func matchBehindColumns(_ record: Record, in buffer: Span<UInt8>) -> Int32 {
     let (start, end) = (Int(record.message.start), Int(record.bytes.end))
@@ -72,7 +73,7 @@ extension RecordScanner {
           return found.rawValue
         }
       }
-      // Any other line of a record is of its stack trace, or of what it quotes.
+      // Any later line is part of a stack trace or of quoted text.
       if byte == 10, at > start + 1 { break }
       if beginsWord { isColumn = false }
       if byte.isDigit || byte == 0x2E || byte == 0x5D || byte == 0x29 { isColumn = true }
@@ -80,24 +81,24 @@ extension RecordScanner {
     return -1
   }
 
-  /// Whether a record is looked through for what went wrong.
+  /// Whether a record should be searched for an error and its cause.
   @inline(__always)
   private func mayTellFault(_ record: Record, _ pattern: Int32) -> Bool {
     if record.level.rawValue >= Record.Level.error.rawValue { return true }
-    // Whoever brings a few lines may have the reason in any of them.
+    // In a short excerpt supplied by the user, any line may hold the cause.
     if isAsked { return true }
-    // What nobody knows may be a warning, or say without a level that something failed.
+    // An unmatched line may report a failure as a warning or without a level.
     guard pattern >= 0 else { return record.level == .warn || record.level == .none }
     return plan.entries[Int(pattern)].isTrouble
       // Libraries write to nacos.log, and a pattern for their routine lines may also take their warnings.
       || kind == .nacos && record.level == .warn && plan.entries[Int(pattern)].isFaultAsError
       // Lines without time and level are what people paste to ask what is wrong.
       || Undated.isOrder(record.stamp) && record.level == .none
-      // Applications warn of what keeps them from Nacos, or answer so without a level.
+      // Applications log failures to reach Nacos as warnings or without a level.
       || kind == .client && (record.level == .warn || record.level == .none)
   }
 
-  /// Notes the pattern of a record; what it captures is to follow.
+  /// Appends a match for a record; its captures, if needed, must be appended next.
   @inline(__always)
   private mutating func add(_ pattern: Int32, at index: Int, into found: inout ScannedBatch) {
     found.matches.append(
@@ -106,9 +107,9 @@ extension RecordScanner {
         first: Int32(truncatingIfNeeded: found.ranges.count)))
   }
 
-  /// Notes a record that tells of a fault, with the reason that any of its lines gives.
+  /// Searches all lines of a possible error record for a cause, and queues the error for the extractor.
   ///
-  /// Not inlined: few records are such.
+  /// Not inlined, because few records are errors.
   @inline(never)
   private mutating func scanFault(
     _ record: Record, _ pattern: Int32, at index: Int, in buffer: Span<UInt8>,
@@ -116,12 +117,12 @@ extension RecordScanner {
   ) {
     let place = found.matches.count - 1
     let isTrouble = pattern >= 0 && plan.entries[Int(pattern)].isTrouble
-    // What it captured may stand there for its own event.
+    // The captures may already have been saved for the pattern's own event.
     if isTrouble, found.ranges.count == Int(found.matches[place].first) {
       capture(plan.entries[Int(pattern)], into: &found)
     }
     let lines = ByteRange(Int(record.message.start), Int(record.bytes.end))
-    // A line that a pattern explains to the letter needs no looser reading.
+    // A line that a pattern already explains needs no case-insensitive search.
     let isOpen = isAsked && !isTrouble && Undated.isOrder(record.stamp)
     let isTyped = isOpen && (pattern < 0 || mayBeFault(record, pattern, in: buffer))
     var reason = matcher.reason(in: lines, of: buffer, isTyped: isTyped)
@@ -156,7 +157,8 @@ extension RecordScanner {
       from: isExcerpt ? .excerpt : kind == .client ? .application : .server, in: buffer)
   }
 
-  /// Notes the first line from `start` on that says that something failed, if somebody asks about these very lines.
+  /// Queues the first line from `start` on that has a failure word, but only if the user explicitly asked about these
+  /// lines.
   private mutating func scanStray(
     _ record: Record, from start: Int, at index: Int, in buffer: Span<UInt8>,
     into found: inout ScannedBatch
@@ -173,12 +175,13 @@ extension RecordScanner {
     if record.stamp == Record.noStamp { isWaiting = true }
   }
 
-  /// Notes what the lines behind a harmless record tell: a shell, the kernel or the JVM says there why the program ended.
+  /// Searches the continuation lines of a harmless record for a known error, such as a crash message from the shell,
+  /// kernel or JVM.
   @inline(never)
   private mutating func scanBehind(
     _ record: Record, at index: Int, in buffer: Span<UInt8>, into found: inout ScannedBatch
   ) {
-    // A library shows at these levels what it has tried and dealt with.
+    // At these levels libraries log exceptions that they have already handled.
     if kind == .client, [.debug, .trace].contains(record.level) { return }
     let lines = ByteRange(Int(record.message.end), Int(record.bytes.end))
     guard let reason = matcher.reason(in: lines, of: buffer),
@@ -190,11 +193,11 @@ extension RecordScanner {
     found.work.append(ScannedBatch.Work(.fault, record: index, place: found.matches.count - 1))
   }
 
-  /// Whether a record is an error that no pattern explains, or says so in its words.
+  /// Whether a record's level or wording indicates an error that no other event covers.
   private func mayBeFault(_ record: Record, _ pattern: Int32, in buffer: Span<UInt8>) -> Bool {
     if pattern >= 0, !plan.entries[Int(pattern)].isFaultAsError { return false }
     if record.level.rawValue >= Record.Level.error.rawValue { return true }
-    // What an application warns of in its own work is no business of ours, unless somebody asks.
+    // Ignore application warnings unrelated to Nacos, unless the user asked about these lines.
     if pattern < 0, kind == .client, !isAsked,
       Scan.find("nacos", in: buffer, range: record.bytes) == nil
     {
@@ -209,10 +212,10 @@ extension RecordScanner {
     return FailureText.tellsFailure(text[...])
   }
 
-  /// A paragraph without a stamp (a start banner): each line may be a pattern, the first one behind its columns when it has
-  /// a time of day.
+  /// Matches each line of a paragraph that has no timestamp, such as a startup banner.
   ///
-  /// With a time of day alone nobody knows on which day that was: such a record becomes no event, unless it gives a grave reason.
+  /// If the first line has a time of day, its columns are skipped. Its date is unknown, so it produces an event only
+  /// for a critical reason.
   private mutating func scanParagraph(
     _ record: Record, at index: Int, in buffer: Span<UInt8>, into found: inout ScannedBatch
   ) {
@@ -220,10 +223,11 @@ extension RecordScanner {
     let end = Int(record.bytes.end)
     let isTimed = record.message.start > record.bytes.start
     let first = found.matches.count
-    // What it counts as: the last pattern with an event, else the first one.
+    // The record is counted under the last pattern with an event, or else the first pattern.
     var best: PatternIndex?
     var hasEvent = false
-    // Spring writes only the time while a start fails before logging is set up; what logback says of itself is no such failure.
+    // Spring logs only a time of day if startup fails before logging is set up. So do logback's status lines, which are
+    // not failures.
     let isStatus = isTimed && Scan.hasPrefix(" |-", in: buffer, from: Int(record.bytes.start) + 12)
     if !isStatus, let reason = matcher.reason(in: ByteRange(start, end), of: buffer),
       applies(reason, to: record, in: buffer),
@@ -258,14 +262,15 @@ extension RecordScanner {
     found.work.append(ScannedBatch.Work(.paragraph, record: index, place: first))
   }
 
-  /// Leaves what a match captured for the steps of its pattern's plan.
+  /// Saves the last match's captures for the extractor, one range per step of the pattern's plan.
   private mutating func capture(_ entry: ExtractionPlan.Entry, into found: inout ScannedBatch) {
     for i in Int(entry.first)..<Int(entry.first &+ entry.count) {
       found.ranges.append(matcher.group(Int(plan.steps[i].group)))
     }
   }
 
-  /// Drafts the event of a match, or leaves what it captured to who makes it; and notes what it tells of the zone.
+  /// Queues a match for the extractor, as a draft if possible or else as raw captures, and records any time zone
+  /// evidence.
   private mutating func use(
     _ captured: Captured, _ entry: ExtractionPlan.Entry, _ record: Record, at index: Int,
     in buffer: Span<UInt8>,
@@ -304,7 +309,7 @@ extension RecordScanner {
   }
 }
 
-// Access logs: lines taken apart, and what their requests are.
+// Scanning of access logs: parses each line and classifies its request.
 extension RecordScanner {
   mutating func scanRequests(_ batch: borrowing RecordBatch, into found: inout ScannedBatch) {
     let buffer = batch.buffer.span
@@ -332,8 +337,8 @@ extension RecordScanner {
     }
   }
 
-  /// Takes a line that was parsed up to its status for a request, in place: what stood there is of an earlier batch; the pattern
-  /// of the request, -1 when it has none.
+  /// Finishes parsing an access line after its status and overwrites the reused `request`; returns the pattern index or
+  /// -1.
   @inline(__always)
   private mutating func read(
     _ line: inout AccessLine, _ head: Int, _ request: inout ScannedBatch.Request,
@@ -370,9 +375,9 @@ extension RecordScanner {
     return pattern
   }
 
-  /// The pattern of a request of a kind not seen lately, and what it says; -1 when it has none.
+  /// Classifies a request whose method and path are not cached, and returns its pattern index or -1.
   ///
-  /// Not inlined: a log holds few kinds of requests.
+  /// Not inlined, because a log has few distinct requests.
   @inline(never)
   private mutating func learn(
     _ line: AccessLine, _ head: Int, _ request: inout ScannedBatch.Request,
@@ -400,15 +405,15 @@ extension RecordScanner {
     return index.rawValue
   }
 
-  /// How long the request took, in ms, rounded up: it may have begun that long before its end.
+  /// Converts a logged request duration to ms, rounding up so that it bounds the request's start.
   static func took(_ duration: Int64, isMicroseconds: Bool) -> UInt32 {
     let duration = max(0, duration)
     return UInt32(clamping: isMicroseconds ? (duration &+ 999) / 1000 : duration)
   }
 
-  /// Whether a server sent the request, and one that was not told lately.
+  /// Marks a request as forwarded if its user agent is a Nacos server, and flags an agent not seen recently.
   ///
-  /// Not inlined: nearly every line has a tail of which it is noted.
+  /// Not inlined, because the result is cached for nearly every line.
   @inline(never)
   private mutating func readAgent(
     _ request: inout ScannedBatch.Request, _ line: AccessLine, tail: Int,
@@ -425,22 +430,22 @@ extension RecordScanner {
     {
       unit.isOfV3()
     }
-    // Without a source the sender is in no tail.
+    // Without a Request-Source the cached suffix does not identify the sender.
     if line.requestSource.exists { tails.setNote(tail, RecordScanner.fromServer) }
   }
 
-  /// Heartbeats are sent by `PUT` (v1, v2) and `POST` (v3).
+  /// Whether the method could be a heartbeat's: `PUT` (v1, v2) or `POST` (v3).
   private static func mayBeBeat(_ method: ByteRange, in buffer: Span<UInt8>) -> Bool {
     method.count >= 3 && buffer[Int(method.start)] == UInt8(ascii: "P")
   }
 
-  /// Whether the agent names a Nacos server (`contains`: until 1.4.1 both agents could stand there).
+  /// Whether a user agent contains `Nacos-Server`; until 1.4.1 it could follow the client's agent.
   ///
-  /// Static like others here: a borrowing method called from a mutating one copies the whole value (Swift 6.3; 3 % of the
-  /// instructions of a whole analysis).
+  /// Static, like its neighbours, because calling a borrowing method from a mutating one copies the whole value (Swift
+  /// 6.3; 3 % of a run's instructions).
   static func isFromServer(_ agent: ByteRange, in buffer: Span<UInt8>) -> Bool {
     guard agent.count >= 13 else { return false }
-    // `memmem` prepares itself anew at each call; nearly no agent has a capital S at all.
+    // Search for the rare capital S instead of calling `memmem`, which has a setup cost on every call.
     return unsafe buffer.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return false }
       let end = Int(agent.end)
@@ -454,14 +459,14 @@ extension RecordScanner {
     }
   }
 
-  /// The version that the agent of a server names.
+  /// Parses the Nacos version in a server's user agent.
   static func version(_ agent: ByteRange, in buffer: Span<UInt8>) -> ServerVersion? {
     written(agent, in: buffer).flatMap {
       ServerVersion(buffer.extracting(Int($0.start)..<Int($0.end)))
     }
   }
 
-  /// Where an agent names the version of a server: `2.3.2-OEM` of `…Nacos-Server:v2.3.2-OEM`.
+  /// Returns the range of the version in a server's user agent, such as `2.3.2-OEM` in `Nacos-Server:v2.3.2-OEM`.
   static func written(_ agent: ByteRange, in buffer: Span<UInt8>) -> ByteRange? {
     let head: StaticString = "Nacos-Server:"
     guard agent.exists,
@@ -474,9 +479,9 @@ extension RecordScanner {
     return end > start ? ByteRange(start, end) : nil
   }
 
-  /// A hash of an agent and who sent it.
+  /// Hashes a user agent together with the sender's address.
   static func key(_ agent: ByteRange, _ who: ByteRange, in buffer: Span<UInt8>) -> UInt64 {
-    // A source stands behind its agent: both are hashed at once.
+    // A Request-Source directly follows the agent, so hash both at once.
     who.start > agent.end
       ? Interner.hash(buffer.extracting(Int(agent.start)..<Int(who.end)))
       : Interner.hash(buffer.extracting(Int(agent.start)..<Int(agent.end)))
@@ -484,13 +489,13 @@ extension RecordScanner {
   }
 }
 
-/// What requests of one head were taken for.
+/// The cached pattern and classification for one request method and path.
 struct KnownRequest: BitwiseCopyable, Sendable {
   var pattern: Int32 = -1
   var what = RequestMeaning(kind: .none, version: 0, flags: [], b: 0)
 }
 
 extension AccessLine {
-  /// Who forwarded the request: its Request-Source, else the remote address.
+  /// The address of the forwarding node: the Request-Source header, or else the remote address.
   var sender: ByteRange { requestSource.exists ? requestSource : remote }
 }

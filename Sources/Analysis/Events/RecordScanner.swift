@@ -1,12 +1,13 @@
-/// The first half of the way from records to events, which needs a source's bytes and nothing else: so it may run ahead of the
-/// second half, `Extractor`, which names things and shares the names with all other sources.
+/// The first stage of event extraction, which matches records against patterns.
+///
+/// It needs only one source's bytes, so it can run ahead of `Extractor`, which uses the shared symbol table.
 ///
 ///     RecordBatch → AccessLine, hashes ┬→ counts, signs of life, zones ┐
 ///                 → Matcher, captures ─┴→ requests, drafts of events ──┴→ ScannedBatch.work → Extractor
 ///
-/// What a record gives depends on the records before it in its source alone, never on where a batch ends.
+/// The output depends only on the source's records so far, never on batch boundaries.
 package struct RecordScanner: ~Copyable {
-  /// Which log the source is.
+  /// The kind of log being scanned.
   package let kind: LogKind
   let plan: ExtractionPlan
   var matcher: Matcher
@@ -15,34 +16,33 @@ package struct RecordScanner: ~Copyable {
   var permissions = PermissionWatch()
   /// Agents and senders of forwarded requests, hashed.
   var agents = LastAgents()
-  /// Agents with their senders as they stand in the lines, and of whom they are.
+  /// A cache of recent user agent and sender suffixes, each tagged with whether a server sent it.
   var tails = KnownTails()
-  /// How requests begin, and by the places there what they were taken for.
+  /// A cache of recent request methods and paths; `requests` holds the classification for each slot.
   var heads = KnownHeads()
   var requests = ContiguousArray(repeating: KnownRequest(), count: KnownHeads.places)
-  /// What `%D` counts.
+  /// Detects the unit of the access log's duration field (`%D`).
   var unit = DurationUnit()
-  /// Whether the first record of every new second gives a sign of life.
+  /// Whether to emit an `alive` event for the first record of each second.
   private let signsOfLife: Bool
   private var aliveSecond = Int64.min
-  /// No record before this begins a new second.
+  /// The earliest timestamp that starts a new second.
   private var nextSecond = Int64.min
-  /// Whether a stamp was further behind a former one than `disorder`.
+  /// Whether the timestamps ever jumped backwards by more than `disorder`.
   package private(set) var wentBack = false
-  /// Lines of several threads change places by up to so many ms.
+  /// The maximum time in ms by which lines from concurrent threads can be out of order.
   package static var disorder: Int64 { 4_000 }
-  /// Whether somebody asks about these very lines: then an application's own errors count, too.
+  /// Whether the user explicitly asked about these lines, so that application errors unrelated to Nacos also count.
   package let isAsked: Bool
-  /// Whether events of records without a stamp wait for the next stamp.
+  /// Whether events without a timestamp are waiting for the next timestamped record.
   var isWaiting = false
-  /// Records of the batch at hand by pattern; all 0 between batches.
+  /// The current batch's record count per pattern; all zero between batches.
   private var counts = Column<Int32>()
-  /// Notes in `tails`: the agent is a server, which was told, or it is none.
+  /// The tag in `tails` for a server's user agent that was already reported; `fromOther` marks non-server agents.
   static let fromServer: UInt8 = 2
   static let fromOther: UInt8 = 1
 
-  /// A scanner for one source, which is a log of `kind`; with `signsOfLife` there will be the `alive` events that
-  /// silence is measured by.
+  /// Creates a scanner for one log of `kind`; `signsOfLife` enables the `alive` events used to detect silent nodes.
   package init(
     plan: ExtractionPlan, kind: LogKind, signsOfLife: Bool = false, isAsked: Bool = false
   ) {
@@ -54,10 +54,10 @@ package struct RecordScanner: ~Copyable {
     for _ in 0..<plan.patterns.count { counts.append(0) }
   }
 
-  /// Expressions tried and records asked for, so far.
+  /// The number of expressions tried and of records looked up so far.
   package var dispatch: (tries: Int, asked: Int) { (matcher.tries, matcher.asked) }
 
-  /// Replaces what is in `found` by what is in `batch`.
+  /// Scans `batch`, replacing the contents of `found` with the results.
   /// - Complexity: O(bytes of the batch)
   package mutating func scan(_ batch: borrowing RecordBatch, into found: inout ScannedBatch) {
     found.removeAll()
@@ -73,7 +73,7 @@ package struct RecordScanner: ~Copyable {
     }
   }
 
-  /// Counts a record, of a pattern or of none.
+  /// Counts a record under its pattern, or as unmatched if `pattern` is negative.
   @inline(__always)
   mutating func count(_ pattern: Int32, at index: Int, into found: inout ScannedBatch) {
     guard pattern >= 0 else {
@@ -86,12 +86,12 @@ package struct RecordScanner: ~Copyable {
     counts[Int(pattern)] &+= 1
   }
 
-  /// Notes the stamp of a record that comes next, and a sign of life when its second is new.
+  /// Tracks a record's timestamp, and queues an `alive` event if it starts a new second.
   @inline(__always)
   mutating func sign(_ stamp: Int64, at index: Int, into found: inout ScannedBatch) {
     guard stamp != Record.noStamp else { return }
     if stamp > found.newest { found.newest = stamp }
-    // The second is new from its first millisecond on, so most records need no division.
+    // Comparing with the start of the next second avoids a division for most records.
     guard signsOfLife, stamp >= nextSecond else {
       if stamp &+ RecordScanner.disorder &+ 1_000 < nextSecond { wentBack = true }
       return
@@ -103,7 +103,7 @@ package struct RecordScanner: ~Copyable {
     found.work.append(ScannedBatch.Work(.sign, record: index))
   }
 
-  /// Notes the zone that a record's own stamp says, when it is new.
+  /// Queues a time zone event if a timestamp has an explicit UTC offset that differs from the known one.
   @inline(__always)
   mutating func noteZone(_ minutes: Int16, at index: Int, into found: inout ScannedBatch) {
     guard minutes != Record.noZone, zone.told(minutes) else { return }
@@ -111,81 +111,80 @@ package struct RecordScanner: ~Copyable {
   }
 }
 
-/// What `RecordScanner` found in a batch, for `Extractor`: which pattern each record is, what that captured, what requests are;
-/// and, apart from all that, what there is to do with it.
+/// The output of `RecordScanner` for one batch: matches, captures, requests and a work list for `Extractor`.
 ///
-/// Ranges point into the batch's buffer. Kept and refilled, so that nothing is allocated for a record.
+/// Ranges point into the batch's buffer. The value is reused to avoid allocations.
 package struct ScannedBatch: ~Copyable, Sendable {
-  /// A record of a log other than an access log, or a line of one without a stamp, and the pattern it is.
+  /// The result of matching one record, or one line of a paragraph without a timestamp; not used for access logs.
   struct Match: BitwiseCopyable, Sendable {
-    /// Its place in the batch.
+    /// The record's index in the batch.
     var record: Int32
-    /// The pattern's number; -1 when none matched.
+    /// The pattern's index, or -1 if none matched.
     var pattern: Int32
-    /// Where in `ranges` stands what the steps of the pattern's plan captured; nothing stands there unless `work` names the match.
+    /// The index of the match's first capture in `ranges`; valid only if a work item refers to the match.
     var first: Int32
   }
 
-  /// A request of an access log; `requests` keeps those of which something may come.
+  /// The fields of an access log request that the extractor usually needs.
   ///
-  /// Where the other parts of its line stand is not kept: of nearly all nobody asks, and who does takes the line apart again.
+  /// The other fields are rarely used, so the line is parsed again when they are.
   struct Request: BitwiseCopyable, Sendable {
-    /// `BeatMemo.hash` of what may be a heartbeat; 0 for anything else.
+    /// The `BeatMemo.hash` of a possible heartbeat, or 0 for other requests.
     var beatHash: UInt64 = 0
-    /// What that hash is known to stand for, once it was looked up; `none` before.
+    /// The instance found for `beatHash` in the heartbeat cache; `none` until a lookup succeeds.
     var instance = InstanceID.none
     var shape = BeatMemo.Shape(flags: [], cluster: .none)
-    /// Its query as written; `none` when it has none.
+    /// The raw query string, or `none` if there is none.
     var query = ByteRange.none
-    /// What its method and path mean.
+    /// The request's classification by method and path.
     var what = RequestMeaning(kind: .none, version: 0, flags: [], b: 0)
-    /// Bytes of the answer; -1 when it was not written.
+    /// The response size in bytes, or -1 if it was not logged.
     var bytes: Int64 = -1
-    /// How long it took, in ms, rounded up: it may have begun that long before its end.
+    /// The request's duration in ms, rounded up so that it bounds the request's start.
     var took: UInt32 = 0
     /// HTTP status.
     var status: UInt16 = 0
-    /// Whether its agent names a Nacos server.
+    /// Whether the user agent is a Nacos server.
     var isForwarded = false
-    /// Whether it is none of the last few agents and senders.
+    /// Whether the request comes from a server whose user agent and address were not seen recently.
     var isNewAgent = false
 
-    /// Whether anything may come of it.
+    /// Whether the request may produce an event or a heartbeat.
     @inline(__always)
     var isOfUse: Bool {
       isNewAgent || beatHash != 0 || (what.kind != .none && what.kind != .listRead)
     }
   }
 
-  /// One thing to do for who names things, about a record.
+  /// An action that `Extractor` must perform for one record.
   struct Work: BitwiseCopyable, Sendable {
     enum What: UInt8, BitwiseCopyable, Sendable {
-      /// The first record of a second: a sign of life.
+      /// Emit an `alive` event for the first record of a second.
       case sign
-      /// A zone is told that was not told before.
+      /// Emit an event for a newly detected time zone.
       case zone
-      /// Its stamp is that of the events that wait for one.
+      /// Emit the events that were waiting for a timestamp, using this record's.
       case release
-      /// `place` is the number of a draft.
+      /// Finish the draft event at index `place`.
       case draft
-      /// `place` is the number of a match whose event needs its captures.
+      /// Build events from the captures of the match at index `place`.
       case match
-      /// `place` is the number of the match of a line that tells of a fault; that of its reason stands behind it.
+      /// Emit an error event for the match at index `place`; the match of its reason, if any, comes next.
       case fault
-      /// `place` is the number of the range of a line that has no stamp of its own and says that something failed.
+      /// Emit an error event for a failure line without its own timestamp, whose range is at index `place`.
       case stray
-      /// `place` is the number of the first match of a paragraph.
+      /// Build the events of a paragraph whose first match is at index `place`.
       case paragraph
-      /// `place` is the number of a request.
+      /// Process the access log request at index `place`.
       case request
     }
-    /// The record's place in the batch.
+    /// The record's index in the batch.
     var record: Int32
     var place: Int32 = 0
     var what: What
-    /// How the zone is told: 1 by the stamp itself, 2 by an epoch beside it.
+    /// The source of a time zone: 1 for an explicit offset, 2 for a captured epoch value, 3 for a guess.
     var evidence: UInt8 = 0
-    /// The zone told, in minutes east of UTC.
+    /// The detected time zone, in minutes east of UTC.
     var minutes: Int16 = 0
 
     @inline(__always)
@@ -203,34 +202,35 @@ package struct ScannedBatch: ~Copyable, Sendable {
     }
   }
 
-  /// How many records were one pattern.
+  /// The number of records in a batch that matched one pattern.
   struct Count: BitwiseCopyable, Sendable {
     var pattern: Int32
     var records: Int32
   }
 
-  /// One for each record with a stamp, behind it one for the reason that it gives for a fault; one for each line of the others
-  /// that is a pattern; in file order.
+  /// The match results in file order.
+  ///
+  /// A timestamped record has one, followed by another for an error's reason. Other records have one per matching line.
   var matches = Column<Match>()
   var ranges = Column<ByteRange>()
   var drafts = Column<Draft>()
-  /// Those of use, in file order.
+  /// The requests that may produce an event or heartbeat, in file order.
   var requests = Column<Request>()
-  /// In file order.
+  /// The actions for the extractor, in file order.
   var work = Column<Work>()
   var counts = Column<Count>()
-  /// Places of the records that no pattern matched.
+  /// The indices of the records that matched no pattern.
   var unmatched = Column<Int32>()
-  /// The newest stamp; `Record.noStamp` when none has one.
+  /// The latest timestamp in the batch, or `Record.noStamp` if there is none.
   var newest = Record.noStamp
-  /// The stamp of the last record that has one, of a log other than an access log.
+  /// The timestamp of the last timestamped record; not set for access logs.
   var last = Record.noStamp
 
   package init() {}
 
-  /// The matches of the record at `record` of the batch, those before it being up to `next`.
+  /// Returns the indices of a record's matches, given that they start at `next`.
   ///
-  /// One for a record with a stamp, or two; one for each line that is a pattern of the others.
+  /// A timestamped record has one or two; other records have one per matching line.
   package func matches(of record: Int, from next: Int) -> Range<Int> {
     var end = next
     while end < matches.count, Int(matches[end].record) == record { end += 1 }

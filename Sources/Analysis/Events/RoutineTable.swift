@@ -1,22 +1,22 @@
-/// The heartbeats of one source, absorbed before the merge: a small row each, kept until the order has
-/// passed it by more than the longest window a rule looks back over.
+/// Compact storage for one source's heartbeats, which bypass the merged timeline.
 ///
-/// What a rule gets depends only on the instance and the time it asks for, never on how far a source happened to be read.
+/// A row is kept until it is older than the longest window that a rule looks back over. Query results depend only on
+/// the instance and time range, never on how far the source has been read.
 ///
 ///     full:  chunk │ chunk │ …   oldest first      tail: the chunk being filled
-///            └─ a row names the one before of its instance by how many rows back it stands
+///            └─ each row stores the distance to the previous row of its instance
 package struct RoutineTable: Sendable {
   private var full: [RoutineChunk] = []
   private var tail = RoutineChunk()
-  /// Number of the tail's first row; numbers count from 1 and wrap.
+  /// The sequence number of the first row in `tail`; row numbers start at 1 and wrap around.
   private var tailFirst: UInt32 = 1
-  /// A dropped chunk whose room the next one takes.
+  /// An expired chunk whose storage the next chunk reuses.
   private var spare: RoutineChunk?
-  /// Number of the newest row of an instance, by instance id; 0 when none.
+  /// The sequence number of each instance's newest row, or 0, indexed by instance id.
   ///
-  /// A number may outlive its row.
+  /// The row may already have expired.
   private var newest: ContiguousArray<UInt32> = []
-  /// Rows now held.
+  /// The number of heartbeats currently stored.
   package private(set) var count = 0
 
   package let source: SourceID
@@ -27,12 +27,12 @@ package struct RoutineTable: Sendable {
     self.node = node
   }
 
-  /// Number of the next row.
+  /// The sequence number of the next row to append.
   private var next: UInt32 { tailFirst &+ UInt32(truncatingIfNeeded: tail.rows.count) }
 
-  /// Takes the next heartbeat of the source.
+  /// Appends the source's next heartbeat.
   ///
-  /// Inlined, so that it is taken apart where it is made.
+  /// Inlined, so that the caller writes the fields directly without building a `Beat`.
   @inline(__always)
   package mutating func append(_ beat: Beat) {
     let index = Int(beat.instance.rawValue)
@@ -48,7 +48,7 @@ package struct RoutineTable: Sendable {
     newest.append(contentsOf: repeatElement(0, count: index + 1 - newest.count + 256))
   }
 
-  /// Begins to fetch what is needed to take a heartbeat of `instance`.
+  /// Prefetches the memory needed to append a heartbeat of `instance`.
   @inline(__always)
   func prefetch(_ instance: InstanceID) {
     unsafe newest.withUnsafeBufferPointer { unsafe Prefetch.read(Int(instance.rawValue), of: $0) }
@@ -62,13 +62,13 @@ package struct RoutineTable: Sendable {
     tailFirst = number
   }
 
-  /// Calls `body` with the beats of `instance` whose stamps lie in `from...to`, newest first, until it returns false.
+  /// Calls `body` with the heartbeats of `instance` logged in `from...to`, newest first, until it returns false.
   /// - Complexity: O(rows of that instance that are newer than `from`, and chunks)
   package func each(of instance: InstanceID, from: Instant, to: Instant, _ body: (Beat) -> Bool) {
     guard Int(instance.rawValue) < newest.count, newest[Int(instance.rawValue)] != 0 else {
       return
     }
-    // How many rows before the end the next one stands, and the first of the chunk.
+    // Distances from the end of the table, in rows: to the next row to visit, and to the current chunk's first row.
     var age = Int(next &- newest[Int(instance.rawValue)])
     var behind = 0
     for place in (0...full.count).reversed() {
@@ -86,8 +86,8 @@ package struct RoutineTable: Sendable {
     }
   }
 
-  /// The beat that took longest of those whose stamps lie in `from...to`; the earliest of equal ones.
-  /// - Complexity: O(rows of the chunks that reach behind `from`)
+  /// Returns the slowest heartbeat logged in `from...to`, or the earliest of them on a tie.
+  /// - Complexity: O(rows in the chunks that extend to `from` or later)
   package func slowest(from: Instant, to: Instant) -> Beat? {
     var slowest: Beat?
     for chunk in full + [tail] where chunk.newest >= from {
@@ -99,7 +99,7 @@ package struct RoutineTable: Sendable {
     return slowest
   }
 
-  /// Drops the full chunks from the front all of whose rows' stamps are before `limit`.
+  /// Drops the leading full chunks whose heartbeats are all older than `limit`.
   package mutating func expire(before limit: Instant) {
     var cut = 0
     while cut < full.count, full[cut].newest < limit {
@@ -113,35 +113,36 @@ package struct RoutineTable: Sendable {
   }
 }
 
-/// Some thousand consecutive heartbeats of one file, in rows of 32 bytes: stamps, offsets and lines are told from the first.
+/// A few thousand consecutive heartbeats of one file, in 32-byte rows with times and positions relative to the first
+/// row.
 ///
 /// Filled once, then only read; dropped as a whole.
 struct RoutineChunk: Sendable {
-  /// One heartbeat; what its chunk says is not said again.
+  /// One heartbeat, stored relative to its chunk's base values.
   struct Row: Sendable {
-    /// Milliseconds behind `RoutineChunk.written`; negative where the log is disordered.
+    /// Milliseconds after `RoutineChunk.written`; negative if the log is out of order.
     var written: Int32
     var took: UInt32
     var instance: InstanceID
-    /// How many rows back the one before of the same instance stands; 0 at the first.
+    /// The distance in rows to the same instance's previous heartbeat, or 0 for its first.
     var back: UInt32
-    /// Bytes behind `RoutineChunk.offset`.
+    /// The file offset relative to `RoutineChunk.offset`.
     var offset: UInt32
     var length: UInt32
-    /// Lines behind `RoutineChunk.line`.
+    /// The line number relative to `RoutineChunk.line`.
     var line: UInt16
     var size: UInt16
     var status: UInt16
     var flags: EventFlags
   }
 
-  /// Rows a chunk holds at the most.
+  /// The maximum number of rows in a chunk.
   static let most = 4096
 
   private(set) var rows: ContiguousArray<Row> = []
-  /// Stamp of the first row.
+  /// The timestamp of the first row.
   private var written = Instant(0)
-  /// The latest stamp.
+  /// The latest timestamp in the chunk.
   private(set) var newest = Instant.distantPast
   private var source = SourceID(0)
   private var file: UInt16 = 0
@@ -150,14 +151,15 @@ struct RoutineChunk: Sendable {
 
   init() {}
 
-  /// Forgets the rows and keeps their room.
+  /// Removes all rows, keeping the allocated capacity.
   mutating func removeAll() {
     rows.removeAll(keepingCapacity: true)
     newest = .distantPast
   }
 
-  /// Takes a heartbeat, the one before of its instance `back` rows away; false when it belongs into another chunk, which an
-  /// empty one never is.
+  /// Appends a heartbeat, or returns false if it needs a new chunk; an empty chunk always accepts it.
+  ///
+  /// `back` is the distance in rows to the instance's previous heartbeat.
   @inline(__always)
   mutating func append(_ beat: Beat, back: UInt32) -> Bool {
     if rows.isEmpty { begin(beat.written, beat.evidence) }
@@ -185,7 +187,7 @@ struct RoutineChunk: Sendable {
     line = evidence.line
   }
 
-  /// The heartbeat of a row.
+  /// Decodes the heartbeat in the row at `index`.
   func beat(_ index: Int) -> Beat {
     let row = rows[index]
     return Beat(
@@ -198,21 +200,20 @@ struct RoutineChunk: Sendable {
 }
 
 extension EventFlags {
-  /// Made by `RoutineReader`: shown, never told to a rule.
+  /// Marks an event made by `RoutineReader` for display only; rules never receive it.
   package static let routine = EventFlags(rawValue: 16_384)
 }
 
-/// Makes events of the routine that `Extractor` absorbs (heartbeats, list reads, what servers ask each other every few
-/// seconds), for whoever wants to see them: `explain` and `events`.
+/// Creates events for heartbeats, list reads and periodic peer requests, so that `explain` and `events` can show them.
 ///
-/// A second look at a record that the extractor has passed, so that its own way stays as short as it is.
+/// `Extractor` only counts or stores such requests. Parsing them again here keeps its hot path short.
 package struct RoutineReader: ~Copyable {
   /// Resolves queries as the source's own extractor does, with state of its own.
   private var extractor: Extractor
   private let plan: ExtractionPlan
   private let node: NodeID
   private var line = AccessLine()
-  /// As in `RecordScanner`.
+  /// Detects whether the log's durations are milliseconds or microseconds.
   private var unit = DurationUnit()
 
   /// A reader of one access log of `node`.
@@ -222,8 +223,7 @@ package struct RoutineReader: ~Copyable {
     extractor = Extractor(plan: plan, kind: .access, node: node)
   }
 
-  /// The routine request a record of the batch's `buffer` is; nil when it is something else, of which the extractor makes
-  /// an event itself, or nothing that is known.
+  /// Returns the event for a routine request, or nil if the record is unknown or `Extractor` emits it itself.
   package mutating func event(_ record: Record, in buffer: Span<UInt8>, names: Names) -> Event? {
     guard record.stamp != Record.noStamp, line.parse(buffer, message: record.message),
       line.method.exists
@@ -241,7 +241,7 @@ package struct RoutineReader: ~Copyable {
     made.b = entry.b
     switch entry.kind {
     case .peerRequest:
-      // Of others the extractor makes an event each time.
+      // The extractor already emits an event for every non-routine peer request.
       guard plan.isRoutineRequest(index) else { return nil }
       let fields = QueryFields(line.query, in: buffer)
       if fields.isServer { made.flags.insert(.forwarded) }
@@ -283,8 +283,7 @@ package struct RoutineReader: ~Copyable {
 }
 
 extension ExtractionPlan {
-  /// Whether a pattern is of requests that servers send each other every few seconds: of these the extractor makes an event
-  /// once for each sender.
+  /// Whether a pattern is a periodic request between servers, for which the extractor emits only one event per sender.
   package func isRoutineRequest(_ pattern: PatternIndex) -> Bool {
     let entry = entries[Int(pattern.rawValue)]
     return entry.kind == .peerRequest && (entry.b == 2 || (entry.b >= 5 && entry.b <= 7))

@@ -1,4 +1,4 @@
-/// A release of Nacos, by its three numbers.
+/// A Nacos version, as major, minor and patch numbers.
 package struct ServerVersion: Comparable, Sendable, Hashable {
   package let major: Int
   package let minor: Int
@@ -10,7 +10,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
     self.patch = patch
   }
 
-  /// `2.3.2`, `v3.1.0-bugfix`; nil for what does not begin with two numbers.
+  /// Parses a version such as `2.3.2` or `v3.1.0-bugfix`; nil unless it starts with at least two numbers.
   package init?(_ text: Span<UInt8>) {
     var numbers = [0, 0, 0]
     var place = 0
@@ -33,7 +33,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
     self.init(numbers[0], numbers[1], numbers[2])
   }
 
-  /// The same of a text.
+  /// Parses a version string such as `2.3.2`; nil unless it starts with at least two numbers.
   package init?(_ text: String) {
     var copy = text
     guard let version = copy.withUTF8({ unsafe ServerVersion(Span(_unsafeElements: $0)) }) else {
@@ -42,7 +42,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
     self = version
   }
 
-  /// `3.2.0`.
+  /// The version with all three numbers, such as `3.2.0`.
   package var text: String { "\(major).\(minor).\(patch)" }
 
   package static func < (a: ServerVersion, b: ServerVersion) -> Bool {
@@ -50,10 +50,10 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
   }
 }
 
-/// What Nacos does from a release on, where what is concluded depends on it.
+/// A Nacos behaviour that was introduced in a specific release and affects the analysis.
 ///
-/// The one place for such facts, with `KnownBug` for faults: rules and texts ask it, and docs/nacos.md shows the same table, which a
-/// test compares.
+/// Rules and texts take all such facts from here, and bugs from `KnownBug`. A test checks that docs/nacos.md has the
+/// same table.
 package enum VersionFact: CaseIterable, Sendable {
   case patchForwarded
   case instancesApart
@@ -65,7 +65,7 @@ package enum VersionFact: CaseIterable, Sendable {
   case legacyAPIsGone
   case writesForwarded
 
-  /// The first release that does so.
+  /// The first release with this behaviour.
   package var since: ServerVersion {
     switch self {
     case .patchForwarded: ServerVersion(1, 4, 1)
@@ -78,7 +78,7 @@ package enum VersionFact: CaseIterable, Sendable {
     }
   }
 
-  /// The status by which a request is refused for it; nil where none is.
+  /// The HTTP status of a request rejected because of this behaviour, or nil if it rejects none.
   package var status: UInt16? {
     switch self {
     case .operatorAPIsOff: 410
@@ -87,15 +87,15 @@ package enum VersionFact: CaseIterable, Sendable {
     }
   }
 
-  /// By which paths of v1 that are gone are answered: a filter in front of them finds no such method.
+  /// The HTTP status for removed v1 paths, returned by a filter that finds no handler method.
   package static let firstAPIGone: UInt16 = 501
 
-  /// Whether a status may say that an API is switched off or gone.
+  /// Whether an HTTP status may indicate a disabled or removed API.
   package static func isGone(_ status: UInt16) -> Bool {
     [firstAPIGone, legacyAPIsGone.status, operatorAPIsOff.status].contains(status)
   }
 
-  /// What it does, as docs/nacos.md says it.
+  /// The description of the behaviour, as in docs/nacos.md.
   package var says: String {
     switch self {
     case .patchForwarded: "PATCH requests are forwarded to the responsible node"
@@ -117,17 +117,16 @@ package enum VersionFact: CaseIterable, Sendable {
 }
 
 extension ServerVersion {
-  /// Whether this release does so.
+  /// Whether this release has the given behaviour.
   package func has(_ fact: VersionFact) -> Bool { self >= fact.since }
 
-  /// `3.2` of 3.2.0, `3.2.2`: as people name a release from which something holds.
+  /// The version without a zero patch number: `3.2` for 3.2.0, but `3.2.2` in full.
   package var short: String { patch == 0 ? "\(major).\(minor)" : text }
 }
 
-/// A fault of Nacos that explains what its logs show, by its issue, with the releases that have it.
+/// A known Nacos bug that shows in the logs; the raw value is its GitHub issue number.
 ///
-/// The one place for them: rules and texts take the releases from here, and docs/nacos.md shows the same table, which a test
-/// compares.
+/// Rules and texts take the affected releases from here. A test checks that docs/nacos.md has the same table.
 package enum KnownBug: Int, CaseIterable, Sendable {
   case neverRemoved = 4829
   case deadHTTPClient = 7698
@@ -139,7 +138,7 @@ package enum KnownBug: Int, CaseIterable, Sendable {
   case writesStay = 14992
   case snapshotOverwrites = 15857
 
-  /// The first and the last release that have it; nil where it was there from the beginning.
+  /// The first and last affected releases; `first` is nil if all earlier releases are affected.
   private var releases: (first: String?, last: String) {
     switch self {
     case .neverRemoved: (nil, "1.4.1")
@@ -154,7 +153,7 @@ package enum KnownBug: Int, CaseIterable, Sendable {
     }
   }
 
-  /// The first release without it, as texts name it.
+  /// The first release with the fix, formatted for display.
   package var fixed: String {
     switch self {
     case .neverRemoved: "1.4.2"
@@ -167,12 +166,12 @@ package enum KnownBug: Int, CaseIterable, Sendable {
     }
   }
 
-  /// The last release that has it.
+  /// The last affected release.
   package var last: String { releases.last }
 
-  /// `2.0 to 3.2.3`, in English.
+  /// The affected releases in English, such as `2.0 to 3.2.3`.
   package var english: String { span("up to ", " to ") }
-  /// The same in Chinese.
+  /// The affected releases in Chinese.
   package var chinese: String { span("截至 ", " 至 ") }
 
   private func span(_ until: String, _ to: String) -> String {
@@ -180,7 +179,7 @@ package enum KnownBug: Int, CaseIterable, Sendable {
     return first == last ? first : first + to + last
   }
 
-  /// What happens, as docs/nacos.md says it.
+  /// The description of the bug, as in docs/nacos.md.
   package var says: String {
     switch self {
     case .neverRemoved: "an instance that has no heartbeat check is never removed"

@@ -1,17 +1,17 @@
-/// Watches what a source tells of its node's zone, and notes when that appears or changes.
+/// Tracks the evidence for a node's time zone in one source, and detects when the zone is first known or changes.
 struct ZoneWatch {
-  /// Minutes east of UTC as last told; nil before the first evidence.
+  /// The current time zone in minutes east of UTC, or nil before any evidence.
   private(set) var minutes: Int16?
-  /// A zone told once by a weak evidence.
+  /// A time zone suggested once by weak evidence, awaiting confirmation.
   private var suspected: Int16?
 
-  /// How far a stamp may be from the epoch it is compared with, beyond whole quarters of an hour, in ms.
+  /// The maximum deviation in ms of an inferred UTC offset from a multiple of 15 minutes.
   static let tolerance: Int64 = 2_000
   private static let quarter: Int64 = 15 * 60_000
-  /// No zone is further from UTC (UTC−12 to UTC+14).
+  /// The largest valid UTC offset in minutes (zones range from UTC−12 to UTC+14).
   private static let furthest: Int64 = 14 * 60
 
-  /// Takes a zone written in a stamp; true when it is new.
+  /// Records a time zone and returns whether it differs from the previous one.
   @inline(__always)
   mutating func told(_ zone: Int16) -> Bool {
     guard zone != minutes else { return false }
@@ -19,9 +19,9 @@ struct ZoneWatch {
     return true
   }
 
-  /// Takes a stamp beside an epoch of the same clock; true when they tell a new zone.
+  /// Infers the time zone from a local timestamp and an epoch time of the same clock; returns whether the zone is new.
   ///
-  /// A weak evidence (the epoch may be older than the record) counts when the next one agrees.
+  /// Weak evidence, where the epoch may predate the record, counts only when the next observation agrees.
   mutating func compared(stamp: Int64, epoch: Int64, isWeak: Bool) -> Bool {
     let apart = stamp - epoch
     guard abs(apart) < (Self.furthest + 15) * 60_000 else { return false }
@@ -39,19 +39,19 @@ struct ZoneWatch {
   }
 }
 
-/// Looks in the text of records for moments counted since the epoch: beside the record's own stamp the newest of them tells the zone.
+/// Guesses a node's time zone by comparing each record's timestamp with the latest epoch time found in its message.
 ///
 ///     2020-10-01 21:38:31,332 INFO … "lastBeat":1601559510675,…     a heartbeat of 0.7 s ago, if the node writes +08:00
 ///
-/// What such a number is nobody says, so it only counts where nothing better tells the zone, and of several zones the one that most
-/// records tell.
+/// The meaning of such numbers is unknown, so the guess is used only without better evidence, and the most frequent
+/// zone wins.
 struct EpochSearch {
-  /// Records that are still looked at; of most logs the first few tell.
+  /// The number of records still to examine; the first few are enough for most logs.
   private var left = 200
   private var votes: [Int16: Int] = [:]
   private var told: Int16?
 
-  /// So long before its record a moment may lie, in ms: a client sends heartbeats every 5 s.
+  /// The maximum age in ms of an epoch time relative to its record; clients send heartbeats every 5 s.
   private static let longestLag: Int64 = 15_000
   private static let tolerance: Int64 = 1_000
   private static let quarter: Int64 = 15 * 60_000
@@ -59,14 +59,14 @@ struct EpochSearch {
 
   var isOver: Bool { left == 0 }
 
-  /// The zone in minutes east of UTC, when a record makes another one the likeliest.
+  /// Examines a record and returns the most likely time zone, in minutes east of UTC, if that has changed.
   /// - Complexity: O(length of the record)
   mutating func zone(of record: Record, in buffer: Span<UInt8>) -> Int16? {
     left -= 1
     var newest: Int64 = 0
     var at = Int(record.message.start)
     let end = Int(record.message.end)
-    // So many digits in a row stand over one of the places that far apart.
+    // Any run of 13 digits covers one of every 13 positions, so the search can skip ahead.
     while at + EpochSearch.digits <= end {
       var start = at + EpochSearch.digits
       while start > at, 48...57 ~= buffer[start - 1] { start -= 1 }
@@ -76,7 +76,7 @@ struct EpochSearch {
       }
       var stop = at + EpochSearch.digits
       while stop < end, 48...57 ~= buffer[stop] { stop += 1 }
-      // In front of `_` it is when a client was made, which patterns know better.
+      // A number before `_` is the creation time in a client id, which patterns handle more reliably.
       if stop == at + EpochSearch.digits, stop == end || buffer[stop] != 0x5F {
         newest = max(newest, (at..<stop).reduce(0) { $0 * 10 + Int64(buffer[$1]) - 48 })
       }
