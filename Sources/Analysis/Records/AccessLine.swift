@@ -1,4 +1,4 @@
-/// One line of a Tomcat access log as ranges of the buffer it stands in.
+/// A parsed line of a Tomcat access log, as ranges of its buffer.
 ///
 /// The ranges are raw: still percent-encoded.
 ///
@@ -6,25 +6,26 @@
 ///     └remote─┘                                   └─┘ └─ path ─────────────────┘ └─ query ────┘ └protocol┘ └┘ └┘ ↑ └─ agent ─────────────┘ └─ source ─────┘
 ///                                                method                                             status bytes duration
 ///
-/// Accepted are the patterns that Nacos configured: P1 (up to 1.3.2), `%h %l %u %t "%r" %s %b %D %{User-Agent}i`, P2 (since 1.4.0)
-/// with `%{Request-Source}i` behind it, P0 without both; and Tomcat's `common` and `combined`. The request ends at the first
-/// `" ddd `. A request line cannot hold a blank behind a quote
-/// (Tomcat answers 400 and logs `-`), while an agent, which is whatever a client sends, can hold a whole forged tail.
+/// Accepts Tomcat's `common` and `combined` formats and those that Nacos configures. P1 (up to 1.3.2) is `%h %l %u %t
+/// "%r" %s %b %D %{User-Agent}i`, P2 (since 1.4.0) appends `%{Request-Source}i`, and P0 has neither header.
+///
+/// The request ends at the first `" ddd `. A request line cannot contain a quote followed by a space (Tomcat responds
+/// with 400 and logs `-`), whereas a client can forge a whole line ending in its user agent.
 package struct AccessLine: Sendable, BitwiseCopyable {
   /// `%h`: the address the request came from.
   package var remote = ByteRange.none
-  /// `GET`, `PUT` …; `none` for a request that was logged as `-`.
+  /// The HTTP method, or `none` for a request that was logged as `-`.
   package var method = ByteRange.none
   /// The request target up to its `?`.
   package var path = ByteRange.none
-  /// What follows the `?`, which is not part of it; `none` when there is no `?`, empty when nothing follows it.
+  /// The query string after the `?`, possibly empty; `none` if there is no `?`.
   package var query = ByteRange.none
-  /// `HTTP/1.1`.
+  /// The protocol version, such as `HTTP/1.1`.
   package var version = ByteRange.none
   package var status: UInt16 = 0
-  /// Bytes of the body; -1 for `-`, which Tomcat writes for none.
+  /// The response body size in bytes, or -1 if Tomcat logged `-` for an empty body.
   package var bytes: Int64 = -1
-  /// `%D` as written: milliseconds on Tomcat 9, microseconds on 10.1 (Nacos 3.x); -1 when absent.
+  /// The request's duration (`%D`): milliseconds on Tomcat 9, microseconds on 10.1 (Nacos 3.x); -1 if absent.
   package var duration: Int64 = -1
   /// The user agent; `none` when absent or `-`.
   package var agent = ByteRange.none
@@ -33,20 +34,21 @@ package struct AccessLine: Sendable, BitwiseCopyable {
 
   package init() {}
 
-  /// The line in `message` of `bytes`; nil when it is none.
+  /// Parses the range `message` of `bytes`; nil if it is not an access log line.
   package init?(_ bytes: Span<UInt8>, message: ByteRange) {
     self.init()
     guard parse(bytes, message: message) else { return nil }
     parseRest(bytes)
   }
 
-  /// Where what follows the status begins, and where the line ends.
+  /// The range from the end of the status to the end of the line.
   private var rest = ByteRange.none
 
-  /// Takes the line in `message` of `bytes` apart up to its status, replacing what was here; false, with parts left as they
-  /// fell, when it is no access line.
+  /// Parses a line up to its status, replacing all fields; returns false, leaving them undefined, if it is not an
+  /// access log line.
   ///
-  /// `hostCount` is `Record.hostCount`. `parseRest` takes the rest apart, once what the request names is on its way from memory.
+  /// `hostCount` is `Record.hostCount`. `parseRest` is a separate step so that data for the request can be prefetched
+  /// in between.
   ///
   /// Allocates nothing.
   /// - Complexity: O(`message.count`)
@@ -64,8 +66,9 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     }
   }
 
-  /// The same with `heads`, which learns how requests begin; the place of this one's head there, -1 when it has none; nil when
-  /// the line is no access line.
+  /// Parses a line up to its status, using and updating the cache of methods and paths.
+  ///
+  /// Returns the request's slot in `heads`, -1 if it cannot be cached, or nil if this is not an access log line.
   package mutating func parse(
     _ bytes: Span<UInt8>, message: ByteRange, hostCount: UInt8, heads: inout KnownHeads
   ) -> Int? {
@@ -80,7 +83,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     }
   }
 
-  /// Field by field: a new value would be made elsewhere and copied.
+  /// Resets the fields one by one, which avoids building and copying a new value.
   @inline(__always)
   private mutating func clear() {
     method = .none
@@ -94,7 +97,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     rest = .none
   }
 
-  /// Takes the line apart but for its request, and gives where that is.
+  /// Parses the remote address and status, and returns the range of the quoted request line.
   @inline(__always)
   private mutating func parse(
     _ base: UnsafeRawPointer, from: Int, to: Int, hostCount: Int
@@ -120,8 +123,8 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return ByteRange(request, close)
   }
 
-  /// Takes apart what follows the status of the line that `parse` took.
-  /// - Complexity: O(bytes behind the status)
+  /// Parses the fields after the status; call `parse` first.
+  /// - Complexity: O(bytes after the status)
   package mutating func parseRest(_ bytes: Span<UInt8>) {
     guard rest.start >= 0, Int(rest.end) <= bytes.count else { return }
     unsafe bytes.withUnsafeBytes { raw in
@@ -130,7 +133,8 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     }
   }
 
-  /// The same with `tails`, which learns what stands at the ends of lines; the place of this one's there, -1 when it has none.
+  /// Parses the fields after the status using the cache `tails`, and returns the line's cache slot, or -1 if it has
+  /// none.
   package mutating func parseRest(_ bytes: Span<UInt8>, tails: inout KnownTails) -> Int {
     guard rest.start >= 0, Int(rest.end) <= bytes.count else { return -1 }
     return unsafe bytes.withUnsafeBytes { raw in
@@ -155,7 +159,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     }
   }
 
-  /// The index of the stamp's `[`: behind ` - - `, or behind two words of any kind.
+  /// Returns the index of the timestamp's `[`, which follows the host and two more words (usually ` - - `).
   @inline(__always)
   static func bracket(_ base: UnsafeRawPointer, behind host: Int, to: Int) -> Int? {
     if unsafe LineReader.hasDashes(base, at: host) { return host &+ 5 }
@@ -164,15 +168,16 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return unsafe user &+ 1 < to && base.has("[", at: user &+ 1) ? user &+ 1 : nil
   }
 
-  /// The index of the quote that ends the request, the first that a blank, three digits and a blank (or the end) follow, and the
-  /// number these spell.
+  /// Returns the index of the request's closing quote and the status after it.
+  ///
+  /// That is the first quote followed by a space, three digits, and a space or the end of the line.
   @inline(__always)
   private static func closingQuote(
     _ base: UnsafeRawPointer, from: Int, to: Int
   ) -> (quote: Int, status: UInt16)? {
     var quote = unsafe Scan.far(UInt8(ascii: "\""), in: base, from: from, to: to)
     while quote &+ 5 <= to {
-      // The blank becomes 0, and of each digit its distance from `0`: 10 or more, which none has, sets bit 7 of its byte.
+      // The XOR maps the space to 0 and digits to 0…9. The addition then sets bit 7 of any byte that is 10 or more.
       let word =
         unsafe UInt32(
           littleEndian: base.loadUnaligned(fromByteOffset: quote &+ 1, as: UInt32.self))
@@ -188,13 +193,13 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return nil
   }
 
-  /// Whether a `-` is all that stands there: Tomcat writes it for nothing.
+  /// Whether the range is a single `-`, which Tomcat logs for a missing value.
   @inline(__always)
   private static func isDash(_ base: UnsafeRawPointer, from: Int, to: Int) -> Bool {
     unsafe to &- from == 1 && base.has("-", at: from)
   }
 
-  /// `METHOD target PROTOCOL`; of anything else all is taken for the path, but for a lone `-`.
+  /// Parses `METHOD target PROTOCOL`; a single word other than `-` is treated as the path.
   @inline(__always)
   private mutating func parse(request base: UnsafeRawPointer, from: Int, to: Int) {
     let blank = unsafe Scan.near(UInt8(ascii: " "), in: base, from: from, to: to)
@@ -216,7 +221,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     if mark < targetEnd { query = ByteRange(mark &+ 1, targetEnd) }
   }
 
-  /// The same with `heads`; the place of the head there, -1 when it has none.
+  /// Parses the request line using the cache `heads`, and returns its cache slot, or -1 if it has none.
   @inline(__always)
   private mutating func parse(
     request base: UnsafeRawPointer, from: Int, to: Int, heads: inout KnownHeads
@@ -243,14 +248,15 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return place
   }
 
-  /// ` bytes[ duration][ agent[ source]]` or ` bytes "referer" "agent"`.
+  /// Parses the end of a line: ` bytes[ duration][ agent[ source]]` or ` bytes "referer" "agent"`.
   @inline(__always)
   private mutating func parse(tail base: UnsafeRawPointer, from: Int, to: Int) {
     guard let rest = unsafe parse(numbers: base, from: from, to: to) else { return }
     unsafe parse(agent: base, from: rest, to: to)
   }
 
-  /// Takes the numbers of a tail, and all that is quoted; where the agent begins, nil when none is left.
+  /// Parses the size, the duration and any quoted fields; returns the start of an unquoted user agent, or nil if none
+  /// remains.
   @inline(__always)
   private mutating func parse(numbers base: UnsafeRawPointer, from: Int, to: Int) -> Int? {
     guard let size = unsafe AccessLine.number(base, from: from, to: to) else { return nil }
@@ -267,7 +273,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return rest &+ 1 < to ? rest &+ 1 : nil
   }
 
-  /// A blank, then a number or `-`, then a blank or the end; where it ends.
+  /// Parses a space-delimited number (-1 for `-`) and returns it with its end offset.
   @inline(__always)
   private static func number(
     _ base: UnsafeRawPointer, from: Int, to: Int
@@ -292,7 +298,8 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return unsafe end == to || base.has(" ", at: end) ? (value, end) : nil
   }
 
-  /// The unquoted end of P1 and P2: an agent that may hold blanks, and in P2 a `-` or `host:port` behind its last blank.
+  /// Parses an unquoted user agent, which may contain spaces, and an optional final Request-Source (`host:port` or
+  /// `-`).
   @inline(__always)
   private mutating func parse(agent base: UnsafeRawPointer, from: Int, to: Int) {
     var agentEnd = to
@@ -310,7 +317,7 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     }
   }
 
-  /// The index of the last blank, when a host, a colon and 1 to 5 digits are all that follows it.
+  /// Returns the index of the last space if only a `host:port` (1 to 5 digits) follows it.
   private static func blankBeforeAddress(_ base: UnsafeRawPointer, from: Int, to: Int) -> Int? {
     var i = to
     while i > from, unsafe base.byte(i &- 1) &- 48 < 10 { i &-= 1 }
@@ -324,9 +331,9 @@ package struct AccessLine: Sendable, BitwiseCopyable {
     return nil
   }
 
-  /// `combined`: `"referer" "agent"`.
+  /// Parses the `"referer" "agent"` ending of Tomcat's `combined` format.
   ///
-  /// The agent's quotes are escaped by a backslash, or not at all: it ends with the line.
+  /// Quotes inside the agent may be unescaped, so it extends to the end of the line.
   private mutating func parse(quoted base: UnsafeRawPointer, from: Int, to: Int) {
     let close = unsafe Scan.far(UInt8(ascii: "\""), in: base, from: from &+ 1, to: to)
     guard unsafe Scan.has("\" \"", in: base, at: close, to: to) else { return }

@@ -1,32 +1,28 @@
-/// What was read of one source, in numbers: as a whole and file by file.
+/// Counts of the bytes, lines and records read from one source, in total and per file.
 package struct Coverage: Sendable {
-  /// Sums over some stretch of input.
-  ///
-  /// Offsets and lengths in bytes.
+  /// The byte, line and record counts and the time span of a part of the input.
   package struct Counts: Sendable, Equatable {
     package var bytes: Int64 = 0
-    /// Lines read, blank and cut ones included; a last line without a terminator is one.
+    /// The number of lines read, including blank, truncated and unterminated ones.
     package var lines: Int64 = 0
     package var records: Int64 = 0
     /// Bytes inside records.
     package var recordBytes: Int64 = 0
-    /// Line ends and blank lines between records.
+    /// The bytes of line endings and blank lines between records.
     package var separatorBytes: Int64 = 0
-    /// Bytes of records beyond the longest that is kept.
+    /// The bytes discarded from records that exceed the maximum length.
     package var cutBytes: Int64 = 0
     package var cutRecords: Int64 = 0
     package var stampless: Int64 = 0
-    /// The earliest stamp, as `Record.stamp`; `Record.noStamp` when no record had one.
+    /// The earliest record timestamp, or `Record.noStamp` if no record had one.
     package var firstStamp = Record.noStamp
-    /// The latest stamp, as `Record.stamp`; `Record.noStamp` when no record had one.
+    /// The latest record timestamp, or `Record.noStamp` if no record had one.
     package var lastStamp = Record.noStamp
 
-    /// Bytes read that are in no record yet and in no other count: the unfinished record at the end.
-    ///
-    /// It is 0 once the input has ended.
+    /// The bytes read that belong to the unfinished last record; 0 once the input has ended.
     package var unaccountedBytes: Int64 { bytes - recordBytes - separatorBytes - cutBytes }
 
-    /// Adds what `other` counts.
+    /// Adds the counts of `other` to these.
     package mutating func add(_ other: Counts) {
       bytes += other.bytes
       lines += other.lines
@@ -39,7 +35,7 @@ package struct Coverage: Sendable {
       see(first: other.firstStamp, last: other.lastStamp)
     }
 
-    /// Widens the span of stamps; `noStamp` changes nothing.
+    /// Extends the time span to include `first` and `last`, ignoring `Record.noStamp`.
     package mutating func see(first: Int64, last: Int64) {
       if first != Record.noStamp, firstStamp == Record.noStamp || first < firstStamp {
         firstStamp = first
@@ -49,19 +45,19 @@ package struct Coverage: Sendable {
   }
 
   package struct File: Sendable {
-    /// Its place in the rotation, as in `RecordRef.file`.
+    /// The file's index among the source's rotated files, as in `RecordRef.file`.
     package var file: UInt16
     package var counts = Counts()
   }
 
   package private(set) var total = Counts()
-  /// Each file, in the order they were begun.
+  /// The counts of each file, in reading order.
   package private(set) var files: [File] = []
 
-  /// Whether every byte read lies in a record, between records, or was cut: true once the input has ended.
+  /// Whether every byte read is counted as record, separator or truncated; true once the input has ended.
   package var isBalanced: Bool { total.unaccountedBytes == 0 }
 
-  /// Adds what was read of `file`.
+  /// Adds counts to the total and to the entry for `file`.
   package mutating func add(_ counts: Counts, file: UInt16) {
     total.add(counts)
     if files.last?.file != file { files.append(File(file: file)) }
@@ -69,20 +65,21 @@ package struct Coverage: Sendable {
   }
 }
 
-/// Text of a record for a human to read: capped and decoded lossily, since logs hold broken UTF-8.
+/// Converts a record to display text, truncated and decoded lossily because logs can contain invalid UTF-8.
 package enum Excerpt {
-  /// How many bytes of a record are shown unless said otherwise.
+  /// The default maximum number of bytes shown from a record.
   package static let limit = 4096
 
-  /// The text of `bytes`, at most `limit` of them, never ending inside a character, nor inside a secret whose first half nobody
-  /// could tell to be one; and how many bytes were left out.
+  /// Decodes at most `limit` bytes and returns the text with the number of bytes omitted.
+  ///
+  /// Never cuts inside a character, or inside a secret that redaction would then fail to recognise.
   /// - Complexity: O(`bytes.count`)
   package static func text(
     _ bytes: Span<UInt8>, limit: Int = Excerpt.limit
   ) -> (text: String, cutBytes: Int) {
     var end = min(bytes.count, max(limit, 0))
     if end < bytes.count {
-      // Back to before a character that began within the last three bytes: its continuation bytes are 10xxxxxx.
+      // Step back over up to three UTF-8 continuation bytes (10xxxxxx).
       for _ in 0..<3 where end > 0 && bytes[end] & 0xC0 == 0x80 { end -= 1 }
       end = endOfKnown(bytes, end)
     }
@@ -90,7 +87,8 @@ package enum Excerpt {
     return (String(decoding: copy, as: UTF8.self), bytes.count - end)
   }
 
-  /// `end`, or the beginning of the secret there that is known by what stands behind `end`: `://user:pass|word@host`.
+  /// Moves `end` back to the start of a secret that would be unrecognisable if cut there, as in
+  /// `://user:pass|word@host`.
   private static func endOfKnown(_ bytes: Span<UInt8>, _ end: Int) -> Int {
     let whole = unsafe bytes.withUnsafeBytes { unsafe Array($0) }
     guard let split = Redaction.secrets(whole).first(where: { $0.upperBound >= end }),
@@ -101,20 +99,20 @@ package enum Excerpt {
   }
 }
 
-/// A few short texts as seen lately, each at the place that its bytes say: what of most lines is the same as before.
+/// Fixed-size slots that store the keys of a small cache of recently seen line fragments.
 struct KeptTexts: Sendable {
   private let longest: Int
   private var bytes: ContiguousArray<UInt8>
 
-  /// Room for so many texts of up to `longest` bytes.
+  /// Allocates the given number of slots, each for up to `longest` bytes.
   init(places: Int, longest: Int) {
     self.longest = longest
     bytes = ContiguousArray(repeating: 0, count: places * longest)
   }
 
-  /// Whether the `count` bytes at `at` are those that were kept at a place, of which there are so many.
+  /// Whether the `count` bytes at `at` equal the text in a slot, which must have the same length.
   ///
-  /// Mutating, since for a borrowing one the array would be counted up and down for every line.
+  /// Mutating, because a borrowing method would retain and release the array for every line.
   @inline(__always)
   mutating func holds(_ place: Int, _ at: UnsafeRawPointer, _ count: Int) -> Bool {
     unsafe bytes.withUnsafeBytes { kept in
@@ -123,7 +121,7 @@ struct KeptTexts: Sendable {
     }
   }
 
-  /// Keeps the `count` bytes at `at`, at most `longest`.
+  /// Copies `count` bytes, at most `longest`, from `at` into a slot.
   mutating func keep(_ place: Int, _ at: UnsafeRawPointer, _ count: Int) {
     precondition(count <= longest)
     for i in 0..<count {

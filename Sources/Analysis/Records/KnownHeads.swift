@@ -1,44 +1,44 @@
-/// How requests begin, as seen lately: a log holds few methods and paths, over and over.
+/// A cache of recently parsed request prefixes (method and path), of which an access log has only a few.
 ///
 ///     "PUT /nacos/v1/ns/instance/beat?ip=10.0.1.21&… HTTP/1.1"
 ///      └─ head: method, path, `?` ───┘
 ///
-/// Of a request whose head is known nothing needs to be searched for, and whoever reads the line may note what it took it for. A
-/// request without a query has a head too, whose last byte is the blank behind the path.
+/// A cached prefix needs no parsing, and the caller can store a classification per slot. For a request without a query,
+/// the prefix ends with the space after the path.
 public struct KnownHeads: Sendable {
   @usableFromInline
   struct Head: Sendable {
-    /// 0 when nothing is kept here.
+    /// The prefix length in bytes, or 0 if the slot is empty.
     var count: Int32 = 0
     var methodCount: Int32 = 0
     var hasQuery = false
     @usableFromInline var isNoted = false
   }
 
-  /// Bytes of a request at the least that has one: the words its place is worked out from.
+  /// The minimum length of a cacheable request, since its slot is computed from two 8-byte words.
   static let shortest = 16
-  /// Longer ones are not kept.
+  /// The maximum length of a cached prefix, in bytes.
   static let longest = 96
   package static let places = 32
 
   @usableFromInline var heads = ContiguousArray(repeating: Head(), count: KnownHeads.places)
   private var texts = KeptTexts(places: KnownHeads.places, longest: KnownHeads.longest)
 
-  /// Nothing known.
+  /// Creates an empty cache.
   public init() {}
 
-  /// Whether it was noted what a head was taken for; not for no head.
+  /// Whether the caller has classified the prefix in a slot; false for a negative slot.
   @inlinable @inline(__always)
   public func isNoted(_ head: Int) -> Bool { head >= 0 && heads[head].isNoted }
 
-  /// Notes that somebody keeps, by its place, what a head was taken for.
+  /// Marks the prefix in a slot as classified by the caller.
   package mutating func note(_ head: Int) {
     if head >= 0 { heads[head].isNoted = true }
   }
 
-  /// The place of a request of `count` bytes, `shortest` at least.
+  /// Returns the cache slot for a request of `count` bytes, which must be at least `shortest`.
   ///
-  /// The words at its beginning and 22 bytes on hold the method and what differs of Nacos's paths.
+  /// Hashes the words at offsets 0 and 22, which hold the method and the distinguishing part of Nacos paths.
   @inline(__always)
   static func place(_ at: UnsafeRawPointer, _ count: Int) -> Int {
     let first = unsafe Words.whole(at, at: 0)
@@ -46,24 +46,24 @@ public struct KnownHeads: Sendable {
     return Int(truncatingIfNeeded: Words.mix(first, second)) & (KnownHeads.places &- 1)
   }
 
-  /// The head of the request at `at`, whose path and query are `count` bytes with its method; nil when it is not the one that is
-  /// kept at its place.
+  /// Returns the prefix cached in a slot if the request at `at` starts with it, otherwise nil.
   ///
-  /// Mutating, since for a borrowing one both arrays would be counted up and down for every line.
+  /// `count` covers the method, path and query. Mutating, because a borrowing method would retain and release both
+  /// arrays for every line.
   @inline(__always)
   mutating func find(
     _ place: Int, _ at: UnsafeRawPointer, _ count: Int
   ) -> (methodCount: Int, count: Int, hasQuery: Bool)? {
     let head = heads[place]
     let own = Int(head.count)
-    // The blank behind a path is the first byte behind the target.
+    // Without a query, the prefix includes the space after the target.
     guard own != 0, head.hasQuery ? own <= count : own == count &+ 1,
       unsafe texts.holds(place, at, own)
     else { return nil }
     return (Int(head.methodCount), own, head.hasQuery)
   }
 
-  /// Keeps the head of `count` bytes at `at`; what was noted at its place is of another.
+  /// Stores a prefix in a slot and clears the slot's classification.
   mutating func keep(_ place: Int, _ at: UnsafeRawPointer, _ count: Int, methodCount: Int) {
     unsafe texts.keep(place, at, count)
     let last = unsafe at.load(fromByteOffset: count &- 1, as: UInt8.self)
@@ -72,18 +72,18 @@ public struct KnownHeads: Sendable {
   }
 }
 
-/// What stands at the end of access lines, behind their numbers, as seen lately: agents and senders are few.
+/// A cache of recently parsed access line suffixes (user agent and sender), of which a log has only a few.
 ///
 ///     … HTTP/1.1" 200 75 6 Nacos-Server:2.3.2-OEM 10.77.0.3:8848
 ///                          └─ tail: agent ──────┘ └─ source ───┘
 ///
-/// A tail that is known needs no search for where its agent ends, and whoever reads the line may note what it took it for.
+/// A cached suffix needs no search for the end of its agent, and the caller can attach a tag to it.
 public struct KnownTails: Sendable {
   @usableFromInline
   struct Tail: Sendable {
-    /// 0 when nothing is kept here.
+    /// The suffix length in bytes, or 0 if the slot is empty.
     var count: Int32 = 0
-    /// Bytes up to the agent's end, and up to the source's first byte; -1 without a source.
+    /// The offset at which the user agent ends; `source` is the offset of the Request-Source, or -1.
     var agentEnd: Int32 = 0
     var source: Int32 = -1
     @usableFromInline var note: UInt8 = 0
@@ -96,28 +96,28 @@ public struct KnownTails: Sendable {
   @usableFromInline var tails = ContiguousArray(repeating: Tail(), count: KnownTails.places)
   private var texts = KeptTexts(places: KnownTails.places, longest: KnownTails.longest)
 
-  /// Nothing known.
+  /// Creates an empty cache.
   public init() {}
 
-  /// What was noted of a tail; 0 for nothing, and for no tail.
+  /// Returns the caller's tag for a slot, or 0 if it is unset or the slot is negative.
   @inlinable @inline(__always)
   public func note(_ tail: Int) -> UInt8 { tail >= 0 ? tails[tail].note : 0 }
 
-  /// Notes what a tail was taken for, which it says alone.
+  /// Attaches a tag to a slot; the tag must depend only on the cached text.
   package mutating func setNote(_ tail: Int, _ note: UInt8) {
     if tail >= 0 { tails[tail].note = note }
   }
 
-  /// The place of the `count` bytes at `at`, `shortest` to `longest`.
+  /// Returns the cache slot for a suffix whose length is between `shortest` and `longest`.
   @inline(__always)
   static func place(_ at: UnsafeRawPointer, _ count: Int) -> Int {
     let mixed = unsafe Words.whole(at, at: count &- 8) &* 0x9E37_79B9_7F4A_7C15
     return Int(truncatingIfNeeded: mixed >> 61) & (KnownTails.places &- 1)
   }
 
-  /// What is known of the `count` bytes at `at`; nil when they are not those that are kept at their place.
+  /// Returns the cached field offsets if the slot holds the `count` bytes at `at`, otherwise nil.
   ///
-  /// Mutating, since for a borrowing one both arrays would be counted up and down for every line.
+  /// Mutating, because a borrowing method would retain and release both arrays for every line.
   @inline(__always)
   mutating func find(
     _ place: Int, _ at: UnsafeRawPointer, _ count: Int
@@ -127,7 +127,7 @@ public struct KnownTails: Sendable {
     return (Int(tail.agentEnd), Int(tail.source))
   }
 
-  /// Keeps the `count` bytes at `at`, and what was found in them.
+  /// Stores a suffix and its field offsets in a slot.
   mutating func keep(
     _ place: Int, _ at: UnsafeRawPointer, _ count: Int, agentEnd: Int, source: Int
   ) {

@@ -1,4 +1,4 @@
-/// The columns that applications put between the stamp and the message, in whatever order and with whatever signs.
+/// Parsing of the columns that applications put between timestamp and message, in any order and with any separators.
 ///
 ///     orders [trace=] [main] WARN com.shop.Order#pay(L:57) -> message
 ///     WARN 7 --- [orders] [main] [        ] com.shop.Order : message
@@ -7,7 +7,7 @@
 ///     | WARN | main | com.shop.Order | message
 ///     - shop.order - WARNING - message
 extension LineReader {
-  /// A level (groups 2, 3) behind threads, process ids and zones, or behind any words (group 1).
+  /// Matches a log level (group 2 or 3) after threads, process ids and zones, or after arbitrary words (group 1).
   private static let levelColumn: LineExpression = {
     let level = "(\(LevelWords.levels.joined(separator: "|")))(?:ING)?"
     return LineExpression(
@@ -16,24 +16,25 @@ extension LineReader {
         + #"(?:\#(level)(?=[ |\r]|$|[a-z]\w*+\.[\w.]++ )|\[ *\#(level) *\])"#)
   }()
 
-  /// All up to the message behind a level; group 1 takes part where a message of a server may begin like these columns.
+  /// Matches the columns between level and message; group 1 participates if they could also be the start of a server's
+  /// message.
   private static let loggerColumn: LineExpression = {
     let others = #"(?:(?:\[[^\]]*+\]|\d{1,10}(?= )|---|(?i:trace[_-]?id)[:=]\S*+) *+)"#
     let place = #"(?:[#:/][\w$<>]++|-[\w$<>]++(?=[-:#(\]]| ++[-:|\[]))*+(?:\([^)]{0,80}+\))?"#
     let logger =
       #"(?:[a-z_][\w$]*+(?:[.:]:?[\w$<>]++)++\#(place)|[A-Z][\w$]*+(?::\d++|\[\d++\])|\([\w.]++:\d++\))"#
-    // Without a sign behind it only a class or a package of Nacos is known for a logger.
+    // Without a separator after it, only a class name or a Nacos package counts as a logger.
     let sure =
       #"(?:(?:[a-z_][\w$]*+\.)++[A-Z][\w$]*+(?<!Exception|Error)|c(?:om)?\.a\w*+\.n[a-z.]++)\#(place)"#
     let caller =
       #"(?: *(?:\[[^\]]{0,60}+\]|Line:\d++|\w++\.java:\d++|\(line: *\d++\)|\w++ \d++|\d++(?: \w++)?))"#
     let forms = [
-      // Spring Boot cuts the name of a logger anywhere, and those of Tomcat hold brackets.
+      // Spring Boot truncates logger names anywhere, and Tomcat's contain brackets.
       #"(?:\[[^\]]*+\] )?\d{1,10} --- (?:\[[^\]]*+\] ++){1,3}\S++ ++: "#,
       #"\|(?:[^|]{0,80}+\|){0,4}? *+\#(logger) *+\| *+"#,
       #"(?:[-|] *+)?\#(others){0,6}?(?:\#(logger)|\[ *+\#(logger) *+\])\#(caller){0,3}?"#
         + #"(?: ++(?:-++[>|]?+|=*+>++|[:|])|(?<=\]):|(?<=\))-) *+"#,
-      // No message of a server has a class beside a thread.
+      // Server messages never have a class name next to a thread name.
       #"(?:\#(others){1,6}?\#(sure)(?:: | \[\w++\.java ?: ?\d++\] )|\#(sure) \[[\w-]++\] |\[\#(sure)\] \([^)]*+\) )"#,
       #"(?:\#(others){0,3}?(?:main|[a-z][\w.-]*-\d++) (?:- |\#(sure) (?:[-:] )?))"#,
       #"(?:\#(sure)(?:: |-)|\#(others){0,3}?(?:\[[A-Z]\w++\]|(?:[A-Z][a-z]++){2,}+) - )()"#,
@@ -43,7 +44,8 @@ extension LineReader {
     return LineExpression(known: "(?|\(forms.joined(separator: "|")))(?=.)")
   }()
 
-  /// The level that stands further on in a line, and where the message begins; nil when the words there are no columns.
+  /// Finds a log level after other columns and returns it with the message's offset; nil if the text does not look like
+  /// columns.
   static func findLevel(
     _ base: UnsafeRawPointer, from: Int, to: Int
   ) -> (level: Record.Level, message: Int)? {
@@ -59,11 +61,11 @@ extension LineReader {
     let isParted =
       unsafe Scan.has("- ", in: base, at: rest, to: to) || Scan.has("|", in: base, at: rest, to: to)
     if isParted { return unsafe (level, skipBlanks(base, from: rest + 1, to: to)) }
-    // Behind words and in front of others it is a word of a sentence.
+    // Between ordinary words, a level name is just part of a sentence.
     return found[1]?.isEmpty == false ? nil : (level, rest)
   }
 
-  /// Where the message begins behind a level and columns of which one is a logger; nil where none is.
+  /// Skips an uncommon column layout after the level and returns the message's offset; nil if no column is a logger.
   @inline(never)
   static func skipRareColumns(_ base: UnsafeRawPointer, from: Int, to: Int, isOwn: Bool) -> Int? {
     let text = unsafe Array(UnsafeRawBufferPointer(start: base + from, count: to - from))

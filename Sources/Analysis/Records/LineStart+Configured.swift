@@ -1,11 +1,11 @@
-/// What people make of the layouts in their logback configuration; asked only when Nacos' own do not fit.
+/// Parsing of customised logback layouts, tried only when the default Nacos layouts do not match.
 ///
-///     2026-11-23T07:30:48.931+08:00 INFO message               a zone behind the stamp, also `+0800`, `Z`
+///     2026-11-23T07:30:48.931+08:00 INFO message               a zone after the timestamp, also `+0800`, `Z`
 ///     2026-11-23 07:30:48.931123456 [main] [INFO ] message     up to nine digits, levels in brackets
 ///     2026-11-23 07:30:48.931 +0800 4711 [main] INFO message   a zone or a process id as a column
-///     07:30:48.931 [main] INFO  c.a.n.Naming - message         no date: a record without a stamp
+///     07:30:48.931 [main] INFO  c.a.n.Naming - message         no date: a record without a timestamp
 extension LineReader {
-  /// Reads a line that begins with a time of day and columns with a level: an entry of its own, at an unknown date.
+  /// Parses a line that starts with a time of day and a level, which begins a record with an unknown date.
   func readTimed(_ base: UnsafeRawPointer, at: Int, to: Int, into start: inout LineStart) {
     guard to &- at >= 18, unsafe base.has(":", at: at &+ 2), unsafe base.has(":", at: at &+ 5),
       unsafe base.has(",", at: at &+ 8) || base.has(".", at: at &+ 8),
@@ -20,7 +20,7 @@ extension LineReader {
     start.messageOffset = timed.messageOffset
   }
 
-  /// The time of day `HH:mm:ss,SSS` at `at`, of which twelve bytes are there, in ms; nil where its digits are none.
+  /// Parses `HH:mm:ss,SSS` from twelve readable bytes as ms since midnight; nil if the digits are invalid.
   static func timeOfDay(_ base: UnsafeRawPointer, at: Int) -> Int64? {
     let (hour, minute) = unsafe (Digits.two(base, at), Digits.two(base, at &+ 3))
     let (second, millisecond) = unsafe (Digits.two(base, at &+ 6), Digits.three(base, at &+ 9))
@@ -28,7 +28,7 @@ extension LineReader {
     return Int64(((hour * 60 + minute) * 60 + second) * 1_000 + millisecond)
   }
 
-  /// The zone at `at`, in minutes east of UTC, and where it ends.
+  /// Parses a UTC offset (`Z`, `+0800` or `+08:00`) and returns its minutes east of UTC and its end position.
   static func zone(_ base: UnsafeRawPointer, at: Int, to: Int) -> (minutes: Int16, end: Int)? {
     guard at < to else { return nil }
     let sign = unsafe base.byte(at)
@@ -45,27 +45,28 @@ extension LineReader {
   }
 }
 
-/// How a log line begins; told by each line's own first bytes, so that concatenated files of several layouts work.
+/// The format of a log line's prefix, detected per line so that concatenated files may mix formats.
 ///
 /// Source: conf/nacos-logback.xml of 1.1.4–3.0.3 and conf/application.properties (`server.tomcat.accesslog.pattern`); the
 /// column forms are what operators replace them with.
 package enum Layout: UInt8, Sendable {
   /// Nothing was read yet.
   case unknown
-  /// `%date %level %msg%n%n`; runs to the next line that begins a record.
+  /// The Nacos default, `%date %level %msg%n%n`; a record continues until the next one starts.
   case logback
-  /// `%date [%thread] %level %logger - %msg%n` and its kin; runs on likewise.
+  /// A layout like `%date [%thread] %level %logger - %msg%n`; a record continues until the next one starts.
   case columns
-  /// `%date|%msg%n`; runs on likewise.
+  /// The layout `%date|%msg%n`; a record continues until the next one starts.
   case pipe
-  /// Tomcat's `%h %l %u %t "%r" %s %b …`; one line.
+  /// Tomcat's access log layout, `%h %l %u %t "%r" %s %b …`; each line is a record.
   case access
-  /// Without a stamp: banners, logback's own status lines, orphaned stack traces; a paragraph.
+  /// Text without a timestamp, such as banners, logback status lines and orphaned stack traces; each paragraph is a
+  /// record.
   case plain
 }
 
 extension Layout {
-  /// How a line begins, told by its own first bytes; `plain` for one that begins no record.
+  /// Detects the layout from a line's first bytes; `plain` if the line does not start a record.
   ///
   /// - Complexity: O(1): at most `LineReader.lookahead` bytes are looked at.
   package init(ofLine line: Span<UInt8>) {
@@ -77,37 +78,37 @@ extension Layout {
   }
 }
 
-/// Gives the lines of a file that bears no date a place in the order: by their time of day, else by their number.
+/// Assigns synthetic timestamps to the lines of a file without dates, from their time of day or else their line number.
 ///
-///     21:38:31,332 INFO message     a record of that time, on the day in the name of its file or one that nobody knows
-///     ERROR message                 a record behind the line before it
-///     [IP-DEAD] message             the same, where no line of the file says a time
-///     	at a.b(C.java:1)             goes on with the record before it
+///     21:38:31,332 INFO message     a record of that time, on the day in the name of its file or an unknown day
+///     ERROR message                 a record after the line before it
+///     [IP-DEAD] message             the same, if no line of the file has a time
+///     	at a.b(C.java:1)             continues the previous record
 struct UndatedLines: Sendable {
-  /// Times of day so far; nil before the first.
+  /// The latest time of day seen, in ms; nil before the first.
   private var last: Int64?
-  /// Midnight of the day they have come to.
+  /// The timestamp of midnight on the current day.
   private var midnight = Undated.day
-  /// Whether a record has begun, which others may belong to.
+  /// Whether a record has started, so that continuation lines can attach to it.
   private var hasBegun = false
 
   private static let few: UInt32 = 100
-  /// No thread writes a line so much later than it took its time, in ms.
+  /// The largest backward time step in ms that is attributed to thread delays rather than to a new day.
   private static let disorder: Int64 = 600_000
 
-  /// Goes on with a file whose name tells its day; one whose name does not follows all those.
+  /// Starts a file on the day given in its name; files without a day sort after all dated ones.
   mutating func beginFile(of day: Int64?) {
     guard day != nil || !Undated.holds(midnight) else { return }
     midnight = day ?? Undated.day
     if last != nil { last = 0 }
   }
 
-  /// Makes of the line at `at`, of which the bytes up to `to` may be looked at, the beginning of a record, if it is one.
+  /// Gives the line in `at..<to` a synthetic timestamp if it starts a record.
   mutating func stamp(
     _ start: inout LineStart, _ base: UnsafeRawPointer, at: Int, to: Int, number: UInt32
   ) {
     if start.isStatus, let time = unsafe LineReader.timeOfDay(base, at: at) {
-      // A step back is to a later day; among a few lines, which people paste in any order, only one of half a day.
+      // A backward step means a new day. Short pastes may be in any order, so there it must exceed half a day.
       let step = number > UndatedLines.few ? UndatedLines.disorder : Civil.day / 2
       if let last, time < last - step { midnight += Civil.day }
       last = time

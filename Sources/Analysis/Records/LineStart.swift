@@ -1,32 +1,32 @@
-/// What the first bytes of a line say about it.
+/// The parsed prefix of a log line: its layout, timestamp, level and message offset.
 struct LineStart {
-  /// How the line begins; `plain` for one that begins no record by itself.
+  /// The line's layout; `plain` if the layout alone does not start a record.
   var layout = Layout.plain
-  /// A logback status line: an entry of its own though it has no date.
+  /// Whether the line starts a record despite having no date, like a logback status line.
   var isStatus = false
   var stamp = Record.noStamp
   var zoneMinutes = Record.noZone
   var level = Record.Level.none
-  /// `Record.hostCount`.
+  /// The length of an access line's host field (see `Record.hostCount`).
   var hostCount: UInt8 = 0
-  /// Bytes from the line's first to the message's first.
+  /// The byte offset of the message within the line.
   var messageOffset = 0
 
-  /// Whether the line begins a record in whatever context it stands.
+  /// Whether the line starts a new record regardless of the preceding lines.
   var startsRecord: Bool { layout != .plain || isStatus }
 }
 
 extension UnsafeRawPointer {
-  /// The byte that stands so far behind.
+  /// Returns the byte at the given offset.
   @inline(__always)
   func byte(_ at: Int) -> UInt8 { unsafe load(fromByteOffset: at, as: UInt8.self) }
 
-  /// Whether that sign stands so far behind.
+  /// Whether the byte at the given offset is this ASCII character.
   @inline(__always)
   func has(_ sign: Unicode.Scalar, at: Int) -> Bool { unsafe byte(at) == UInt8(ascii: sign) }
 }
 
-/// Reads the beginning of lines.
+/// Parses the prefix of a log line to find its layout, timestamp, level and message.
 ///
 ///     2026-11-23 07:30:48,931 INFO message                                  logback
 ///     2026-11-23 07:30:48.931 [main] WARN  c.a.n.Naming - message           columns
@@ -35,25 +35,26 @@ extension UnsafeRawPointer {
 ///     10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "PUT /nacos/… HTTP/1.1" …  access
 ///     07:30:48,931 |-INFO in ch.qos.logback…                                plain, status
 ///
-/// What else people configure is in `LineStart+Configured.swift`, asked only when this fails.
+/// Customised layouts are handled in `LineStart+Configured.swift`, only if these do not match.
 struct LineReader {
-  /// How many bytes of a line are looked at, at most: what lies further cannot change what the line is.
+  /// The maximum number of leading bytes examined to classify a line.
   static let lookahead = 512
 
   private var stamps = StampReader()
-  /// What stood between stamp and message of the last plain logback line in which that was eight bytes or fewer: ` INFO `.
+  /// The cached bytes (at most eight) between timestamp and message in the last default-layout line, such as ` INFO `.
   private var head: UInt64 = 0
-  /// Which bits of a word these bytes are; 0 before the first.
+  /// The mask of the valid bits in `head`; 0 until a line has been cached.
   private var headMask: UInt64 = 0
   private var headCount = 0
   private var headLevel = Record.Level.none
 
-  /// Bytes of a line at the least that `likeLast` or `plainAccess` tells anything of.
+  /// The minimum line length in bytes for the fast paths `likeLast` and `plainAccess`.
   static let leastForGlance = StampReader.datedCount + 16
 
-  /// What `read` would find when the line at `at`, which looks dated, is like the last plain logback line; nil for any other.
+  /// A fast path of `read` for a dated line with the same level and default layout as the previous one; nil for other
+  /// lines.
   ///
-  /// At least `leastForGlance` bytes lie before `to`. The level is `likeLastLevel`.
+  /// Requires at least `leastForGlance` bytes before `to`. The level is `likeLastLevel`.
   @inline(__always)
   mutating func likeLast(
     _ base: UnsafeRawPointer, at: Int, to: Int
@@ -63,13 +64,12 @@ struct LineReader {
     return (stamp, StampReader.datedCount &+ headCount)
   }
 
-  /// The level of the lines that `likeLast` knows.
+  /// The log level of the lines that `likeLast` accepts.
   var likeLastLevel: Record.Level { headLevel }
 
-  /// What `read` would find when the line at `at`, which does not look dated, is an access line with ` - - ` behind its host; nil
-  /// for any other.
+  /// A fast path of `read` for an access line with ` - - ` after its host; nil for other lines.
   ///
-  /// At least `leastForGlance` bytes lie before `to`.
+  /// The line must not look dated, and needs at least `leastForGlance` bytes before `to`.
   @inline(__always)
   mutating func plainAccess(
     _ base: UnsafeRawPointer, at: Int, to: Int
@@ -84,13 +84,13 @@ struct LineReader {
     return (stamp, zone, UInt8(truncatingIfNeeded: count))
   }
 
-  /// Whether ` - - [` stands at `at`, where eight bytes are.
+  /// Whether ` - - [` occurs at `at`; eight bytes must be readable there.
   @inline(__always)
   static func hasDashes(_ base: UnsafeRawPointer, at: Int) -> Bool {
     unsafe Words.whole(base, at: at) & 0x0000_FFFF_FFFF_FFFF == 0x0000_5B20_2D20_2D20
   }
 
-  /// Reads the line at `at`, of which the bytes up to `to` may be looked at.
+  /// Parses the prefix of the line at `at`, reading no further than `to`.
   mutating func read(_ base: UnsafeRawPointer, at: Int, to: Int) -> LineStart {
     var start = LineStart()
     guard to &- at >= 15 else { return start }
@@ -117,8 +117,8 @@ struct LineReader {
     return start
   }
 
-  /// Whether between stamp and message stands what stood there in the last plain logback line, and a message follows that no
-  /// column can begin: as in nearly every line of a server.
+  /// Whether a line has the cached level text followed directly by a message, with no other columns, as most server
+  /// lines do.
   @inline(__always)
   private func isLikeLast(_ base: UnsafeRawPointer, at: Int, to: Int) -> Bool {
     let i = at &+ StampReader.datedCount
@@ -128,7 +128,7 @@ struct LineReader {
     var message = i &+ headCount
     var first = unsafe base.byte(message)
     if first == UInt8(ascii: "[") {
-      // A tag of the message or a thread: then a logger or another column follows.
+      // The brackets hold a message tag or a thread name; a thread would be followed by a logger or another column.
       message = unsafe LineReader.skipBracket(base, from: message, to: to)
       guard message < to else { return false }
       first = unsafe base.byte(message)
@@ -137,11 +137,11 @@ struct LineReader {
     return first &- UInt8(ascii: "A") < 26
   }
 
-  /// Keeps what stands between stamp and message.
+  /// Caches the text between timestamp and message for the fast path.
   private mutating func keepHead(_ base: UnsafeRawPointer, at: Int, to: Int, _ start: LineStart) {
     let count = start.messageOffset &- StampReader.datedCount
     guard start.level != .none, 1...8 ~= count, at &+ start.messageOffset < to else { return }
-    // Applications write a point in front of the milliseconds: that one of their lines had no columns says nothing of the next.
+    // Do not cache application lines (with a dot before the milliseconds): the next one may have columns.
     guard unsafe base.has(",", at: at &+ 19) else { return }
     let i = at &+ StampReader.datedCount
     headMask = Words.mask(count)
@@ -150,7 +150,7 @@ struct LineReader {
     headLevel = start.level
   }
 
-  /// Whether the Java VM itself wrote a line: it has no date, and belongs to none of the records around it.
+  /// Whether a line is an undated crash message from the JVM itself, which belongs to no surrounding record.
   static func isOfVirtualMachine(_ base: UnsafeRawPointer, at: Int, to: Int) -> Bool {
     let heads: [StaticString] = [
       "java.lang.OutOfMemoryError", "Exception in thread \"", "Exception: java.lang.",
@@ -166,7 +166,7 @@ struct LineReader {
     _ base: UnsafeRawPointer, at: Int, to: Int, into start: inout LineStart
   ) -> Bool {
     let host = unsafe Scan.near(UInt8(ascii: " "), in: base, from: at, to: to)
-    // Host, a blank, and at the least ` - - ` with the stamp behind it must fit.
+    // The line must be long enough for a host, ` - - ` and a timestamp.
     guard host > at, to &- host >= 5 &+ StampReader.accessCount else { return false }
     guard let bracket = unsafe AccessLine.bracket(base, behind: host, to: to),
       to &- bracket >= StampReader.accessCount,
@@ -191,7 +191,7 @@ struct LineReader {
 
   // MARK: logback
 
-  /// Reads what follows the milliseconds of a stamp: as people configure it perhaps up to six more digits and a zone.
+  /// Parses the prefix after a timestamp's milliseconds: up to six more digits, an optional zone, and the columns.
   private func readHeader(
     _ base: UnsafeRawPointer, at: Int, to: Int, stamp: Int64, into start: inout LineStart
   ) {
@@ -225,12 +225,13 @@ struct LineReader {
     if let zone { start.zoneMinutes = zone.minutes }
   }
 
-  /// Reads `LEVEL`, and perhaps `caller.go:123`, with tabs behind them, as programs in Go write them; whether they stand there.
+  /// Parses the tab-separated level and optional `caller.go:123` that Go programs log; returns whether they are
+  /// present.
   private func readTabbed(
     _ base: UnsafeRawPointer, at: Int, from: Int, to: Int, into start: inout LineStart
   ) -> Bool {
     let end = unsafe Scan.near(UInt8(ascii: "\t"), in: base, from: from, to: to)
-    // Some programs that write to one file may colour the level.
+    // Some programs colour the level even when writing to a file.
     let column = (from..<min(end, from &+ 24)).map { unsafe base.byte($0) }
     let word = Unseen.withoutColours(column[...]).map { $0 & 0xDF }
     let level = unsafe word.withUnsafeBytes { (bytes) -> Record.Level in
@@ -247,7 +248,7 @@ struct LineReader {
     return true
   }
 
-  /// Reads what lies between the stamp and the message.
+  /// Parses the columns between the timestamp and the message.
   @inline(__always)
   func readColumns(
     _ base: UnsafeRawPointer, at: Int, from: Int, to: Int, into start: inout LineStart
@@ -280,7 +281,7 @@ struct LineReader {
     start.messageOffset = message &- at
   }
 
-  /// The level spelled at `at` and where the word ends; `none` when the word there is no level.
+  /// Parses the log level at `at` and returns it with its end offset; `none` if the word is not a level.
   static func level(_ base: UnsafeRawPointer, at: Int, to: Int) -> (level: Record.Level, end: Int) {
     guard to &- at >= 4 else { return (.none, at) }
     var end = at &+ 4
@@ -315,17 +316,17 @@ struct LineReader {
     return i
   }
 
-  /// Behind the next `]` and the blanks that follow it.
+  /// Returns the offset after the next `]` and any spaces that follow it.
   @inline(__always)
   static func skipBracket(_ base: UnsafeRawPointer, from: Int, to: Int) -> Int {
     let close = unsafe Scan.near(UInt8(ascii: "]"), in: base, from: from, to: to)
     return unsafe skipBlanks(base, from: min(close &+ 1, to), to: to)
   }
 
-  /// Where the message begins behind `[thread] logger - ` or `pid --- [thread] logger : `, each of which may lack its
-  /// thread, or behind `[thread :logger] `; nil when no logger stands there.
+  /// Skips the thread and logger columns and returns the message's offset, or nil if there is no logger.
   ///
-  /// Rarer columns are looked for only where a logger stands, or `isOwn` does not say that the line begins as a server's.
+  /// Handles `[thread] logger - ` and `pid --- [thread] logger : `, each with or without the thread, and `[thread
+  /// :logger] `. If the line starts like a server's (`isOwn`), rarer layouts are tried only when a logger is present.
   static func skipColumns(_ base: UnsafeRawPointer, from: Int, to: Int, isOwn: Bool) -> Int? {
     func rarer() -> Int? { unsafe skipRareColumns(base, from: from, to: to, isOwn: isOwn) }
     var i = unsafe skipTrace(base, from: from, to: to)
@@ -354,7 +355,7 @@ struct LineReader {
     let logger = i
     while i < to, unsafe isNamePart(base.byte(i)) { i &+= 1 }
     guard unsafe isLogger(base, from: logger, to: i) else { return isOwn ? nil : rarer() }
-    // The line of code may stand behind it: `com.shop.Order:57 - `.
+    // A line number may follow the logger: `com.shop.Order:57 - `.
     if unsafe Scan.has(":", in: base, at: i, to: to),
       let line = unsafe Digits.run(base, from: i &+ 1, to: to)
     {
@@ -368,8 +369,8 @@ struct LineReader {
     return unsafe skipCaller(base, from: mark &+ 2, to: to)
   }
 
-  /// Behind `[application,trace,span] ` in front of a process id, as Spring's tracing writes it, and behind `[pid] --- `; `from` where
-  /// neither stands there.
+  /// Skips Spring's `[application,trace,span] ` before a process id, or `[pid] --- `; returns `from` if neither is
+  /// present.
   private static func skipTrace(_ base: UnsafeRawPointer, from: Int, to: Int) -> Int {
     guard unsafe Scan.has("[", in: base, at: from, to: to) else { return from }
     let behind = unsafe skipBracket(base, from: from, to: to)
@@ -380,8 +381,8 @@ struct LineReader {
     return hasID == true ? behind : from
   }
 
-  /// Where the message begins behind `[method,line] - ` or `[method:line] - `, as RuoYi and what is built on it write it; `from` where that does not stand
-  /// there.
+  /// Skips the `[method,line] - ` or `[method:line] - ` column of RuoYi-based applications; returns `from` if it is
+  /// absent.
   private static func skipCaller(_ base: UnsafeRawPointer, from: Int, to: Int) -> Int {
     guard unsafe Scan.has("[", in: base, at: from, to: to) else { return from }
     let close = unsafe Scan.near(UInt8(ascii: "]"), in: base, from: from, to: to)
@@ -393,14 +394,14 @@ struct LineReader {
     return close &+ 4
   }
 
-  /// Whether a thread and a logger stand there, as in the logs of clients: `main :c.a.n.c.r.client`.
+  /// Whether the range holds a thread and a logger, as in the Nacos client's `main :c.a.n.c.r.client`.
   private static func endsInLogger(_ base: UnsafeRawPointer, from: Int, to: Int) -> Bool {
     var i = to
     while i > from, unsafe isNamePart(base.byte(i &- 1)) { i &-= 1 }
     return unsafe i > from && base.has(":", at: i &- 1) && isLogger(base, from: i, to: to)
   }
 
-  /// Whether a name is a logger's, by its package: it begins small and holds a dot.
+  /// Whether a name looks like a logger: it starts with a lowercase letter and contains a dot.
   private static func isLogger(_ base: UnsafeRawPointer, from: Int, to: Int) -> Bool {
     unsafe from < to && base.byte(from) &- UInt8(ascii: "a") < 26
       && Scan.near(UInt8(ascii: "."), in: base, from: from, to: to) < to

@@ -1,4 +1,4 @@
-/// One log entry as it stands in a batch's buffer.
+/// One log entry, represented as ranges of its batch's buffer.
 ///
 ///     2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect\n\n
 ///     └──── 23 bytes ───────┘ └level└─ message: first line ───────────────────┘
@@ -9,28 +9,29 @@
 public struct Record: Sendable {
   /// The record in the buffer, its continuation lines included, the final line end excluded.
   package var bytes: ByteRange
-  /// The message: the first line after date and level (and after thread, logger columns when the layout has them); the
-  /// whole line for an access log; the whole first line when the record has no stamp.
+  /// The range of the first line after its timestamp, level and other columns.
+  ///
+  /// For an access line or a record without a timestamp, this is the whole first line.
   package var message: ByteRange
-  /// Milliseconds since the epoch if the written stamp were UTC; `Record.noStamp` when there is none.
+  /// The logged timestamp read as UTC, in epoch milliseconds; `Record.noStamp` if there is none.
   package var stamp: Int64
-  /// Minutes east of UTC as the record itself says (access logs); `Record.noZone` when it does not.
+  /// The timestamp's explicit offset in minutes east of UTC, as in access logs; otherwise `Record.noZone`.
   package var zoneMinutes: Int16
   package var level: Level
-  /// Bytes of the host of an access line behind which ` - - [` stands, where it was looked for; else 0.
+  /// The length of an access line's host field if ` - - [` is known to follow it; otherwise 0.
   package var hostCount: UInt8 = 0
   package var lineCount: UInt32
   package var ref: RecordRef
 
-  /// The stamp of a record that has none.
+  /// The sentinel for a record without a timestamp.
   @inlinable public static var noStamp: Int64 { .min }
-  /// The zone of a record that says none.
+  /// The sentinel for a record without an explicit time zone.
   @inlinable public static var noZone: Int16 { .max }
 
   package enum Level: UInt8, Sendable { case none, trace, debug, info, warn, error, fatal }
 }
 
-/// The records cut from one read of one source, and the buffer their ranges point into.
+/// The records from one read of a source, with the buffer that their ranges point into.
 ///
 /// Owned and reused by the source's `RecordFramer`; valid until that is filled again.
 package struct RecordBatch: Sendable {
@@ -40,28 +41,28 @@ package struct RecordBatch: Sendable {
   package init() {}
 }
 
-/// The record whose end was not seen yet.
+/// The record being framed, whose end has not been seen yet.
 struct PendingRecord {
-  /// Whether there is one; else nothing below means anything.
+  /// Whether a record is pending; if false, the other properties are undefined.
   var isThere = false
-  /// How its first line began.
+  /// The parsed prefix of the record's first line.
   var start = LineStart()
-  /// Index of its first byte in the buffer.
+  /// The buffer index of the record's first byte.
   var at = 0
-  /// File offset of its first byte.
+  /// The file offset of the record's first byte.
   var offset: Int64 = 0
-  /// Number of its first line.
+  /// The line number of the record's first line.
   var line: UInt32 = 0
-  /// Lines so far, and lines up to the last that is not blank.
+  /// The number of lines so far; `filledLines` excludes trailing blank lines.
   var lines: UInt32 = 0
   var filledLines: UInt32 = 0
-  /// File offset behind its first line, line end excluded.
+  /// The file offset of the end of the first line, excluding the line ending.
   var firstLineEnd: Int64 = 0
-  /// File offset behind its last line that is not blank, line end excluded.
+  /// The file offset of the end of the last non-blank line, excluding the line ending.
   var contentEnd: Int64 = 0
 }
 
-/// Which log of a Nacos node a record belongs to, decided by what its records say (`LogKindVote`), not by its name.
+/// The type of log that a record belongs to, detected from the content (`LogKindVote`) rather than the file name.
 public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case unknown = 0
   case access
@@ -69,22 +70,21 @@ public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case protocolDistro, protocolRaft, alipayJraft, nacosCluster, coreAuth
   case remote, remoteDigest, remotePush, remoteCore
   case pluginControl, pluginControlConnection, nacos, persistence, startOut, config
-  /// Those of the modules beside discovery and configuration: `istio-main.log`, `k8s-sync-main.log`, `cmdb-main.log`,
-  /// `nacos-address.log`.
+  /// The logs of auxiliary modules: `istio-main.log`, `k8s-sync-main.log`, `cmdb-main.log` and `nacos-address.log`.
   case sideModules
-  /// Written by the client of an application, not by a server: no sign of a node.
+  /// The log of an application or its Nacos client, which does not indicate a server node.
   case client
-  /// Written by the JVM's collector beside a node's logs (`nacos_gc.log`): known, and no sign of a node.
+  /// The JVM's garbage collection log (`nacos_gc.log`), which is recognised but does not indicate a server node.
   case jvm
 
-  /// Whether a server process wrote it about its work: only such logs take part in the order.
+  /// Whether a Nacos server writes this log about its own work; only such logs join the servers' merged timeline.
   package var isOfServer: Bool { self != .unknown && self != .client && self != .jvm }
 
-  /// Its raw value, read without a call from other rooms (`EventKind.==` says why).
+  /// The raw value as an array index, computed so that other modules can inline it.
   @inline(__always)
   public var index: Int { Int(unsafe unsafeBitCast(self, to: UInt8.self)) }
 
-  /// Whether both are the same.
+  /// Whether two log kinds are equal.
   @inline(__always)
   public static func == (a: LogKind, b: LogKind) -> Bool {
     unsafe unsafeBitCast(a, to: UInt8.self) == unsafeBitCast(b, to: UInt8.self)
@@ -123,7 +123,7 @@ public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
     }
   }
 
-  /// The kind of that name, nil when there is none.
+  /// Looks up a log kind by its `name`; nil if there is none.
   package init?(name: String) {
     guard let kind = LogKind.allCases.first(where: { $0.name == name }) else { return nil }
     self = kind

@@ -1,23 +1,23 @@
-/// Lines of the two shapes that nearly all have, when they are whole in the buffer.
+/// The framer's fast path for complete lines in the two most common layouts.
 ///
-///     2026-11-23 07:30:48,931 INFO message¶¶                    like the last plain logback line, perhaps blank lines behind it
+///     2026-11-23 07:30:48,931 INFO message¶¶                    like the last plain logback line, perhaps blank lines after it
 ///     10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "PUT /nacos/…¶ an access line
 ///
-/// They are framed in one loop that keeps what it knows at hand; by way of `readLine`, `pending` and `endLine` each record is stored
-/// and loaded again. What stops the loop is left to those, which also tell by tests what is right.
+/// One loop frames them with its state in local variables, whereas `readLine`, `pending` and `endLine` store and reload
+/// each record. That general path handles all other lines and is the reference in tests.
 extension RecordFramer {
-  /// Records that wait on the stack, so that the array is asked once for all of them whether it has room.
+  /// The number of records buffered on the stack, so that the array's capacity is checked once per group.
   ///
-  /// Below a KiB of them, or the heap is asked for it each time (Swift 6.3).
+  /// They must total less than 1 KiB, or Swift 6.3 allocates the buffer on the heap each time.
   private static let roomForRecords = 16
 
-  /// Takes the lines from `lineAt` on, which is not read yet, up to the first of another shape or the last that is not whole.
+  /// Frames lines from the unread line at `lineAt` until one is incomplete or has an uncommon layout.
   ///
-  /// Returns where the line at which it stopped ends; `limit` when its end is not there.
+  /// Returns the end of that line, or `limit` if its end is not in the buffer.
   mutating func frameWhole(_ base: UnsafeRawPointer, to limit: Int) -> Int {
     if lineAt < limit {
       let first = unsafe base.byte(lineAt)
-      // Nearly all lines of another shape: stack traces and wrapped text.
+      // Skip the fast path for stack traces and wrapped text, which are most of the other lines.
       if first != UInt8(ascii: "\t"), first != UInt8(ascii: " ") {
         return unsafe withUnsafeTemporaryAllocation(
           of: Record.self, capacity: RecordFramer.roomForRecords
@@ -30,7 +30,7 @@ extension RecordFramer {
     return unsafe Scan.far(UInt8(ascii: "\n"), in: base, from: searched, to: limit)
   }
 
-  // No overflow in what follows: places are indices of the buffer, offsets those of a file.
+  // The arithmetic below cannot overflow: all values are buffer indices or file offsets.
   @inline(__always)
   private mutating func frameWhole(
     _ base: UnsafeRawPointer, to limit: Int, _ room: UnsafeMutablePointer<Record>
@@ -42,7 +42,7 @@ extension RecordFramer {
     let (source, file) = (source, file)
     var at = begin
     var number = lineNumber
-    // Whether the record made last is that of a dated line, to which more may belong.
+    // Whether the last record is a dated line, which may still get continuation lines.
     var waits = false
     var staged = 0
     feeds.begin(at: searched)
@@ -81,7 +81,7 @@ extension RecordFramer {
       }
       at = newline &+ 1
       number &+= 1
-      // Nacos writes a blank line behind every record: it needs no search.
+      // Nacos writes a blank line after every record; skip it without a search.
       while at < limit, unsafe base.has("\n", at: at) {
         at &+= 1
         number &+= 1
@@ -94,7 +94,7 @@ extension RecordFramer {
     return newline
   }
 
-  /// Hands over the first records of some, and counts them.
+  /// Appends the first `count` staged records to the batch and updates the counts.
   @inline(never)
   private mutating func hand(_ room: UnsafeMutablePointer<Record>, _ count: Int) {
     guard count > 0 else { return }
@@ -113,9 +113,10 @@ extension RecordFramer {
     counts.see(first: stamps.first, last: stamps.last)
   }
 
-  /// Says that the next line is `number` and begins at `at`; `waiting` is the record that may go on there.
+  /// Saves the fast path's state: the next line has `number` and starts at `at`, and `waiting` is a record that may
+  /// continue there.
   ///
-  /// What of the lines before is in no record separates two: `hand` has taken away what is.
+  /// All consumed bytes are counted as separators, because `hand` has already subtracted the record bytes.
   @inline(never)
   private mutating func leave(at: Int, number: UInt32, waiting: UnsafeMutablePointer<Record>?) {
     var counted = at
@@ -147,20 +148,22 @@ extension RecordFramer {
   }
 }
 
-/// Making room for the next read.
+/// Buffer management between reads.
 extension RecordFramer {
-  /// A remainder up to this many bytes is moved to the front before every read, so that the buffer's front stays in the cache; a
-  /// longer one only when the free space runs out, so that many small reads do not move it again and again.
+  /// The largest unprocessed remainder, in bytes, that is moved to the buffer's front before every read.
+  ///
+  /// This keeps the front in the CPU cache. A longer remainder moves only when space runs out, so that small reads do
+  /// not move it repeatedly.
   private static let cheapMove = 4096
-  /// By how much the buffer grows beyond need; the first one is for a read and what is usually left of the one before.
+  /// The spare bytes added when the buffer grows; the first allocation adds only enough for a typical remainder.
   private static let growth = 64 * 1024
   private static let firstGrowth = 4 * 1024
 
-  /// Takes the memory of `other` to work in; what it held is gone.
+  /// Takes over the memory of `other` as the working buffer, discarding its contents.
   ///
-  /// So many sources share few buffers: between two reads a framer needs no more than the record that waits.
-  /// - Precondition: the framer has given its own batch back, or was never used.
-  /// - Complexity: O(bytes of the record that waits)
+  /// This lets many sources share a few buffers, since a framer needs only its pending record between reads.
+  /// - Precondition: The framer is new or has returned its previous batch.
+  /// - Complexity: O(bytes of the pending record)
   package mutating func borrow(_ other: inout RecordBatch) {
     precondition(batch.buffer.isEmpty, "the batch was not given back")
     swap(&batch, &other)
@@ -171,8 +174,8 @@ extension RecordFramer {
     unsafe batch.buffer.withUnsafeMutableBytes { unsafe $0.copyBytes(from: carried) }
   }
 
-  /// Gives `batch` to `other`, which is empty, with the records and bytes of the last verb, and keeps what is not done with.
-  /// - Complexity: O(bytes of the record that waits)
+  /// Moves `batch` with its latest records into the empty `other`, keeping a copy of the unprocessed bytes.
+  /// - Complexity: O(bytes of the pending record)
   package mutating func giveBack(_ other: inout RecordBatch) {
     precondition(other.buffer.isEmpty, "given back into a batch that is in use")
     dropExcess()
@@ -185,7 +188,7 @@ extension RecordFramer {
     swap(&batch, &other)
   }
 
-  /// Leaves at least `readSize` bytes free behind `end`.
+  /// Ensures that at least `readSize` bytes are free after `end`.
   mutating func makeRoom() {
     dropExcess()
     let keep = pending.isThere ? pending.at : lineAt
@@ -208,11 +211,10 @@ extension RecordFramer {
     }
   }
 
-  /// What a buffer grows by: copied in one go, also where nothing is optimised.
+  /// A block of zeros for growing the buffer with one copy, which is fast even in debug builds.
   private static let blank = [UInt8](repeating: 0, count: 64 * 1024)
 
-  /// Drops what lies in the buffer beyond the longest record kept: the pending record's further bytes, up to the line that may
-  /// still turn out to begin another.
+  /// Discards the pending record's bytes beyond the maximum length, keeping any line that may still start a new record.
   private mutating func dropExcess() {
     guard pending.isThere else { return }
     let limit = pending.at + longest
@@ -223,7 +225,8 @@ extension RecordFramer {
     lineAt = limit
   }
 
-  /// Moves the bytes from `source` on to `target`, and what points behind them along; `lineAt` and `pending` are the caller's.
+  /// Moves the bytes from index `source` on to `target` and adjusts the indices; the caller must adjust `lineAt` and
+  /// `pending`.
   private mutating func move(from source: Int, to target: Int) {
     let count = end - source
     if count > 0 {
@@ -235,7 +238,7 @@ extension RecordFramer {
     shift(by: source - target)
   }
 
-  /// Says that what lies in the buffer lies `distance` bytes nearer to its front.
+  /// Adjusts the indices after the buffer's contents moved `distance` bytes towards the front.
   private mutating func shift(by distance: Int) {
     end -= distance
     known -= distance

@@ -1,7 +1,6 @@
-/// Cuts the bytes of one source into records.
+/// Splits the bytes of one source into log records.
 ///
-/// A read may end anywhere: what is unfinished waits for the next one, and the records are the same for every cut of
-/// the input.
+/// A read may end anywhere: unfinished data waits for the next read, and the records do not depend on read boundaries.
 ///
 ///     free space ──fill──▶ buffer ──cut──▶ batch.records ──▶ used until the next fill
 ///
@@ -9,23 +8,24 @@
 ///     │ pending record (≤ longest) ┊ line being read ┊ … ┊ free space │
 ///     └────────────────────────────────────────────────────────────────┘
 ///
-/// - A line that begins a record (`LineReader`) ends the one before. An access line is complete at its own end.
-/// - Lines that begin none belong to the dated record before them, stack traces and blank lines included; without one they
-///   make records without a stamp, one a paragraph, at most `paragraphLines` long. So does what the Java VM writes of its own
-///   death below a record that is no error.
-/// - Of a record longer than `longest` the first `longest` bytes are kept, the rest is skipped and counted; so memory is
-///   bounded by `longest` and the size of a read, whatever comes.
+/// A line that starts a record (see `LineReader`) ends the previous one. An access line is complete at its own end.
+///
+/// Other lines, including stack traces and blank lines, continue the preceding dated record. Without one, each
+/// paragraph becomes a record without a timestamp, of at most `paragraphLines` lines. So does a JVM crash message after
+/// a record that is not an error.
+///
+/// A record is truncated to `longest` bytes and the excess is counted, so memory is bounded by `longest` plus one read.
 package struct RecordFramer: ~Copyable, Sendable {
   /// The records of the last `cut`, `flushPending` or `finish`, and the bytes they point into; valid until `fill`.
   package internal(set) var batch = RecordBatch()
-  /// What was read so far.
+  /// The counts of everything read so far.
   ///
-  /// Bytes of a record that waits for its end are counted as read, but in no other count.
+  /// The bytes of the pending record count as read, but not yet in any other total.
   package internal(set) var coverage = Coverage()
-  /// How the last record begun begins.
+  /// The layout of the most recently started record.
   package internal(set) var layout = Layout.unknown
 
-  /// The most lines of a record without a stamp: a paragraph longer than this becomes several.
+  /// The maximum number of lines in a record without a timestamp; longer paragraphs are split.
   package static let paragraphLines: UInt32 = 64
 
   let source: SourceID
@@ -33,37 +33,37 @@ package struct RecordFramer: ~Copyable, Sendable {
   let longest: Int
 
   var end = 0
-  /// Up to here the bytes were cut; behind it lies what `fill` brought.
+  /// The end of the bytes already passed to `cut`; new bytes from `fill` follow it.
   var known = 0
-  /// Offset in the file of the byte at buffer index i is i + `shift`.
+  /// The value to add to a buffer index to get its file offset.
   var shift: Int64 = 0
   var file: UInt16 = 0
   var isOpen = false
 
   var lines = LineReader()
-  /// What lines without a date are given for one; nil where a line without one begins no record.
+  /// Supplies synthetic timestamps for a file without dates; nil for ordinary files.
   var undated: UndatedLines?
   /// Number of the line being read, from 1.
   var lineNumber: UInt32 = 1
-  /// Index of the first byte of that line that is in the buffer, and the file offset of its first byte of all.
+  /// The buffer index of the current line's first retained byte; `lineOffset` is the file offset of its real start.
   var lineAt = 0
   var lineOffset: Int64 = 0
-  /// Whether it is known what the line is; then its bytes belong to the pending record.
+  /// Whether the current line has been classified, so that its bytes belong to the pending record.
   var lineIsRead = false
   var lineIsBlank = false
-  /// Whether the last byte dropped of it is a carriage return.
+  /// Whether the last discarded byte of an overlong line was a carriage return.
   var droppedReturn = false
-  /// Up to here no line end was found.
+  /// The buffer index at which the search for the next newline resumes.
   var searched = 0
-  /// The ends of the lines behind it, for `frameWhole`.
+  /// Finds the upcoming newlines for `frameWhole`.
   var feeds = LineFeeds()
 
   var pending = PendingRecord()
   var counts = Coverage.Counts()
-  /// The bytes that are not done with, while the batch is with somebody else.
+  /// The unprocessed bytes, saved here while the framer has no buffer.
   var carried: [UInt8] = []
 
-  /// A framer of `source` that offers each read `readSize` bytes and keeps records up to `longest` bytes.
+  /// Creates a framer that reads `readSize` bytes at a time and truncates records to `longest` bytes.
   package init(source: SourceID, readSize: Int = 256 * 1024, longest: Int = 1024 * 1024) {
     precondition(readSize > 0 && longest > 0, "read \(readSize), longest \(longest)")
     self.source = source
@@ -71,13 +71,12 @@ package struct RecordFramer: ~Copyable, Sendable {
     self.longest = longest
   }
 
-  // MARK: the verbs, in the order data meets them
+  // MARK: operations, in calling order
 
-  /// Lets `read` put the next bytes of the source into the free space, which begins where the last bytes end; returns
-  /// how many came, as `read` said.
+  /// Calls `read` to append source bytes to the buffer, and returns the count that it reports.
   ///
-  /// The records cut before are gone. Each read is offered the same room, whatever memory the framer borrowed: where one read ends
-  /// and the next begins must not depend on who had it before.
+  /// Invalidates the previous records. Every read is offered the same capacity, so that read boundaries do not depend
+  /// on which buffer was borrowed.
   package mutating func fill<E: Error>(
     _ read: (UnsafeMutableRawBufferPointer) throws(E) -> Int
   ) throws(E) -> Int {
@@ -95,10 +94,10 @@ package struct RecordFramer: ~Copyable, Sendable {
     return count
   }
 
-  /// Cuts what `fill` brought, bytes of `file` from `offset` on, into `batch.records`.
+  /// Splits the bytes from the last `fill`, which start at `offset` of `file`, into `batch.records`.
   ///
-  /// Bytes that do not follow the last ones (another file, another offset) end the record that waits.
-  /// - Complexity: O(bytes brought)
+  /// A jump to another file or offset ends the pending record.
+  /// - Complexity: O(new bytes)
   package mutating func cut(file: UInt16, offset: Int64, endsFile: Bool, linesBefore: UInt32 = 0) {
     batch.records.removeAll(keepingCapacity: true)
     if isOpen, file != self.file || offset != Int64(known) + shift { endFile() }
@@ -111,7 +110,7 @@ package struct RecordFramer: ~Copyable, Sendable {
     settle()
   }
 
-  /// Cuts what `fill` brought, as the reader described it.
+  /// Splits the bytes from the last `fill` into records, using the file position in `chunk`.
   package mutating func cut(_ chunk: Chunk) {
     if chunk.fillers > 0 {
       counts.bytes -= Int64(chunk.fillers)
@@ -125,10 +124,9 @@ package struct RecordFramer: ~Copyable, Sendable {
       linesBefore: chunk.linesBefore)
   }
 
-  /// Completes the record that waits, when its last line is complete and nothing of a next one came: for a live source
-  /// that has been idle.
+  /// Emits the pending record of an idle live source, if its last line is complete and no further line has started.
   ///
-  /// Lines that belong to it and come later make a record without a stamp. Replaces `batch.records`.
+  /// Continuation lines that arrive later form a record without a timestamp. Replaces `batch.records`.
   package mutating func flushPending() {
     batch.records.removeAll(keepingCapacity: true)
     guard isOpen, pending.isThere, !lineIsRead, lineAt == end else { return }
@@ -136,7 +134,7 @@ package struct RecordFramer: ~Copyable, Sendable {
     settle()
   }
 
-  /// Completes what waits: the source has ended.
+  /// Ends the source and emits the pending record.
   ///
   /// Replaces `batch.records`.
   package mutating func finish() {
@@ -159,7 +157,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   }
 
   private mutating func settle() {
-    // Line ends that are nobody's are taken from what separates before it is counted.
+    // Filler newlines are subtracted in advance, so the separator count alone may be non-zero.
     if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0 {
       coverage.add(counts, file: file)
     }
@@ -167,13 +165,14 @@ package struct RecordFramer: ~Copyable, Sendable {
   }
 }
 
-/// The loop over lines. Every decision depends on bytes of the file only, never on where a read ended: a line is read when its
-/// end is there or `LineReader.lookahead` bytes of it, which is all that is ever looked at.
+/// The general framing loop, whose decisions never depend on read boundaries.
+///
+/// A line is classified once its end or its first `LineReader.lookahead` bytes are available.
 extension RecordFramer {
-  /// Takes the complete lines up to `known`.
+  /// Frames the complete lines up to `known`.
   mutating func frame() {
     let limit = known
-    // A second reference, so that the records may change while the bytes are looked at.
+    // A second reference to the buffer allows mutating `batch` while the bytes are borrowed.
     let buffer = batch.buffer
     unsafe buffer.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return }
@@ -197,7 +196,7 @@ extension RecordFramer {
       searched = newline
       if newline == limit { return }
       unsafe endLine(base, at: newline, next: newline &+ 1)
-      // Nacos writes a blank line behind every record: it needs no search.
+      // Nacos writes a blank line after every record; skip it without a search.
       while lineAt < limit, unsafe base.has("\n", at: lineAt) {
         lineIsBlank = true
         unsafe endLine(base, at: lineAt, next: lineAt &+ 1)
@@ -205,7 +204,7 @@ extension RecordFramer {
     }
   }
 
-  /// Ends the line that lacks its terminator, if there is one, and the record that waits.
+  /// Completes any unterminated last line and emits the pending record.
   mutating func endFile() {
     let limit = known
     if lineIsRead || lineAt < limit {
@@ -220,7 +219,7 @@ extension RecordFramer {
     isOpen = false
   }
 
-  /// Finds out what the line is, of which the bytes up to `end` are there, and begins a record where it begins one.
+  /// Classifies the current line from its bytes up to `end`, and starts a new record if the line begins one.
   @inline(__always)
   private mutating func readLine(_ base: UnsafeRawPointer, to end: Int) {
     lineIsRead = true
@@ -281,7 +280,7 @@ extension RecordFramer {
     searched = next
   }
 
-  /// Makes the record that waits complete; what lies between its last byte and `limit` separates it from the next.
+  /// Appends the pending record to the batch, counting the bytes between its end and `limit` as separators.
   @inline(__always)
   mutating func emit(upTo limit: Int64) {
     let full = pending.contentEnd &- pending.offset

@@ -1,49 +1,50 @@
-/// What no pattern matched, folded: lines that differ only in numbers, ids, addresses, quoted texts and secrets are one shape.
+/// Counts unmatched lines by template, grouping lines that differ only in numbers, ids, addresses, quoted text or
+/// secrets.
 ///
-/// Holds at most `capacity` shapes, however many there are, and yet each that is frequent, whenever it begins: when there is no
-/// room the rarer half is given up, and a shape that comes later counts as if it had come as often before as the most frequent
-/// one of those. So at most one line in `capacity / 2` is missed of any shape.
+/// Holds at most `capacity` templates, yet finds every frequent one, however late it first appears. When full, it
+/// evicts the rarer half, and assumes that a new template may have occurred as often as the most frequent evicted one.
+/// A count is therefore too low by at most one in `capacity / 2` lines.
 ///
 /// Source: the space-saving algorithm (Metwally, Agrawal, El Abbadi 2005), with many evictions at once.
 package struct Shapes: Sendable {
   package struct Shape: Sendable, Equatable {
     package var kind: LogKind
-    /// `Unknown thing <n> at <ip>`.
+    /// The template text, such as `Unknown thing <n> at <ip>`.
     package var text: String
-    /// How many there are; at least so many unless `isExact`.
+    /// The number of lines with this template; a lower bound unless `isExact`.
     package var count: Int
-    /// Whether none can have been missed.
+    /// Whether `count` is exact, because no occurrence can have been evicted.
     package var isExact: Bool
-    /// One of them, as a rule the first.
+    /// The location of one line with this template, usually the first.
     package var example: RecordRef
   }
 
-  /// How many bytes of a line count.
+  /// The number of leading bytes of a line that form its template.
   package static let lineBytes = 160
-  /// How many are looked at for secrets: what makes one may stand behind it, as the host of a URL.
+  /// The number of leading bytes searched for secrets, since later text, such as a URL's host, may identify one.
   private static let lookedAt = 1_024
 
   private struct Entry: Sendable {
     var count = 0
-    /// How many may have been missed before.
+    /// The maximum number of earlier occurrences lost to eviction.
     var missed: Int
     var example: RecordRef
 
-    /// How often it may have come.
+    /// The upper bound of the true number of occurrences.
     var most: Int { count + missed }
   }
 
   private let capacity: Int
   private let redacts: Bool
   private var keys = Interner()
-  /// By the numbers of `keys`, from 1.
+  /// The entry of each template, indexed by its id in `keys` minus one.
   private var entries: [Entry] = []
   private var scratch: [UInt8] = []
-  /// How often a shape that is not held may have come.
+  /// The upper bound on the occurrences of any template that is not stored.
   private var missed = 0
   package private(set) var total = 0
 
-  /// Room for `capacity` shapes, at least 2; `redacts` is false where secrets are to be shown.
+  /// Creates a counter for up to `capacity` templates (at least 2); set `redacts` to false to show secrets.
   package init(capacity: Int = 1_024, redacts: Bool = true) {
     self.capacity = capacity
     self.redacts = redacts
@@ -54,7 +55,7 @@ package struct Shapes: Sendable {
 
   /// Counts a line of a log of `kind`.
   package mutating func add(kind: LogKind, line: Span<UInt8>, ref: RecordRef) {
-    // Out of `self` while it is looked at, back for the next line.
+    // Move the scratch buffer out of `self` while it is borrowed, then put it back for reuse.
     var key: [UInt8] = []
     swap(&key, &scratch)
     key.removeAll(keepingCapacity: true)
@@ -64,7 +65,7 @@ package struct Shapes: Sendable {
     swap(&key, &scratch)
   }
 
-  /// Appends the shape of a line to `out`; its secrets are taken out first, since a folded one is none any more.
+  /// Appends a line's template to `out`, redacting first because secrets are unrecognisable after folding.
   package static func fold(_ line: Span<UInt8>, redacts: Bool, into out: inout [UInt8]) {
     guard redacts else {
       ShapeFolding.fold(line.extracting(first: lineBytes), into: &out)
@@ -85,8 +86,8 @@ package struct Shapes: Sendable {
     entries.append(Entry(count: 1, missed: missed, example: ref))
   }
 
-  /// Gives up all but the most frequent ones.
-  /// - Complexity: O(n log n) of what is held; once in `capacity / 2` lines at the most
+  /// Evicts all but the `count` most frequent templates.
+  /// - Complexity: O(n log n) in the stored templates, at most once per `capacity / 2` lines
   private mutating func giveUp(keeping count: Int) {
     let order = entries.indices.sorted {
       let (a, b) = (entries[$0].most, entries[$1].most)
@@ -100,9 +101,9 @@ package struct Shapes: Sendable {
     keys = kept
   }
 
-  /// Adds what `other` counted, whose lines come later: for sources that were read apart.
+  /// Merges the counts of a separately read source, treating its lines as later ones.
   package mutating func merge(_ other: Shapes) {
-    // What one of the two does not hold may have come there as often as its `missed` says.
+    // A template absent from one side may have occurred there up to `missed` times.
     if other.missed > 0 {
       for place in entries.indices where other.keys.find(key(place).span) == nil {
         entries[place].missed += other.missed
@@ -125,7 +126,7 @@ package struct Shapes: Sendable {
     if entries.count > capacity { giveUp(keeping: capacity) }
   }
 
-  /// The shapes held, the most frequent first; equal counts by log and text.
+  /// Returns the templates, most frequent first, with ties ordered by log and text.
   /// - Complexity: O(n log n)
   package func sorted() -> [Shape] {
     let all = entries.indices.map { place in
@@ -147,14 +148,14 @@ package struct Shapes: Sendable {
   }
 }
 
-/// Folds the changing parts of a line into marks.
+/// Turns a line into a template by replacing its variable parts with placeholders.
 ///
 ///     'orders' "x"                     <q>
 ///     10.77.0.3  10.77.0.3:8848        <ip>
 ///     64f8718e-848b-44f8-b68c-7e…      <id>     8 or more hex digits, letters and digits mixed, dashes within
 ///     17  -3.5  0x1f                   <n>
 package enum ShapeFolding {
-  /// Appends the shape of `line` to `out`.
+  /// Appends the template of `line` to `out`.
   /// - Complexity: O(`line.count`)
   package static func fold(_ line: Span<UInt8>, into out: inout [UInt8]) {
     var i = 0
@@ -170,7 +171,7 @@ package enum ShapeFolding {
         foldWord(line, from: i, to: end, into: &out)
         i = end
       } else {
-        // Bytes that would act on a terminal have no place in a key either.
+        // Replace control characters, which could affect a terminal.
         out.append(byte < 0x20 || byte == 0x7F ? UInt8(ascii: "?") : byte)
         i += 1
       }
@@ -179,7 +180,7 @@ package enum ShapeFolding {
 
   /// The quote that closes the one at `from`.
   ///
-  /// An apostrophe within a word opens nothing (`didn't`).
+  /// An apostrophe inside a word, as in `didn't`, does not open a quotation.
   private static func closingQuote(_ line: Span<UInt8>, from: Int) -> Int? {
     if line[from] == UInt8(ascii: "'"), from > 0, isWord(line[from - 1]) { return nil }
     return Scan.find(line[from], in: line, from: from + 1)
@@ -187,7 +188,7 @@ package enum ShapeFolding {
 
   private static func isWord(_ byte: UInt8) -> Bool { byte.isDigit || byte.isLetter }
 
-  /// A word goes on over dots, colons and dashes that a letter or digit follows.
+  /// Returns the end of a word, which includes any dot, colon or dash that is followed by a letter or digit.
   private static func wordEnd(_ line: Span<UInt8>, from: Int) -> Int {
     var i = from + 1
     while i < line.count {
@@ -231,13 +232,13 @@ package enum ShapeFolding {
     }
   }
 
-  /// `0x1f`: hexadecimal by its prefix; only the `x` is no hex digit.
+  /// Whether a word is a hexadecimal number with a prefix, such as `0x1f`.
   private static func isPrefixed(_ line: Span<UInt8>, from: Int, to: Int, hexDigits: Int) -> Bool {
     to - from > 2 && hexDigits == to - from - 1 && line[from] == 48
       && line[from + 1] | 0x20 == UInt8(ascii: "x")
   }
 
-  /// Letters stay, each run of digits becomes one mark: `load-17` and `load-18` are one.
+  /// Appends a word with each run of digits replaced by `<n>`, so that `load-17` and `load-18` become equal.
   private static func foldDigits(_ line: Span<UInt8>, from: Int, to: Int, into out: inout [UInt8]) {
     var i = from
     while i < to {
