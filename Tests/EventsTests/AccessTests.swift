@@ -15,7 +15,7 @@ struct AccessTests {
     return (try #require(read.events.first { $0.kind == kind }, "\(read.kinds)"), read)
   }
 
-  @Test("Who, where, how long, how large")
+  @Test("An access event has the sender, instance, duration and response size")
   func common() throws {
     let (event, read) = try event(
       line(
@@ -38,7 +38,7 @@ struct AccessTests {
   }
 
   @Test(
-    "A switch is told by entry and value, where the query says them",
+    "A switch change has the entry and value from its query",
     arguments: [
       "/nacos/v1/ns/operator/switches", "/nacos/v2/ns/operator/switches",
       "/nacos/v3/admin/ns/ops/switches",
@@ -53,7 +53,7 @@ struct AccessTests {
     #expect(!EventReading(line("PUT \(path)"), .access).kinds.contains(.switchChanged))
   }
 
-  @Test("A console's offline hides its body; its forwarded copy says all")
+  @Test("A console offline request hides its parameters, but the forwarded copy has them")
   func offline() throws {
     var (event, read) = try event(
       line(
@@ -76,7 +76,7 @@ struct AccessTests {
     #expect(event.took == 49)
   }
 
-  @Test("The self-made DELETE of 1.x, with its second question mark")
+  @Test("A 1.x node's DELETE to itself is parsed despite its second question mark")
   func selfDelete() throws {
     let (event, read) = try event(
       line(
@@ -86,7 +86,7 @@ struct AccessTests {
     #expect(read.instance(event) == "10.0.1.21:8080")
   }
 
-  @Test("Heartbeats go into the table, with the answer that the instance is unknown")
+  @Test("Heartbeats are stored in the routine table, with unknown-instance responses flagged")
   func beats() throws {
     let beat =
       "PUT /nacos/v1/ns/instance/beat?app=unknown&serviceName=DEFAULT_GROUP%40%40orders&namespaceId=public&port=8080&clusterName=DEFAULT&ip=10.0.1.21"
@@ -118,7 +118,7 @@ struct AccessTests {
   }
 
   @Test(
-    "An unknown instance is told by the size of the answer, whatever the interval in it",
+    "An unknown-instance response is recognised by its size for any heartbeat interval",
     arguments: [
       (39, true), (40, true), (41, true), (52, true), (27, false), (63, false), (65, false),
     ])
@@ -133,7 +133,7 @@ struct AccessTests {
     #expect(flags == [isUnknown ? .unknownInstance : []])
   }
 
-  @Test("A full heartbeat as JSON, with and without the service beside it")
+  @Test("A JSON heartbeat is parsed with or without a serviceName parameter")
   func jsonBeat() {
     let json =
       "%7B%22cluster%22%3A%22BLUE%22%2C%22ip%22%3A%2210.0.1.30%22%2C%22port%22%3A9090%2C%22serviceName%22%3A%22G%40%40pay%22%2C%22weight%22%3A1.0%7D"
@@ -152,7 +152,7 @@ struct AccessTests {
   }
 
   @Test(
-    "v3: the same path is a heartbeat or a registration; times are microseconds from the first /v3/ on"
+    "v3 uses one path for heartbeats and registrations, and logs microseconds"
   )
   func v3() throws {
     let path =
@@ -174,7 +174,7 @@ struct AccessTests {
     #expect(read.tally.known == 1)
   }
 
-  @Test("A /v3/ path that an older server does not know says nothing of its unit")
+  @Test("A 404 for a /v3/ path does not switch durations to microseconds")
   func probed() throws {
     let text =
       line("GET /nacos/v3/admin/core/state/liveness", "404 190 2 Nacos-Java-Client:v3.0.1 -")
@@ -183,7 +183,7 @@ struct AccessTests {
     #expect(event.took == 964)
   }
 
-  @Test("Any context path, none, and a slash at the end")
+  @Test("A request matches with any context path or a trailing slash")
   func contexts() {
     for path in [
       "/nacos/v1/ns/instance", "/v1/ns/instance", "/registry/v1/ns/instance",
@@ -194,7 +194,7 @@ struct AccessTests {
     }
   }
 
-  @Test("Routine between servers is told once for each sender, data every time")
+  @Test("Routine peer requests produce one event per sender, and data transfers one each")
   func peers() {
     let agent = "200 2 6 Nacos-Server:1.4.1 -"
     var text = ""
@@ -214,7 +214,7 @@ struct AccessTests {
     #expect(read.events.filter { $0.kind == .version }.count == 2)
   }
 
-  @Test("Lists are counted; console pages name their service; the rest is known")
+  @Test("List reads are only counted, while console reads produce an event with the service")
   func reads() throws {
     let text =
       line(
@@ -233,7 +233,7 @@ struct AccessTests {
     #expect(read.tally.known == 1)
   }
 
-  @Test("Both agents in one line still mean a forwarded request")
+  @Test("A user agent that names both client and server marks a forwarded request")
   func bothAgents() throws {
     let (event, read) = try event(
       line(
@@ -244,7 +244,7 @@ struct AccessTests {
     #expect(read.names.text(read.events[1].name) == "1.4.1")
   }
 
-  @Test("A zone that changes is told anew")
+  @Test("A changed time zone produces a new event")
   func zones() {
     let text =
       line("GET /x") + line("GET /x").replacing("+0800", with: "+0000")

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A heartbeat seen before is known by its text")
+@Suite("The heartbeat cache recognises repeated requests by their text")
 struct BeatMemoTests {
   private static let shape = BeatMemo.Shape(flags: .forwarded, cluster: .none)
 
@@ -11,7 +11,7 @@ struct BeatMemoTests {
     return BeatMemo.hash(ByteRange(0, 3), ByteRange(query, bytes.count), in: bytes.span)
   }
 
-  @Test("Every byte of the text counts")
+  @Test("Every byte of the request affects the hash")
   func texts() throws {
     let text = "PUT /nacos/v1/ns/instance/beat?serviceName=a&ip=10.0.0.1&port=8080"
     let whole = try #require(hash(text, query: 31))
@@ -25,7 +25,7 @@ struct BeatMemoTests {
     #expect(BeatMemo.hash(ByteRange(0, 3), .none, in: bytes.span) == nil)
   }
 
-  @Test("What is found is what was kept; the table grows with what is asked of it")
+  @Test("The cache returns stored entries and grows under load")
   func growth() {
     var memo = BeatMemo()
     var state: UInt64 = 42
@@ -34,7 +34,7 @@ struct BeatMemoTests {
       return Words.mix(state, 7)
     }
     var found = 0
-    // As heartbeats come: each again and again.
+    // Repeat each request, as real heartbeats do.
     for round in 0..<6 {
       found = 0
       for (i, hash) in hashes.enumerated() {
@@ -51,14 +51,14 @@ struct BeatMemoTests {
     #expect(found > 45_000)
   }
 
-  @Test("Nobody's heartbeat is not kept")
+  @Test("A heartbeat without an instance is not cached")
   func nobody() {
     var memo = BeatMemo()
     memo.keep(9, .none, Self.shape)
     #expect(memo.find(9) == nil)
   }
 
-  @Test("The second time is as the first: instance, flags, cluster, answer")
+  @Test("A cached heartbeat has the right instance, flags, cluster and response")
   func again() {
     func line(_ cluster: String, _ second: Int, _ size: Int, _ tail: String) -> String {
       "10.0.0.9 - - [23/Nov/2026:07:30:\(second) +0800] \"PUT /nacos/v1/ns/instance/beat?"
@@ -78,7 +78,7 @@ struct BeatMemoTests {
     }
     #expect(beats.map(\.flags) == [[.forwarded, .unknownInstance], [], []])
     #expect(beats.map(\.evidence.line) == [3, 2, 1])
-    // The cluster is what was said last.
+    // The most recently logged cluster wins.
     #expect(read.names.cluster(InstanceID(1)) == "BLUE")
   }
 }

@@ -28,7 +28,7 @@ struct CatalogueTests {
     return messages
   }
 
-  @Test("A line of each message is found as the pattern the list names")
+  @Test("Each catalogued line matches its listed pattern")
   func found() throws {
     let set = EventReading.plan.patterns
     var matcher = Matcher(set)

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("A 1.x datum line becomes its difference to the one before it")
+@Suite("A 1.x datum line produces events for its differences from the previous one")
 struct DatumTests {
   private func line(
     _ second: Int, _ instances: String, key: String = "ephemeral.public##DEFAULT_GROUP@@orders"
@@ -16,7 +16,7 @@ struct DatumTests {
     #"{"instanceId":"\#(ip)#8080#DEFAULT#DEFAULT_GROUP@@orders","ip":"\#(ip)","port":8080,"weight":1.0,"healthy":\#(healthy),"enabled":\#(enabled),"ephemeral":true,"clusterName":"DEFAULT","serviceName":"DEFAULT_GROUP@@orders","metadata":{"a":"}]","b":"\"x"},"lastBeat":1795386870298,"marked":false}"#
   }
 
-  @Test("First datum, the same again, offline, unhealthy, gone, and back disabled")
+  @Test("Added, unchanged, disabled, unhealthy and removed instances produce the right events")
   func life() {
     let text =
       line(1, instance("10.0.1.1") + "," + instance("10.0.1.2"))
@@ -42,7 +42,7 @@ struct DatumTests {
     #expect(read.events[0].digest != read.events[2].digest)
   }
 
-  @Test("Keys are apart: other services, and persistent lists of the same service")
+  @Test("Different services and persistent lists are tracked separately")
   func keys() {
     let text =
       line(1, instance("10.0.1.1"))
@@ -55,7 +55,7 @@ struct DatumTests {
     #expect(read.service(read.events[2]) == "blue##G@@orders")
   }
 
-  @Test("An empty first list says so, once as the first")
+  @Test("An empty list produces datumSame, marked as first only once")
   func empty() {
     let read = EventReading(line(1, "") + line(2, ""), .namingServer)
     #expect(read.kinds == [.datumSame, .datumSame])
@@ -63,7 +63,7 @@ struct DatumTests {
     #expect(read.events.map(read.instance) == ["", ""])
   }
 
-  @Test("A list that breaks off tells nothing, and the next counts as the first")
+  @Test("A truncated list produces no events, and the next list counts as the first")
   func broken() {
     let cut = String(line(2, instance("10.0.1.1")).prefix(300)) + "\n\n"
     let read = EventReading(

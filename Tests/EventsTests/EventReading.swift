@@ -1,7 +1,7 @@
 import Analysis
 import Foundation
 
-/// Reads bytes into events the way the tool does: framed, voted on or given a kind, extracted.
+/// Frames log bytes and extracts their events, as the tool does.
 struct EventReading {
   static let plan: ExtractionPlan = {
     do { return try ExtractionPlan.shipped() } catch { fatalError("\(error)") }
@@ -25,7 +25,7 @@ struct EventReading {
     self.init(Array(text.utf8), kind, step: step)
   }
 
-  /// Events of `bytes`, handed over `step` bytes at a time.
+  /// Extracts the events of `bytes`, read `step` bytes at a time.
   init(_ bytes: [UInt8], _ kind: LogKind, step: Int = .max, plan: ExtractionPlan = Self.plan) {
     var extractor = WholeExtractor(plan: plan, kind: kind, node: NodeID(2))
     Self.batches(bytes, step: step) { batch in
@@ -38,7 +38,7 @@ struct EventReading {
     asked = extractor.dispatch.asked
   }
 
-  /// Frames `bytes`, handed over `step` at a time, and calls `body` with every batch.
+  /// Frames `bytes` in reads of `step` bytes and calls `body` with every batch.
   static func batches(_ bytes: [UInt8], step: Int = .max, _ body: (borrowing RecordBatch) -> Void) {
     var framer = RecordFramer(source: SourceID(3))
     var at = 0

@@ -3,18 +3,18 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Each line of a Nacos log becomes the event that it tells")
+@Suite("Nacos log lines produce the expected events")
 struct ExtractorTests {
   private static let stamp = "2026-11-23 07:30:48,931 INFO "
 
   private func one(_ message: String, _ kind: LogKind) throws -> (Event, EventReading) {
     let read = EventReading(Self.stamp + message + "\n\n", kind)
-    // A line may also tell of a fault, which stands beside its own event.
+    // A line may produce an error event in addition to its own.
     #expect(read.events.filter { $0.kind != .loggedError }.count == 1, "\(read.kinds)")
     return (try #require(read.events.first), read)
   }
 
-  @Test("What every event carries")
+  @Test("An event has its time, node, location, digest and ordinal")
   func common() throws {
     let text =
       Self.stamp + "Client connection 10.0.1.21:8080#true connect\n\n" + Self.stamp
@@ -37,7 +37,7 @@ struct ExtractorTests {
   }
 
   @Test(
-    "A user's expression in which PCRE2 counts fewer groups than are written makes its event, without what is not counted"
+    "A custom pattern with (?n) produces its event without the groups that PCRE2 does not count"
   )
   func uncounted() throws {
     let text = #"""
@@ -49,7 +49,7 @@ struct ExtractorTests {
            source: {class: C, versions: all}, samples: [{line: x}]}
       """#
     let file = try PatternFile(name: "own.yml", text: text, vocabulary: .events)
-    // Behind the second one that group is there, of another pattern.
+    // The second line leaves a stale capture from another pattern in that group.
     let lines = ["foo took 12", "foo takes 12", "foo took 13"]
     let bytes = Array(lines.map { Self.stamp + $0 + "\n\n" }.joined().utf8)
     let read = EventReading(
@@ -59,7 +59,7 @@ struct ExtractorTests {
   }
 
   @Test(
-    "Of two groups that are one field of an event the one that took part counts, of two that did the last"
+    "If two groups fill one field, the last one that participated wins"
   )
   func alternatives() throws {
     let text = #"""
@@ -77,7 +77,7 @@ struct ExtractorTests {
     #expect(read.events.map { read.names.text($0.peer) } == ["a", "b", "c"])
   }
 
-  @Test("Clients and services of 2.x and 3.x")
+  @Test("Client and service events of 2.x and 3.x are extracted")
   func clients() throws {
     let service =
       "Service{namespace='public', group='DEFAULT_GROUP', name='orders', ephemeral=true, revision=7}"
@@ -113,7 +113,7 @@ struct ExtractorTests {
     #expect(read.service(event) == "public##DEFAULT_GROUP@@orders")
   }
 
-  @Test("Removal and health of instances, in the forms of 1.x and 2.x")
+  @Test("Instance removals and health changes are extracted in 1.x and 2.x formats")
   func instances() throws {
     var (event, read) = try one(
       #"[AUTO-DELETE-IP] service: Service{namespace='public', group='G', name='svc-1', ephemeral=true, revision=6}, ip: {"ip":"10.0.9.12","port":8080,"healthy":false,"cluster":"DEFAULT","extendDatum":{"customInstanceId":"10.0.9.12#8080#DEFAULT#G@@svc-1"},"lastHeartBeatTime":1795387412764,"metadataId":"10.0.9.12:8080:DEFAULT"}"#,
@@ -151,7 +151,7 @@ struct ExtractorTests {
     #expect(read.service(event) == "public##DEFAULT_GROUP@@svc-4")
   }
 
-  @Test("Sending and receiving between nodes")
+  @Test("Distro sync and verification events are extracted")
   func distro() throws {
     let key =
       "DistroKey{resourceKey='10.88.0.6:8080#true', resourceType='Nacos:Naming:v2:ClientData', targetServer='10.77.0.3:8848'}"
@@ -204,7 +204,7 @@ struct ExtractorTests {
       read.events.map(read.service) == ["public##DEFAULT_GROUP@@a", "public##DEFAULT_GROUP@@b"])
     #expect(read.events[0].digest == read.events[1].digest)
     #expect(read.events[0].ordinal == read.events[1].ordinal)
-    // What one key says of its instances holds for no other.
+    // One key's persistent flag must not leak to the next key.
     let persistent = "com.alibaba.nacos.naming.iplist.public##DEFAULT_GROUP@@"
     read = EventReading(
       Self.stamp
@@ -254,7 +254,7 @@ struct ExtractorTests {
     #expect(read.names.text(event.name) == "10.1.1.9")
   }
 
-  @Test("What has no room in a draft is read from the captures, and says the same")
+  @Test("A value too large for a draft is extracted correctly from the captures")
   func wide() throws {
     let service =
       "Service{namespace='public', group='DEFAULT_GROUP', name='orders', ephemeral=true, revision=2}"
@@ -272,7 +272,7 @@ struct ExtractorTests {
   }
 
   @Test(
-    "Where nobody cites them, events have neither digest nor ordinal, and are the same otherwise")
+    "Uncited events lack a digest and ordinal but are otherwise unchanged")
   func uncited() throws {
     let plan = EventReading.plan.citingNone { $0 == .distroStart }
     let bytes = try [UInt8](
@@ -290,7 +290,7 @@ struct ExtractorTests {
     }
   }
 
-  @Test("Members")
+  @Test("Membership events are extracted")
   func members() throws {
     var (event, read) = try one(
       "[NACOS-DISTRO] healthy server list changed, old: [10.77.0.3:8848], new: [10.77.0.1:8848, 10.77.0.3:8848]",
@@ -328,7 +328,7 @@ struct ExtractorTests {
     #expect(read.names.text(event.peer) == "10.77.0.3:8848")
   }
 
-  @Test("Raft: leaders, none, elections")
+  @Test("Raft leader and election events are extracted")
   func raft() throws {
     var (event, read) = try one(
       "This Raft event changes : RaftEvent{groupId='naming_persistent_service', leader='10.77.0.1:7848', term=1, raftClusterInfo=[10.77.0.2:7848]}",
@@ -376,7 +376,7 @@ struct ExtractorTests {
     #expect(read.names.text(event.peer) == "10.77.0.2:7848")
   }
 
-  @Test("A log that is not read, and lines that no pattern knows, are counted")
+  @Test("Ignored and unmatched lines are counted")
   func counts() {
     var read = EventReading(Self.stamp + "Client connection x connect\n", .client)
     #expect(read.tally.unread == 1)
@@ -388,7 +388,7 @@ struct ExtractorTests {
     #expect(read.tally.unmatchedInBatch == [] || read.tally.unmatchedInBatch == [0])
   }
 
-  @Test("A zone that stamps name is told when it is new, whatever the log")
+  @Test("An explicit time zone produces an event only when it changes")
   func zoneOfStamps() {
     let line = "INFO Client connection 10.0.1.21:8080#true connect\n\n"
     let read = EventReading(

@@ -2,18 +2,17 @@ import Testing
 
 @testable import Analysis
 
-@Suite("What is matched without PCRE2 is what PCRE2 would match, and captures the same")
+@Suite("Field programs match and capture exactly like PCRE2")
 struct FieldProgramTests {
   private static let set: PatternSet? = try? PatternSet(
     ShippedPatterns.load(vocabulary: .events))
 
-  /// Both ways over one line for one pattern; whether they agreed on a match.
+  /// Checks that the field program and PCRE2 agree on a line, and returns whether both matched.
   private static func agree(
     _ fast: inout Matcher, _ slow: inout Matcher, _ pattern: Int, _ line: [UInt8]
   ) -> Bool {
     let index = PatternIndex(pattern)
-    // Not at the start of the buffer, and not up to its end: a program must not look beyond its message, whether much
-    // stands behind it or little.
+    // Surround the message with other bytes, few or many, to check that a program stays within its range.
     let behind = (pattern + line.count) % 2 == 0 ? "9'}: true" : "9'}: true, and 9 bytes more"
     let buffer = Array("'x' ".utf8) + line + Array(behind.utf8)
     let range = ByteRange(4, 4 + line.count)
@@ -35,7 +34,7 @@ struct FieldProgramTests {
     return true
   }
 
-  /// What a program read of a group on the way is what its digits spell.
+  /// Checks that the integer parsed during matching equals the group's digits.
   private static func expectValue(_ matcher: borrowing Matcher, _ group: Int, in buffer: [UInt8]) {
     let captured = unsafe matcher.groups[group]
     guard captured.range.exists, captured.value != CapturedGroup.unread else { return }
@@ -44,7 +43,7 @@ struct FieldProgramTests {
     #expect(captured.value == number, "\(String(decoding: text, as: UTF8.self))")
   }
 
-  @Test("A program reads the numbers it passes over, up to seven digits")
+  @Test("A program parses numbers of up to seven digits while matching")
   func values() throws {
     let set = try #require(Self.set)
     let pattern = try #require(set.definitions.firstIndex { $0.id == "naming-push.push" })
@@ -67,7 +66,7 @@ struct FieldProgramTests {
     #expect(values["name"] == CapturedGroup.unread)
   }
 
-  @Test("On every sample: whole, cut at every byte, every byte changed, doubled and dropped")
+  @Test("Both engines agree on samples with any byte changed, inserted, removed or cut off")
   func samples() throws {
     let set = try #require(Self.set)
     var fast = Matcher(set)
@@ -96,7 +95,7 @@ struct FieldProgramTests {
     #expect(matches > 1_000)
   }
 
-  @Test("On every message of the real logs, by every pattern of its log")
+  @Test("Both engines agree on the messages of real logs")
   func messages() throws {
     let set = try #require(Self.set)
     var fast = Matcher(set)
@@ -121,7 +120,7 @@ struct FieldProgramTests {
     #expect(seen > 1_000)
   }
 
-  @Test("The messages that fill a busy log have a program")
+  @Test("The most frequent messages have a field program")
   func hot() throws {
     let set = try #require(Self.set)
     let hot = [

@@ -3,9 +3,9 @@ import Foundation
 import Testing
 
 @Suite(
-  "Real lines of five versions are known, each at the first try, whatever their file is called")
+  "Real lines from five Nacos versions match at the first try, regardless of file name")
 struct FixtureTests {
-  /// Path below fixtures/patterns → the kind its name says.
+  /// The logs under fixtures/patterns, each with the kind that its name indicates.
   static let files: [(path: String, kind: LogKind)] = {
     let root = EventReading.root.appending(path: "fixtures/patterns").path
     let walker = FileManager.default.enumerator(atPath: root)
@@ -44,7 +44,7 @@ struct FixtureTests {
     #expect(Double(tries) <= 1.1 * Double(asked), "\(tries) tries for \(asked) records")
   }
 
-  @Test("The kind is found without the name", arguments: files.map(\.path))
+  @Test("The log kind is detected without the file name", arguments: files.map(\.path))
   func kinds(path: String) throws {
     let kind = try #require(Self.files.first { $0.path == path }).kind
     var vote = LogKindVote(fileName: "renamed")
@@ -52,12 +52,12 @@ struct FixtureTests {
     var matcher = Matcher(EventReading.plan.patterns)
     EventReading.batches(try Self.bytes(path)) { vote.observe($0, matcher: &matcher) }
     let found = vote.decision ?? vote.conclusion
-    // What a start prints to the console it also writes to nacos.log, word for word.
+    // Startup messages go to both the console and nacos.log.
     let others: [LogKind] = kind == .startOut ? [.startOut, .nacos] : [kind]
     #expect(others.contains(found), "\(path) was taken for \(found.name)")
   }
 
-  @Test("One line over and over is known soon where the name says the same")
+  @Test("A log of one repeated line is classified sooner if its file name agrees")
   func monotony() throws {
     let line =
       "2026-11-23 07:30:48,931 INFO [PUSH-SUCC] 5ms, all delay time 5ms, SLA 5ms, "
@@ -72,7 +72,7 @@ struct FixtureTests {
     }
   }
 
-  @Test("No event is lost or changed by where a batch is cut", arguments: [1_000, 97, 1])
+  @Test("Events do not depend on batch boundaries", arguments: [1_000, 97, 1])
   func cuts(step: Int) throws {
     for (path, kind) in Self.files where kind != .client && kind != .unknown {
       let bytes = try Self.bytes(path)
@@ -87,7 +87,7 @@ struct FixtureTests {
 
   private func described(_ event: Event) -> String { "\(event)" }
 
-  @Test("Names say the kind, rotated and dated ones too")
+  @Test("File names indicate the log kind, including rotated and dated names")
   func names() {
     let cases: [(String, LogKind)] = [
       ("n/logs/naming-server.log", .namingServer),

@@ -8,7 +8,7 @@ import Testing
 struct GeneratedPatternsTests {
   static let root = EventReading.root
 
-  @Test("What is made of the pattern files is up to date")
+  @Test("The generated files are up to date")
   func current() throws {
     for file in try GeneratedFile.all(of: Self.files) {
       let there = try String(contentsOf: Self.root.appending(path: file.path), encoding: .utf8)
@@ -29,7 +29,7 @@ struct GeneratedPatternsTests {
   }
 
   @Test(
-    "A mistake in the words of a rule is told with its place",
+    "An error in a rule's texts is reported with its location",
     arguments: [
       ("clock-skw: {}", "r.yml:1:1: unknown key 'clock-skw'; did you mean 'clock-skew'?"),
       (
@@ -48,7 +48,7 @@ struct GeneratedPatternsTests {
     #expect(error.map { "\($0)" } == message)
   }
 
-  @Test("A set read from its tables is the set")
+  @Test("A pattern set survives a round trip through its serialized tables")
   func roundTrip() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     let text = set.compiledText(hash: "h")
@@ -64,7 +64,7 @@ struct GeneratedPatternsTests {
     }
   }
 
-  @Test("Tables of other files, of another layout or cut off are not taken")
+  @Test("Tables that are truncated or have a different hash or format version are rejected")
   func refused() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     let text = set.compiledText(hash: "h")

@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("What lines of 1.x and requests say of instances beside their address")
+@Suite("Instance details are extracted from 1.x lines and requests")
 struct InstanceLineTests {
-  @Test("Lists of naming-event.log become the difference to the one before of their service")
+  @Test("Lists in naming-event.log produce events for added and removed instances")
   func lists() {
     let text = """
       2023-06-12 09:20:11,420 INFO [IP-UPDATED] namespace: dev, service: G@@pay, ips: 10.0.4.11:9001_true,
@@ -30,7 +30,7 @@ struct InstanceLineTests {
     #expect(read.service(read.events[2]) == "public##G@@pay")
   }
 
-  @Test("A removal says when the last heartbeat came, and why it failed")
+  @Test("A removal event has the last heartbeat time and the cause of a failure")
   func removal() {
     let instance =
       #"{"ip":"10.0.0.75","port":8080,"serviceName":"G@@pay","metadata":{},"lastBeat":1636705452710}"#
@@ -56,7 +56,7 @@ struct InstanceLineTests {
     #expect(removals.allSatisfy { read.service($0) == "public##G@@pay" })
   }
 
-  @Test("A new weight in a datum line is told with the one before")
+  @Test("A weight change in a datum line includes the previous weight")
   func weight() {
     func line(_ second: Int, _ weight: String) -> String {
       "2022-05-23 22:38:1\(second),667 INFO [NACOS-RAFT] datum is changed, key: com.alibaba.nacos.naming.iplist.ephemeral.public##G@@pay, value: {\"instanceList\":[{\"ip\":\"10.0.0.11\",\"port\":8081,\"weight\":\(weight),\"healthy\":true,\"enabled\":true}]}\n\n"
@@ -71,7 +71,7 @@ struct InstanceLineTests {
     "10.0.2.92 - - [15/Dec/2020:18:33:0\(second) +0800] \"\(request) HTTP/1.1\" \(rest)\n"
   }
 
-  @Test("A heartbeat that is refused is an event; others stay in their table")
+  @Test("Only a rejected heartbeat produces an event")
   func refused() throws {
     let beat = "PUT /nacos/v1/ns/instance/beat?serviceName=orders&ip=10.0.2.88&port=8056"
     let read = EventReading(
@@ -97,7 +97,7 @@ struct InstanceLineTests {
     #expect(updates.allSatisfy { $0.weight?.text == "0.5" })
   }
 
-  @Test("Microseconds are told by a 3.x path or agent, or by requests none of which is short")
+  @Test("Microseconds are detected from a 3.x path or agent, or from consistently large durations")
   func microseconds() {
     func took(_ before: String, _ times: [Int], agent: String = "curl/8.0.0") -> UInt32? {
       let path = "PUT /nacos/v1/ns/instance?serviceName=orders&ip=10.0.2.88&port=8056&enabled=false"
@@ -107,10 +107,10 @@ struct InstanceLineTests {
     #expect(took("", [7_320, 1_830, 1_830, 1_830, 1_830, 78_573]) == 79)
     #expect(took("", [730, 450, 380, 310, 12, 2_000]) == 2_000)
     #expect(took("", [1_830, 2_000]) == 2_000)
-    // Longer than a server waits for another one; a later short one tells better.
+    // As milliseconds this exceeds the timeouts between servers; a later small value overrides the guess.
     #expect(took("", [78_573]) == 79)
     #expect(took("", [78_573, 12, 2_000]) == 2_000)
-    // Who waits for changes of a configuration is answered after 30 s.
+    // A configuration long poll legitimately takes 30 s.
     let poll = "POST /nacos/v1/cs/configs/listener"
     #expect(took(line(poll, "200 0 29502 x -"), [2_000]) == 2_000)
     #expect(took("", [1_830, 2_000], agent: "Nacos-Server:v3.1.0") == 2)

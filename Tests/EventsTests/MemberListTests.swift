@@ -4,7 +4,7 @@ import Testing
 @Suite("Lists of members are read in every form that Nacos writes")
 struct MemberListTests {
   @Test(
-    "as addresses, as JSON, as objects",
+    "Plain addresses, JSON and Member objects are parsed",
     arguments: [
       "10.0.0.2:8848, 10.0.0.1:8848", "[10.0.0.1:8848,10.0.0.2:8848]",
       #"{"ip":"10.0.0.2","key":"10.0.0.2:8848","weight":4}, {"adWeight":0,"key":"10.0.0.1:8848"}"#,
@@ -16,11 +16,11 @@ struct MemberListTests {
     #expect(MemberList.addresses(text) == ["10.0.0.1:8848", "10.0.0.2:8848"])
   }
 
-  @Test("An empty list has none", arguments: ["", "[]"])
+  @Test("An empty list has no members", arguments: ["", "[]"])
   func empty(_ text: String) { #expect(MemberList.addresses(text).isEmpty) }
 
   @Test(
-    "An entry of cluster.conf that Nacos reads",
+    "Valid cluster.conf entries are accepted",
     arguments: [
       "10.0.0.1", "10.0.0.1:8848", "nacos-0.nacos-headless.default.svc.cluster.local:8848",
       "[fe80::1]:8848", "my_host",
@@ -28,7 +28,7 @@ struct MemberListTests {
   func readable(_ entry: String) { #expect(MemberList.isReadable(entry)) }
 
   @Test(
-    "and one that it does not",
+    "Invalid cluster.conf entries are rejected",
     arguments: [
       "10.0.0.1.8848", "10.0.0:8848", "10.0.0.256:8848", "10.0.0.1:884a", "10.0.0.1:8848:1",
       "10.0.0.1：8848", ":8848", "",
@@ -36,7 +36,7 @@ struct MemberListTests {
   func unreadable(_ entry: String) { #expect(!MemberList.isReadable(entry)) }
 
   @Test(
-    "What may stand in a URL has a port, that of Nacos where none is written",
+    "A URL host keeps its port or defaults to 8848",
     arguments: [
       ("10.0.0.1:8848", "10.0.0.1:8848"), ("10.0.0.1", "10.0.0.1:8848"),
       ("nacos-0.nacos-headless:80", "nacos-0.nacos-headless:80"), ("[fe80::1]", "[fe80::1]:8848"),
@@ -44,7 +44,7 @@ struct MemberListTests {
   func urlHost(_ address: String, _ host: String) { #expect(MemberList.urlHost(address) == host) }
 
   @Test(
-    "and what can be no address stands in none",
+    "An invalid address is never used as a URL host",
     arguments: [
       "10.0.0.1：8848", "http://10.0.0.1:8848", "10.0.0.1'$(id)':8848", "10.0.0.1;id", "a b", "a/b",
       "10.0.0.1:8848:1", "10.0.0.1:88`48", "[fe80::1", "[g]:1", "[fe80::1]8848", ":8848", "",

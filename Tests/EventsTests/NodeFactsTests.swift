@@ -1,12 +1,12 @@
 import Analysis
 import Testing
 
-@Suite("A source tells its node's zone, version, start and stop")
+@Suite("A node's time zone, version, start and stop are extracted from its logs")
 struct NodeFactsTests {
   /// 1795387816926 is 2026-11-22T22:50:16.926Z.
   private let made = "1795387816926_10.77.0.3_55612"
 
-  @Test("A connection made just now tells the zone at once")
+  @Test("One new connection id is enough to infer the time zone")
   func strong() {
     let text =
       "2026-11-23 06:50:17,012 INFO Connection transportReady,connectionId = \(made) \n\n"
@@ -18,7 +18,7 @@ struct NodeFactsTests {
     #expect(read.tally.known == 2)
   }
 
-  @Test("A client that is only known from now on tells it when two agree")
+  @Test("Possibly older connection ids give the time zone only when two agree")
   func weak() {
     let line = "INFO Client connection \(made) connect\n\n"
     var read = EventReading("2026-11-23 06:50:17,012 \(line)", .namingServer)
@@ -29,7 +29,7 @@ struct NodeFactsTests {
     #expect(read.events[1].a == 480)
   }
 
-  @Test("Stamps further than two seconds from a quarter of an hour tell nothing")
+  @Test("An offset more than two seconds from a quarter hour is not a time zone")
   func far() {
     let text = "2026-11-23 06:50:21,012 INFO Connection transportReady,connectionId = \(made) \n\n"
     #expect(EventReading(text, .remoteDigest).events.isEmpty)
@@ -37,7 +37,7 @@ struct NodeFactsTests {
     #expect(EventReading(half, .remoteDigest).events.map(\.a) == [-330])
   }
 
-  @Test("A member's connection tells its version, once")
+  @Test("A member's connection produces one version event")
   func memberVersion() {
     let line =
       "2026-11-23 06:39:13,545 INFO new connection registered successfully, connectionId = 1795387153346_10.77.0.3_55258,connection=Connection{traced=false, abilities={}, metaInfo=ConnectionMeta{connectType='GRPC', clientIp='10.77.0.3', remoteIp='10.77.0.3', remotePort=55258, localPort=9849, version='Nacos-Java-Client:v2.3.2-OEM', connectionId='1795387153346_10.77.0.3_55258', createTime=Mon Nov 23 06:39:13 CST 2026, lastActiveTime=1795387153534, appName='-', tenant='null', labels={source=cluster, tls.enable=false}}} \n\n"
@@ -50,7 +50,7 @@ struct NodeFactsTests {
     #expect(EventReading(client, .nacos).kinds == [.zoneSeen])
   }
 
-  @Test("The start banner has no stamp: its version waits for the next one")
+  @Test("The version in the startup banner gets the next timestamp")
   func banner() {
     let text = """
 
@@ -78,7 +78,7 @@ struct NodeFactsTests {
     #expect(read.tally.unmatched == 0)
   }
 
-  @Test("Records with a time of day alone are what they are, and become no event")
+  @Test("Records with only a time of day match their patterns but produce no events")
   func timeOfDay() {
     let text = """
       07:30:48.931 [main] INFO  c.a.n.Naming - Client connection 10.0.1.21:8080#true connect
@@ -90,12 +90,12 @@ struct NodeFactsTests {
     let read = EventReading(text, .namingServer)
     #expect(read.kinds.isEmpty)
     #expect(read.tally.matched == 2 && read.tally.unmatched == 1 && read.tally.records == 3)
-    // What they would be with a date in front.
+    // With a date, the same lines produce events.
     let dated = text.replacing("07:30:48", with: "2026-11-23 07:30:48")
     #expect(EventReading(dated, .namingServer).kinds == [.clientConnect, .clientDisconnect])
   }
 
-  @Test("An upgraded core")
+  @Test("The upgrade to the v2 core produces an event")
   func upgraded() {
     let read = EventReading("2026-11-23 06:50:17,012 INFO Upgrade to 2.0.X\n", .namingServer)
     #expect(read.kinds == [.upgradedToV2])

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("core-auth.log names the service of a request that says in its body what it changes")
+@Suite("core-auth.log identifies the service of an update whose parameters are in its body")
 struct PermissionTests {
   private static func ask(_ millisecond: Int, _ request: String) -> String {
     "2026-12-19 08:18:49,\(700 + millisecond) DEBUG auth start, request: \(request)\n\n"
@@ -17,14 +17,14 @@ struct PermissionTests {
 
   private static let click = "PUT /v3/console/ns/instance"
 
-  /// The services told, in order.
+  /// Returns the services of the `changeChecked` events, in order.
   private static func services(_ lines: [String], step: Int = .max) -> [String] {
     let reading = EventReading(lines.joined(), .coreAuth, step: step)
     return reading.events.filter { $0.kind == .changeChecked }.map(reading.service)
   }
 
   @Test(
-    "of a change of an instance, by whatever API",
+    "An instance update through any API yields its service",
     arguments: [
       "PUT /nacos/v1/ns/instance", "PUT /v3/console/ns/instance", "PATCH /nacos/v1/ns/instance",
       "PUT /nacos/v3/admin/ns/instance",
@@ -36,7 +36,7 @@ struct PermissionTests {
   }
 
   @Test(
-    "and of nothing else",
+    "Other requests yield no service",
     arguments: [
       "PUT /nacos/v1/ns/instance/beat", "POST /nacos/v3/client/ns/instance",
       "DELETE /nacos/v1/ns/instance", "InstanceRequest",
@@ -45,7 +45,7 @@ struct PermissionTests {
     #expect(Self.services([Self.ask(0, request), Self.permission(1, "orders")]).isEmpty)
   }
 
-  @Test("A permission of gRPC, or of a configuration, is none of such a request")
+  @Test("Permissions for gRPC requests and configurations are ignored")
   func kinds() {
     let grpc = Self.permission(1, "orders", "requestClass=InstanceRequest, action=w")
     #expect(Self.services([Self.ask(0, Self.click), grpc]).isEmpty)
@@ -53,7 +53,7 @@ struct PermissionTests {
     #expect(Self.services([Self.ask(0, Self.click), config]).isEmpty)
   }
 
-  @Test("Where another thread writes in between, both permissions may be the one")
+  @Test("When threads interleave, both permissions are candidates")
   func threads() {
     let beat = Self.ask(0, "POST /nacos/v3/client/ns/instance")
     let both = ["public##DEFAULT_GROUP@@other", "public##DEFAULT_GROUP@@orders"]
@@ -64,7 +64,7 @@ struct PermissionTests {
     #expect(Self.services(behind + rest) == both)
   }
 
-  @Test("A permission that comes much later is another's")
+  @Test("A much later permission is not attributed to the update")
   func late() {
     #expect(Self.services([Self.ask(0, Self.click), Self.permission(90, "orders")]).isEmpty)
   }

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("A query is read as it stands, odd segments and all")
+@Suite("Query parsing tolerates malformed segments")
 struct QueryFieldsTests {
   private func read(_ text: String) -> (QueryFields, [UInt8]) {
     let bytes = Array(text.utf8)
@@ -12,7 +12,7 @@ struct QueryFieldsTests {
     range.exists ? String(decoding: bytes[Int(range.start)..<Int(range.end)], as: UTF8.self) : nil
   }
 
-  @Test("Values stay escaped; what was not there does not exist, what was empty does")
+  @Test("Values stay percent-encoded, and missing values differ from empty ones")
   func plain() {
     let (fields, bytes) = read(
       "app=unknown&serviceName=DEFAULT_GROUP%40%40orders&namespaceId=&port=8080&clusterName=C&ip=10.0.1.21"
@@ -26,7 +26,7 @@ struct QueryFieldsTests {
     #expect(!fields.isServer)
   }
 
-  @Test("A second question mark, empty segments, names without a value")
+  @Test("Extra question marks, empty segments and names without values are skipped")
   func odd() {
     let (fields, bytes) = read(
       "&ip=1.1.1.1&&port&=x&&?encoding=UTF-8&nofix=1&?cluster=B&enabled=false")
@@ -37,7 +37,7 @@ struct QueryFieldsTests {
     #expect(QueryFields.truth(fields.enabled, in: bytes.span) == 0)
   }
 
-  @Test("Of equal names the first counts; nofix only as 1")
+  @Test("The first duplicate parameter wins, and nofix must be exactly 1")
   func first() {
     let (fields, bytes) = read("ip=1&ip=2&nofix=10&serviceName=a&dom=b&enable=True")
     #expect(text(fields.ip, bytes) == "1")
@@ -46,10 +46,12 @@ struct QueryFieldsTests {
     #expect(QueryFields.truth(fields.enable, in: bytes.span) == 1)
   }
 
-  @Test("No query, nothing", arguments: ["", "&", "?", "&&&", "===", "a", "=b&"])
+  @Test(
+    "An empty or malformed query has no fields",
+    arguments: ["", "&", "?", "&&&", "===", "a", "=b&"])
   func nothing(query: String) { #expect(read(query).0 == QueryFields()) }
 
-  @Test("Truth in any case, else unknown")
+  @Test("Booleans are parsed case-insensitively, and other values are unknown")
   func truth() {
     for (word, value) in [
       ("true", 1), ("TRUE", 1), ("False", 0), ("1", -1), ("", -1), ("falsy", -1),

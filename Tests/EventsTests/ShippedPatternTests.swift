@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("The shipped pattern files prove themselves")
+@Suite("The shipped pattern files are valid")
 struct ShippedPatternTests {
-  @Test("Every sample is its own pattern, every part is needed by one, and no line is too hard")
+  @Test("Samples match their own patterns and cover every branch, and stress lines stay cheap")
   func samples() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     let check = SampleCheck(set, wholly: true)
@@ -12,14 +12,14 @@ struct ShippedPatternTests {
     #expect(check.samples > 2_000)
   }
 
-  @Test("What a fault follows from is the beginning of an id")
+  @Test("Every 'follows' entry is a prefix of a pattern id")
   func follows() throws {
     let all = try ExtractionPlan.shipped().patterns.definitions
     let named = Set(all.flatMap { $0.trouble?.follows ?? [] })
     #expect(named.filter { name in !all.contains { $0.id.hasPrefix(name) } } == [])
   }
 
-  @Test("What ends a fault is a pattern with the event reached")
+  @Test("Every 'until' entry is a pattern with the event 'reached'")
   func until() throws {
     let all = try ExtractionPlan.shipped().patterns.definitions
     let named = Set(all.flatMap { $0.trouble?.until ?? [] })
@@ -41,7 +41,7 @@ struct ShippedPatternTests {
     #expect(missing == [])
   }
 
-  @Test("An id begins with its file's theme, and every text is there in both languages")
+  @Test("Every id starts with its file's name, and every description has both languages")
   func ids() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     for pattern in set.definitions {

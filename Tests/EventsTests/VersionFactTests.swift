@@ -2,7 +2,7 @@ import Analysis
 import Foundation
 import Testing
 
-@Suite("What differs by version stands in one place")
+@Suite("Version-specific behaviour is defined in one place")
 struct VersionFactTests {
   @Test("docs/nacos.md shows the table that the code reads, row by row")
   func documented() throws {
@@ -28,7 +28,7 @@ struct VersionFactTests {
         })
   }
 
-  @Test("Releases of a bug are told in both languages")
+  @Test("A bug's affected releases are formatted in both languages")
   func spans() {
     #expect(KnownBug.neverRemoved.english == "up to 1.4.1")
     #expect(KnownBug.deadHTTPClient.english == "1.4")
@@ -36,7 +36,7 @@ struct VersionFactTests {
     #expect(KnownBug.offlineLostByRestart.chinese == "2.0 至 3.2.4")
   }
 
-  @Test("Releases are compared by their numbers, whatever stands behind them")
+  @Test("Versions compare numerically and ignore suffixes")
   func order() throws {
     let release = try #require(ServerVersion("v3.2.10-SNAPSHOT"))
     #expect(release.text == "3.2.10" && release.has(.writesForwarded))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Explaining
 
-@Suite("A request without its access line is explained as what it asks")
+@Suite("Requests outside an access log line are explained")
 struct BareRequestTests {
   static let target =
     "/nacos/v1/ns/instance?serviceName=orders&ip=10.0.1.21&port=8080&enabled=false"
@@ -24,7 +24,7 @@ struct BareRequestTests {
     "2026-11-23T07:30:48+08:00 10.0.0.9 \"PUT \(target) HTTP/1.1\"",
   ]
 
-  @Test("in whatever form it is written", arguments: offline)
+  @Test("A request is recognised as a request line or a curl or wget command", arguments: offline)
   func forms(_ text: String) throws {
     let all = Pasting.explain(text)
     try #require(all.count == 1 && all[0].isRequest, "\(all.map(\.text.count))")
@@ -36,14 +36,14 @@ struct BareRequestTests {
     #expect(value("method") == "PUT" && value("path") == "/nacos/v1/ns/instance")
     #expect(value("serviceName") == "orders" && value("ip") == "10.0.1.21")
     #expect(value("port") == "8080" && value("enabled") == "false")
-    // Nothing happened by it being written down.
+    // A written request does not prove that anything happened.
     #expect(reading.events.isEmpty && value("status") == nil)
     #expect(reading.does?.en.contains("raft") == true)
     #expect(reading.meaning?.doesNot.en.contains("that it was sent") == true)
     #expect(reading.meaning?.rules.isEmpty == false)
   }
 
-  @Test("what stands behind the quote of an access line was answered")
+  @Test("A status after the closing quote shows that the request was answered")
   func answered() throws {
     let rest = "[23/Nov/2026:07:30:48 +0800] \"PUT \(Self.target) HTTP/1.1\" 400 131 5"
     let quoted = "\"PUT \(Self.target) HTTP/1.1\" 400"
@@ -56,7 +56,7 @@ struct BareRequestTests {
     }
   }
 
-  @Test("each version and kind says what it does there")
+  @Test("The explanation depends on the request's kind and API version")
   func versions() throws {
     let cases = [
       (
@@ -85,7 +85,7 @@ struct BareRequestTests {
     #expect(access.readings.first?.events.first?.kind == "deregister")
   }
 
-  @Test("without a method each is told that the path has")
+  @Test("A URL without a method is explained for each method of its path")
   func anyMethod() throws {
     let all = Pasting.explain(Self.url)
     let ids = try #require(all.first).readings.map(\.pattern.id)
@@ -93,7 +93,7 @@ struct BareRequestTests {
     #expect(ids == expected.map { "access.v1.\($0)" })
   }
 
-  @Test("what is no request of Nacos is none")
+  @Test("Text that is not a Nacos request is not recognised")
   func others() throws {
     let texts = ["GET /index.html", "PUT it there", "curl http://a.org/b", "GET", "curl", "PUT /"]
     for text in texts {

@@ -3,9 +3,9 @@ import Testing
 @testable import Analysis
 @testable import Explaining
 
-@Suite("A record is found in what pages, exports, terminals and mails make of it")
+@Suite("Records are recognised after web pages, exports, terminals or email reformat them")
 struct DressedPasteTests {
-  /// Lines as Nacos writes them, with the pattern that knows each.
+  /// An unmodified Nacos log line, from which the test cases are derived.
   static let connect = "2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect"
   static let message = "Client connection 10.0.1.21:8080#true connect"
   static let push =
@@ -26,9 +26,9 @@ struct DressedPasteTests {
   struct Case: CustomStringConvertible {
     var name: String
     var text: String
-    /// The patterns of what is known, in order.
+    /// The expected pattern ids of the recognised records, in order.
     var ids: [String]
-    /// Whether the lines are told to be written when Nacos says.
+    /// Whether the recognised records must have a timestamp.
     var isStamped = true
     var description: String { name }
   }
@@ -199,7 +199,7 @@ struct DressedPasteTests {
       taken = place
     }
     if blank.isEmpty { return (parts + [rest]).joined(separator: "\n") }
-    // At the next blank, which is lost.
+    // Break at the next space and drop it.
     let head = rest.prefix { $0 != " " }
     return parts[0] + head + "\n" + rest.dropFirst(head.count + 1)
   }
@@ -264,15 +264,20 @@ struct DressedPasteTests {
     Case(name: "a bullet and a number", text: "• 12: \(connect)", ids: [client]),
   ]
 
-  @Test("escapes of strings", arguments: escapedForms) func escaped(_ one: Case) { expect(one) }
-  @Test("documents of JSON, and tables", arguments: documents) func document(_ one: Case) {
+  @Test("String escapes are decoded", arguments: escapedForms) func escaped(_ one: Case) {
     expect(one)
   }
-  @Test("dates of other countries", arguments: dates) func date(_ one: Case) { expect(one) }
-  @Test("lines broken by a terminal", arguments: broken) func brokenLine(_ one: Case) {
+  @Test("Records are found in JSON documents and tables", arguments: documents) func document(
+    _ one: Case
+  ) {
     expect(one)
   }
-  @Test("what pages, editors and tools put around", arguments: around) func setAround(_ one: Case) {
+  @Test("Localised dates are parsed", arguments: dates) func date(_ one: Case) { expect(one) }
+  @Test("Lines wrapped by a terminal are joined", arguments: broken) func brokenLine(_ one: Case) {
+    expect(one)
+  }
+  @Test("Decoration from web pages, editors and tools is removed", arguments: around)
+  func setAround(_ one: Case) {
     expect(one)
   }
 
@@ -287,7 +292,7 @@ struct DressedPasteTests {
     }
   }
 
-  @Test("marks between lines are explained by nothing, and say where the next are from")
+  @Test("Dividers are not explained, and a file header selects the log of the next lines")
   func dividers() {
     let text = "==> logs/naming-push.log <==\n\(Self.pushed)\n--\n...\n```\n"
     let all = Pasting.explain(text)
@@ -296,7 +301,7 @@ struct DressedPasteTests {
     #expect(Divider(Array("--- a".utf8)) == nil && Divider(Array("==> <==".utf8)) == nil)
   }
 
-  @Test("what was done for it is named, and lines keep their numbers")
+  @Test("Repairs are reported, and lines keep their input numbers")
   func named() {
     let broken = Pasting.explain("x y z\n" + Self.cut(Self.push, 60) + "\n" + Self.connect)
     #expect(broken.map(\.line) == [1, 2, 4])
@@ -308,20 +313,20 @@ struct DressedPasteTests {
     #expect(trace.map(\.lineCount) == [4, 1] && trace.map(\.line) == [1, 2])
   }
 
-  @Test("lines that nothing knows are not put together, and none is lost")
+  @Test("Unknown lines are neither joined nor lost")
   func apart() {
     let lines = (1...12).map { "the quick brown fox number \($0) jumps over the lazy dog" }
     let all = Pasting.explain(lines.joined(separator: "\n"))
     #expect(all.map(\.line) == Array(1...12) && all.allSatisfy { !$0.isKnown })
-    // An object that never ends is lines as well.
+    // An unterminated JSON object is treated as separate lines.
     let open = Pasting.explain("{\n\"a\": 1,\n" + lines.joined(separator: "\n"))
     #expect(open.count == 14)
-    // A record is no rest of the one before it, though that is cut.
+    // A new record is not joined to a truncated one before it.
     let cut = Pasting.explain(Self.connect.dropLast(4) + "\n" + Self.connect)
     #expect(cut.count == 2 && cut.last?.isKnown == true)
   }
 
-  @Test("a layout that is said is taken, of several the one in which the line is known")
+  @Test("Among several custom layouts, the one that yields a known line is used")
   func layouts() throws {
     let text = """
       layouts:

@@ -3,9 +3,10 @@ import Testing
 
 @testable import Explaining
 
-@Suite("What an event proves is said for every kind that a pattern can name")
+@Suite("Every event kind that a pattern can name has an explanation")
 struct MeaningTests {
-  @Test("in both languages, and what it does not prove", arguments: EventKind.allCases)
+  @Test(
+    "Both languages describe what the event does and does not prove", arguments: EventKind.allCases)
   func both(_ kind: EventKind) throws {
     let isMade = [EventKind.alive, .zoneSeen, .loggedError, .none].contains(kind)
     guard !isMade else {

@@ -4,7 +4,7 @@ import Testing
 @testable import Analysis
 @testable import Explaining
 
-@Suite("A line is understood whatever was put around it, and what stood around it is told")
+@Suite("A pasted line is recognised despite surrounding text, which is reported")
 struct MessyPasteTests {
   static let message = "Client connection 10.0.1.21:8080#true connect"
   static let line = "2026-11-23 07:30:48,931 INFO " + message
@@ -72,7 +72,7 @@ struct MessyPasteTests {
     ("\(line)\\", false), ("...\(message)", false), ("msg=\(message)", false),
   ]
 
-  @Test("it is the same pattern with the same field", arguments: cases.indices)
+  @Test("Every variant matches the same pattern with the same field", arguments: cases.indices)
   func messy(_ index: Int) throws {
     let (pasted, isMended) = Self.cases[index]
     for end in ["", "\n", "\r\n"] {
@@ -84,14 +84,14 @@ struct MessyPasteTests {
       #expect(reading.events.first?.client == "10.0.1.21:8080#true")
       #expect(all[0].isMended == isMended, "\(pasted)")
       guard !isMended, !pasted.hasPrefix("{") else { continue }
-      // What stood around it and the line itself are all there was.
+      // The prefix, line and suffix must add up to the input.
       let own = all[0].front.isEmpty ? all[0].text : Array(Self.line.utf8)
       let whole = [own, Array(Self.message.utf8)].map { all[0].front + $0 + all[0].behind }
       #expect(whole.contains(Array(pasted.utf8)), "\(pasted)")
     }
   }
 
-  @Test("a name in front says which log is tried first; a named log alone is tried")
+  @Test("A file name prefix is only a hint, but an explicit log restricts matching")
   func hints() {
     let push = "naming-push.log:3:" + Self.line
     #expect(Pasting.explain(push).first?.isKnown == true)
@@ -99,7 +99,7 @@ struct MessyPasteTests {
     #expect(Pasting.explain(Self.line, log: .namingPush).first?.logs == [.namingPush])
   }
 
-  @Test("a stack trace belongs to its record, behind a prefix on each line too")
+  @Test("A stack trace stays with its record, even if every line has a prefix")
   func stackTrace() throws {
     let trace = [
       Self.line, "java.lang.IllegalStateException: x", "\tat a.B.c(D.java:1)", "Caused by: y",
@@ -113,7 +113,7 @@ struct MessyPasteTests {
     #expect(alone.map(\.lineCount) == [2, 1] && alone.map(\.line) == [1, 3])
   }
 
-  @Test("the input may be cut anywhere")
+  @Test("The result does not depend on how the input is split")
   func anyCut() throws {
     let file = Pasting.fixtures.appending(path: "explain/pasted.txt")
     let bytes = [UInt8](try Data(contentsOf: file))
@@ -124,14 +124,14 @@ struct MessyPasteTests {
     }
   }
 
-  @Test("a pattern names the byte at which it gave up; a line cut off agrees to its end")
+  @Test("A near match reports where it failed, and a truncated line matches to its end")
   func nearest() throws {
     let wrong = try #require(Pasting.explain("Client connection 10.0.1.21:8080#true conect").first)
     let near = try #require(wrong.nearest.first { $0.pattern.id == "naming-server.client-connect" })
     #expect(!wrong.isKnown && near.byte == 41)
     let cut = try #require(Pasting.explain("Client connection 10.0.1.21:8080#true conn…").first)
     #expect(cut.readings.map(\.pattern.id) == ["naming-server.client-connect"])
-    // A line that is not whole proves nothing.
+    // A truncated line proves nothing.
     #expect(cut.readings.allSatisfy { $0.isCut && $0.events.isEmpty && $0.meaning == nil })
     let short = try #require(Pasting.explain("Client connection…").first)
     #expect(!short.isKnown && short.nearest.contains { $0.byte == short.text.count })
@@ -139,7 +139,7 @@ struct MessyPasteTests {
   }
 
   @Test(
-    "a line whose front is missing is told by the words that its pattern insists on, and proves nothing"
+    "A line missing its beginning is recognised by required words but produces no events"
   )
   func missingFront() throws {
     let push =
@@ -152,18 +152,18 @@ struct MessyPasteTests {
       #expect(reading.isCut && reading.isFrontMissing && reading.events.isEmpty)
       #expect(reading.fields.isEmpty && reading.meaning == nil)
     }
-    // One word of a pattern is a word of many; words in no order are no pattern's.
+    // A single word, or words in the wrong order, must not match.
     for text in [
       "nection 10.0.1.21:8080#true connect", "target and size of a group and its service",
     ] {
       #expect(Pasting.explain(text).first?.isKnown == false, "\(text)")
     }
-    // What has its date has its front.
+    // A line with a timestamp cannot be missing its beginning.
     let dated = "2026-11-23 07:30:48,931 INFO " + push.dropFirst(22)
     #expect(Pasting.explain(dated).first?.isKnown == false)
   }
 
-  @Test("bytes that were no request have a meaning too")
+  @Test("Access lines for malformed requests are explained")
   func noRequest() throws {
     for (request, id) in [("-", "access.no-request"), ("GET null null", "access.no-target")] {
       let line = "10.0.9.9 - - [23/Nov/2026:07:30:48 +0800] \"\(request)\" 400 - 0 - -"
@@ -171,7 +171,7 @@ struct MessyPasteTests {
     }
   }
 
-  @Test("any bytes give an answer: nothing is lost, nothing traps")
+  @Test("Arbitrary bytes neither crash the explainer nor lose lines")
   func anyBytes() {
     for first in UInt8.min...UInt8.max {
       let bytes = [first] + Array(Self.message.utf8) + [first, 0x1B, first]

@@ -4,9 +4,9 @@ import Testing
 @testable import Analysis
 @testable import Explaining
 
-@Suite("Lines as people paste them in public are recognised")
+@Suite("Log lines pasted on public pages are recognised")
 struct PastedLinesTests {
-  /// `pattern<TAB>line` each; `*` behind a pattern whose line is cut off.
+  /// The fixture's `pattern<TAB>line` rows; a `*` after the pattern marks a truncated line.
   static let lines: [(pattern: String, isCut: Bool, text: String)] = {
     let file = Pasting.fixtures.appending(path: "explain/pasted-lines.tsv")
     guard let text = try? String(contentsOf: file, encoding: .utf8) else { return [] }
@@ -17,7 +17,7 @@ struct PastedLinesTests {
     }
   }()
 
-  @Test("each alone, from whatever log, layout and version it is")
+  @Test("Each line is recognised on its own, for any log, layout and version")
   func corpus() throws {
     try #require(Self.lines.count > 320)
     for (pattern, isCut, text) in Self.lines {
@@ -28,14 +28,14 @@ struct PastedLinesTests {
     }
   }
 
-  /// Commands, settings, tables, markup and prose of the same pages.
+  /// Commands, settings, tables, markup and prose from the pages that the log lines came from.
   static let others: [String] = {
     let file = Pasting.fixtures.appending(path: "explain/no-log-lines.txt")
     let text = try? String(contentsOf: file, encoding: .utf8)
     return (text ?? "").split(separator: "\n").map(String.init)
   }()
 
-  @Test("what stands beside them there and is no log line is not taken for one")
+  @Test("Other text from those pages is not mistaken for log lines")
   func others() throws {
     try #require(Self.others.count >= 60)
     for text in Self.others {
@@ -44,14 +44,14 @@ struct PastedLinesTests {
     }
   }
 
-  @Test("and with what a web page, a chat or an editor does to them")
+  @Test("Lines are recognised after a web page, chat or editor alters them")
   func spoilt() throws {
     let ways: [(String) -> String] = [
       { "  \($0)  \r" }, { "> \($0)" }, { "`\($0)`" }, { "\u{200B}\($0)" },
       { $0.replacing(" ", with: "\u{A0}") },
     ]
     for (index, (pattern, isCut, text)) in Self.lines.enumerated() where !isCut {
-      // A line that is in quotes or has a mark in front stands for itself.
+      // Skip lines that are already quoted or prefixed.
       guard text.first?.isNumber == true else { continue }
       let spoilt = ways[index % ways.count](text)
       let reading = try #require(Pasting.explain(spoilt).first?.readings.first, "\(spoilt)")
@@ -59,23 +59,25 @@ struct PastedLinesTests {
     }
   }
 
-  /// Samples of all themes, one in eleven by its length, so that a new pattern changes no other choice; reasons are looked for in faults alone.
+  /// About one in eleven pattern samples, selected by length so that adding a pattern does not change the others.
+  ///
+  /// Reason patterns are excluded, because they apply only to error records.
   static let samples: [(pattern: PatternDefinition, line: String)] = {
     let all = Pasting.plan.patterns.definitions.filter { !$0.isReason }.flatMap { pattern in
       pattern.samples.map { (pattern, $0.line) }
     }
     return all.filter { $0.1.utf8.count % 11 == 0 }.filter {
       guard case .expression = $0.0.shape, $0.0.id != "start-out.logback" else { return false }
-      // What begins with blanks continues a record: it never stands behind a header.
+      // An indented line continues a record, so it never follows a header.
       guard let first = $0.1.first, first != " ", first != "\t" else { return false }
-      // Columns parted by bars are what lines of config logs are, whatever stands before the first.
+      // Lines with many pipes match the config logs' patterns regardless of their prefix.
       guard $0.1.count(where: { $0 == "|" }) < 4 else { return false }
-      // A row of stars is also what people draw between lines.
+      // A row of asterisks could be a divider.
       return $0.1.contains(where: \.isLetter) && $0.1.utf8.count > 8
     }
   }()
 
-  @Test("samples of every theme are themselves in layouts that no reader of files knows")
+  @Test("Samples match their patterns in layouts that the file reader does not support")
   func layouts() throws {
     try #require(Self.samples.count > 150)
     let headers = [
@@ -92,7 +94,7 @@ struct PastedLinesTests {
     }
   }
 
-  @Test("what a strange layout says of time and level stays")
+  @Test("The time and level of an unusual layout are preserved")
   func header() throws {
     let message = "Client connection 10.0.1.21:8080#true connect"
     let text = "[WARN] 2026/11/23 07:30:48.5 main c.a.n.x.Y - \(message)"
@@ -101,11 +103,11 @@ struct PastedLinesTests {
     let kept = String(decoding: made.text, as: UTF8.self)
     #expect(kept.hasPrefix("2026-11-23 07:30:48,500 WARN ") && kept.hasSuffix(message))
     #expect(!made.front.isEmpty && Array(text.utf8).starts(with: made.front))
-    // Words that are none of a header keep a line from being read so.
+    // Ordinary words before the message are not treated as a header.
     #expect(Pasting.explain("INFO we saw that \(message)").first?.isKnown == false)
   }
 
-  @Test("blanks that were run together are given back where a message has them")
+  @Test("Collapsed spaces are restored if a pattern needs them")
   func collapsed() throws {
     let made = try #require(Pasting.explain("Start to check delete configs from time 12").first)
     #expect(made.readings.first?.pattern.id == "config.dump")

@@ -14,7 +14,7 @@ enum Pasting {
     }
   }()
 
-  /// What is said of bytes that come in pieces of `size`.
+  /// Returns the explanations of `bytes`, fed in chunks of `size` bytes.
   static func explain(
     _ bytes: [UInt8], log: LogKind = .unknown, piece size: Int = .max
   ) -> [Explanation] {
@@ -31,9 +31,9 @@ enum Pasting {
     return made
   }
 
-  /// An explainer that is used for one text after the other: what it learns from the samples costs more than a text.
+  /// A reusable explainer, pooled because indexing the samples costs more than explaining a text.
   private final class Desk: @unchecked Sendable {
-    /// Whoever took it from `desks` is alone with it.
+    /// Used exclusively by the test that removed it from the pool.
     var explainer: Explainer
     init(_ log: LogKind) { explainer = Explainer(plan, log: log) }
   }

@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("A pattern says what a fault means, and is checked like everything else in its file")
+@Suite("Error definitions in pattern files are parsed, validated and matched")
 struct FaultTests {
-  /// A file with a pattern that has a trouble, and a reason; `change` replaces one line of it.
+  /// Returns a file with one error pattern and one reason pattern, optionally with a line replaced.
   static func file(_ replace: String = "", by with: String = "") -> String {
     let lines = [
       "log: naming-server", "patterns:", "  - id: t.lost", "    says: {en: x, zh: y}",
@@ -23,7 +23,7 @@ struct FaultTests {
       .joined(separator: "\n") + "\n"
   }
 
-  @Test("All that a trouble says is read, and is the same from the tables inside the binary")
+  @Test("The keys of an error definition are parsed")
   func good() throws {
     #expect(SampleCheckErrors.of(Self.file()) == [])
     let file = try PatternFile(
@@ -40,7 +40,7 @@ struct FaultTests {
   }
 
   @Test(
-    "What is wrong is said in words",
+    "An invalid error definition gets a clear message",
     arguments: [
       (
         "severity: warning", "      severity: waning",
@@ -71,7 +71,7 @@ struct FaultTests {
     #expect(PatternFileTests.message(Self.file(replace, by: with)) == message)
   }
 
-  @Test("The reason is found in any line of a record but the frames of its stack")
+  @Test("A reason is found in any line of a record except stack frames")
   func reason() throws {
     let file = try PatternFile(
       name: "t.yml", text: Self.file(), vocabulary: PatternFileTests.vocabulary)
@@ -88,7 +88,7 @@ struct FaultTests {
     #expect(found("") == nil)
   }
 
-  @Test("Of several reasons the one that stands first among the patterns is told, with its fields")
+  @Test("Among several reasons the earliest pattern wins, with its fields")
   func surestReason() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     var matcher = Matcher(set)
@@ -106,7 +106,7 @@ struct FaultTests {
     #expect(String(decoding: text[Int(name.start)..<Int(name.end)], as: UTF8.self) == "c_schema")
   }
 
-  @Test("Of several lines a notice gives way to a warning, and a command tells nothing")
+  @Test("A warning outranks a notice, and echoed shell commands are ignored")
   func reasonOfSeveral() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     var matcher = Matcher(set)
@@ -121,7 +121,7 @@ struct FaultTests {
     #expect(reason("+ echo '\(login)'") == nil)
   }
 
-  @Test("No advice has a word that is hidden as if it were somebody's password")
+  @Test("Redaction does not alter any error text")
   func noSecrets() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     for definition in set.definitions {
@@ -132,7 +132,7 @@ struct FaultTests {
     }
   }
 
-  @Test("Looking for the words of reasons finds what trying all of their expressions finds")
+  @Test("The keyword search finds the same reason as trying every expression")
   func reasonSearch() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
     var matcher = Matcher(set)
@@ -144,14 +144,14 @@ struct FaultTests {
       for line in definition.samples.map(\.line) + definition.refuses.map(\.line) {
         let bytes = Array(line.utf8)
         let whole = ByteRange(0, bytes.count)
-        // Notices give way, and what says no more than that something failed does so first.
+        // Notices rank below warnings, and wrappers rank last.
         func yields(_ reason: PatternIndex) -> Int {
           guard let trouble = set[reason].trouble else { return 2 }
           return trouble.isWrapper ? 2 : trouble.severity > .notice ? 0 : 1
         }
         let tried = byFrames[line.drop(while: \.isWhitespace).hasPrefix("at ")] ?? []
         let all = tried.filter { matcher.matches($0, record: whole, in: bytes.span) }
-        // Within a line the first reason that says something of its own ends the search.
+        // Within a line, the first reason that is neither a wrapper nor informational ends the search.
         let last = all.firstIndex {
           set[$0].trouble.map { !$0.isWrapper && $0.severity != .info } ?? false
         }

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A message is tried against the patterns whose literals it holds, nearly always one")
+@Suite("A message is tried only against patterns whose literals it contains")
 struct MatcherTests {
   static let vocabulary = PatternVocabulary(events: [], fields: ["name", "peer"], constants: [])
 
@@ -11,7 +11,7 @@ struct MatcherTests {
     try PatternSet([try file(expressions, log: log)])
   }
 
-  /// A file of patterns of a log, with these expressions: p0, p1, … behind `prefix`.
+  /// Returns a pattern file with these expressions, whose ids are `prefix` plus p0, p1 and so on.
   static func file(_ expressions: [String], log: String, prefix: String = "") throws -> PatternFile
   {
     var text = "log: \(log)\npatterns:\n"
@@ -31,7 +31,7 @@ struct MatcherTests {
       .map { matcher.set[$0].id }
   }
 
-  @Test("Equal beginnings are told apart by what only one of them holds")
+  @Test("Patterns with the same prefix are distinguished by their other literals")
   func siblings() throws {
     var matcher = Matcher(
       try Self.set([
@@ -47,7 +47,7 @@ struct MatcherTests {
     #expect(matcher.asked == 4)
   }
 
-  @Test("Alternatives, options and escapes at the beginning all lead there")
+  @Test("Patterns that start with alternatives, optional groups or escapes are found")
   func beginnings() throws {
     var matcher = Matcher(
       try Self.set([
@@ -67,7 +67,7 @@ struct MatcherTests {
     #expect(matcher.tries == 6)
   }
 
-  @Test("The longest beginning comes first; shorter keys and shorter messages work")
+  @Test("The longest prefix is tried first, and short keys and messages still match")
   func lengths() throws {
     var matcher = Matcher(
       try Self.set([#"^abc.*$"#, #"^abcdefghij-(?<name>.*)$"#, #"^abcdefgh(?<name>\d)$"#]))
@@ -79,7 +79,7 @@ struct MatcherTests {
     #expect(hit("", &matcher) == nil)
   }
 
-  @Test("What the same sixteen bytes led to before leads to no other pattern, in no other log")
+  @Test("The prefix cache never selects a wrong pattern or log")
   func glimpses() throws {
     let files = try [
       (
@@ -127,7 +127,7 @@ struct MatcherTests {
     #expect(!matcher.group(2).exists)
   }
 
-  @Test("A range outside the buffer is no message")
+  @Test("A range outside the buffer does not match")
   func outside() throws {
     var matcher = Matcher(try Self.set(["^hello$"]))
     let bytes = Array("hello".utf8)
@@ -135,7 +135,7 @@ struct MatcherTests {
     #expect(matcher.match(record: .none, in: bytes.span, kind: .namingServer) == nil)
   }
 
-  @Test("A match that takes too long is given up and counted")
+  @Test("A match that exceeds the step limit is abandoned and counted")
   func limit() throws {
     var matcher = Matcher(try Self.set([#"^(?:a+)+(?:a+)+(?:a+)+b(?<name>x)$"#]))
     #expect(hit(String(repeating: "a", count: 400) + "bxc", &matcher) == nil)
@@ -143,7 +143,7 @@ struct MatcherTests {
   }
 }
 
-@Suite("A request is known by method and path behind any context path")
+@Suite("Requests are matched by method and path under any context path")
 struct RequestTests {
   static func set() throws -> PatternSet {
     var text = "log: access\npatterns:\n"
@@ -160,7 +160,7 @@ struct RequestTests {
   }
 
   @Test(
-    "Method and path",
+    "Each method and path selects the most specific pattern",
     arguments: [
       ("PUT", "/nacos/v1/ns/instance/beat", "beat"), ("PUT", "/v1/ns/instance/beat", "beat"),
       ("PUT", "/x/v1/ns/instance", "update"), ("PUT", "/nacos/v1/ns/instance/", "update"),

@@ -2,12 +2,12 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A pattern file is checked key by key, and an error says where, what, and the nearest name")
+@Suite("Pattern file errors give the location, the problem and the closest valid name")
 struct PatternFileTests {
   static let vocabulary = PatternVocabulary(
     events: ["client-connect", "beat"], fields: ["client", "peer"], constants: ["a", "b"])
 
-  /// A file with one pattern; `change` replaces one line of it.
+  /// Returns a file with one pattern, optionally with a line replaced.
   static func file(_ replace: String = "", by with: String = "") -> String {
     let lines = [
       "log: naming-server", "patterns:", "  - id: t.connect", "    says: {en: x, zh: y}",
@@ -39,7 +39,7 @@ struct PatternFileTests {
   }
 
   @Test(
-    "What is wrong is said in words",
+    "An invalid pattern gets a clear message",
     arguments: [
       (
         "log:", "log: naming-sever",
@@ -100,7 +100,7 @@ struct PatternFileTests {
     #expect(Self.message(Self.file(replace, by: with)) == message)
   }
 
-  @Test("An id that is used twice needs override, and only from another file")
+  @Test("A duplicate id requires 'override' in a different file")
   func override() throws {
     let first = try PatternFile(name: "a.yml", text: Self.file(), vocabulary: Self.vocabulary)
     let plain = try PatternFile(name: "b.yml", text: Self.file(), vocabulary: Self.vocabulary)
@@ -114,7 +114,7 @@ struct PatternFileTests {
   }
 }
 
-/// The English side of a message, of which the Chinese says the same of the same place, in Chinese but for what it quotes.
+/// Returns a message's English text, after checking that the Chinese one has the same location and is translated.
 func english(_ message: Bilingual) -> String {
   let place = message.en.prefix { $0 != " " }
   let told = message.zh.dropFirst(place.count)
@@ -135,10 +135,10 @@ enum SampleCheckErrors {
   }
 }
 
-@Suite("A pattern file proves itself by its samples")
+@Suite("Patterns are verified against their samples")
 struct SampleCheckTests {
   @Test(
-    "A sample that does not match, other fields, a bad expression, an accepted refusal",
+    "Unmatched samples, wrong fields, invalid expressions and matching 'refuses' lines are errors",
     arguments: [
       (
         "line:", "      - line: 'Client connection 1_2_3 disconnect'",
@@ -173,7 +173,7 @@ struct SampleCheckTests {
     #expect(SampleCheckErrors.of(PatternFileTests.file(replace, by: with)) == [message])
   }
 
-  @Test("A sample that another pattern of the same log matches too")
+  @Test("A sample that also matches another pattern of its log is an error")
   func ambiguous() {
     let two =
       PatternFileTests.file()

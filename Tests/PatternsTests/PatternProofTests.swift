@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("patterns check proves that every part of an expression is shown, found and cheap")
+@Suite("patterns check verifies sample coverage, literals and matching cost")
 struct PatternProofTests {
-  /// The messages about a file with one pattern of that expression and these samples.
+  /// Returns the check's error messages for one pattern with this expression and these samples.
   static func messages(_ match: String, _ samples: [String]) throws -> [String] {
     let text =
       """
@@ -22,7 +22,7 @@ struct PatternProofTests {
   }
 
   @Test(
-    "A way or an optional group that no sample needs",
+    "An alternative or optional group that no sample covers is reported",
     arguments: [
       ("^Node (?:started|stopped)$", ["Node started"], ["stopped"]),
       ("^Node (?:started|stopped)$", ["Node started", "Node stopped"], []),
@@ -42,7 +42,7 @@ struct PatternProofTests {
         })
   }
 
-  @Test("A sample that is deleted is missed when it alone shows a part")
+  @Test("Deleting the only sample for an alternative is reported")
   func deleted() throws {
     let samples = ["Node started", "Node stopped", "Node lost"]
     let match = "^Node (?:started|stopped|lost)$"
@@ -55,7 +55,7 @@ struct PatternProofTests {
   }
 
   @Test(
-    "Nothing literal to find it by",
+    "A pattern without fixed text is reported",
     arguments: [
       ("^[a-z]+ \\d+$", "abc 12", false), ("^[a-z]+ is \\d+$", "abc is 12", true),
       ("^\\S+ (?:left|joined)$", "x left", true), ("^$", "", true),
@@ -67,7 +67,7 @@ struct PatternProofTests {
   }
 
   @Test(
-    "A line made to be hard",
+    "Excessive backtracking on a stress line is reported",
     arguments: [("^Node (?:[a-z]+ ?)+!$", false), ("^Node [a-z ]++!$", true)])
   func hard(match: String, isCheap: Bool) throws {
     let messages = try Self.messages(match, ["Node ab cd!"])

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A YAML document becomes a tree whose every node knows its place")
+@Suite("YAML is parsed into a tree with source locations")
 struct YamlTests {
   private func error(_ text: String) -> YamlError? {
     do throws(YamlError) {
@@ -33,7 +33,7 @@ struct YamlTests {
   }
 
   @Test(
-    "What we do not accept is said with its place",
+    "Unsupported YAML is rejected with its location",
     arguments: [
       ("a: &x 1", YamlWords.alias.en, 1, 4),
       ("a: 1\na: 2", YamlWords.duplicateKey(key: "a").en, 2, 1),
@@ -45,7 +45,7 @@ struct YamlTests {
     #expect(error(text)?.place == YamlPlace(line: line, column: column))
   }
 
-  @Test("Broken YAML, too deep, too long, too many")
+  @Test("Malformed, deeply nested and oversized documents are rejected")
   func limits() {
     #expect(error("a: [1")?.reason.en == YamlProblems.openList.en)
     #expect(error("a: \"\u{1}\"")?.reason.en == YamlProblems.controlCharacter.en)

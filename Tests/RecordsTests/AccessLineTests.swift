@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("An access line is taken apart whatever wrote it")
+@Suite("Access lines are parsed in every supported format")
 struct AccessLineTests {
   /// The parts as text, `nil` for absent ones.
   struct Parts: Equatable {
@@ -40,7 +40,7 @@ struct AccessLineTests {
     query: "ip=10.0.1.21&a=%22", version: "HTTP/1.1")
 
   @Test(
-    "the tails of P0, P1, P2, common and combined",
+    "The fields after the request are parsed in the Nacos, common and combined formats",
     arguments: [
       (
         " 200 75 6 Nacos-Server:2.3.2-OEM 10.77.0.3:8848", 75, 6, "Nacos-Server:2.3.2-OEM",
@@ -83,7 +83,7 @@ struct AccessLineTests {
   }
 
   @Test(
-    "requests",
+    "A request is split into method, path, query and protocol",
     arguments: [
       ("GET / HTTP/1.1", "GET", "/", nil, "HTTP/1.1"),
       ("GET /a? HTTP/1.0", "GET", "/a", "", "HTTP/1.0"),
@@ -105,7 +105,7 @@ struct AccessLineTests {
   }
 
   @Test(
-    "what is none is refused",
+    "Malformed lines are rejected",
     arguments: [
       "", "x", "10.77.0.3", "10.77.0.3 - - ", "10.77.0.3 - - [23/Nov/2026:07:30:48 +0800]",
       "10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] GET / 200",
@@ -118,7 +118,7 @@ struct AccessLineTests {
     #expect(parts(line) == nil)
   }
 
-  @Test("a tail seen before is taken apart like one never seen")
+  @Test("A cached suffix parses the same as an uncached one")
   func knownTails() {
     let ends = [
       "Nacos-Server:2.3.2-OEM 10.77.0.3:8848", "Nacos-Server:2.3.2-OEM 10.77.0.2:8848",
@@ -140,14 +140,14 @@ struct AccessLineTests {
       let fresh = AccessLine(bytes.span, message: message)
       #expect(line.agent == fresh?.agent && line.requestSource == fresh?.requestSource, "\(end)")
       #expect(line.bytes == fresh?.bytes && line.duration == fresh?.duration, "\(end)")
-      // A note is of this tail and no other.
+      // A tag must never leak to a different suffix.
       let mark = UInt8(1 + (ends.firstIndex(of: end) ?? 0))
       #expect(tails.note(tail) == 0 || tails.note(tail) == mark, "\(end)")
       tails.setNote(tail, mark)
     }
   }
 
-  @Test("a request whose head was seen before is taken apart like one never seen")
+  @Test("A cached request prefix parses the same as an uncached one")
   func knownHeads() {
     let requests = [
       "PUT /nacos/v1/ns/instance/beat?ip=10.0.0.N&port=1 HTTP/1.1",
@@ -182,7 +182,7 @@ struct AccessLineTests {
       guard let head, isLine else { continue }
       #expect(line.method == fresh.method && line.path == fresh.path, "\(request)")
       #expect(line.query == fresh.query && line.version == fresh.version, "\(request)")
-      // What is noted of a head is of this method and path.
+      // A classified slot must still hold the same method and path.
       let text = String(request.prefix(max(0, Int(fresh.path.end) - Self.head.utf8.count - 1)))
       if heads.isNoted(head) {
         met += 1
@@ -194,7 +194,7 @@ struct AccessLineTests {
     #expect(met > 500)
   }
 
-  @Test("every line of a real log, and no cut of it reads beyond its end")
+  @Test("Real lines parse, and truncated ones are not read past their end")
   func real() throws {
     let (seen, _) = try Framing.records(of: Fixture.bytes("access-2.3.2.log"))
     #expect(seen.count == 58)
@@ -220,7 +220,7 @@ struct AccessLineTests {
     }
   }
 
-  @Test("a range outside the buffer is refused")
+  @Test("A range outside the buffer is rejected")
   func outside() {
     let bytes = Array("abc".utf8)
     #expect(AccessLine(bytes.span, message: ByteRange(0, 4)) == nil)

@@ -1,7 +1,7 @@
 @testable import Analysis
 import Testing
 
-@Suite("Every byte is in a record, between records, or counted as cut")
+@Suite("Every byte is counted as record, separator or truncated")
 struct AccountingTests {
   private let first = "2026-11-23 07:30:48,931"
 
@@ -28,7 +28,7 @@ struct AccountingTests {
     #expect(counts.records == Int64(seen.count), "seed \(seed)")
     #expect(counts.recordBytes == Int64(seen.reduce(0) { $0 + $1.bytes.count }), "seed \(seed)")
     #expect(counts.stampless == Int64(seen.count { !$0.hasStamp }), "seed \(seed)")
-    // The separators are what no record covers and is not cut: line ends only.
+    // Bytes that are neither in a record nor truncated must be line endings.
     var end = 0
     var gaps = 0
     for record in seen {
@@ -46,7 +46,7 @@ struct AccountingTests {
     if longest > 100_000 { #expect(counts.cutBytes == 0, "seed \(seed)") }
   }
 
-  @Test("a line of 100 MB is cut, counted, and needs no more memory than a short one")
+  @Test("A 100 MB line is truncated and counted in bounded memory")
   func longLine() {
     var framing = Framing(readSize: 256 * 1024)
     framing.push("\(first) INFO a\n\(first) INFO ")
@@ -67,7 +67,7 @@ struct AccountingTests {
     #expect(framing.framer.coverage.isBalanced)
   }
 
-  @Test("a record of many lines is cut likewise")
+  @Test("An overlong multi-line record is truncated in bounded memory")
   func longRecord() {
     var framing = Framing(readSize: 64 * 1024)
     framing.push("\(first) ERROR a\n")
@@ -82,7 +82,7 @@ struct AccountingTests {
     #expect(framing.framer.coverage.isBalanced)
   }
 
-  @Test("counts are kept file by file, with the span of their stamps")
+  @Test("Counts and time spans are kept per file")
   func files() {
     var framing = Framing()
     framing.push("\(first) INFO a\n\nbanner", file: 0, endsFile: true)
@@ -102,7 +102,7 @@ struct AccountingTests {
     #expect(framing.seen.map(\.ref.file) == [0, 1, 1, 1])
   }
 
-  @Test("bytes of another file, or from another offset, end the record that waits")
+  @Test("A jump to another file or offset ends the pending record")
   func jumps() {
     var framing = Framing()
     framing.push("\(first) INFO a\npartial", file: 0)
@@ -118,7 +118,7 @@ struct AccountingTests {
     #expect(framing.framer.coverage.isBalanced)
   }
 
-  @Test("an idle source gives its last record once its line is whole")
+  @Test("An idle source flushes its last record once the line is complete")
   func flush() {
     var framing = Framing()
     framing.push("\(first) INFO a")
@@ -138,7 +138,7 @@ struct AccountingTests {
     #expect(framing.framer.coverage.isBalanced)
   }
 
-  @Test("a chunk as the reader describes it, and a read that brings nothing")
+  @Test("A chunk sets the file and offset, and an empty read yields no records")
   func chunk() {
     var framer = RecordFramer(source: SourceID(0), readSize: 10)
     let count = unsafe framer.fill { free in
@@ -155,7 +155,7 @@ struct AccountingTests {
     #expect(framer.coverage.isBalanced)
   }
 
-  @Test("a read that fails leaves everything as it was")
+  @Test("A failed read leaves the framer unchanged")
   func failure() {
     struct Broken: Error {}
     var framing = Framing()

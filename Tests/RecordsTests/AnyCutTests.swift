@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("The records are the same for every cut of the input")
+@Suite("Records do not depend on how the input is split into reads")
 struct AnyCutTests {
-  /// Every shape of line, ended in every way, short enough for every single cut.
+  /// Input with every layout and line ending, short enough to test every split position.
   private static let mixture =
     "banner\nmore\n\n06:29:29,579 |-INFO in a\r\n\r\n"
     + "2026-11-23 07:30:48,931 INFO a\n\n2026-11-23 07:30:48,932 WARN b\r\n\r\nx.Y: z\r\n\tat q\n \n\n"
@@ -16,9 +16,10 @@ struct AnyCutTests {
     try [("mixture", Array(mixture.utf8))] + Fixture.names.map { ($0, try Fixture.bytes($0)) }
   }
 
-  @Test("every single cut", arguments: ["mixture"] + Fixture.names)
+  @Test(
+    "Splitting at any one position gives the same records", arguments: ["mixture"] + Fixture.names)
   func single(name: String) throws {
-    // Of the real logs the first lines, which hold what their layouts have: each cut costs the whole length.
+    // Each split reframes the whole input, so use only the start of real logs, which covers their layouts.
     let bytes =
       try name == "mixture"
       ? Array(Self.mixture.utf8) : Array(Fixture.bytes(name).prefix(2000))
@@ -34,7 +35,7 @@ struct AnyCutTests {
     }
   }
 
-  @Test("byte by byte", arguments: Fixture.names + ["mixture"])
+  @Test("Reading one byte at a time gives the same records", arguments: Fixture.names + ["mixture"])
   func byteByByte(name: String) throws {
     let bytes = try name == "mixture" ? Array(Self.mixture.utf8) : Fixture.bytes(name)
     for longest in [1024 * 1024, 700, 40, 1] {
@@ -46,7 +47,7 @@ struct AnyCutTests {
     }
   }
 
-  @Test("many cuts at random", arguments: 0..<40)
+  @Test("Many random splits give the same records", arguments: 0..<40)
   func random(seed: UInt64) throws {
     var random = Seeded(seed: seed)
     for (name, bytes) in try Self.inputs() {
@@ -62,7 +63,7 @@ struct AnyCutTests {
     }
   }
 
-  @Test("in memory that is borrowed for each read", arguments: 0..<20)
+  @Test("Borrowing a buffer for each read gives the same records", arguments: 0..<20)
   func borrowed(seed: UInt64) throws {
     var random = Seeded(seed: seed)
     for (name, bytes) in try Self.inputs() {
@@ -79,7 +80,7 @@ struct AnyCutTests {
     }
   }
 
-  @Test("random lines, against a framer written for reading", arguments: 0..<150)
+  @Test("Random lines are framed like the reference implementation", arguments: 0..<150)
   func model(seed: UInt64) {
     var random = Seeded(seed: seed)
     let lines = [
@@ -107,7 +108,7 @@ struct AnyCutTests {
   }
 }
 
-/// The framing rules once more, slow and plain, on the whole input at once.
+/// A simple, slow reference implementation of the framing rules that reads the whole input at once.
 enum ModelFramer {
   struct Entry {
     var bytes: [UInt8]

@@ -19,12 +19,12 @@ struct Seen: Equatable, CustomStringConvertible {
   }
 }
 
-/// A framer and everything it has given.
+/// A test harness that feeds a framer and collects its records.
 struct Framing: ~Copyable {
   var framer: RecordFramer
   var seen: [Seen] = []
   var offset: Int64 = 0
-  /// The memory the framer borrows for each verb; nil when it works in its own.
+  /// The batch lent to the framer for each call; nil if the framer uses its own.
   var lent: RecordBatch?
 
   init(readSize: Int = 4096, longest: Int = 1024 * 1024, lends: Bool = false) {
@@ -54,7 +54,7 @@ struct Framing: ~Copyable {
 
   private mutating func lend() {
     guard var batch = lent else { return }
-    // What others left in it is nothing to the framer.
+    // The framer must ignore leftover bytes in a borrowed buffer.
     for i in batch.buffer.indices { batch.buffer[i] = UInt8(ascii: "\n") }
     framer.borrow(&batch)
     lent = batch
@@ -85,7 +85,7 @@ struct Framing: ~Copyable {
     take()
   }
 
-  /// All records of `bytes`, pushed in the pieces that `cuts` make.
+  /// Frames `bytes`, split into reads at the offsets `cuts`, and returns all records.
   static func records(
     of bytes: [UInt8], cuts: [Int] = [], readSize: Int = 4096, longest: Int = 1024 * 1024,
     lends: Bool = false
@@ -103,7 +103,7 @@ struct Framing: ~Copyable {
   static func records(of text: String) -> [Seen] { records(of: Array(text.utf8)).seen }
 }
 
-/// The small cuts of real logs under `fixtures/framing`.
+/// The excerpts of real logs under `fixtures/framing`.
 enum Fixture {
   static let names = [
     "access-2.3.2.log", "alipay-jraft-2.3.2.log", "naming-server-1.4.1.log",

@@ -1,13 +1,13 @@
 import Analysis
 import Testing
 
-@Suite("A record is what one call to the logger wrote")
+@Suite("Each logger call becomes one record")
 struct LayoutTests {
   private let first = "2026-11-23 07:30:48,931"
   private let stamp: Int64 = 1_795_419_048_931
 
   @Test(
-    "a dated record runs to the next, its stack trace included, blank lines at its end excluded")
+    "A dated record includes its stack trace but not trailing blank lines")
   func logback() {
     let seen = Framing.records(
       of: """
@@ -35,7 +35,7 @@ struct LayoutTests {
     #expect(seen[1].ref.source == SourceID(7))
   }
 
-  @Test("a line of Go begins a record, with or without a colour around its level")
+  @Test("A Go log line starts a record, with or without a coloured level")
   func coloured() {
     let lines = ["ERROR", "\u{1B}[31mERROR\u{1B}[0m"].map {
       "2026-11-23T07:30:48.931+0800\t\($0)\tnaming/client.go:57\tm\n"
@@ -45,7 +45,7 @@ struct LayoutTests {
   }
 
   @Test(
-    "columns before the message are left out of it",
+    "Layout columns are excluded from the message",
     arguments: [
       ("INFO m: x", Record.Level.info, "m: x"),
       ("INFO  m", .info, "m"),
@@ -100,7 +100,7 @@ struct LayoutTests {
     #expect(seen.first?.stamp == stamp)
   }
 
-  @Test("what stood before a message in the line before decides nothing about a line")
+  @Test("The previous line's columns do not affect how a line is parsed")
   func afterOthers() {
     let rests = [
       "INFO Client connect 1_a", "INFO [DISTRO-START] Task for k", "INFO [main] com.alibaba.X - M",
@@ -121,7 +121,7 @@ struct LayoutTests {
     }
   }
 
-  @Test("a stamp with a point, one with nothing behind it, one before a bar")
+  @Test("A timestamp may use a dot, end the line or precede a pipe")
   func stamps() {
     let seen = Framing.records(
       of: "2026-11-23 07:30:48.931 INFO a\n\(first)\n\(first)|b|c\nstill b\n\(first)\r\n")
@@ -132,7 +132,7 @@ struct LayoutTests {
   }
 
   @Test(
-    "a stamp with T, up to nine digits, a zone",
+    "A timestamp may have a T, up to nine fractional digits and a zone",
     arguments: [
       ("2026-11-23T07:30:48,931", Record.noZone), ("2026-11-23T07:30:48.931Z", 0),
       ("2026-11-23T07:30:48.931+08:00", 480), ("2026-11-23 07:30:48.931+0800", 480),
@@ -148,7 +148,7 @@ struct LayoutTests {
     #expect(seen[1].lineCount == 2)
   }
 
-  @Test("a time of day before a level begins a record without a stamp")
+  @Test("A time of day followed by a level starts a record without a timestamp")
   func timed() {
     let seen = Framing.records(
       of: "07:30:48.931 [main] INFO  c.a.n.Naming - a\n\tat b\n07:30:48,932 WARN c d e f g\n")
@@ -159,7 +159,7 @@ struct LayoutTests {
   }
 
   @Test(
-    "what only resembles a stamp begins nothing",
+    "Text that only resembles a timestamp does not start a record",
     arguments: [
       "2026-11-23 07:30:48,9311234567 INFO x", "2026-11-31 07:30:48,931 INFO x",
       "2026-11-23 07:30:48 INFO x", "2026-11-23 07:30:48,931x INFO x",
@@ -177,7 +177,7 @@ struct LayoutTests {
     #expect(seen.first?.lineCount == 2)
   }
 
-  @Test("an access line is a record by itself, with its zone")
+  @Test("An access line is a single record with a time zone")
   func access() {
     let lines = [
       #"10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "GET /nacos/v1 HTTP/1.1" 200 2 59 x -"#,
@@ -190,7 +190,7 @@ struct LayoutTests {
     #expect(seen.map(\.zoneMinutes) == [480, -210])
   }
 
-  @Test("an access line is complete at its own end, a dated one when the next begins")
+  @Test("An access line is complete at its end, and a dated record when the next starts")
   func completeness() {
     var framing = Framing()
     framing.push(
@@ -202,7 +202,7 @@ struct LayoutTests {
     #expect(framing.seen.map(\.ref.line) == [1, 2, 4])
   }
 
-  @Test("without a stamp: one record a paragraph, one a status line")
+  @Test("Without timestamps, each paragraph or status line is a record")
   func plain() {
     let seen = Framing.records(
       of: """
@@ -229,14 +229,14 @@ struct LayoutTests {
     #expect(seen.map(\.ref.line) == [2, 3, 6, 9, 11, 14])
   }
 
-  @Test("a paragraph without end becomes many records")
+  @Test("A very long paragraph is split into several records")
   func endlessParagraph() {
     let seen = Framing.records(of: String(repeating: "word\n", count: 200))
     #expect(seen.map(\.lineCount) == [64, 64, 64, 8])
     #expect(seen.map(\.ref.line) == [1, 65, 129, 193])
   }
 
-  @Test("a file glued from several logs is cut by each line's own layout")
+  @Test("Concatenated logs are framed by each line's own layout")
   func glued() {
     var framing = Framing()
     framing.push("banner\n")
@@ -251,7 +251,7 @@ struct LayoutTests {
     #expect(framing.seen.map(\.messageText).last == "d")
   }
 
-  @Test("carriage returns are no part of a record or a message, wherever a line ends")
+  @Test("Trailing carriage returns are excluded from records and messages")
   func carriageReturns() {
     let seen = Framing.records(
       of: "\(first) INFO a\r\n\r\nb\r\n\r\n\(first) INFO info: x#1\r\n\n\n\(first) INFO z\r")
@@ -261,7 +261,7 @@ struct LayoutTests {
     #expect(seen[1].text == "\(first) INFO info: x#1")
   }
 
-  @Test("zeros and broken UTF-8 are bytes like others")
+  @Test("NUL bytes and invalid UTF-8 are preserved")
   func zeros() {
     let bytes = Array("\(first) INFO a".utf8) + [0, 0xFF, 0xC3, 10, 0, 0, 10]
     let seen = Framing.records(of: bytes).seen
@@ -270,7 +270,7 @@ struct LayoutTests {
     #expect(seen.first?.message == [97, 0, 0xFF, 0xC3])
   }
 
-  @Test("the last line needs no terminator, and nothing gives nothing")
+  @Test("The last line needs no terminator, and blank input has no records")
   func ends() {
     #expect(Framing.records(of: "\(first) INFO a").map(\.messageText) == ["a"])
     #expect(Framing.records(of: "").isEmpty)

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("What no pattern knows is folded and counted")
+@Suite("Unmatched lines are grouped by template and counted")
 struct ShapeTests {
   private func fold(_ line: String) -> String {
     let bytes = Array(line.utf8)
@@ -15,7 +15,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "what changes becomes a mark",
+    "Variable parts become placeholders",
     arguments: [
       ("Unknown thing 17 at 10.77.0.3:8848", "Unknown thing <n> at <ip>"),
       (
@@ -43,7 +43,7 @@ struct ShapeTests {
     }
   }
 
-  @Test("counts, examples, order; no more shapes than there is room for, and the rarest give way")
+  @Test("Templates are counted and sorted, and the rarest are evicted at capacity")
   func counted() {
     var shapes = Shapes(capacity: 3)
     #expect(shapes.isEmpty)
@@ -57,11 +57,11 @@ struct ShapeTests {
   }
 
   @Test(
-    "a frequent line is found whenever it begins, with at least its count less what may be missed",
+    "A frequent line is found however late it starts, with its count within the error bound",
     arguments: [0, 5_000, 20_000, 39_000])
   func frequent(begins: Int) {
     var shapes = Shapes(capacity: 64)
-    // Rare lines that never come again, from `begins` on every eighth one is the frequent one.
+    // All lines are unique, except that from `begins` on every eighth is the frequent one.
     let lines = (0..<48_000).map { i in
       i >= begins && i % 8 == 0 ? "disk is full" : "plugin \(letters(i)) refused"
     }
@@ -74,12 +74,12 @@ struct ShapeTests {
     #expect(shapes.total == lines.count)
   }
 
-  /// A number in letters, which are not folded.
+  /// Encodes a number as letters, so that it is not replaced by a placeholder.
   private func letters(_ number: Int) -> String {
     String(String(number).map { Character(UnicodeScalar($0.asciiValue.map { $0 + 49 } ?? 97)) })
   }
 
-  @Test("a secret is taken out before its digits are folded, unless secrets are to be shown")
+  @Test("Secrets are redacted before folding, unless redaction is off")
   func secrets() {
     let line = "connect jdbc:mysql://10.0.0.5/nacos?password=Made7Up9&x=1"
     for (redacts, text) in [
@@ -92,7 +92,7 @@ struct ShapeTests {
     }
   }
 
-  @Test("the same text in two logs is two shapes; only the first bytes of a line count")
+  @Test("Templates are kept per log and use only the first bytes of a line")
   func kinds() {
     var shapes = Shapes()
     let text = String(repeating: "x", count: Shapes.lineBytes)
@@ -106,7 +106,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "shapes counted apart add up as if counted together; where some gave way, to no more than there are"
+    "Merged counts equal joint counts, and never overcount after evictions"
   )
   func merged() {
     let lines = (0..<40).map { "\(letters($0 % 7)) x" }
@@ -129,7 +129,7 @@ struct ShapeTests {
     }
   }
 
-  @Test("an excerpt is capped and never ends inside a character")
+  @Test("An excerpt is truncated at a character boundary")
   func excerpt() {
     let bytes = Array("ab中文".utf8)
     for (limit, text) in [
@@ -144,14 +144,14 @@ struct ShapeTests {
     #expect(Excerpt.text(broken.span, limit: 5).cutBytes <= 5)
   }
 
-  @Test("an excerpt does not end inside a secret that only the text behind it tells")
+  @Test("An excerpt never ends inside a secret that only later text identifies")
   func excerptOfSecret() {
     let bytes = Array("redis://:madeupword@host:6379 and password=madeupword x".utf8)
     for limit in 9..<20 {
       #expect(Excerpt.text(bytes.span, limit: limit).text == "redis://:", "\(limit)")
     }
     #expect(Excerpt.text(bytes.span, limit: 20).text == "redis://:madeupword@")
-    // Told by what stands in front of it.
+    // This secret is recognisable by its prefix, so it may be cut.
     #expect(Excerpt.text(bytes.span, limit: 48).text.hasSuffix("password=madeu"))
   }
 }
