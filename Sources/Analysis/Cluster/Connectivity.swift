@@ -6,13 +6,13 @@ package struct Connectivity: Sendable {
   package struct Outage: Sendable {
     package let first: Citation
     fileprivate var last: Instant
-    /// When a line showed that it was over.
+    /// When a log line showed that the outage was over.
     fileprivate var recovered: Instant?
     fileprivate var failures = 0
     /// Failures at which the affected node itself was still writing logs.
     fileprivate var failuresWhileActive = 0
 
-    /// When it ended, or nil if it continues at `moment`.
+    /// When the outage ended, or nil if it continues at `moment`.
     package func end(asOf moment: Instant) -> Instant? {
       let end = recovered ?? (moment - last > Connectivity.maxGapMs ? last : nil)
       return end.flatMap { $0 <= moment ? $0 : nil }
@@ -21,7 +21,7 @@ package struct Connectivity: Sendable {
 
   /// The raft group that carries `enabled=false` from 2.0 on.
   static let metadataGroup = "naming_instance_metadata"
-  /// Pre-votes and member reports repeat within this while they fail (docs/nacos.md, Raft and Members).
+  /// Longest gap between repeats of a failing pre-vote or member report (docs/nacos.md, Raft and Members).
   private static let maxGapMs: Int64 = 12_000
   /// A follower asks for votes no sooner than this after it last heard from its leader.
   private static let electionTimeoutMs: Int64 = 5_000

@@ -1,54 +1,60 @@
-/// Requests whose body was not logged and of which nothing has told yet what they were, in the order they came.
+/// Unidentified write requests whose body was not logged, in arrival order.
 ///
-/// Each is looked at three times: when every list that it can have changed has come; when no request waits for its forwarded copy
-/// any more, since one of two rivals may have been told by that; and when who was taken offline has had the time to leave.
+/// Each is checked three times: once every list that it could have changed has arrived; once no request waits for its
+/// forwarded copy, which may identify a competing write; and once an instance taken offline has had time to leave.
 package struct HiddenWrites: Sendable {
   private struct Write: BitwiseCopyable, Sendable {
     let id: Int
-    /// When it was in work on the node asked.
+    /// The period in which the receiving node processed the request.
     var from: Instant
     var to: Instant
-    /// None while it is not known.
+    /// The affected service, or `.none` while unknown.
     var service = ServiceID.none
-    /// One that failed changed nothing.
+    /// True if the request failed and so changed nothing.
     let hasFailed: Bool
     var looks = 0
 
-    /// Whether it may have changed a list of `service`.
+    /// True if the write may have changed a list of `service`.
     func mayBe(of service: ServiceID) -> Bool {
       !hasFailed && (self.service.isNone || self.service == service)
     }
 
-    /// When it is to be looked at next; nil when that is over.
+    /// Time of the next check, or nil after the last one.
     var due: Instant? {
       looks < HiddenWrites.looks.count ? to + HiddenWrites.looks[looks] : nil
     }
   }
 
-  /// A list that a write changed is rebuilt that long after it at the most, in ms: 1.2 s with a slow follower, more on a busy host.
+  /// Longest delay from a write to the rebuilt instance list, in ms.
+  ///
+  /// It is 1.2 s with a slow follower, and more on a busy host.
   static let latestList: Int64 = 2_500
-  /// When a list that a write changed is rebuilt: it is applied at once, and listed 500–700 ms later.
+  /// The period in which a write can cause an instance list to be rebuilt.
+  ///
+  /// A write is applied at once and listed 500–700 ms later.
   static func lists(behind span: Operation.Span) -> ClosedRange<Instant> {
     (span.from + 200)...(span.to + latestList)
   }
-  /// How long after a write it is looked at, in ms.
+  /// Delay from a write to each of its checks, in ms.
   private static let looks = [latestList * 2, Operations.joining + 2_000, 60_000]
 
   private var writes: [Write] = []
-  /// Those before it are not looked at any more.
+  /// Index of the first write that still needs a check.
   private var firstDue = 0
 
   package var count: Int { writes.count }
   package var isEmpty: Bool { writes.isEmpty }
 
-  /// Takes a request; a copy that another node forwarded names its subject, or nothing ever will.
+  /// Adds an original request.
+  ///
+  /// Forwarded copies are ignored: if a copy does not name its target, nothing else will.
   mutating func append(_ operation: Operation) {
     guard let span = operation.requested, operation.executed == nil else { return }
     writes.append(
       Write(id: operation.id, from: span.from, to: span.to, hasFailed: operation.status >= 400))
   }
 
-  /// Forgets a write that was told.
+  /// Removes a write that has been identified.
   mutating func remove(_ id: Int) {
     let place = writes.partitioningIndex { $0.id >= id }
     guard place < writes.count, writes[place].id == id else { return }
@@ -56,7 +62,7 @@ package struct HiddenWrites: Sendable {
     if place < firstDue { firstDue -= 1 }
   }
 
-  /// Forgets what was over before `limit`.
+  /// Removes the writes that ended before `limit`.
   mutating func expire(before limit: Instant) {
     let count = writes.firstIndex { $0.to >= limit } ?? writes.count
     guard count > 0 else { return }
@@ -64,14 +70,14 @@ package struct HiddenWrites: Sendable {
     firstDue = max(0, firstDue - count)
   }
 
-  /// Nothing comes any more: those that were not looked at for the last time are.
+  /// Returns the ids of all writes with checks outstanding, for a final check at the end of the input.
   mutating func takeLast() -> [Int] {
     let last = writes[firstDue...].filter { $0.due != nil }.map(\.id)
     firstDue = writes.count
     return last
   }
 
-  /// The ids of those that are to be looked at now.
+  /// Returns the ids of the writes that are due for a check, and counts that check.
   /// - Complexity: O(writes of the last seconds)
   mutating func takeDue(at now: Instant) -> [Int] {
     var due: [Int] = []
@@ -84,7 +90,7 @@ package struct HiddenWrites: Sendable {
     return due
   }
 
-  /// Notes which service a write is about, and when exactly it was in work.
+  /// Records the service of a write and its exact processing period.
   mutating func place(_ id: Int, _ service: ServiceID, in span: Operation.Span) {
     let place = writes.partitioningIndex { $0.id >= id }
     guard place < writes.count, writes[place].id == id else { return }
@@ -93,7 +99,7 @@ package struct HiddenWrites: Sendable {
     writes[place].to = span.to
   }
 
-  /// Whether a list of `service` rebuilt in `range` may be the doing of one that succeeded, other than `id`.
+  /// True if a successful write other than `id` may have caused a list of `service` rebuilt in `range`.
   /// - Complexity: O(log n + writes of the minute before)
   package func mayExplain(
     listsIn range: ClosedRange<Instant>, of service: ServiceID, except id: Int = -1
@@ -104,27 +110,29 @@ package struct HiddenWrites: Sendable {
     }
   }
 
-  /// The ids of those that succeeded and may be about `service`, from a minute before `range` to a minute behind it.
+  /// Ids of the successful writes that may affect `service`, within a minute of `range`.
   /// - Complexity: O(log n + writes of that time)
   func ids(of service: ServiceID, around range: ClosedRange<Instant>) -> [Int] {
     around(range).filter { $0.mayBe(of: service) }.map(\.id)
   }
 
   private func around(_ range: ClosedRange<Instant>) -> ArraySlice<Write> {
-    // They came in the order in which they ended, but for what the clocks leave open.
+    // Writes are sorted by end time, up to clock uncertainty.
     let first = writes.partitioningIndex { $0.to >= range.lowerBound - 60_000 }
     return writes[first...].prefix { $0.to <= range.upperBound + 60_000 }
   }
 }
 
-// Writes whose body was not logged, but whose service is known: with logins core-auth.log of the node asked names it.
+// Writes without a logged body whose service is known: with authentication, the receiving node's core-auth.log names
+// it.
 //
 //     core-auth   auth permission: … name='orders' …       when it began, and the service
 //     access      "PUT /v3/console/ns/instance?" 200       that it was done
 //     naming-push originalSize=5, DataSize=4               on each node: the next list that changed is its doing
 extension World {
-  /// The permissions that may have been looked up for a request: it began so long before it ended, which is written as a whole
-  /// second.
+  /// The permission checks that may belong to a request.
+  ///
+  /// The request's start is its end time, logged in whole seconds, minus its duration.
   /// - Complexity: O(log n + permissions of that second)
   func checked(_ operation: Operation) -> [Recent.Mark] {
     guard let span = operation.requested, !recent.checked.isEmpty else { return [] }
@@ -134,7 +142,7 @@ extension World {
       .filter { $0.node == span.node && !isOfLoggedRequest($0) }
   }
 
-  /// Whether another request, whose line says what it did, explains a permission.
+  /// True if a permission check belongs to another request whose parameters were logged.
   private func isOfLoggedRequest(_ mark: Recent.Mark) -> Bool {
     operations.of(mark.service).contains {
       guard let span = $0.requested, $0.opener.kind == .update else { return false }
@@ -143,7 +151,7 @@ extension World {
     }
   }
 
-  /// Notes which service a write is about, where permissions of one only were looked up then.
+  /// Assigns a service to a write if all permission checks at that time were for that service.
   func place(_ id: Int) {
     guard operations[id].service.isNone, var span = operations[id].requested else { return }
     let marks = checked(operations[id])
@@ -156,7 +164,7 @@ extension World {
     operations.place(id, mark, in: span)
   }
 
-  /// What the lists of each node tell of a write on their service, and who of it may be the one; nil where none changed.
+  /// Infers a write's effect and possible targets from each node's lists of its service; nil if no list changed.
   func changeByLists(
     _ operation: Operation, _ span: Operation.Span, _ replays: [Replay]
   ) -> Found? {
@@ -170,7 +178,7 @@ extension World {
         effects.append(Effect(node, .notEvaluable, .noPush))
         continue
       }
-      // Nodes that say different things: some list is of another cause.
+      // If nodes disagree, one of the lists has another cause.
       if let found, found.change != list.change { return nil }
       effects.append(effect(of: list, on: node, span))
       if found == nil { found = Found(operation.service, list) } else { found?.add(list) }
@@ -183,14 +191,14 @@ extension World {
     return found
   }
 
-  /// When the list of a node may be rebuilt because of a write, by stamps of that node.
+  /// The period in which a write can cause `node` to rebuild its list, in that node's timestamps.
   private func window(of span: Operation.Span, on node: NodeID) -> ClosedRange<Instant> {
     let slack = uncertainty(node)
     let due = HiddenWrites.lists(behind: span)
     return (due.lowerBound - slack.before)...(due.upperBound + slack.after)
   }
 
-  /// The first list with an instance less or more than before that can be the doing of one write alone.
+  /// The first list that grew or shrank by one instance, if only this write can have caused it.
   private func change(
     by span: Operation.Span, _ rivals: [Operation.Span], _ replay: Replay
   ) -> Replay.Unexplained? {
@@ -201,7 +209,7 @@ extension World {
     let isShared = rivals.contains { rival in
       let theirs = window(of: rival, on: replay.node)
       guard theirs.contains(list.at) else { return false }
-      // One before it that had its own list already is out of the question.
+      // An earlier write that already produced its own list is ruled out.
       return !replay.unexplained.contains { theirs.contains($0.at) && $0.at < own.lowerBound }
     }
     return isShared ? nil : list
@@ -218,8 +226,9 @@ extension World {
     return effect
   }
 
-  /// The effects of a write behind which the nodes rebuilt their lists, without any other cause, and as long as they were; nil where
-  /// that is not so, or one node alone says it.
+  /// The effects of a write after which nodes rebuilt their lists with the same size and no other cause.
+  ///
+  /// Returns nil unless at least two nodes show this.
   private func unchanged(
     _ span: Operation.Span, _ rivals: [Operation.Span], _ replays: [Replay]
   ) -> [Effect]? {
@@ -243,7 +252,9 @@ extension World {
     return effects.count { $0.state == .unchanged } > 1 ? effects : nil
   }
 
-  /// Who left behind an offline, before the next write of the service, while the list stayed as long as it was: whom it had hidden.
+  /// Finds the target of an offline: the client that later left without shrinking the list.
+  ///
+  /// Only departures before the service's next write count.
   func leftHidden(
     _ operation: Operation, _ span: Operation.Span, _ found: Found, _ replays: [Replay]
   ) -> Transition? {
@@ -263,7 +274,7 @@ extension World {
       }
     }
     guard let left else { return nil }
-    // An earlier offline of which nobody knows either whom it hid may have hidden the same.
+    // An earlier offline with an unknown target may have hidden the same client.
     let isShared = others.contains { id in
       guard let earlier = operations[id].requested, earlier.from < span.from else { return false }
       return operations[id].candidates.contains { $0.kind == .offline && $0.client == left.client }

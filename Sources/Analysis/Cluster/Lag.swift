@@ -6,7 +6,7 @@ package struct Lag: Sendable {
   package var until: Instant?
   /// False if the only evidence is a log line that did not come.
   package var isCertain: Bool
-  /// True if it ended because the change arrived, not because the instance left or was put online.
+  /// True if the lag ended because the change arrived, not because the instance left or was put online.
   package var hasCaughtUp = false
 }
 

@@ -1,18 +1,18 @@
-/// The starts of an application, as Spring Boot tells them.
+/// The starts of an application, as logged by Spring Boot.
 struct Launches: Sendable {
   /// When each start began.
   var began: [Instant] = []
-  /// When those that worked were over.
+  /// When each successful start finished.
   var worked: [Instant] = []
 
-  /// When the last start was over, if it worked and its lines tell the time.
+  /// When the last start finished, if it succeeded and its lines have timestamps.
   var lastUp: Instant? {
     worked.last.flatMap {
       !isUnderWay(at: .distantFuture) && !Undated.isOrder($0.milliseconds) ? $0 : nil
     }
   }
 
-  /// Whether a start had begun at `moment`, and not yet come up.
+  /// True if a start had begun but not finished at `moment`.
   func isUnderWay(at moment: Instant) -> Bool {
     guard let launch = began.last(where: { $0 <= moment }) else { return false }
     return !worked.contains { launch <= $0 && $0 <= moment }
@@ -20,12 +20,12 @@ struct Launches: Sendable {
 }
 
 extension NodeState {
-  /// Whether the last start of the application worked; nil where no line tells.
+  /// Whether the application's last start succeeded; nil if the log does not show it.
   package var hasLastStartWorked: Bool? {
     guard launches.isUnderWay(at: .distantFuture), let began = launches.began.last else {
       return launches.worked.isEmpty ? nil : true
     }
-    // Whoever writes on for long is up, or the log no longer tells of starts.
+    // If logging continues for long, the application is up, or the log no longer reports starts.
     return (lastSeen ?? began) - began > 2 * NodeState.longestStart ? nil : false
   }
 
@@ -35,16 +35,16 @@ extension NodeState {
     return !stopping.contains { up <= $0.at && $0.at <= moment }
   }
 
-  /// Whether the last start of the application worked, and it was stopped before `moment`, on a day that no file names.
+  /// True if the application's last start succeeded and it stopped before `moment`, in a log without dates.
   func ranAndStopped(before moment: Instant) -> Bool {
     guard let up = launches.lastUp, let stop = stopping.last?.at else { return false }
     return up <= stop && stop < moment && Undated.holds(stop.milliseconds)
   }
 
-  /// Whether the application began a start behind `moment` that worked, or has ended.
+  /// True if the application began a start after `moment` that has since succeeded or stopped.
   func wasLaunched(behind moment: Instant) -> Bool {
     let outcome = max(launches.worked.last ?? .distantPast, stopping.last?.at ?? .distantPast)
-    // A start reads its configurations just before it says that it begins.
+    // An application reads its configuration just before it logs that it is starting.
     let end = min(stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + 10_000)
     return launches.began.contains { end < $0 && $0 < outcome }
   }

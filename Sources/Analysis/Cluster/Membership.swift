@@ -8,17 +8,19 @@ package struct Membership: Sendable {
     package var node: NodeID
     package var before: Int
     package var after: Int
-    /// The members before and behind it, sorted.
+    /// The sorted members before and after the change.
     package var old: [String]
     package var new: [String]
     package var citation: Citation
   }
 
-  /// Sorted `ip:port` texts as the node has them now; empty when not known.
+  /// Each node's current members as sorted `ip:port` strings; empty if unknown.
   private var lists: [[String]]
   /// Hosts that any node was ever configured with, healthy or not.
   private var configuredHosts: Set<Substring> = []
-  /// Real changes (old ≠ new), newest last; older than `memory` are dropped.
+  /// Changes that altered a member list, newest last.
+  ///
+  /// Entries older than `memory` are dropped.
   package private(set) var changes: [Change] = []
   private let memory: Int64 = 660_000
 
@@ -26,7 +28,7 @@ package struct Membership: Sendable {
     lists = Array(repeating: [], count: nodeCount + 1)
   }
 
-  /// Takes the members a node's `cluster.conf` names.
+  /// Initialises a node's member list from its `cluster.conf`.
   package mutating func seed(_ node: NodeID, members: [String]) {
     if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
     addConfigured(members)
@@ -66,12 +68,12 @@ package struct Membership: Sendable {
   /// The list `node` works with, sorted; empty when not known.
   package func list(of node: NodeID) -> [String] { lists[Int(node.rawValue)] }
 
-  /// The most members any node's list names now, or named before a change that is still remembered.
+  /// The largest size of any node's member list, now or in a retained change.
   package var mostMembers: Int {
     changes.reduce(lists.reduce(0) { max($0, $1.count) }) { max($0, $1.before, $1.after) }
   }
 
-  /// Whether any node's list changed in `from...to`.
+  /// The member list changes of all nodes in `from...to`.
   package func changed(from: Instant, to: Instant) -> [Change] {
     changes.filter { $0.at >= from && $0.at <= to }
   }
@@ -81,18 +83,19 @@ package struct Membership: Sendable {
     Membership.owner(of: tag, among: lists[Int(node.rawValue)])
   }
 
-  /// The address of the owner of `tag` among sorted members, nil when there are none, or somebody masked the address.
+  /// Address of the member that owns `tag`; nil if the sorted list is empty or the tag is a masked address.
   package static func owner(of tag: String, among list: [String]) -> String? {
     guard !list.isEmpty, masked.match(Array(tag.utf8)[...]) == nil else { return nil }
     return list[Ownership.index(tag, members: list.count)]
   }
 
-  /// `10.x.x.1:8080`, `10.0.*.*:8080`, `ip-1:8080`: Nacos hashed another text.
+  /// Matches masked addresses such as `10.x.x.1:8080`, `10.0.*.*:8080` or `ip-1:8080`, whose hash differs from the one
+  /// Nacos used.
   private static let masked = LineExpression(
     known: #"(?i)(?:(?=.*[x*#])[\dx*#.]+|<?(?:ip|host)[-_]?[\da-z]{0,8}>?):\d+$"#)
 }
 
-/// Who is responsible for what, as Nacos computes it.
+/// Computes which cluster member is responsible for an instance or service, as Nacos does.
 ///
 /// Source: `DistroMapper.responsible`: the healthy members sorted by their address text; the owner is the one at
 /// `abs(hash(tag)) % size`. The tag is `ip:port` from 2.0 on (`DistroIpPortTagGenerator`), `group@@service` on 1.x.

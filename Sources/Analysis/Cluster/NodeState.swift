@@ -1,92 +1,107 @@
-/// What is known of one node as a process: its life, its version's marks.
+/// The process state of one node: its starts and stops, log coverage and version features.
 package struct NodeState: Sendable {
   package let node: NodeID
-  /// It holds clients (2.x, 3.x): datum lines are then only the copy kept for an upgrade.
+  /// True if the node uses the client model of 2.x and 3.x.
+  ///
+  /// Datum lines then describe only the copy kept for an upgrade.
   package private(set) var hasV2Core = false
-  /// It writes 1.x data.
+  /// True if the node logs 1.x datum lines.
   package private(set) var hasDatum = false
   /// HTTP requests of API version 3, or `/v3/console`, were seen.
   package private(set) var hasV3 = false
   private var upgraded: Instant?
-  /// When its first 1.x datum was told.
+  /// When the node logged its first 1.x datum.
   private var datumSince: Instant?
-  /// It ran 1.x when its logs began and a later version since then, which goes on with 1.x data until it logs `Upgrade to 2.0.X`:
-  /// its other lines tell of a copy of them.
+  /// True if the node was upgraded from 1.x within its logs but has not yet logged `Upgrade to 2.0.X`.
+  ///
+  /// Until then it serves 1.x data, and its 2.x lines describe only a copy.
   package private(set) var isBeingUpgraded = false
-  /// The lines that say that it is up; where their log was not read, the last line of a start behind which it worked.
+  /// The lines that report a finished start.
+  ///
+  /// If their log was not read, the last line of a start after which the node worked is used.
   package private(set) var started: [Citation] = []
-  /// Whether the last of them says so itself.
+  /// True if the last entry of `started` reports the start explicitly rather than by inference.
   private var wasSaid = false
-  /// One of them for each start behind the one that its logs begin with.
+  /// One entry of `started` per restart, excluding the start at the beginning of the logs.
   package private(set) var restarts: [Citation] = []
-  /// The last line of a start of which nothing has shown yet that it came up or gave up.
+  /// The latest line of a start that has neither succeeded nor failed yet.
   package private(set) var starting: Citation?
-  /// When it last logged that its start is not finished.
+  /// When the node last logged that it was still starting.
   private var lastStillStarting = Instant.distantPast
-  /// Since when it writes without a break that is longer than a start.
+  /// When the node resumed logging after its last silence longer than `longestStart`.
   private var writesSince = Instant.distantPast
   package private(set) var stopping: [Citation] = []
-  /// Those of them that end a start which failed: another process of the node may have run on.
+  /// The shutdown lines that end a failed start.
+  ///
+  /// Another process of the node may have kept running.
   package private(set) var givingUp: Set<Citation> = []
-  /// The first line of the shutdown behind which it did not come up again; nil while it runs.
+  /// The first line of the node's final shutdown; nil while it runs.
   package private(set) var lastStop: Citation?
-  /// Whether its last start failed while no other process of it ran: the timers of such a process may write on for days.
+  /// True if the last start failed while no other process of the node ran.
+  ///
+  /// The timers of such a process may keep logging for days.
   private var lingers = false
-  /// When its process last began, as far as its lines tell.
+  /// When the node's latest process started, according to its logs.
   package private(set) var born = Instant.distantPast
-  /// The first line of that process.
+  /// Time of the first line of the latest process.
   private var firstOfProcess = Instant.distantFuture
-  /// When a process last named its version, which each does once.
+  /// When the node last logged its version, which each process does once.
   private var introduced = Instant.distantFuture
   package private(set) var firstSeen: Instant?
   package private(set) var lastSeen: Instant?
-  /// When it last wrote on a day that is known.
+  /// Time of the node's last record with a known date.
   private(set) var lastDated: Instant?
-  /// The last stretch in which it wrote nothing for longer than the rhythm of a server.
+  /// The latest period in which the node was silent for longer than a running server normally is.
   private var lastSilence: ClosedRange<Instant>?
   private static let rhythm: Int64 = 4_000
-  /// The line by which it began to check the identity of its peers: 3.x does so once all members run 3.x.
+  /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
-  /// The line by which it said that it runs standalone; nil for a member of a cluster, and where no line tells.
+  /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
   var standalone: Citation?
-  /// Whether its start.out is of startup.sh on Windows: later starts with startup.cmd leave that file as it is.
+  /// True if start.out comes from running startup.sh on Windows.
+  ///
+  /// Later starts with startup.cmd leave that file unchanged.
   private(set) var triedShellOnWindows = false
-  /// The last client of its own whose copy a peer sent back.
+  /// The latest locally connected client for which a peer sent a copy back.
   private var sentBack: (client: ClientID, at: Instant)?
-  /// First and last record of each of its logs, by `LogKind`; the distant future and past where there is none.
+  /// Times of the first and last record of each log, indexed by `LogKind`.
+  ///
+  /// A missing log has the distant future and the distant past.
   private var logs = InlineArray<32, Extent>(
     repeating: Extent(first: .distantFuture, last: .distantPast))
   private struct Extent: Sendable {
     var first: Instant
     var last: Instant
-    /// Seconds in which something was written.
+    /// Number of seconds that have at least one record.
     var seconds: Int64 = 0
   }
   /// When a client that may have been a subscriber last left this node.
   private(set) var lastDisconnect = Instant.distantPast
   private(set) var launches = Launches()
-  /// Its access log was read.
+  /// True if the node's access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
-  /// Pushes say how many instances are published beside how many are delivered (2.1.1 and later).
+  /// True if push lines give the published instance count as well as the delivered one (2.1.1 and later).
   package private(set) var pushesSizes = false
 
   /// Connections made to this node itself: `connect` without a sync before it.
   private var native = IDSet<ClientID>()
   private var synced = IDSet<ClientID>()
 
-  /// The connections of the last moments: a copy is told by two lines, of which either may come first.
+  /// Very recent connections, which may still turn out to be copies from a peer.
+  ///
+  /// A copy is logged as two lines, in either order.
   private var newest: [(client: ClientID, at: Instant)] = []
   private static let together: Int64 = 500
 
   init(node: NodeID) { self.node = node }
 
-  /// Whether the process that began last came up.
+  /// True if the latest process finished starting.
   var hasComeUp: Bool { started.last.map { $0.at >= born } ?? false }
 
   /// Whether `client` is connected to this node, not copied from a peer.
   ///
-  /// Copies are told in naming-distro.log: where that is not read, nobody knows.
+  /// Copies are logged in naming-distro.log, so without that log the result is false.
   @inline(__always)
   package func isNative(_ client: ClientID) -> Bool {
     native.contains(client) && begin(of: .namingDistro) < .distantFuture
@@ -101,26 +116,26 @@ package struct NodeState: Sendable {
     sentBack.map { $0.client == client && moment - $0.at <= NodeState.together } ?? false
   }
 
-  /// The silence that ended just before `moment`; nil where it was writing then.
+  /// The period without records that ended just before `moment`, if any.
   func silence(before moment: Instant) -> ClosedRange<Instant>? {
     lastSilence.flatMap { moment - $0.upperBound <= NodeState.rhythm ? $0 : nil }
   }
 
-  /// Whether a line said that `client` connected to this node, or that its copy came, and none that it left.
+  /// True if the node logged a connection or a synced copy of `client`, and no disconnect.
   package func isTold(_ client: ClientID) -> Bool {
     native.contains(client) || synced.contains(client)
   }
 
-  /// Whether one process of it ran from `from` to `to`, as far as its lines tell: it neither stopped nor began anew.
+  /// True if the node logged neither a stop nor a start between `from` and `to`.
   package func lives(from: Instant, to: Instant) -> Bool {
     if born >= from, born <= to { return false }
     return !stopping.contains { $0.at >= from && $0.at <= to }
       && !started.contains { $0.at >= from && $0.at <= to }
   }
 
-  /// Whether `event` says that the process begins anew: what it held before is gone.
+  /// Records a start line and returns true if it belongs to a new process, which has lost the earlier state.
   ///
-  /// A start is told by several lines within its first two minutes.
+  /// One start produces several such lines within its first two minutes.
   mutating func begins(_ event: Event) -> Bool {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
@@ -132,22 +147,22 @@ package struct NodeState: Sendable {
 
   private func isOfNewProcess(_ event: Event) -> Bool {
     if event.at - born > NodeState.longestStart { return true }
-    // It was up, fell silent, and starts: it died soon after its last start.
+    // The node was up, fell silent and is starting again: it died soon after its last start.
     guard let gap = lastSilence, let up = started.last?.at else { return false }
     return event.kind != .nodeStarted && born <= gap.lowerBound && up <= gap.lowerBound
       && gap.upperBound - gap.lowerBound > 2 * NodeState.rhythm
   }
 
-  /// Whether `moment` lies in its last start, and that came up.
+  /// True if `moment` lies within the node's last start and that start succeeded.
   func isOfLastStart(_ moment: Instant) -> Bool {
     guard let up = started.first(where: { $0.at >= firstOfProcess })?.at else { return false }
     return firstOfProcess <= moment && moment < up
       && !stopping.contains { $0.at >= moment && $0.at <= up }
   }
 
-  /// When its last start began, if nacos.log or the console shows that start but not its end.
+  /// When the last start began, if nacos.log or the console shows that start but not its end.
   package var unfinishedStart: Instant? {
-    // Who serves is up, and a nacos.log that ends long before the other logs was cut.
+    // A node that serves requests is up. A nacos.log that ends long before the other logs was truncated.
     let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
     let lastEvidence = max(end(of: .nacos), lastStillStarting)
     guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
@@ -157,26 +172,29 @@ package struct NodeState: Sendable {
     return firstOfProcess
   }
 
-  /// When its last process, which began before `moment`, gave up its start behind it; nil where a process of the node runs on.
+  /// When the process that was starting at `moment` aborted its start; nil if the node still has a running process.
   func gaveUp(behind moment: Instant) -> Instant? {
     guard let lastStop, firstOfProcess <= moment else { return nil }
     return givingUp.map(\.at).filter { $0 >= max(moment, lastStop.at) }.min()
   }
 
-  /// Whether a process stopped behind `moment`, and a later one began and gave up.
+  /// True if a process stopped after `moment` and a later one failed to start.
   func failedAgain(behind moment: Instant) -> Bool {
     stopping.contains { moment < $0.at && $0.at < born } && givingUp.contains { $0.at > born }
   }
 
-  /// Whether an event tells of a start; the version that a node gives itself stands in its first lines.
+  /// True if the event indicates a start.
+  ///
+  /// A node logs its own version in its first lines.
   @inline(__always)
   static func mayBegin(_ event: Event) -> Bool {
     event.kind == .nodeStarting || event.kind == .nodeStarted
       || (event.kind == .version && event.peer.isNone)
   }
 
-  /// Whether its lines were read from the beginning of the process on that runs at `at`: what none of them names is not
-  /// there.
+  /// True if the logs cover the process running at `moment` from its start.
+  ///
+  /// Anything that they do not mention is then absent from the node.
   package func isWhole(at moment: Instant) -> Bool { born > .distantPast && born <= moment }
 
   mutating func observe(_ event: inout Event, isConnection: Bool) {
@@ -188,7 +206,7 @@ package struct NodeState: Sendable {
       if latest - seen > NodeState.longestStart { writesSince = latest }
     }
     lastSeen = latest
-    // Nearly every event is the latest of its log: then one place is written.
+    // Nearly every event is the latest of its log, so usually only one field is written.
     let log = event.log.index
     if event.at > logs[log].last { logs[log].last = event.at }
     if event.at < logs[log].first { logs[log].first = event.at }
@@ -201,7 +219,7 @@ package struct NodeState: Sendable {
     }
     switch event.kind {
     case .clientAdd where isConnection:
-      // Peers that start send back what they were given.
+      // Starting peers send back the data that they received.
       guard !native.contains(event.client) || isNew(event.client, at: event.at) else {
         sentBack = (event.client, event.at)
         break
@@ -228,7 +246,7 @@ package struct NodeState: Sendable {
     case .stillStarting: lastStillStarting = event.at
     case .nodeStarted:
       comeUp(Citation(event), isSaid: true)
-      // Up to 1.2 no other line says so.
+      // Up to 1.2 no other line shows standalone mode.
       if !event.name.isNone { standalone = standalone ?? Citation(event) }
     case .springStarting:
       launches.began.append(event.at)
@@ -242,7 +260,7 @@ package struct NodeState: Sendable {
         givingUp.insert(Citation(event))
         if event.log == .nacos, beganAlone { lingers = true }
       }
-      // A process that gave up its start may wait long for somebody to end it, and only then writes its last lines.
+      // A process whose start failed may wait a long time to be killed, and only then write its last lines.
       let waited = silence(before: event.at).flatMap { silence in
         stopping.first {
           givingUp.contains($0) && $0.at >= firstOfProcess
@@ -260,7 +278,7 @@ package struct NodeState: Sendable {
     case .clientChange:
       guard !hasV2Core else { break }
       hasV2Core = true
-      // The copy is some seconds behind.
+      // On a node that started as 2.0.x, the copy lags by only a few seconds.
       isBeingUpgraded = datumSince.map { event.at - $0 > 15_000 } ?? false
     case .push:
       hasPushes = true
@@ -269,7 +287,9 @@ package struct NodeState: Sendable {
     }
   }
 
-  /// Whether an event stands for the line of nacos.log that ends a start: the node serves, or outlives a start that fails.
+  /// True if an event proves a successful start when nacos.log is missing.
+  ///
+  /// The node must serve requests, or run longer than a failing start would.
   private func shows(_ event: Event, thatItCameUpBehind start: Instant) -> Bool {
     guard !covers(.nacos, from: start, to: start - NodeState.longestStart) else { return false }
     // A line without a date says nothing of how long it ran.
@@ -280,7 +300,7 @@ package struct NodeState: Sendable {
 
   private mutating func comeUp(_ line: Citation, isSaid: Bool) {
     defer { wasSaid = isSaid }
-    // This process did not give up: the one before it ended while it started.
+    // This start did not fail: the shutdown lines came from the previous process.
     if isSaid, let up = started.last, up.at < introduced,
       line.at - NodeState.longestStart < introduced
     {
@@ -299,32 +319,37 @@ package struct NodeState: Sendable {
     (starting, lastStop, lingers) = (nil, nil, false)
   }
 
-  /// Whether no process of it ran when the last one began: it had been stopped, or had written nothing before.
+  /// True if no other process of the node was running when the latest one started.
+  ///
+  /// The node had either been stopped or been silent.
   private var beganAlone: Bool {
     if let lastStop, lastStop.at < born, !givingUp.contains(lastStop) { return true }
     let since = max(writesSince, firstSeen ?? born)
     let isFirst = since == firstSeen && started.isEmpty
-    // A server that runs is silent too, unless it has a log that is written all the time.
+    // A running server can be silent too, unless it has a log that is written continuously.
     let wasOff =
       Self.ofChecks.contains { begin(of: $0) < since && $0 != .nacos }
       && started.last?.at ?? .distantPast < since
     return born - since <= NodeState.oneStart && (isFirst || wasOff)
   }
 
-  /// Whether a line may be of the process that gave up its start: no other has begun, and it serves nobody.
+  /// True if a line may come from the process whose start failed: no newer process exists and the line shows no client
+  /// traffic.
   private func isLeftOver(_ event: Event) -> Bool {
     lingers && born <= stopping.last?.at ?? born
       && ![.access, .namingEvent, .namingPush].contains(event.log)
   }
 
-  /// Who writes later than this is up, whether or not the lines of its start were read: those of a start that fails end sooner.
+  /// The time after which any record proves that the node is up again, even without start lines.
+  ///
+  /// The lines of a failed start end sooner.
   private func end(ofStop stop: Instant) -> Instant {
     born > stop ? born + NodeState.longestStart : stop + NodeState.longestStop
   }
 
-  /// Whether it served 1.x data at `moment`: always, or until its upgrade.
+  /// True if the node served 1.x data at `moment`.
   ///
-  /// 2.0.x serves them until it logs `Upgrade to 2.0.X`, 25–60 s after its start (docs/nacos.md, Storage), and writes both before.
+  /// 2.0.x serves 1.x data until it logs `Upgrade to 2.0.X`, 25–60 s after its start (docs/nacos.md, Storage).
   package func isV1(at moment: Instant) -> Bool {
     guard hasDatum else { return false }
     // Before that line both kinds of lines are written.
@@ -332,21 +357,25 @@ package struct NodeState: Sendable {
     return !hasV2Core || isBeingUpgraded
   }
 
-  /// When the first record of `log` was written, the distant future where none was.
+  /// Time of the first record of `log`, or the distant future if it has none.
   package func begin(of log: LogKind) -> Instant { logs[log.index].first }
 
-  /// When the last record of `log` was written, the distant past where none was.
+  /// Time of the last record of `log`, or the distant past if it has none.
   package func end(of log: LogKind) -> Instant { logs[log.index].last }
 
-  /// Whether a log in which every start writes was read, and does not end before the last start.
+  /// True if `log` was read and reaches the node's last start.
+  ///
+  /// Valid only for logs that every start writes to.
   func isRead(_ log: LogKind) -> Bool {
     begin(of: log) < .distantFuture && end(of: log) + NodeState.longestStart >= born
   }
 
-  /// Whether naming-server.log was read up to `moment`: its datum lines come just before the lists of naming-event.log, and say more.
+  /// True if naming-server.log was read up to `moment`.
+  ///
+  /// Its datum lines come just before the lists in naming-event.log and have more detail.
   func tellsData(at moment: Instant) -> Bool { end(of: .namingServer) + NodeState.rhythm >= moment }
 
-  /// Whether its last process was up for long enough before `end` that running clients have registered again, and their lines were read.
+  /// True if the logs would show running clients registering again between the last start and `end`.
   func wouldTellOfReturns(until end: Instant) -> Bool {
     guard let up = started.last?.at, hasComeUp, end - up > NodeState.oneStart else { return false }
     return hasV2Core
@@ -354,30 +383,30 @@ package struct NodeState: Sendable {
       : isRead(.namingServer) && tellsData(at: self.end(of: .namingEvent))
   }
 
-  /// Logs in which a server notes of its connections every 3 s: up to 2.1, in 2.2, and from 2.3 on.
+  /// The logs that get a connection check line every 3 s: up to 2.1, in 2.2, and from 2.3 on, respectively.
   package static let ofChecks: [LogKind] = [.remoteDigest, .nacos, .pluginControlConnection]
 
-  /// Whether something is written into `log` every few seconds, whatever happens.
+  /// True if `log` gets a record every few seconds regardless of activity.
   package func isSteady(_ log: LogKind) -> Bool {
     let extent = logs[log.index]
     return extent.seconds >= 20 && extent.last - extent.first <= extent.seconds * 8_000
   }
 
-  /// Whether such a log was read from `from` or earlier up to `to` or later.
+  /// True if a continuously written log covers the whole period from `from` to `to`.
   func writesSteadily(from: Instant, to: Instant) -> Bool {
     NodeState.ofChecks.contains { isSteady($0) && covers($0, from: from, to: to) }
   }
 
-  /// Whether a log was read from `moment` or earlier in which the node goes on writing when it reaches no peer.
+  /// True if a log that would show a network partition begins at or before `moment`.
   ///
-  /// A log that begins later may have been cut: what it lacks proves nothing.
+  /// A log that begins later may have been truncated, so missing lines prove nothing.
   package func wouldTellOfCut(at moment: Instant) -> Bool {
     ([.nacosCluster, .alipayJraft, .remote] + NodeState.ofChecks.filter(isSteady)).contains {
       begin(of: $0) <= moment
     } || hasDatum && begin(of: .namingServer) <= moment
   }
 
-  /// Whether a log that tells of starts was read from `moment` or earlier.
+  /// True if a log that records starts begins at or before `moment`.
   func wouldTellOfStart(at moment: Instant) -> Bool {
     [.nacos, .startOut, .remote, .protocolRaft, .namingServer].contains { begin(of: $0) <= moment }
   }
@@ -387,20 +416,23 @@ package struct NodeState: Sendable {
     begin(of: log) <= from && end(of: log) >= to
   }
 
-  /// What a start takes at most on a busy host, in ms.
+  /// Longest duration of a start on a busy host, in ms.
   package static let longestStart: Int64 = 180_000
 
-  /// Lines that say within this that it is up are of one start, in ms: nacos.log and start.out both tell it.
+  /// "Started" lines this close together belong to one start, in ms.
+  ///
+  /// Both nacos.log and start.out report it.
   private static let shortestStart: Int64 = 15_000
 
-  /// Lines within this are of one start where one of them only shows that it came up, in ms.
+  /// Longest gap between two lines of the same start when one only implies success, in ms.
   private static let oneStart: Int64 = 60_000
 
-  /// The last line of a process comes within this of the first one of its shutdown, in ms.
+  /// Longest time from the first line of a shutdown to the last line of the process, in ms.
   private static let longestStop: Int64 = 30_000
 
-  /// Whether `at` lies in its starting up (30 s behind the start line) or its shutting down, whose lines are noise
-  /// (docs/nacos.md, Logs).
+  /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
+  ///
+  /// Lines from these periods are noise (docs/nacos.md, Logs).
   package func isStartingOrStopping(_ at: Instant) -> Bool {
     if let first = firstSeen {
       if at < first + 30_000, started.isEmpty { return true }
@@ -415,7 +447,7 @@ package struct NodeState: Sendable {
       || stopping.last { $0.at <= at + 1_000 }.map { at <= $0.at + 15_000 } == true
   }
 
-  /// Whether its process had begun at `at` and no line had said yet that it was up.
+  /// True if the process had begun at `at` but had not yet logged that it was up.
   private func isComingUp(_ at: Instant) -> Bool {
     guard born > .distantPast, at >= born - 1_000, at <= born + NodeState.longestStart else {
       return false

@@ -1,18 +1,17 @@
-/// A write as one thing: the request on the node asked, its forwarded copy on the node that executed it, and what it
-/// changed.
+/// One write to the service registry: the original request, its forwarded copy on the executing node, and its target.
 package struct Operation: Sendable {
   package enum Kind: String, Sendable {
     case offline, online, register, deregister, delete, update, write
     case beatStop = "beat-stop"
     case expire
-    /// Takes an instance away from the lists.
+    /// True if the operation removes an instance from the lists that consumers get.
     package var hides: Bool { self == .offline || self == .deregister || self == .delete }
   }
 
-  /// How it came in.
+  /// The channel through which the request arrived.
   package enum Via: String, Sendable { case console, openapi, client, grpc, server }
 
-  /// When a request was in work on a node, on the reference clock, the node's clock uncertainty included.
+  /// The period in which a node processed a request, on the reference clock, including the node's clock uncertainty.
   package struct Span: Sendable {
     package var node: NodeID
     package var from: Instant
@@ -30,59 +29,60 @@ package struct Operation: Sendable {
   package var persistent: Bool
   package var requested: Span?
   package var executed: Span?
-  /// Remote address and agent of the request on the node asked.
+  /// Remote address and user agent of the original request.
   package var remote: NameID
   package var agent: NameID
   /// The API's version: 1, 2, 3.
   package var api: Int
-  /// Status the caller got; of the copy when the asker's line is not there; 200 for a gRPC operation.
+  /// The HTTP status that the caller got.
+  ///
+  /// Falls back to the forwarded copy's status if the original line is missing; 200 for gRPC.
   package var status: UInt16
-  /// The members by which the node asked, or that executed it, chose the owner at that time; empty when not known.
+  /// The member list from which the receiving or executing node chose the owner; empty if unknown.
   package var members: [String] = []
-  /// The record that opened it.
+  /// The event that created the operation.
   package var opener: Event
-  /// More lines that say it.
+  /// The log lines that show the operation.
   package var evidence: [Citation]
-  /// By which certainty its subject is known.
+  /// How certain the identification of the target is.
   package var identified: Sureness = .proved
-  /// It asked for the removal of an ephemeral instance where a persistent one is, or the other way round.
+  /// True if the request removed an ephemeral instance but the registered one is persistent, or vice versa.
   package var missesKind = false
-  /// What an `update` made the instance's weight, and what it was before, where a line says that.
+  /// The instance's weight after and before an `update`, if logged.
   package var weight: Weight?
   package var formerWeight: Weight?
-  /// Filled for a `write`: what it may have been, best first.
+  /// Possible interpretations of an unidentified `write`, best first.
   package var candidates: [Candidate] = []
-  /// Filled for a `write` of which nothing says the service, when it was looked at: the services of which it may have changed a
-  /// list.
+  /// The services whose lists a `write` with an unknown service may have changed; nil until checked.
   var suspects: [ServiceID]?
-  /// What the lists of each node showed of it, where its body was not logged: that needs its service alone.
+  /// Per-node effects inferred from the service's lists alone, for a request whose body was not logged.
   package internal(set) var listed: [Effect] = []
-  /// When the next operation on the same subject ended this one's window; nil while it is open.
+  /// When the next operation on the same instance ended this one's observation window; nil while it is open.
   package var closedAt: Instant?
-  /// Whether that next operation gives the instance back on purpose (an online).
+  /// The kind of the operation that ended the observation window.
   package var closedBy: Kind?
 
   package struct Candidate: Sendable {
     package var kind: Kind
     package var service: ServiceID
     package var instance: InstanceID
-    /// Only an ip is known (gRPC client): none port.
+    /// The publishing client, which for gRPC gives an IP address but no port.
     package var client: ClientID
     package let sureness = Sureness.possible
     package var evidence: [Citation]
   }
 
-  /// Whom it is about.
+  /// The instance or client that an operation affects.
   package struct Target: BitwiseCopyable, Sendable {
     let instance: InstanceID
     let client: ClientID
     let isOfConnection: Bool
 
-    /// Whether `client` is whoever publishes it.
+    /// True if `client` publishes this target.
     func isPublished(by client: ClientID, _ names: Names) -> Bool {
       guard !instance.isNone else {
         guard !self.client.isNone else { return false }
-        // Of a write put down to a gRPC client only the address is known, and that its successors share.
+        // A write attributed to a gRPC client identifies only an IP address, which later connections share.
         return self.client == client
           || (!isOfConnection && names.isConnection(client)
             && names.ip(client) == names.ip(self.client))
@@ -97,7 +97,7 @@ package struct Operation: Sendable {
     Target(instance: instance, client: client, isOfConnection: via == .grpc)
   }
 
-  /// Whether `client` is whoever publishes what it is about.
+  /// True if `client` publishes the operation's target.
   package func isAbout(_ client: ClientID, _ names: Names) -> Bool {
     target.isPublished(by: client, names)
   }
@@ -106,17 +106,18 @@ package struct Operation: Sendable {
     transition.instance.isNone ? isAbout(transition.client, names) : transition.instance == instance
   }
 
-  /// Whether it put the instance online without a word of that: it changed something else and left `enabled` out, which means
-  /// true (docs/nacos.md, Offline).
+  /// True if the request put the instance online implicitly, by omitting `enabled` from an update.
+  ///
+  /// The parameter defaults to true (docs/nacos.md, Offline).
   package var isOnlineUnasked: Bool {
     kind == .online && opener.flags.intersection([.enabled, .bodyHidden]).isEmpty
   }
 
-  /// Earliest and latest moment of the change itself: in work on the node that executed it.
+  /// The period in which the executing node processed the change.
   package var span: Span? { executed ?? requested }
 }
 
-/// How sure something is.
+/// How certain a conclusion is.
 package enum Sureness: String, Sendable, Comparable {
   case ruledOut = "ruled-out"
   case notEvaluable = "not-evaluable"
@@ -133,28 +134,30 @@ package enum Sureness: String, Sendable, Comparable {
   package static func < (a: Sureness, b: Sureness) -> Bool { a.rank < b.rank }
 }
 
-/// One thing a node told about one service: a change of what it holds, or a list it rebuilt.
+/// One fact that a node logged about a service: a change to its instances, or a rebuilt instance list.
 package struct Observation: Sendable {
   package enum Kind: UInt8, BitwiseCopyable, Sendable {
     /// A client began to publish (2.x, 3.x `Client change`), or changed.
     case add
     /// A client stopped publishing (`Client remove`, or its disconnect).
     case remove
-    /// The node's process began anew: it holds nothing until it is told.
+    /// The node restarted and lost all instances.
     case restart
     /// The list was rebuilt and pushed, with its sizes.
     case push
-    /// 1.x: what the datum says of one instance.
+    /// A change to one instance in a 1.x datum.
     case datumAdded, datumRemoved, datumEnabled, datumDisabled
   }
 
-  /// When, on the reference clock; of a push the moment the list was rebuilt (its stamp less its first number,
-  /// docs/nacos.md, Pushes).
+  /// Time of the observation on the reference clock.
+  ///
+  /// For a push, this is when the list was rebuilt: the timestamp minus the line's first number (docs/nacos.md,
+  /// Pushes).
   package var at: Instant
   package var kind: Kind
-  /// Whether the change came by the end of the client's connection, not by a removal.
+  /// True if a disconnect caused the change, rather than a removal request.
   package var byDisconnect = false
-  /// Whether what is removed was added before the node's log begins: it was held, nobody knows whether shown.
+  /// True if the instance was added before the node's log begins, so that its earlier visibility is unknown.
   package var isFromBefore = false
   package var client: ClientID = .none
   package var instance: InstanceID = .none
@@ -162,30 +165,30 @@ package struct Observation: Sendable {
   package var published: Int32 = 0
   package var delivered: Int32 = 0
   package var event: Citation
-  /// Whether a list went to a new subscriber alone, not to all because something changed.
+  /// True if the list went only to a new subscriber, rather than to all subscribers after a change.
   var isForSubscriber = false
 }
 
-/// What is needed of a record to cite it and to make a finding's id from it.
+/// A reference to a log record, with the data needed to quote it and to derive a finding's id.
 public struct Citation: Sendable, Hashable, BitwiseCopyable {
-  /// Where it stands.
+  /// The location of the record.
   public var ref: RecordRef
-  /// Hash of its text.
+  /// Hash of the record's text.
   public var digest: UInt64
-  /// When, on the reference clock.
+  /// The record's time on the reference clock.
   public var at: Instant
-  /// When by its node's own clock, UTC.
+  /// The record's time on its node's own clock, in UTC.
   public var written: Instant
-  /// Whose log it is.
+  /// The node that wrote the record.
   public var node: NodeID
-  /// Which log.
+  /// The kind of log that contains the record.
   public var log: LogKind
-  /// Which of those with the same stamp and text it is, from 0.
+  /// Zero-based index among records with the same timestamp and text.
   public var ordinal: UInt16
 }
 
 extension Citation {
-  /// The record of an event.
+  /// Creates a citation of an event's record.
   @inlinable
   public init(_ event: Event) {
     ref = event.evidence
@@ -198,21 +201,21 @@ extension Citation {
   }
 }
 
-/// A change of what one node shows of one instance, as far as its lines say.
+/// A change in the visibility of one instance on one node, inferred from the node's logs.
 package struct Transition: BitwiseCopyable, Sendable {
   package enum Kind: BitwiseCopyable, Sendable {
-    /// Began to be in the list, and is shown.
+    /// The instance was registered and is listed.
     case appeared
-    /// Began to be held by the node, hidden from the first (`originalSize=1, DataSize=0`).
+    /// The instance was registered but hidden from the start (`originalSize=1, DataSize=0`).
     case bornHidden
-    /// Still held, no longer shown.
+    /// The instance is still registered but no longer listed.
     case hidden
-    /// Held and hidden before, shown now.
+    /// The instance was hidden and is listed again.
     case shownAgain
-    /// No longer held.
+    /// The instance is no longer registered.
     case gone
 
-    /// Whether the node began to hold it.
+    /// True if the instance was newly registered on the node.
     var isArrival: Bool { self == .appeared || self == .bornHidden }
   }
   package enum Basis: String, BitwiseCopyable, Sendable {
@@ -229,41 +232,46 @@ package struct Transition: BitwiseCopyable, Sendable {
   package var from: Instant
   package var to: Instant
   package var basis: Basis
-  /// The line of the change; where none tells it the list that shows it.
+  /// The line that logged the change or, without one, the pushed list that shows it.
   package var cause: Citation
-  /// The list that shows what a line had told.
+  /// The pushed list that confirms the logged change.
   package var list: Citation?
-  /// The operation the change is put down to, by its id; -1 when to none.
+  /// Id of the operation that caused the change, or -1.
   package var operation = -1
   /// Whether the instance was shown before.
   package var wasShown = true
   /// Whether the removal was a lost connection.
   package var byDisconnect = false
-  /// Whether it went because the node's process ended, not by any change of its data.
+  /// True if the instance vanished only because the node restarted.
   package var byRestart = false
-  /// When the line that changed what the node holds was written: earlier than the list that shows it.
+  /// When the change was logged, which is earlier than the list that shows it.
   package var changedAt: Instant
 
-  /// The lines that prove it: made when it is asked for, since most transitions nobody cites.
+  /// The lines that prove the transition.
+  ///
+  /// Computed on demand because most transitions are never cited.
   package var evidence: [Citation] { list.map { [cause, $0] } ?? [cause] }
 }
 
-/// What the lists that a node rebuilt were to one operation.
+/// The instance lists of one node that are relevant to an operation.
 struct Lists {
-  /// A list was seen before it.
+  /// True if the node pushed a list before the operation.
   let isListedBefore: Bool
-  /// The first list rebuilt since it began.
+  /// The first list rebuilt after the operation began.
   let first: Observation?
-  /// The first list rebuilt when the change had to be in it.
+  /// The first list rebuilt late enough that it must include the change.
   let due: Observation?
-  /// The last list rebuilt since it began and before the next one on its subject.
+  /// The last list rebuilt between this operation and the next one on the same instance.
   let last: Observation?
 
-  /// How long after an operation a list may be rebuilt without it, in ms: 1.2 s by the protocol, 2.3 s on 1.x, and what a busy
-  /// host adds.
+  /// How long after an operation a rebuilt list may still lack the change, in ms.
+  ///
+  /// The protocol takes 1.2 s (2.3 s on 1.x); the rest allows for a busy host.
   static let due: Int64 = 3_000
 
-  /// Looks for them among `lists`, oldest first; `wasListed` says whether there was one before these.
+  /// Selects the relevant lists from `lists`, which is sorted oldest first.
+  ///
+  /// `wasListed` is true if an even earlier list was seen.
   /// - Complexity: O(log n)
   init(_ operation: Operation, among lists: [Observation], wasListed: Bool) {
     guard let span = operation.span else {

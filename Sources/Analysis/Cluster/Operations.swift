@@ -1,36 +1,36 @@
-/// The writes of the run: open ones, and closed ones until they are taken by whoever reports them.
+/// Stores the write operations of a run and joins each request with its forwarded copy.
 ///
-/// A request and its forwarded copy are joined here, once. The copy's line is written by the node that executed it and
-/// names the asker (`Request-Source`, or the remote address); it lies inside the asker's line in time, except when the
-/// asker gave up first (2 s; docs/nacos.md, Responsible node) or the executor froze.
+/// The executing node logs the copy and names the forwarder (`Request-Source`, or the remote address). The copy's time
+/// lies within the request's, unless the forwarder timed out first (2 s; docs/nacos.md, Responsible node) or the
+/// executor froze.
 package final class Operations {
-  /// How long an operation stays open when no other on its subject ends it.
+  /// How long an operation stays open unless another one on the same instance ends it, in ms.
   package static let window: Int64 = 600_000
-  /// How long a request waits for its copy, and a copy for its request.
+  /// How long a request and its forwarded copy wait to be joined, in ms.
   static let joining: Int64 = 15_000
 
   package private(set) var all: [Operation] = []
-  /// When each was in work, apart from all the rest: that is asked of every open one again and again.
+  /// The processing period of each operation, stored separately because it is read very often.
   private var times: [(from: Instant, to: Instant)?] = []
-  /// Those that may still be asked for, by the number of their service, in the order of their ids.
+  /// Sorted ids of the operations that are still needed, indexed by service id.
   private var byService: [[Int]] = []
-  /// The services that have any.
+  /// The services that have entries in `byService`.
   private var services: Set<ServiceID> = []
-  /// Requests whose body was not logged, of which nothing has told yet what they were.
+  /// Unidentified requests whose body was not logged.
   package internal(set) var hidden = HiddenWrites()
-  /// Requests without a copy, and copies without a request, lately.
+  /// Ids of recent requests and forwarded copies that have not been joined yet.
   private var unjoined: [Int] = []
   private var now = Instant.distantPast
 
   package init() {}
 
   package subscript(_ id: Int) -> Operation {
-    // Lent, not handed out: who asks for one field of it gets no copy of the rest.
+    // Yields in place, so that reading one field does not copy the operation.
     _read { yield all[id] }
     _modify { yield &all[id] }
   }
 
-  /// What is needed to collect the heartbeats of an operation, without a copy of it; nil where no rule asks for them.
+  /// The fields needed to collect an operation's heartbeats, without copying it; nil if no rule needs them.
   package func watched(_ id: Int) -> (instance: InstanceID, from: Instant, closedAt: Instant?)? {
     guard !all[id].instance.isNone, all[id].kind != .register, let span = times[id] else {
       return nil
@@ -38,7 +38,7 @@ package final class Operations {
     return (all[id].instance, span.from, all[id].closedAt)
   }
 
-  /// Those on `service` that may still be asked for.
+  /// Ids of the operations on `service` that are still needed.
   private func ids(of service: ServiceID) -> [Int] {
     Int(service.rawValue) < byService.count ? byService[Int(service.rawValue)] : []
   }
@@ -46,7 +46,7 @@ package final class Operations {
   /// Every operation on `service`, oldest first.
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }
 
-  /// Whether a request was to take the instance away at the time it left.
+  /// True if a successful offline or removal request explains why the instance left.
   func explains(_ leaving: Recent.Leaving) -> Bool {
     ids(of: leaving.service).contains { id in
       guard all[id].kind.hides, all[id].status < 400, let span = all[id].span,
@@ -63,8 +63,9 @@ package final class Operations {
       .compactMap { Replay.Open(self[$0]) }
   }
 
-  /// From when on the views of `service` must keep what they saw: the beginning of its oldest operation that was open at
-  /// `moment`; nil when none was.
+  /// Start of the oldest operation on `service` that was open at `moment`, or nil.
+  ///
+  /// The service's views must retain their observations from then on.
   func keepFrom(_ service: ServiceID, at moment: Instant) -> Instant? {
     var earliest: Instant?
     for id in ids(of: service) {
@@ -74,16 +75,17 @@ package final class Operations {
     return earliest
   }
 
-  /// Up to when the views of a service are folded: an operation needs what was seen in `ServiceView.memory` before it.
+  /// The time up to which a service's observations may be folded into the base state.
+  ///
+  /// An operation needs those of the `ServiceView.memory` before it.
   func foldLimit(_ service: ServiceID, at moment: Instant) -> Instant {
     min(moment, keepFrom(service, at: moment) ?? moment) - ServiceView.memory
   }
 
-  /// Drops the closed operations that explain nothing that the views of their service still hold: a change that is put down to an
-  /// operation is seen within a minute of it.
+  /// Drops closed operations that can no longer explain any retained observation.
   ///
-  /// `moment` is when the view was folded that was folded longest ago: what was open then, some views have not been folded with
-  /// since it closed.
+  /// An operation's effect is seen within a minute. `moment` is the oldest fold time of any view: operations that were
+  /// open then are still needed by some views.
   func forget(foldedAt moment: Instant) {
     for service in services {
       let limit = foldLimit(service, at: moment)
@@ -95,17 +97,17 @@ package final class Operations {
     }
   }
 
-  /// Operations that may still be asked for, or be joined, named or promoted.
+  /// Number of operations that may still be queried, joined or identified.
   var indexedCount: Int {
     byService.reduce(hidden.count + unjoined.count + unnamed.count) { $0 + $1.count }
   }
 
   // MARK: add
 
-  /// The node that forwarded a copy, where that is known, and the silence from which its executor has just woken.
+  /// The node that forwarded a request, if known, and the pause from which the executing node has just resumed.
   typealias Waking = (asker: NodeID?, silence: ClosedRange<Instant>)
 
-  /// Takes an operation that came by HTTP: joins it to its twin, or opens it.
+  /// Adds an HTTP operation, joining it with the matching request or forwarded copy if there is one.
   func add(_ operation: Operation, isCopy: Bool, waking: Waking? = nil) {
     let span = isCopy ? operation.executed : operation.requested
     guard let span else { return }
@@ -117,7 +119,7 @@ package final class Operations {
       guard let theirs, theirs.node != span.node else { continue }
       // The copy must have begun within the request, which may have given up before the copy ended.
       let (outer, inner) = isCopy ? (theirs, span) : (span, theirs)
-      // A frozen node carries out what waited in its connections when it wakes, however late.
+      // A frozen node executes the requests queued on its connections when it resumes, however late.
       let waited = waking.map {
         outer.status >= 500 && $0.asker ?? outer.node == outer.node
           && $0.silence.overlaps(outer.from...outer.to)
@@ -137,7 +139,7 @@ package final class Operations {
     }
   }
 
-  /// Opens an operation that is nobody's twin.
+  /// Adds a new operation without trying to join it.
   func open(_ operation: Operation) {
     var operation = operation
     operation.id = all.count
@@ -157,7 +159,7 @@ package final class Operations {
     }
   }
 
-  /// Puts an operation among those of its service: one that was hidden is older than the last.
+  /// Inserts an operation into its service's index in id order, since it may have been identified late.
   private func index(_ id: Int, of service: ServiceID) {
     services.insert(service)
     let number = Int(service.rawValue)
@@ -207,10 +209,10 @@ package final class Operations {
     putInOrder(id)
   }
 
-  /// Promoted writes of which only the client's address is known yet.
+  /// Ids of identified writes for which only the client's IP address is known so far.
   package private(set) var unnamed: [Int] = []
 
-  /// Gives an operation whose client is known the instance that a later line named.
+  /// Sets the instance of an operation after a later line has named it.
   package func name(_ id: Int, _ instance: InstanceID, evidence: [Citation]) {
     unnamed.removeAll { $0 == id }
     all[id].instance = instance
@@ -218,7 +220,7 @@ package final class Operations {
     putInOrder(id)
   }
 
-  /// Says which service a hidden write is about, and when the node asked had it in work.
+  /// Sets the service and processing period of an unidentified write from a permission check.
   func place(_ id: Int, _ mark: Recent.Mark, in span: Operation.Span) {
     all[id].service = mark.service
     all[id].requested = span
@@ -227,7 +229,7 @@ package final class Operations {
     hidden.place(id, mark.service, in: span)
   }
 
-  /// The same where nothing but a list says so.
+  /// Sets the service of an unidentified write when a changed list is the only evidence.
   func place(_ id: Int, _ service: ServiceID) {
     guard let span = all[id].requested else { return }
     all[id].service = service
@@ -235,7 +237,7 @@ package final class Operations {
     hidden.place(id, service, in: span)
   }
 
-  /// Says what a hidden write was, once something else told it.
+  /// Sets the kind and target of a previously unidentified write.
   package func promote(
     _ id: Int, kind: Operation.Kind, service: ServiceID, instance: InstanceID, client: ClientID,
     identified: Sureness, evidence: [Citation]
@@ -255,7 +257,9 @@ package final class Operations {
     putInOrder(id)
   }
 
-  /// Puts an operation among the others on its instance, however late it was recognised: each ends the window of the one before.
+  /// Updates the observation windows of all operations on the same instance, so that each ends the previous one.
+  ///
+  /// This also works for an operation that was identified late.
   private func putInOrder(_ id: Int) {
     guard !all[id].instance.isNone else { return }
     (all[id].closedAt, all[id].closedBy) = (nil, nil)
@@ -289,13 +293,13 @@ package final class Operations {
 }
 
 extension Operation.Kind {
-  /// A removal asked for by somebody.
+  /// True for an explicitly requested removal.
   package var isRemoval: Bool { self == .deregister || self == .delete }
 }
 
-/// A citation in 41 bytes, for rows of which many are kept.
+/// A citation packed into 41 bytes, for large tables.
 struct PackedCitation: BitwiseCopyable, Sendable {
-  /// When, on the reference clock.
+  /// The record's time on the reference clock.
   let at: Instant
   private let digest: UInt64
   private let extent: RecordExtent
@@ -308,7 +312,7 @@ struct PackedCitation: BitwiseCopyable, Sendable {
   private let ordinal: UInt16
   private let log: LogKind
 
-  /// The record of an event; `inout` only to avoid a copy, as in `World.observe`.
+  /// Packs the citation of an event; `inout` only avoids a copy, as in `World.observe`.
   @inline(__always)
   init(_ event: inout Event) {
     at = event.at

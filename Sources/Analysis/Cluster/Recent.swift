@@ -1,6 +1,6 @@
-/// What happened within the longest window a question looks back over, oldest first.
+/// Recent events that rules look back at, grouped by kind and sorted oldest first.
 package struct Recent: Sendable {
-  /// Something a server did to an instance or a client, or in a raft group.
+  /// A logged server action on an instance, a client or a raft group.
   package struct Mark: Sendable {
     package var service: ServiceID
     package var instance: InstanceID
@@ -21,7 +21,7 @@ package struct Recent: Sendable {
     }
   }
 
-  /// A new weight of an instance, as a datum line tells it.
+  /// A change of an instance's weight, from a 1.x datum line.
   package struct WeightMark: Sendable {
     package var at: Instant
     package var node: NodeID
@@ -31,40 +31,42 @@ package struct Recent: Sendable {
     package var citation: Citation
   }
 
-  /// An instance that left the list of a node, whyever.
+  /// The departure of an instance from a node's list, for any reason.
   package struct Leaving: BitwiseCopyable, Sendable {
     package var at: Instant
     package var service: ServiceID
-    /// None where only the client is known (gRPC).
+    /// The instance, or `.none` if only the gRPC client is known.
     package var instance: InstanceID
-    /// Where it was, an ip.
+    /// The instance's IP address.
     package var host: NameID
-    /// Whether the node keeps the service as 1.x data, of which each removal has a reason of its own.
+    /// True if the node stores the service as 1.x data, where each removal has its own cause.
     package var isV1: Bool
     package var citation: Citation
     package var node: NodeID { citation.node }
   }
 
-  /// A node's list of a service at one moment.
+  /// The time and service of an instance list.
   package struct List: BitwiseCopyable, Sendable {
     package let at: Instant
     package let service: ServiceID
   }
 
-  /// A console page of a service.
+  /// A request for the console page of a service.
   package struct Read: BitwiseCopyable, Sendable {
     private let record: PackedCitation
     package let status: UInt16
     package let service: ServiceID
     package let remote: NameID
     private let took: UInt32
-    /// How many reads back the one before of the same service stands; 0 at the first.
+    /// Distance in the queue to the previous read of the same service; 0 for the first.
     fileprivate var back: UInt32 = 0
-    /// Of the answer, in bytes, up to 4 GiB.
+    /// Response size in bytes, capped at 4 GiB.
     package let size: UInt32
 
     package var citation: Citation { record.citation }
-    /// In work from here to within the second that begins at `ended`.
+    /// When processing began.
+    ///
+    /// It finished within the second that starts at `ended`.
     package var began: Instant { record.at - Int64(took) }
     package var ended: Instant { record.at }
     package var node: NodeID { record.node }
@@ -79,58 +81,64 @@ package struct Recent: Sendable {
     }
   }
 
-  /// A request that a node did not get through to a peer.
+  /// A request that a node failed to forward to a peer.
   package struct Forward: BitwiseCopyable, Sendable {
     let at: Instant
     let node: NodeID
-    /// Address and path that were asked.
+    /// Address and path of the forwarded request.
     let peer: NameID
     let path: NameID
   }
 
   /// `client … is invalid, get new client from …`: a copy installed from a peer.
   package var installed: [Mark] = []
-  /// `remove instance from non-exist client`.
+  /// Lines with `remove instance from non-exist client`.
   package var unknownRemovals: [Mark] = []
-  /// `start preVote`.
+  /// Raft pre-votes (`start preVote`).
   package var preVotes: [Mark] = []
-  /// A change that the node could not hand to raft.
+  /// Changes that a node failed to submit to raft.
   var refusedByRaft: [Mark] = []
-  /// `AUTO-DELETE-IP`.
+  /// Instances removed for missing heartbeats (`AUTO-DELETE-IP`).
   package var expiries: [Mark] = []
-  /// `Remove expired metadata`.
+  /// Expiries of instance metadata (`Remove expired metadata`).
   package var forgotten: [Mark] = []
-  /// The permission to change an instance of a service was looked up: somebody asked for that.
+  /// Permission checks for changing an instance, each of which implies a write request.
   package var checked: [Mark] = []
-  /// 1.x: enabled flipped.
+  /// Changes of an instance's `enabled` flag on 1.x.
   package var flips: [Mark] = []
-  /// 1.x: a weight changed.
+  /// Weight changes on 1.x.
   package var weights: [WeightMark] = []
-  /// Of the last two seconds: detectors look at them every second, and once more at the end.
+  /// Instance departures of the last two seconds.
+  ///
+  /// Detectors read them every second and once more at the end.
   package var leavings = Queue<9, Leaving>()
-  /// Lists that ran empty, as far as lines tell; of the same two seconds.
+  /// Instance lists that became empty in the last two seconds.
   package var emptied = Queue<9, List>()
-  /// Those before them were looked at.
+  /// Queue positions up to which detectors have read the entries.
   private var seen = (leavings: 0, emptied: 0)
-  /// These are many: in a queue, whose memory follows what is held.
+  /// Console page reads.
+  ///
+  /// They are numerous, so they use a queue that frees memory as entries are dropped.
   package private(set) var reads = Queue<9, Read>()
-  /// Number of a service's newest page.
+  /// Position in `reads` of each service's newest entry.
   private var newestRead: [ServiceID: Int] = [:]
   /// When a gRPC client last published a service that it published already, by client and service.
   package var republished: [UInt64: Instant] = [:]
-  /// Pushed lists whose sizes those who came and went may not explain alone.
+  /// Pushed lists whose size may not be explained by registrations and removals alone.
   package var oddLists = Queue<9, List>()
-  /// Only hidden writes ask for them, within a minute: while a node is away there are many.
+  /// Failed forwards, used to identify writes without a logged body.
+  ///
+  /// They are needed for only a minute, and are numerous while a node is down.
   package var lostForwards = Queue<9, Forward>()
 
-  /// A second is over: what was there when the last one was is dropped.
+  /// Drops the departures and empty lists that were already queued a second ago.
   mutating func advance() {
     leavings.drop(before: seen.leavings)
     emptied.drop(before: seen.emptied)
     seen = (leavings.end, emptied.end)
   }
 
-  /// Takes a console page.
+  /// Records a console page read.
   mutating func append(_ read: Read) {
     var read = read
     if let before = newestRead[read.service], before >= reads.first {
@@ -154,7 +162,7 @@ package struct Recent: Sendable {
     return found.reversed()
   }
 
-  /// Whether a node removed an instance of a service for want of heartbeats at about `moment`.
+  /// True if a node removed an instance of `service` for missing heartbeats around `moment`.
   func hasExpired(_ service: ServiceID, around moment: Instant) -> Bool {
     expiries.contains { $0.service == service && abs($0.at - moment) <= 15_000 }
   }
@@ -173,7 +181,7 @@ package struct Recent: Sendable {
     if republished.values.contains(where: { $0 < limit }) {
       republished = republished.filter { $0.value >= limit }
     }
-    // Only hidden writes ask for it, and they are first asked after some seconds.
+    // Only unidentified writes need these, and their first check comes after a few seconds.
     oddLists.drop(before: oddLists.firstIndex { $0.at >= limit + 540_000 } ?? oddLists.end)
     lostForwards.drop(
       before: lostForwards.firstIndex { $0.at >= limit + 540_000 } ?? lostForwards.end)
@@ -188,28 +196,28 @@ package struct Recent: Sendable {
 ///
 /// Nearly every client publishes one: that one is kept in a flat array by client id; the others in a dictionary.
 struct Holdings: Sendable {
-  /// What is known of a client, in one word: it is asked of many, in no order.
+  /// A client's first service and a seen flag, packed into one word for fast random access.
   private struct First: Sendable {
     private var bits: UInt32 = 0
     private static let known: UInt32 = 1 << 31
 
-    /// One it publishes; none when it publishes none.
+    /// One service that the client publishes, or `.none`.
     var service: ServiceID {
       get { ServiceID(bits & ~First.known) }
       set { bits = bits & First.known | newValue.rawValue }
     }
 
-    /// Whether it was added at least once.
+    /// True if the client was added at least once.
     var isKnown: Bool { bits & First.known != 0 }
 
     mutating func know() { bits |= First.known }
   }
 
-  /// By client id.
+  /// The first service of each client, indexed by client id.
   private var first: [First] = []
   private var more: [ClientID: [ServiceID]] = [:]
 
-  /// Notes it; false when it was so already.
+  /// Records that `client` publishes `service`; returns false if that was already known.
   mutating func add(_ client: ClientID, _ service: ServiceID) -> Bool {
     let index = Int(client.rawValue)
     if index >= first.count {
@@ -227,13 +235,15 @@ struct Holdings: Sendable {
     return true
   }
 
-  /// Begins to fetch what is known of a client.
+  /// Prefetches a client's entry into the CPU cache.
   @inline(__always)
   mutating func prefetch(_ client: ClientID) {
     unsafe first.withUnsafeBufferPointer { unsafe Prefetch.read(Int(client.rawValue), of: $0) }
   }
 
-  /// Whether no line said yet that the client publishes anything: it may have done so before the log began.
+  /// True if no line has shown the client publishing yet.
+  ///
+  /// It may have published before the log began.
   func isNew(_ client: ClientID) -> Bool {
     let index = Int(client.rawValue)
     return index >= first.count || !first[index].isKnown
@@ -244,13 +254,13 @@ struct Holdings: Sendable {
       && (first[Int(client.rawValue)].service == service || more[client]?.contains(service) == true)
   }
 
-  /// Takes everything away: the process that held it has ended.
+  /// Removes all services, after the node's process has ended.
   mutating func clear() {
     for index in first.indices { first[index].service = .none }
     more = [:]
   }
 
-  /// Takes it away; false when it was not there.
+  /// Removes a service from a client; returns false if the client did not publish it.
   mutating func remove(_ client: ClientID, _ service: ServiceID) -> Bool {
     let index = Int(client.rawValue)
     guard index < first.count else { return false }
@@ -264,7 +274,7 @@ struct Holdings: Sendable {
     return true
   }
 
-  /// Takes all of a client away and says what it published.
+  /// Removes and returns all services of a client.
   mutating func removeAll(_ client: ClientID) -> [ServiceID] {
     let index = Int(client.rawValue)
     var all = more.isEmpty ? [] : more.removeValue(forKey: client) ?? []
@@ -276,7 +286,7 @@ struct Holdings: Sendable {
   }
 }
 
-/// The rows that are to be folded, by view: counted as they are found, then each put among those of its view.
+/// Groups the rows that are due to be folded by service view, using a counting sort.
 struct DueRows: Sendable {
   struct Row: Sendable {
     var number: Int
@@ -288,7 +298,7 @@ struct DueRows: Sendable {
     var group: Int32
   }
 
-  /// A view and where its rows stand.
+  /// The index of a view and the range of its rows.
   private struct Group: Sendable {
     var place: Int32
     var count: Int32
@@ -298,11 +308,11 @@ struct DueRows: Sendable {
 
   private var found: ContiguousArray<Found> = []
   private var all: ContiguousArray<Group> = []
-  /// Number of a view's group + 1, by its place; 0 when it has none.
+  /// Each view's group index plus 1, or 0 if it has no group.
   private var groupOf: ContiguousArray<Int32> = []
   private var rows: ContiguousArray<Row> = []
 
-  /// Forgets all and keeps the room; views are named by their places, of which there are so many.
+  /// Removes all rows, keeping the capacity, and prepares for the given number of views.
   mutating func removeAll(places: Int) {
     for group in all { groupOf[Int(group.place)] = 0 }
     all.removeAll(keepingCapacity: true)
@@ -312,19 +322,19 @@ struct DueRows: Sendable {
     }
   }
 
-  /// Views that have rows.
+  /// Number of views that have rows.
   var groups: Int { all.count }
 
-  /// The place of a group's view.
+  /// The index of a group's view.
   func place(_ group: Int) -> Int { Int(all[group].place) }
 
-  /// Where a group's rows stand.
+  /// The index range of a group's rows.
   func range(_ group: Int) -> Range<Int> { Int(all[group].begin)..<Int(all[group].end) }
 
-  /// Number and time of the row that stands there.
+  /// The row at `index` in sorted order.
   subscript(_ index: Int) -> Row { rows[index] }
 
-  /// Adds a row of the view at a place.
+  /// Adds a row for the view with the given index.
   mutating func append(_ number: Int, at: Instant, of place: Int) {
     if groupOf[place] == 0 {
       all.append(Group(place: Int32(place), count: 0, begin: 0, end: 0))
@@ -335,7 +345,7 @@ struct DueRows: Sendable {
     found.append(Found(row: Row(number: number, at: at), group: group))
   }
 
-  /// Puts the rows of each view together, by time, those of one time in the order they were added.
+  /// Groups the rows by view and sorts each group stably by time.
   mutating func order() {
     var end: Int32 = 0
     for group in 0..<all.count {
@@ -350,7 +360,7 @@ struct DueRows: Sendable {
       let row = found[i].row
       let group = Int(found[i].group)
       var place = Int(all[group].end)
-      // Nearly in order: a list's push is written some ms after it.
+      // Rows are nearly sorted: a push is logged a few ms after its list is rebuilt.
       while place > all[group].begin, rows[place - 1].at > row.at {
         rows[place] = rows[place - 1]
         place -= 1

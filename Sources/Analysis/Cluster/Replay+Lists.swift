@@ -1,4 +1,4 @@
-// Pushed lists: the rule at the head of `Replay`.
+// Applies pushed lists, following the size equation documented on `Replay`.
 extension Replay {
   mutating func push(_ observation: Observation, _ names: Names) {
     confirmStale(before: observation.at, names)
@@ -29,7 +29,8 @@ extension Replay {
     resync(observation)
   }
 
-  /// The part of a list's `change` that comes from registrations and removals whose lines were not written between it and the last list.
+  /// The part of a list's size change caused by registrations and removals that were not logged since the previous
+  /// list.
   ///
   /// Lines and lists come from different threads, so a line can fall on the wrong side of the list that first shows it.
   private func unloggedGrowth(_ change: Int, _ list: Observation) -> Int {
@@ -62,7 +63,7 @@ extension Replay {
     return !targets.isEmpty
   }
 
-  /// Clients by their written ids: numbers depend on what was read first.
+  /// Sorts clients by their logged ids, because numeric ids depend on the reading order.
   private func ordered(_ clients: [ClientID], _ names: Names) -> [ClientID] {
     // Nearly always there is one, or none.
     guard clients.count > 1 else { return clients }
@@ -71,15 +72,17 @@ extension Replay {
     return texts.sorted { $0.0 < $1.0 }.map(\.1)
   }
 
-  /// Puts the `change` of a list's size down to those of which it is not known whether they were or are shown, nearly always none,
-  /// and puts on record what the list shows.
+  /// Uses a list's size change to resolve clients of unknown visibility, and records the resulting transitions.
+  ///
+  /// Such clients are rare.
   private mutating func weigh(
     _ change: inout Int, isFirst: Bool, _ observation: Observation, _ names: Names
   ) {
-    // Of what left, and may have been hidden, the size tells.
+    // The size shows whether a client that left had been hidden.
     var doubtful = state.removed.keys { $1.shown == .unknown }
     if doubtful.count > 1 { doubtful.sort { $0.rawValue < $1.rawValue } }
-    // A list that hides fewer than were hidden shows those again: it did not stay as long because who left was hidden.
+    // If the list hides fewer clients than before, its unchanged size comes from those being shown again, not from a
+    // hidden one leaving.
     var shownAgain = 0
     if !isFirst, observation.published >= 0 {
       let hidden = Int(observation.published) - Int(observation.delivered)
@@ -94,7 +97,7 @@ extension Replay {
       if !wasShown { state.remembered.insert(names.ip(client)) }
     }
     var suspects = ordered(state.added.keys { $1.shown == .unknown }, names)
-    // What was published after it was taken offline and is missing in its first list was born hidden.
+    // A client that registered after its offline and is missing from its first list was hidden from the start.
     if change < 0, !state.added.isEmpty, !open.isEmpty {
       let late = state.added.keys { $1.shown == .shown && wasTakenOffline($0, $1.at, names) }
       for client in ordered(late, names) where change < 0 {
@@ -104,7 +107,7 @@ extension Replay {
       }
     }
     if isStory { confirm(observation, names) }
-    // Born under an offline that may still be remembered: shown or hidden, the size tells.
+    // An earlier offline may still apply to these new clients; the size shows whether it does.
     for client in suspects {
       guard let pending = state.added[client] else { continue }
       if change > 0 {
@@ -121,10 +124,10 @@ extension Replay {
     }
   }
 
-  /// Puts on record what lines said and this list shows.
+  /// Records the pending additions and removals that this list confirms.
   private mutating func confirm(_ observation: Observation, _ names: Names) {
     guard !state.added.isEmpty || !state.removed.isEmpty else { return }
-    // Nearly always it is one.
+    // There is nearly always exactly one.
     if state.added.count + state.removed.count == 1 {
       for (client, pending) in state.removed {
         emit(Settled(client: client, pending: pending, added: false), rebuilt: observation, names)
@@ -141,7 +144,7 @@ extension Replay {
     for one in Replay.inOrder(all, names) { emit(one, rebuilt: observation, names) }
   }
 
-  /// Whether an offline that is in force was executed before `client` published what is not listed yet.
+  /// True if an offline of `client` was already in force when it registered at `added`.
   private func wasTakenOffline(_ client: ClientID, _ added: Instant, _ names: Names) -> Bool {
     open.contains { one in
       one.hides && one.from < added && added < one.closedAt
@@ -149,7 +152,7 @@ extension Replay {
     }
   }
 
-  /// The first list seen: its sizes say how many are hidden, if not which.
+  /// Initialises visibility from the first pushed list, whose sizes show how many clients are hidden but not which.
   private mutating func first(_ observation: Observation, _ names: Names) {
     guard observation.published >= 0 else { return }
     let hidden = observation.published - observation.delivered
@@ -157,20 +160,20 @@ extension Replay {
       state.clients.setAll(.shown)
     } else if observation.delivered == 0 {
       state.clients.setAll(.hidden)
-      // What was added since is born hidden, whoever did that.
+      // Pending additions are hidden from the start, whatever the cause.
       state.added.update { $1.shown = .unknown }
     } else {
       state.clients.setAll(.unknown)
     }
   }
 
-  /// Puts `change` down to open operations; what is left is kept as unexplained.
+  /// Attributes a size change to open operations and records the remainder as unexplained.
   private mutating func attribute(_ change: Int, _ observation: Observation, _ names: Names) {
     var left = change
     while firstOpen < open.count, open[firstOpen].explainsNothing(behind: observation.at) {
       firstOpen += 1
     }
-    // Whose list was due comes first: one before it may have come in a list that another change hid.
+    // Operations that are due now come first: an earlier one may have been masked by another change in the same list.
     for isDue in [true, false] {
       for index in open.indices[firstOpen...] where left != 0 {
         let one = open[index]
@@ -211,7 +214,7 @@ extension Replay {
     }
   }
 
-  /// Puts one of the `change` of a list's size down to an open operation, where who it is about can be the one.
+  /// Attributes one unit of a list's size change to an open operation, if its target fits.
   private mutating func explain(
     _ change: inout Int, by index: Int, isDue: Bool, _ observation: Observation,
     _ names: Names
@@ -222,7 +225,7 @@ extension Replay {
       ($1 == from || $1 == .unknown) && one.target.isPublished(by: $0, names)
     }
     let client = ordered(clients, names).first
-    // One of those of which no line told, the log beginning later, is put down to it only at the time it takes.
+    // A client registered before the log begins is assumed to be the target only within the usual delay.
     guard client != nil || isDue && hasStrangers(observation) else { return }
     open[index].done = true
     change += one.hides ? 1 : -1
@@ -237,7 +240,7 @@ extension Replay {
     note(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
   }
 
-  /// Puts on record that a list hides a client, or shows it again.
+  /// Records that a list hides a client or shows it again.
   private mutating func note(
     _ client: ClientID, isHidden: Bool, by list: Observation, operation: Int = -1
   ) {
@@ -248,14 +251,14 @@ extension Replay {
         wasShown: isHidden, changedAt: list.at))
   }
 
-  /// Whether the list is longer than what lines told of.
+  /// True if the list has more instances than the log lines account for.
   private func hasStrangers(_ observation: Observation) -> Bool {
     if observation.published >= 0 { return Int(observation.published) > state.clients.count }
     let known = state.clients.count - state.clients.count(of: .hidden)
     return max(Int(observation.delivered), Int(state.delivered)) > known
   }
 
-  /// Sizes that say all or nothing is shown are taken at their word.
+  /// Resets every client's visibility if the sizes show that all or none are listed.
   private mutating func resync(_ observation: Observation) {
     if observation.published >= 0 {
       if observation.published == observation.delivered {
@@ -268,16 +271,17 @@ extension Replay {
 }
 
 extension Replay.Open {
-  /// Whether no list rebuilt at `moment` or later is its doing.
+  /// True if the operation cannot explain any list rebuilt at or after `moment`.
   fileprivate func explainsNothing(behind moment: Instant) -> Bool {
     done || closedAt < moment - 2_000
   }
 }
 
-// Whom a node held, by what a replay tells.
+// Queries about which instances a node held.
 extension Replay {
-  /// Whether the node held what `operation` is about at `moment`: by the transitions around it, else by what it holds in
-  /// the end.
+  /// True if the node held the operation's target at `moment`.
+  ///
+  /// Uses the surrounding transitions or, without any, the final state.
   package func held(_ operation: Operation, at moment: Instant, _ names: Names) -> Bool {
     let mine = transitions.filter { operation.isAbout($0, names) }
     if let next = mine.first(where: { $0.changedAt >= moment }) { return !next.kind.isArrival }
@@ -286,7 +290,7 @@ extension Replay {
       || state.clients.keys.contains { operation.isAbout($0, names) }
   }
 
-  /// When a client that `operation` may be about published the service without a list rebuilt since; nil where none did.
+  /// When a possible target of `operation` registered, if no list has been rebuilt since; otherwise nil.
   package func unlisted(_ operation: Operation, _ names: Names) -> Instant? {
     state.added.filter { operation.isAbout($0.key, names) }.map(\.value.at).max()
   }

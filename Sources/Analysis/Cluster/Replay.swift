@@ -1,19 +1,21 @@
-/// Replays a view's observations and puts every change down to what explains it.
+/// Replays one node's observations of a service and attributes each change to its cause.
 ///
-/// The rule for a pushed list: its delivered size less the one before must be what was added shown, less what was removed
-/// shown, plus what operations switched on, less what they switched off. What is left over is put to the open operations
-/// of the service in the order they were executed; what even they do not explain is reported.
+/// The change in a pushed list's delivered size must equal visible additions − visible removals + onlines − offlines.
+/// Any difference left after additions and removals is attributed to the service's open operations in execution order.
+/// The remainder is reported as unexplained.
 package struct Replay: Sendable {
   package internal(set) var state: ServiceView.State
-  /// None in one that folds.
+  /// The replayed service, or `.none` if the replay only updates base states.
   package let service: ServiceID
   package let node: NodeID
   /// Offlines and onlines of the service's instances, oldest first.
   var open: [Open]
-  /// Those before it explain nothing that is still to come: they are done, or were closed long ago.
+  /// Index of the first operation that may still explain a list.
+  ///
+  /// Earlier ones are done or were closed long ago.
   var firstOpen = 0
   package private(set) var transitions: [Transition] = []
-  /// Lists whose size changed without anything that explains it: shown less (negative) or more (positive).
+  /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [Unexplained] = []
   /// Ids of offlines whose list came together with a registration, so that its size does not show which instance it left out.
   var ambiguousOfflines: [Int] = []
@@ -21,18 +23,18 @@ package struct Replay: Sendable {
   package private(set) var lists: [Observation] = []
   private let wasListed: Bool
 
-  /// Whether all that it tells is put on record on the way.
+  /// True if transitions and lists are recorded, rather than only the final state.
   let isStory: Bool
-  /// Lists from then on that nothing explains are; in a replay that only folds none.
+  /// Unexplained lists are recorded from this time on; the distant future disables that.
   let oddSince: Instant
 
   package struct Unexplained: Sendable {
     package var at: Instant
     package var change: Int
     package var event: Citation
-    /// Clients that may be the ones: shown before (negative) or hidden before (positive).
+    /// The clients that may have changed: previously shown ones if the list shrank, hidden ones if it grew.
     package var clients: [ClientID]
-    /// The list holds instances of which no line told (the log begins later): one of those may be it.
+    /// True if the list has instances registered before the log begins, one of which may be the cause.
     package var hasStrangers: Bool
   }
 
@@ -41,10 +43,10 @@ package struct Replay: Sendable {
     let id: Int
     let target: Operation.Target
     let hides: Bool
-    /// When it was in work.
+    /// The period in which the operation was processed.
     let from: Instant
     let to: Instant
-    /// When the next operation on the same subject ended its window.
+    /// When the next operation on the same instance ended this one's observation window.
     let closedAt: Instant
     var done = false
 
@@ -67,9 +69,9 @@ package struct Replay: Sendable {
     var added: Bool
   }
 
-  /// A replay that begins with `state`, the operations known that may explain what follows.
+  /// Creates a replay from an initial state and the operations that may explain later changes.
   ///
-  /// With `oddSince` it puts nothing on record but the lists from then on that nothing explains.
+  /// If `oddSince` is set, only the unexplained lists from that time on are recorded.
   init(
     state: ServiceView.State, service: ServiceID, node: NodeID, operations: [Open],
     oddSince: Instant? = nil
@@ -83,7 +85,7 @@ package struct Replay: Sendable {
     wasListed = state.delivered != -2
   }
 
-  /// A replay that only changes states, which it takes one after the other.
+  /// Creates a reusable replay that updates states without recording history.
   init() {
     isStory = false
     oddSince = .distantFuture
@@ -94,7 +96,7 @@ package struct Replay: Sendable {
     wasListed = false
   }
 
-  /// Takes a state to change it, until `giveBack`.
+  /// Moves `state` into the replay to update it in place; `giveBack` moves it out again.
   mutating func take(_ state: inout ServiceView.State, operations: [Open]) {
     swap(&self.state, &state)
     if !operations.isEmpty || !open.isEmpty {
@@ -103,21 +105,21 @@ package struct Replay: Sendable {
     }
   }
 
-  /// Makes room for what so many observations may give.
+  /// Reserves capacity for replaying the given number of observations.
   mutating func expect(_ observations: Int) {
     lists.reserveCapacity(observations / 2)
     transitions.reserveCapacity(observations / 2)
   }
 
-  /// Gives back what was taken last.
+  /// Moves the updated state back to the caller.
   mutating func giveBack(_ state: inout ServiceView.State) { swap(&self.state, &state) }
 
-  /// What the lists of this node were to `operation`.
+  /// This node's lists that are relevant to `operation`.
   func lists(of operation: Operation) -> Lists {
     Lists(operation, among: lists, wasListed: wasListed)
   }
 
-  /// Takes a list for the question what it was to an operation.
+  /// Records a pushed list, if history is being recorded.
   mutating func see(_ list: Observation) {
     if isStory { lists.append(list) }
   }
@@ -132,8 +134,10 @@ package struct Replay: Sendable {
     }
   }
 
-  /// Lists rebuilt without a subscriber leave no line: what is still pending was shown 500–700 ms after its line
-  /// (`PushDelayTask`, 500 ms and a 100 ms tick; docs/nacos.md, Pushes).
+  /// Records the changes that no pushed list confirmed as visible 500–700 ms after their lines.
+  ///
+  /// Lists without a subscriber are not logged. The delay is that of `PushDelayTask`: 500 ms and a 100 ms tick
+  /// (docs/nacos.md, Pushes).
   mutating func settle(_ names: Names) {
     let all =
       state.removed.map { Settled(client: $0.key, pending: $0.value, added: false) }
@@ -141,10 +145,12 @@ package struct Replay: Sendable {
     for one in Replay.inOrder(all, names) { emit(one, rebuilt: nil, names) }
   }
 
-  /// The last list is longer than what lines told of, then and now: no list follows where the last subscriber left first.
+  /// True if the last list has more instances than the log lines account for, both then and now.
+  ///
+  /// Both are checked because no list follows once the last subscriber has left.
   var holdsStrangers: Bool { state.strangers > 0 && Int(state.published) > state.clients.count }
 
-  /// No line of this node says who publishes the service.
+  /// True if no line of this node names a publisher of the service.
   var isBlind: Bool { transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty }
 
   /// The node holds an instance that is not known to be offline.
@@ -156,10 +162,10 @@ package struct Replay: Sendable {
   /// The node keeps this service as 1.x data.
   var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
 
-  /// By time, those of one moment by the clients' written ids.
+  /// Sorts changes by time, then by logged client id.
   ///
-  /// Static, and the names are asked outside of the sorting: a closure that captures a borrowed value copies it
-  /// (Swift 6.3), and nearly always there is one change only.
+  /// Static, with names looked up before sorting, because a closure that captures a borrowed value copies it (Swift
+  /// 6.3). There is nearly always only one change.
   static func inOrder(_ all: [Settled], _ names: Names) -> [Settled] {
     guard all.count > 1 else { return all }
     var texts: [(text: String, one: Settled)] = []
@@ -182,7 +188,7 @@ package struct Replay: Sendable {
       state.clients[client] = gone.shown
       return
     }
-    // Nearly nowhere is anything remembered, and an ip is far away.
+    // The set is nearly always empty, and looking up the IP address is a cache miss.
     let remembered = !state.remembered.isEmpty && state.remembered.contains(names.ip(client))
     let shown = remembered ? ServiceView.Shown.unknown : .shown
     guard state.clients.add(client, shown, at: observation.at) else { return }
@@ -231,7 +237,7 @@ package struct Replay: Sendable {
         byDisconnect: true, byRestart: true, changedAt: observation.at))
   }
 
-  /// What no list confirmed within 3 s of its line has nobody to be pushed to.
+  /// Confirms changes that no pushed list followed within 3 s, which means that the service has no subscriber.
   mutating func confirmStale(before now: Instant, _ names: Names) {
     guard state.pendingSince < now - 3_000 else { return }
     var stale: [Settled] = []
@@ -244,7 +250,7 @@ package struct Replay: Sendable {
       if isStory { emit(one, rebuilt: nil, names) }
       if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }
     }
-    // The next list is held against the one that would have been pushed now.
+    // The next list is compared with the one that would have been pushed now.
     guard state.delivered >= 0 else { return }
     let growth = stale.reduce(0) { $0 + ($1.pending.shown != .shown ? 0 : $1.added ? 1 : -1) }
     state.delivered = max(0, state.delivered + Int32(growth))
@@ -323,7 +329,7 @@ package struct Replay: Sendable {
       guard before == nil else { return }
       transition.wasShown = false
     case .datumRemoved:
-      // A line that names what is gone says that it was there.
+      // A removal line proves that the instance existed.
       guard let before = before ?? (observation.isFromBefore ? .shown : nil) else { return }
       state.instances[instance] = nil
       transition.kind = .gone
@@ -349,16 +355,17 @@ package struct Replay: Sendable {
   }
 }
 
-/// What every node showed of the services that were asked about last, while the world stands still: of the operations of one
-/// moment many may be about one service.
+/// Caches the replays of recently queried services while the cluster state does not change.
+///
+/// Many simultaneous operations can concern the same service.
 package struct KnownReplays {
-  /// Services kept; then all are forgotten.
+  /// Maximum number of cached services; the cache is cleared when it is full.
   private static let most = 16
 
   private var replays: [ServiceID: [Replay]] = [:]
   private var odd: [ServiceID: (since: Instant, lists: [Replay.Unexplained])] = [:]
 
-  /// `World.replays` of a service, made once; all calls must name the same moment.
+  /// The cached `World.replays` of a service; all calls must pass the same moment.
   package mutating func of(
     _ service: ServiceID, until moment: Instant = .distantFuture, _ world: World
   ) -> [Replay] {
@@ -369,7 +376,7 @@ package struct KnownReplays {
     return made
   }
 
-  /// The lists of a service in a time whose size nothing explains.
+  /// The lists of a service with an unexplained size change within `time`.
   mutating func unexplained(
     _ service: ServiceID, in time: ClosedRange<Instant>, _ world: World
   ) -> [Replay.Unexplained] {
@@ -379,6 +386,6 @@ package struct KnownReplays {
     return odd[service]?.lists.filter { time.contains($0.at) } ?? []
   }
 
-  /// Forgets a service, since more is known of it now.
+  /// Invalidates the cached results for a service.
   mutating func forget(_ service: ServiceID) { (replays[service], odd[service]) = (nil, nil) }
 }

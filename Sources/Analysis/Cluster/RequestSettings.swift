@@ -1,4 +1,4 @@
-/// What a request that nacoscope prints must take over from the requests in the logs.
+/// Settings seen in logged requests, which the requests that nacoscope suggests must reuse.
 package struct RequestSettings: Sendable {
   /// `server.servlet.context-path` of the naming API; empty for the root.
   package private(set) var contextPath = "/nacos"

@@ -1,24 +1,26 @@
-/// Stretches in which no node wrote anything: their machines slept, or nothing ran.
+/// Periods in which no node logged anything, because the machines slept or nothing ran.
 ///
-/// What went on before such a stretch and behind it did not go on for that long.
+/// They do not count towards the duration of a problem that spans them.
 package struct Rests: Sendable {
-  /// So long without a record of any node is one, in ms: idle servers write something every few seconds (docs/nacos.md, Logs).
+  /// Minimum length of an idle period, in ms.
+  ///
+  /// Even unused servers log every few seconds (docs/nacos.md, Logs).
   static let least: Int64 = 60_000
-  /// Behind a sleep nodes miss each other for so long, until their connections are made anew, in ms.
+  /// How long nodes need to reconnect to each other after a sleep, in ms.
   private static let waking: Int64 = 60_000
 
   private struct Rest: Sendable {
-    /// The last record before it.
+    /// Time of the last record before the period.
     var from: Instant
-    /// The last moment without one.
+    /// The last moment without a record.
     var until: Instant
-    /// Whether something is written all the time while nodes run.
+    /// True if the nodes normally log continuously, so that the silence indicates a sleep.
     var isSleep: Bool
   }
-  /// Oldest first.
+  /// The idle periods, oldest first.
   private var all: [Rest] = []
 
-  /// Takes that nothing was written since `latest`, as of `moment`.
+  /// Records that nothing was logged from `latest` to `moment`.
   mutating func note(since latest: Instant, at moment: Instant, isSleep: Bool) {
     if let last = all.last, last.from == latest {
       all[all.count - 1].until = moment
@@ -33,7 +35,7 @@ package struct Rests: Sendable {
     return moment >= last.until && moment - last.until <= Rests.waking
   }
 
-  /// Milliseconds from one moment to another, less those of the rests between them.
+  /// Milliseconds between two moments, excluding idle periods.
   package func awake(from: Instant, to: Instant) -> Int64 {
     all.reduce(to - from) { left, rest in
       left - max(0, min(rest.until, to) - max(rest.from, from))

@@ -1,40 +1,41 @@
-/// What one node holds and shows of one service, reconstructed from its own lines.
+/// The instances that one node holds and lists for one service, reconstructed from its logs.
 ///
 /// A node's list changes in two steps on 2.x and 3.x: a line says what it holds (`Client change`, `Client remove`, a
 /// disconnect), and up to 600 ms later the list is rebuilt and pushed with its sizes (`PUSH-SUCC originalSize, DataSize`).
 /// The operator's enabled=false has no line at all (docs/nacos.md, Offline): it is the difference of two sizes that no held
 /// client explains. On 1.x a datum line says both at once.
 ///
-/// `ServiceViews` keeps the observations of the last `memory` and, while an operation on the service is open, of its whole
-/// window; what is older is folded into `base`. So a question is answered by replaying few observations with all
-/// operations known that may explain them.
+/// `ServiceViews` retains the observations of the last `memory`, and of the whole window of any open operation on the
+/// service. Older ones are folded into `base`. A query therefore replays only a few observations, knowing all
+/// operations that may explain them.
 package struct ServiceView: Sendable {
   package let service: ServiceID
   package let node: NodeID
   package private(set) var base = State()
-  /// Observations older than this are folded when no operation is open, in ms: a write whose body was not logged is looked at for the
-  /// last time a minute later.
+  /// Age at which observations are folded into the base state if no operation is open, in ms.
+  ///
+  /// It covers the last check of a write without a logged body, a minute after the write.
   package static let memory: Int64 = 75_000
 
-  /// What is held and shown at one moment.
+  /// The registered instances and their visibility at one moment.
   package struct State: Sendable {
-    /// Held clients (2.x) → shown.
+    /// The visibility of each registered client (2.x and later).
     package var clients = ShownClients()
-    /// Held instances (1.x) → shown.
+    /// The visibility of each registered instance (1.x).
     package var instances: [InstanceID: Shown] = [:]
     /// Sizes of the last pushed list; -2 before the first.
     package var published: Int32 = -2
     package var delivered: Int32 = -2
-    /// When that list was rebuilt.
+    /// When the last pushed list was rebuilt.
     var listedAt = Instant.distantPast
-    /// By how many that list was longer than what lines had told of.
+    /// Number of instances in the last pushed list that no log line accounts for.
     var strangers: Int32 = 0
     /// Clients added or removed since the list was last rebuilt, with the observation that said so.
     var added = IDMap<ClientID, Pending>()
     var removed = IDMap<ClientID, Pending>()
-    /// None of these is older.
+    /// Lower bound for the times of the entries in `added` and `removed`.
     var pendingSince = Instant.distantFuture
-    /// Addresses that were hidden when they left: a later publisher may be born hidden.
+    /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
     package var remembered: Set<NameID> = []
   }
 
@@ -57,7 +58,7 @@ package struct ServiceView: Sendable {
     replay.giveBack(&base)
   }
 
-  /// The transitions of `observations` since the base, the operations that may explain them known.
+  /// Replays `observations` from the base state, attributing changes to `operations`.
   /// - Complexity: O(observations + operations)
   func replay(_ observations: [Observation], _ operations: [Replay.Open], names: Names) -> Replay {
     var replay = Replay(state: base, service: service, node: node, operations: operations)
@@ -67,7 +68,7 @@ package struct ServiceView: Sendable {
     return replay
   }
 
-  /// The lists among `observations` from `since` on whose size nothing explains: of `replay` that part alone.
+  /// Like `replay`, but returns only the lists with an unexplained size change from `since` on.
   /// - Complexity: O(observations + operations)
   func unexplained(
     _ observations: [Observation], since: Instant, _ operations: [Replay.Open], names: Names
@@ -79,20 +80,20 @@ package struct ServiceView: Sendable {
   }
 }
 
-// What `ServiceViews` keeps of each thing it is told, and of each view.
+// The compact storage types of `ServiceViews`.
 extension ServiceViews {
   struct Row: BitwiseCopyable, Sendable {
     let record: PackedCitation
     let kind: Observation.Kind
-    /// `Marks`, 128: folded.
+    /// The raw value of `Marks`, plus 128 once the row is folded.
     var marks: UInt8
     let view: UInt32
-    /// How many rows back the one before of the same view stands; 0 at the first.
+    /// Distance to the previous row of the same view; 0 for the first.
     let back: UInt32
-    /// Client, instance, or published instances, as the kind says.
+    /// A client id, an instance id or the published instance count, depending on `kind`.
     let subject: UInt32
     let delivered: Int32
-    /// How many ms before `cited` it was so.
+    /// Delay from the change to its log record, in ms.
     private let lag: Int32
 
     /// When its record was written, on the reference clock.
@@ -122,40 +123,40 @@ extension ServiceViews {
     }
   }
 
-  /// What else an event says of a view.
+  /// Flags stored with an observation.
   package struct Marks: OptionSet, Sendable {
     package let rawValue: UInt8
     package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// `Observation.byDisconnect`.
+    /// A disconnect caused the removal.
     package static let byDisconnect = Marks(rawValue: 1)
-    /// `Observation.isFromBefore`.
+    /// The instance was added before the log begins.
     package static let isFromBefore = Marks(rawValue: 2)
-    /// Of a list: it went to a new subscriber alone, not to all because something changed.
+    /// The list went only to a new subscriber, rather than to all subscribers after a change.
     package static let forSubscriber = Marks(rawValue: 1)
   }
 
-  /// What a view was told last.
+  /// A summary of a view's latest observations, available without a replay.
   struct Newest: BitwiseCopyable, Sendable {
-    /// Number of its newest row, plus 1; 0 when there was none.
+    /// Position of the view's newest row plus 1, or 0 if it has none.
     var row = 0
-    /// Sizes of its last list: -1 before the first, and `published` where the version does not write it.
+    /// Sizes of the last pushed list; -1 before the first list or if the Nacos version does not log the size.
     var published: Int32 = -1
     var delivered: Int32 = -1
-    /// Clients that came since then less those that went, and whether any did.
+    /// Net number of clients added since the last pushed list.
     var growth: Int32 = 0
-    /// The most instances that a list had; before the first list as many as came and did not go.
+    /// The largest list size so far; before the first list, the peak of net additions.
     var most: Int32 = 0
-    /// The low bits of when that list was rebuilt, and its marks.
+    /// The low 32 bits of the time at which the last list was rebuilt.
     var rebuilt: UInt32 = 0
     var marks: UInt8 = 0
     var hasChanged = false
-    /// Whether any line told who publishes: lists alone name nobody.
+    /// True if any line named a publisher, which pushed lists do not.
     var namesClients = false
-    /// Whether nothing was told since that list.
+    /// True if the latest observation is a pushed list.
     var endsInList = false
 
-    /// Whether a list of the same instances was rebuilt because of the same change as the last one, behind which nothing was told.
+    /// True if a push results from the same change as the previous one, with no observation in between.
     func isOfSameChange(_ event: Event, at moment: Instant, _ marks: Marks) -> Bool {
       guard endsInList, published == event.publishedSize, self.marks == marks.rawValue else {
         return false
@@ -164,7 +165,7 @@ extension ServiceViews {
       return apart.magnitude <= ServiceViews.oneChange
     }
 
-    /// Notes that a client came (1) or went (-1).
+    /// Records that a client was added (1) or removed (-1).
     mutating func grow(by step: Int32) {
       growth &+= step
       hasChanged = true
@@ -172,8 +173,9 @@ extension ServiceViews {
       if delivered < 0, growth > most { most = growth }
     }
 
-    /// Takes the sizes of the next list, and says whether the clients that came and went may not explain them alone: somebody may
-    /// have been taken offline or online.
+    /// Records the sizes of a pushed list and returns true if additions and removals may not explain them.
+    ///
+    /// An instance may then have been taken offline or online.
     mutating func list(published: Int32, delivered: Int32) -> Bool {
       defer {
         self.published = published
@@ -187,7 +189,7 @@ extension ServiceViews {
         return delivered != self.delivered &+ growth
       }
       let hidden = self.published - self.delivered
-      // One that is hidden may leave while another is hidden.
+      // A hidden instance may leave just as another one is hidden.
       return published - delivered != hidden || (hidden > 0 && hasChanged)
     }
   }

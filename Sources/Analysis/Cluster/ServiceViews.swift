@@ -1,29 +1,29 @@
-/// What the nodes told about services, of every node and service one view.
+/// Stores the observations of all services, with one view per node and service.
 ///
-/// The latest 75 s stand in one queue for a tenth of the views, in the order they came: a cluster of some size tells some thousand
-/// such things a second, of a thousand lists, and what is written one behind the other costs no cache miss each.
-/// What grows older is folded into the bases of its views; of services with open operations it is held apart until those are
-/// judged.
+/// The latest 75 s are queued in arrival order: a large cluster produces thousands of observations per second over a
+/// thousand lists, and sequential writes avoid a cache miss for each. Older observations are folded into the base state
+/// of their view, or retained separately until the service's open operations are evaluated.
 ///
 ///     rows:  … │ folded │ of any view, each naming the one before it of its view │ newest
 ///
-/// The views are parted into ten, each with its own queue, of which one is folded every second: all at once is some
-/// milliseconds in which nothing else goes on.
+/// The views are split into ten partitions with one queue each. One partition is folded per second, because folding all
+/// at once would stall processing for several milliseconds.
 package struct ServiceViews: Sendable {
-  /// Rows this much younger than what is folded are looked at for older observations: lists pushed late, in ms.
+  /// How far beyond the fold limit rows are scanned for lists that were pushed late, in ms.
   private static let latest: Int64 = 5_000
 
-  /// The lists that a node sends because of one change are rebuilt within this of each other, in ms; the next change is told 500 ms
-  /// later at the earliest (`pushTaskDelay`).
+  /// Longest gap between the lists that a node rebuilds for one change, in ms.
+  ///
+  /// The next change is pushed at least 500 ms later (`pushTaskDelay`).
   static let oneChange: Int64 = 100
 
   package private(set) var views: [ServiceView] = []
   private static let parts = 10
-  /// By view, modulo `parts`.
+  /// One queue of observations per partition; a view uses its index modulo `parts`.
   private var rows = ContiguousArray(repeating: Queue<9, Row>(), count: parts)
-  /// When a part was folded last.
+  /// When each partition was last folded.
   private var foldedAt = ContiguousArray(repeating: Instant.distantPast, count: parts)
-  /// By view.
+  /// A summary of each view's latest observations.
   private var newest: ContiguousArray<Newest> = []
   /// Older observations of views whose service has open operations, by view, oldest first.
   private var held: [[Observation]] = []
@@ -31,7 +31,7 @@ package struct ServiceViews: Sendable {
 
   package init() {}
 
-  /// Adds an empty view; its number.
+  /// Adds an empty view and returns its index.
   package mutating func add(service: ServiceID, node: NodeID) -> Int {
     views.append(ServiceView(service: service, node: node))
     newest.append(Newest())
@@ -39,18 +39,18 @@ package struct ServiceViews: Sendable {
     return views.count - 1
   }
 
-  /// Observations kept.
+  /// Number of retained observations.
   package var observationCount: Int {
     var count = held.reduce(0) { $0 + $1.count }
     for part in rows { count += part.indices.count { !part[$0].isFolded } }
     return count
   }
 
-  /// Takes what an event tells of `view`: of a client, an instance or a list, as the kind says, which was so `lag` ms before.
+  /// Appends an observation to `view` for a change that happened `lag` ms before the event.
   ///
   /// `inout` only to avoid a copy, as in `World.observe`.
   ///
-  /// - Returns: Whether it is a list whose sizes those who came and went do not explain alone.
+  /// - Returns: True for a pushed list whose sizes additions and removals alone do not explain.
   @discardableResult
   package mutating func append(
     _ event: inout Event, _ kind: Observation.Kind, lag: Int64 = 0, marks: Marks = [], view: Int
@@ -76,10 +76,10 @@ package struct ServiceViews: Sendable {
     return false
   }
 
-  /// Whether a list says nothing new: of those sent because of one change, one to each subscriber, the longest is kept.
+  /// True if a push is redundant: of the lists sent to each subscriber for one change, only the longest is stored.
   ///
-  /// Who gets a shorter one asked for some clusters only, and it says nothing of the service (docs/nacos.md, Pushes). Shorter ones
-  /// before it are forgotten.
+  /// A subscriber with a shorter list asked for only some clusters (docs/nacos.md, Pushes). Shorter lists that were
+  /// already stored are discarded.
   private mutating func isKnown(
     _ event: Event, at moment: Instant, _ marks: Marks, _ view: Int
   ) -> Bool {
@@ -102,20 +102,22 @@ package struct ServiceViews: Sendable {
     return false
   }
 
-  /// Whether a list has fewer of the same instances than the last one of a view.
+  /// True if a push delivers fewer instances than the view's last list although nothing was added or removed.
   func isShorter(_ event: Event, than view: Int) -> Bool {
     let last = newest[view]
     return event.publishedSize >= 0 && !last.hasChanged && last.published == event.publishedSize
       && event.listSize < last.delivered
   }
 
-  /// Whether nothing is left of a view by what it was told; where a log begins in the middle that may be wrong.
+  /// True if the observations leave the view without instances.
+  ///
+  /// This may be wrong if the log begins mid-run.
   func isEmptied(_ view: Int) -> Bool {
     let last = newest[view]
     return max(0, last.delivered) + last.growth <= 0
   }
 
-  /// Number of what a view was told last, counted from 1.
+  /// The one-based position of a view's newest row.
   func newestRow(_ view: Int) -> Int { newest[view].row }
 
   /// Size of the last list pushed of a view; -1 before the first.
@@ -126,7 +128,9 @@ package struct ServiceViews: Sendable {
     views.reduce(0) { max($0, Int(newest[Int($1)].most)) }
   }
 
-  /// Whether the last that each of these views told leaves no instance; false where none ever named one, and lists alone do not.
+  /// True if the latest observations leave all these views without instances.
+  ///
+  /// False if no view ever named a publisher.
   func areEmpty(_ views: [Int32]) -> Bool {
     var isNamed = false
     for view in views {
@@ -140,8 +144,9 @@ package struct ServiceViews: Sendable {
     return isNamed
   }
 
-  /// Whether the last list of `view` before `moment` had an instance, and no client went since; false also where that takes a
-  /// replay to say.
+  /// True if the last list of `view` before `moment` had an instance and no client has left since.
+  ///
+  /// Also false if only a replay could decide.
   /// - Complexity: O(observations kept of that view)
   func showedAny(_ view: Int, at moment: Instant) -> Bool {
     guard held[view].isEmpty else { return false }
@@ -159,11 +164,11 @@ package struct ServiceViews: Sendable {
     return views[view].base.delivered > 0
   }
 
-  /// Folds what is older than `now` − `ServiceView.memory` into the bases, the operations known that may explain it: what
-  /// they hid stays known when they are long closed.
+  /// Folds observations older than `ServiceView.memory` into the base states, preserving the effects of closed
+  /// operations.
   ///
-  /// Of services with open operations only what is that much older than these. Called every second, it does so for the views
-  /// whose turn it is, and for those whose turn was passed over.
+  /// For a service with open operations, age is measured from the oldest of them. Called every second; each call folds
+  /// one partition, plus any that missed their turn.
   /// - Complexity: O(observations of the last round)
   package mutating func fold(at now: Instant, operations: Operations, names: Names) {
     let turn = Int(now.milliseconds / 1000 % Int64(ServiceViews.parts))
@@ -174,10 +179,10 @@ package struct ServiceViews: Sendable {
     }
   }
 
-  /// Every view is folded that often, in ms.
+  /// Interval between two folds of the same view, in ms.
   private static let round = Int64(parts) * 1000
 
-  /// Every view was folded then, or later.
+  /// When the least recently folded partition was folded.
   var foldedAtLeast: Instant { foldedAt.min() ?? .distantPast }
 
   private mutating func fold(part: Int, at now: Instant, _ operations: Operations, _ names: Names) {
@@ -191,12 +196,12 @@ package struct ServiceViews: Sendable {
     guard oldest < rows[part].end, rows[part][oldest].cited < limit + ServiceViews.latest else {
       return
     }
-    // Its room is used again by the next part.
+    // The buffer is reused for the next partition.
     var due = DueRows()
     swap(&due, &spare)
     defer { swap(&due, &spare) }
     due.removeAll(places: views.count / ServiceViews.parts + 1)
-    // Rows before this are folded, all of them.
+    // All rows before this position are folded.
     var leading = oldest
     rows[part].change(rows[part].indices) { number, row in
       guard row.cited < limit + ServiceViews.latest else { return false }
@@ -238,7 +243,7 @@ package struct ServiceViews: Sendable {
     held[view].sort { $0.at < $1.at }
   }
 
-  /// Folds what is held of a view and no operation needs any more.
+  /// Folds the retained observations of a view that no operation needs any more.
   private mutating func release(
     _ view: Int, _ replay: inout Replay, at now: Instant, _ operations: Operations,
     _ names: Names
@@ -253,7 +258,7 @@ package struct ServiceViews: Sendable {
     held[view] = Array(kept[count...])
   }
 
-  /// The observations kept of a view up to `moment`, oldest first.
+  /// The retained observations of a view up to `moment`, oldest first.
   /// - Complexity: O(n log n)
   package func observations(of view: Int, until moment: Instant = .distantFuture) -> [Observation] {
     var found: [Observation] = []
@@ -275,10 +280,10 @@ package struct ServiceViews: Sendable {
     return order.map { found[$0] }
   }
 
-  /// Room for what is kept of most views.
+  /// Initial capacity, enough for the observations of most views.
   private static let usual = 64
 
-  /// What a view's node shows and did up to `moment`, the operations that may explain it known.
+  /// Replays a view up to `moment`, attributing its changes to `operations`.
   /// - Complexity: O(observations kept + operations given)
   package func replay(
     _ view: Int, _ operations: [Replay.Open] = [], until moment: Instant = .distantFuture,

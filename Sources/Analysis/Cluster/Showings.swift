@@ -1,12 +1,12 @@
-/// What each node showed of chosen instances, from when to when: those that somebody took away, and those that are asked for.
+/// Records when each node listed selected instances: those taken offline or removed, and those being traced.
 ///
-/// The world forgets what happened to an instance, so it is asked on the way, once an operation: when its window ends, all that was
-/// seen since before it is still there. What it costs follows the operations, not the records.
+/// The cluster state discards old observations, so they are collected once per operation, when its window ends and they
+/// are all still available. The cost grows with the number of operations, not records.
 package struct Showings: Sendable {
-  /// Whom a strip is about.
+  /// Identifies a tracked instance.
   package struct Subject: Hashable, Sendable {
     package var service: ServiceID
-    /// Its `ip:port`; none for a gRPC client of which no line says the port.
+    /// The instance's `ip:port`, or `.none` for a gRPC client whose port was not logged.
     package var address: AddressID
     package var host: NameID
   }
@@ -20,57 +20,59 @@ package struct Showings: Sendable {
     case unknown
   }
 
-  /// Since when a node showed it, or did not.
+  /// The start of a period with one visibility state on one node.
   package struct Step: Sendable {
-    /// Nil before the logs begin.
+    /// When the state began; nil if before the logs begin.
     package var at: Instant?
     package var state: State
-    /// The lines that say so; none where nothing speaks against it.
+    /// The lines that show the state; empty if it is only assumed.
     package var evidence: [Citation]
-    /// Why it is not known.
+    /// The reason why the state is unknown.
     package var doubt: Doubt?
   }
 
-  /// Why it is not known what a node showed.
+  /// The reason why an instance's visibility on a node is unknown.
   package enum Doubt: Sendable {
-    /// Its lines do not cover the time.
+    /// The node's logs do not cover the period.
     case noLog
-    /// No list that would tell was pushed.
+    /// The node pushed no list that would show the state.
     case noPush
-    /// It has not logged a change that other nodes have applied.
+    /// The node has not logged a change that other nodes have applied.
     case changeNotSeen
     /// Several instances share the address, and no line says which of them is the one that is shown.
     case sharedAddress
   }
 
-  /// What the nodes showed of one subject.
+  /// The visibility history of one instance on all nodes.
   package struct Strips: Sendable {
     package var subject: Subject
-    /// By node, in order, each another state than the one before; none of a node that tells nothing of the service.
-    package internal(set) var steps: [NodeID: [Step]] = [:]
-    /// What happened up to then is in it.
-    var noted = Instant.distantPast
-    /// Whether it was shown after it was taken away, or not by all nodes alike.
-    package internal(set) var isOdd = false
-    /// The first of the wishes that it fulfils, from 0; nil for none.
+    /// Each node's state changes in time order.
     ///
-    /// What is wished for is not left out.
+    /// Nodes that log nothing about the service are omitted.
+    package internal(set) var steps: [NodeID: [Step]] = [:]
+    /// The time up to which the history is complete.
+    var noted = Instant.distantPast
+    /// True if the instance was listed after its offline or removal, or the nodes disagreed.
+    package internal(set) var isOdd = false
+    /// Index of the first matching trace filter, or nil.
+    ///
+    /// A matching instance is never evicted.
     package internal(set) var wish: Int?
   }
 
-  /// Most subjects that are kept.
+  /// Maximum number of tracked instances.
   package static let most = 400
-  /// So long it may learn what explains a list, in ms.
+  /// How long to wait for late evidence that explains a list, in ms.
   private static let settling: Int64 = 30_000
-  /// The world drops nothing sooner than that after it was asked, in ms.
+  /// Safety margin for collecting observations before the cluster state drops them, in ms.
   private static let ahead: Int64 = 10_000
 
   private var all: [Strips] = []
   private var places: [Subject: Int] = [:]
   private var ofService: [ServiceID: [Int]] = [:]
-  /// Subjects that were taken away like others and found no room.
+  /// Number of instances omitted because the limit was reached.
   package private(set) var leftOut = 0
-  /// Services of which somebody asks for more than what was taken away, and up to when they were asked.
+  /// The traced services, each with the time up to which its history has been collected.
   private var followed: [ServiceID: Instant] = [:]
   private var nextLook = Instant.distantPast
 
@@ -78,18 +80,18 @@ package struct Showings: Sendable {
 
   // MARK: choose
 
-  /// Asks for what is wished of a service, too.
+  /// Also tracks the instances of `service` that match the trace filter.
   package mutating func follow(_ service: ServiceID) {
     guard !service.isNone, followed.count < 256, followed[service] == nil else { return }
     followed[service] = .distantPast
   }
 
-  /// Whom an operation took away, or was to; nil where no line says it.
+  /// The instance that an operation tried to take offline or remove; nil if unknown.
   private func subject(of operation: Operation, _ world: World) -> Subject? {
     if operation.kind.hides {
       return subject(operation.service, operation.instance, operation.client, world)
     }
-    // Of a request whose body was not logged, what it most likely was.
+    // If the request's body was not logged, use the most likely candidate.
     guard operation.kind == .write, let best = operation.candidates.first, best.kind.hides else {
       return nil
     }
@@ -116,7 +118,7 @@ package struct Showings: Sendable {
     world.onlyNamed(subject.service, at: subject.host).map { world.names.address($0) } ?? .none
   }
 
-  /// Makes room for a subject; false where there is none.
+  /// Starts tracking an instance; returns false if the limit prevents it.
   private mutating func add(_ subject: Subject, isOdd: Bool, wish: Int? = nil) -> Bool {
     if let place = places[subject] {
       all[place].isOdd = all[place].isOdd || isOdd
@@ -139,11 +141,11 @@ package struct Showings: Sendable {
     return true
   }
 
-  // MARK: note
+  // MARK: record
 
-  /// Takes operations whose windows have ended at `second`, before the world forgets what they did.
+  /// Records the history for operations whose windows ended at `second`, before the cluster state drops it.
   ///
-  /// Their effects say whether that was out of the ordinary. Without a moment they wait for `finish`.
+  /// The effects determine whether an instance is unusual. If `second` is nil, recording is left to `finish`.
   package mutating func take(
     _ operations: some Sequence<(operation: Operation, effects: [Effect])>, at second: Instant?,
     _ world: World
@@ -161,7 +163,7 @@ package struct Showings: Sendable {
     }
   }
 
-  /// Asks for what is wished of the services that are followed, before the world forgets it.
+  /// Collects the history of traced instances before the cluster state drops it.
   package mutating func advance(to second: Instant, _ world: World, _ wishes: inout some Wishes) {
     guard !followed.isEmpty, second >= nextLook else { return }
     nextLook = second + 5_000
@@ -174,18 +176,18 @@ package struct Showings: Sendable {
     }
   }
 
-  /// What every node showed of the subjects chosen, when all was read.
+  /// Completes and returns the histories of all tracked instances at the end of the input.
   package mutating func finish(_ world: World, _ wishes: inout some Wishes) -> [Strips] {
     let services = Set(ofService.keys).union(followed.keys)
     for service in services.sorted(by: { $0.rawValue < $1.rawValue }) {
       let replays = world.replays(service)
       if followed[service] != nil { choose(replays, world, &wishes) }
-      // What goes when the whole cluster is shut down is no news.
+      // Ignore instances that leave because the whole cluster shuts down.
       note(service, replays, until: world.closing, world)
     }
     var kept: [Subject: Strips] = [:]
     for one in all {
-      // A line behind it may have named the port.
+      // A later line may have named the port.
       var named = one
       if one.subject.address.isNone {
         named.subject.address = Showings.onlyAddress(of: one.subject, world)
@@ -193,7 +195,7 @@ package struct Showings: Sendable {
       if let other = kept[named.subject], other.steps.count >= named.steps.count { continue }
       kept[named.subject] = named
     }
-    // By what they are called: ids depend on how the logs were read.
+    // Sort by name, because ids depend on the reading order.
     return kept.values.map { (Showings.title($0.subject, world.names), $0) }
       .sorted { $0.0.lexicographicallyPrecedes($1.0) }.map(\.1)
   }
@@ -239,18 +241,18 @@ package struct Showings: Sendable {
     }
   }
 
-  /// Steps with those behind them that were told since.
+  /// Appends newly observed steps to the ones already recorded.
   private static func joined(
     _ before: [Step]?, _ told: [Step], noted: Instant, until limit: Instant,
     knownSince known: Instant
   ) -> [Step] {
-    // Of a service that is long quiet nothing is left to be told.
+    // A service that has long been quiet has no observations left.
     if let before, told.count == 1, told[0].doubt == .noLog { return before }
     var steps = before ?? []
     if before == nil {
       steps = told.first.map { [$0] } ?? []
     } else if let last = steps.last {
-      // What it was when this was still known, and whether it changed in between.
+      // Detect a state change in the gap since the last collection.
       let then = told.last { $0.at ?? .distantPast <= noted } ?? told.first
       if let then, then.state != last.state {
         if known > noted {
@@ -272,15 +274,16 @@ package struct Showings: Sendable {
 }
 
 extension World {
-  /// The clients of a service that a node held before what is still replayed.
+  /// The clients of a service in a node's base state, before the retained observations.
   fileprivate func held(_ service: ServiceID, on node: NodeID) -> ShownClients {
     knownView(service, node).map { views.views[$0].base.clients } ?? ShownClients()
   }
 }
 
-/// Whose strips are wanted beside those of what was taken away.
+/// Selects instances to track in addition to those that were taken offline or removed.
 package protocol Wishes {
-  /// The first that an instance fulfils, or a client where no line names the instance; nil where none does.
+  /// Index of the first filter that matches the instance, or the client if the instance is unknown; nil if none
+  /// matches.
   mutating func first(
     _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: Names
   ) -> Int?

@@ -1,22 +1,22 @@
-/// What a node holds of a service: an instance on 1.x, later a client.
+/// An entry of a service on a node: an instance on 1.x, a client on later versions.
 enum ServiceMember: Hashable {
   case instance(InstanceID)
   case client(ClientID)
 }
 
-/// What one node showed of several instances of a service, by a replay of it.
+/// Derives the visibility history of several instances on one node from a replay of their service.
 ///
-/// An instance may be published by one client after the other, each connection having an id of its own: it is shown while any of
-/// them is. No line says the port of a connection: where several instances share its host, only all or none of them shown tells of
-/// each.
+/// Successive connections, each with its own id, may publish the same instance, which is visible while any of them is.
+/// A connection's instance port is not logged, so instances that share a host have a known state only if all or none of
+/// them are visible.
 struct ShownMembers {
   private struct Change {
     var at: Instant
-    /// Nil for a list that says of all that they are shown, or that they are not.
+    /// The changed instance or client; nil for a list that shows all of them or none.
     var member: ServiceMember?
-    /// Nil when it is gone.
+    /// The new visibility, or nil after a removal.
     var state: ServiceView.Shown?
-    /// What it was before, where this is the first that is told of it.
+    /// The previous visibility, used if this is the member's first change.
     var before: ServiceView.Shown?
     var evidence: [Citation]
 
@@ -31,24 +31,26 @@ struct ShownMembers {
 
   private struct Told {
     var before: [ServiceMember: ServiceView.Shown] = [:]
-    /// When the first of them began to be held; nil where no line said it.
+    /// When the earliest of the initial members was registered; nil if not logged.
     var since: Instant?
-    /// Instances at its host, as far as lines name them or connections were held at a time.
+    /// Number of instances on the same host, from logged addresses or simultaneous connections.
     var rivals = 1
-    /// Whether a list changed because of one of several, and this may be it.
+    /// True if this instance is one of several that may have caused a list change.
     var isDoubtful = false
     var changes: [Change] = []
   }
 
   private let subjects: [Showings.Subject]
-  /// Numbers of the subjects by their hosts.
+  /// Indices into `subjects`, by host.
   private var ofHost: [NameID: [Int]] = [:]
   private var told: [Told]
   private let isWhole: Bool
-  /// Clients that are connections.
+  /// The clients that are gRPC connections.
   private var connections: Set<ClientID> = []
 
-  /// Takes what a replay tells, which began with `held`; `named` are the instances of the service that lines named.
+  /// Collects the changes from a replay whose initial clients are `held`.
+  ///
+  /// `named` lists the service's instances whose address was logged.
   /// - Complexity: O(transitions + clients of the service)
   init(
     _ subjects: [Showings.Subject], _ replay: Replay, from held: ShownClients,
@@ -64,7 +66,7 @@ struct ShownMembers {
       told[index].rivals = max(1, namedAt[subject.host] ?? 1)
     }
     for one in replay.transitions { take(one, names) }
-    // Where it can have been only those, they have transitions.
+    // Unambiguous changes already have transitions.
     for one in replay.unexplained where one.hasStrangers || one.clients.count != abs(one.change) {
       for client in one.clients { doubt(client, one, names) }
     }
@@ -88,7 +90,7 @@ struct ShownMembers {
 
   private func numbers(_ address: AddressID, _ host: NameID) -> [Int] {
     guard let near = ofHost[host] else { return [] }
-    // Of a connection no line says the port.
+    // The port of a connection's instance is not logged.
     return near.filter {
       address.isNone || subjects[$0].address.isNone || subjects[$0].address == address
     }
@@ -114,7 +116,7 @@ struct ShownMembers {
     }
   }
 
-  /// A list became longer or shorter, and any of several may be why.
+  /// Marks a client's visibility as unknown because it may have caused an unexplained list change.
   private mutating func doubt(_ client: ClientID, _ one: Replay.Unexplained, _ names: Names) {
     for index in numbers(names.address(client), names.ip(client)) {
       told[index].isDoubtful = true
@@ -125,7 +127,7 @@ struct ShownMembers {
     }
   }
 
-  /// Takes how a member stands in the end: lists may have told more than its own lines.
+  /// Records a member's final state, which pushed lists may have changed without a transition.
   private mutating func end(
     _ member: ServiceMember, _ address: AddressID, _ host: NameID, _ state: ServiceView.Shown,
     _ list: Observation?
@@ -143,7 +145,7 @@ struct ShownMembers {
     }
   }
 
-  /// Puts the changes in order, and learns from the first of each member what it was before.
+  /// Sorts the changes by time and derives each member's initial state from its first change.
   private mutating func order(_ index: Int, _ lists: [Observation]) {
     if told[index].isDoubtful {
       for list in lists where list.delivered == 0 || list.delivered == list.published {
@@ -161,11 +163,11 @@ struct ShownMembers {
     }
   }
 
-  /// The steps of a subject: the first is what it was before.
+  /// The visibility steps of the instance at `index`, beginning with its initial state.
   mutating func steps(of index: Int) -> [Showings.Step] {
     countRivals(of: index)
     var held = told[index].before
-    // Who published before the logs begin only a whole list tells.
+    // Only a complete list reveals instances registered before the logs begin.
     let isKnown = isWhole || !held.isEmpty || !told[index].changes.isEmpty
     let first = isKnown ? state(held, index) : .unknown
     var steps = [
@@ -182,7 +184,7 @@ struct ShownMembers {
     for (place, change) in changes.enumerated() {
       change.apply(to: &held)
       evidence += change.evidence
-      // What one list tells of several is one step.
+      // Changes from the same list form one step.
       if changes.indices.contains(place + 1), changes[place + 1].at == change.at { continue }
       defer { evidence.removeAll() }
       let now = state(held, index)
@@ -195,10 +197,12 @@ struct ShownMembers {
     return steps
   }
 
-  /// Two connections of one instance overlap for no longer than that, in ms: the old one is closed when the new one is there.
+  /// Longest overlap of an instance's old and new connection, in ms.
+  ///
+  /// The old one is closed once the new one exists.
   private static let overlap: Int64 = 5_000
 
-  /// Counts connections from its host that were held at a time.
+  /// Counts the simultaneous connections from the instance's host.
   private mutating func countRivals(of index: Int) {
     var held = told[index].before
     let changes = told[index].changes
@@ -235,9 +239,9 @@ struct ShownMembers {
 
 /// The clients that a node holds of one service, and whether each is shown.
 ///
-/// It counts how many are what: nearly every list says that all are shown, and to know that nobody has to be looked at.
+/// Counts per state avoid visiting the clients in the usual case that a list shows all of them.
 package struct ShownClients: Sendable {
-  /// Whether a client is shown, and since when it is held, in one word: many are looked at.
+  /// A client's visibility and registration time, packed into one word for fast scans.
   ///
   ///     seconds since 2015 (30 bits; 0: not known) │ shown (2 bits)
   fileprivate struct Held: BitwiseCopyable, Sendable {
@@ -263,21 +267,21 @@ package struct ShownClients: Sendable {
   private var hidden = 0
   private var unknown = 0
 
-  /// Nobody.
+  /// Creates an empty collection.
   package init() {}
 
   package var count: Int { map.count }
   package var isEmpty: Bool { map.isEmpty }
-  /// In no particular order.
+  /// The client ids, in no particular order.
   package var keys: [ClientID] { map.keys }
 
-  /// The clients that `body` holds of.
+  /// The clients that satisfy `body`.
   @inline(__always)
   func keys(where body: (ClientID, ServiceView.Shown) -> Bool) -> [ClientID] {
     map.keys { body($0, $1.shown) }
   }
 
-  /// How many are `shown`.
+  /// Number of clients with the given visibility.
   package func count(of shown: ServiceView.Shown) -> Int {
     switch shown {
     case .shown: map.count - hidden - unknown
@@ -296,7 +300,7 @@ package struct ShownClients: Sendable {
 
   /// Whether a client is shown; nil when it is not held.
   ///
-  /// To set nil takes it out.
+  /// Assigning nil removes the client.
   package subscript(_ client: ClientID) -> ServiceView.Shown? {
     get { map[client]?.shown }
     set {
@@ -311,7 +315,7 @@ package struct ShownClients: Sendable {
     }
   }
 
-  /// The second in which a client began to be held; nil when it is not, or no line said it.
+  /// When a client was registered, to the second; nil if it is absent or the time was not logged.
   func since(_ client: ClientID) -> Instant? { map[client]?.since }
 
   /// Adds a client; false when it is held already.
@@ -323,7 +327,7 @@ package struct ShownClients: Sendable {
     return true
   }
 
-  /// Takes a client out; gives what it was.
+  /// Removes a client and returns its previous visibility.
   @discardableResult
   mutating func remove(_ client: ClientID) -> ServiceView.Shown? {
     guard let before = map.removeValue(forKey: client) else { return nil }
@@ -331,8 +335,8 @@ package struct ShownClients: Sendable {
     return before.shown
   }
 
-  /// Makes all of them `shown`.
-  /// - Complexity: O(1) when they are
+  /// Sets the visibility of all clients.
+  /// - Complexity: O(1) if nothing changes
   mutating func setAll(_ shown: ServiceView.Shown) {
     guard count(of: shown) < map.count else { return }
     map.update { $1.shown = shown }
@@ -340,7 +344,7 @@ package struct ShownClients: Sendable {
     unknown = shown == .unknown ? map.count : 0
   }
 
-  /// Of those that are `shown` it is no longer known.
+  /// Changes all clients with the given visibility to `.unknown`.
   /// - Complexity: O(1) when there are none
   mutating func doubt(_ shown: ServiceView.Shown) {
     let changed = count(of: shown)
@@ -352,7 +356,7 @@ package struct ShownClients: Sendable {
 }
 
 extension ShownClients: Sequence {
-  /// Clients with whether they are shown, in no particular order.
+  /// Iterates over clients and their visibility, in no particular order.
   package struct Iterator: IteratorProtocol {
     fileprivate var held: IDMap<ClientID, Held>.Iterator
 

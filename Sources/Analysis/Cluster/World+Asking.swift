@@ -1,4 +1,4 @@
-// What detectors ask of the nodes' lists and of heartbeats.
+// Queries about instance lists and heartbeats, used by the detectors.
 extension World {
   /// Size of the last list of `service` that `node` pushed; -1 where it pushed none.
   package func lastDelivered(of service: ServiceID, on node: NodeID) -> Int32 {
@@ -25,9 +25,9 @@ extension World {
   /// The node that an address text (`ip`, `ip:8848`, `ip:7848`) belongs to, as learned so far.
   package func node(of address: String) -> NodeID? { nodeNames.node(ofText: address) }
 
-  /// What every node that told anything of `service` shows of it, the service's operations known; in node order.
+  /// Replays `service` on every node that logged it, in node order.
   ///
-  /// As it stands, or as it stood at `moment`, not long ago.
+  /// `moment` must be recent enough that its observations are still retained.
   package func replays(_ service: ServiceID, until moment: Instant = .distantFuture) -> [Replay] {
     let open = operations.switches(of: service)
     return (viewsOfService[service] ?? [])
@@ -35,7 +35,7 @@ extension World {
       .sorted { $0.node < $1.node }
   }
 
-  /// The lists of a service from `since` on whose size nothing explains, node by node.
+  /// Each node's lists of a service with an unexplained size change from `since` on.
   /// - Complexity: O(observations kept of that service)
   func unexplained(_ service: ServiceID, since: Instant) -> [Replay.Unexplained] {
     let open = operations.switches(of: service)
@@ -46,7 +46,7 @@ extension World {
       }
   }
 
-  /// The heartbeat that took longest of those that `node` answered between two moments, and when it ended, on the reference clock.
+  /// The slowest heartbeat that `node` answered in a period, and its end time on the reference clock.
   /// - Complexity: O(heartbeats of that node since `from`)
   package func slowestBeat(
     on node: NodeID, from: Instant, to: Instant
@@ -62,12 +62,12 @@ extension World {
     return slowest.map { ($0, $0.written - skew) }
   }
 
-  /// Beats of `instance` on any node, on the reference clock: calls `body` with node, earliest begin, latest end and row.
+  /// Calls `body` for each heartbeat of `instance` in a period, with its node and its time on the reference clock.
   package func eachBeat(
     of instance: InstanceID, from: Instant, to: Instant,
     _ body: (NodeID, Beat, Instant) -> Void
   ) {
-    // By their places, and of an array that `body` cannot change: else each table is copied.
+    // Iterate by index over an array that `body` cannot change; otherwise each table is copied.
     let routines = routines
     for place in routines.indices where routines[place].count > 0 {
       let node = routines[place].node
@@ -80,41 +80,43 @@ extension World {
   }
 }
 
-// What nodes' stamps are ahead of reference time.
+// Offsets of the nodes' timestamps from reference time.
 extension World {
   package func setClock(_ node: NodeID, _ bound: ClockBound?) {
     clocks[Int(node.rawValue)] = bound
   }
 
-  /// Says which zone a node's stamps are in, minutes east of UTC: absorbed rows keep theirs as written.
+  /// Sets a node's time zone in minutes east of UTC.
+  ///
+  /// Heartbeat tables need it because they store timestamps as written.
   package func setZone(_ node: NodeID, minutes: Int, isKnown: Bool = true) {
     zoneMilliseconds[Int(node.rawValue)] = Int64(minutes) * 60_000
     if isKnown { hasZone.insert(node) }
   }
 
-  /// Minutes east of UTC, 0 where nobody says it.
+  /// A node's time zone in minutes east of UTC, or 0 if unknown.
   package func zoneMinutes(of node: NodeID) -> Int {
     Int(zoneMilliseconds[Int(node.rawValue)] / 60_000)
   }
 
-  /// How long a server had not heard of an instance when it removed it, as its line says, in ms; nil when it does not.
+  /// Time from an instance's last heartbeat to its removal, in ms; nil if the line does not give it.
   package func silence(_ removal: Event) -> Int64? {
     guard let beat = removal.lastBeat else { return nil }
     let silence = removal.written - beat
     if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
-    // Heartbeats are told in UTC, and the stamp by a zone that nobody says: what is more than whole hours is the silence.
+    // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
     let hour: Int64 = 3_600_000
     return (silence % hour + hour) % hour
   }
 
-  /// What a node's stamp as written is ahead of reference time, in ms: its zone and its clock.
+  /// Offset of a node's written timestamps from reference time, in ms: time zone plus clock skew.
   func ahead(_ node: NodeID) -> Int64 {
     zoneMilliseconds[Int(node.rawValue)] + Int64(clocks[Int(node.rawValue)]?.applied ?? 0)
   }
 
   package func clock(_ node: NodeID) -> ClockBound? { clocks[Int(node.rawValue)] }
 
-  /// How far a corrected stamp of `node` may be off, in ms before and after; half a second where nothing bounds its clock.
+  /// Possible error of a corrected timestamp of `node` in each direction, in ms; 500 if its clock skew is unknown.
   package func uncertainty(_ node: NodeID) -> (before: Int64, after: Int64) {
     guard let bound = clock(node) else { return (500, 500) }
     // corrected = written − applied; true = written − offset, offset in low…high.
@@ -126,18 +128,18 @@ extension World {
   /// An instance that some node has and others do not know.
   package struct Lack: Sendable {
     package var service: ServiceID
-    /// None where no line names its port.
+    /// The instance, or `.none` if its port was not logged.
     package var instance: InstanceID
-    /// None for an instance of 1.x data.
+    /// The publishing client, or `.none` on 1.x.
     package var client: ClientID
-    /// Who does not have it.
+    /// The nodes that lack the instance.
     package var nodes: [NodeID]
   }
 
-  /// What only some of the nodes have that run at `moment`, by services and the instances' written ids.
+  /// The instances that only some of the nodes running at `moment` have, sorted by service and logged id.
   ///
-  /// A node of which nothing says what it has is left out: its log begins in the middle, or was not read.
-  /// - Complexity: O(services), and a replay for each of every node
+  /// Nodes whose log is missing or begins mid-run are skipped, because their contents are unknown.
+  /// - Complexity: One replay per service and node
   package func lacks(at moment: Instant) -> [Lack] {
     let running = allNodes.filter { (lastStop(of: $0)?.at ?? .distantFuture) > moment }
     guard running.count > 1 else { return [] }
@@ -152,7 +154,7 @@ extension World {
     for node in running {
       let state = nodes[Int(node.rawValue)]
       guard let replay = replays.first(where: { $0.node == node }), !replay.isBlind else {
-        // It wrote all that it ever had, and nothing of this service.
+        // The node's log is complete and never mentions this service.
         if state.isWhole(at: moment),
           state.begin(of: .namingServer) <= state.born + NodeState.longestStart
         {
@@ -182,7 +184,7 @@ extension World {
     return found.sorted { $0.text < $1.text }.map(\.lack)
   }
 
-  /// The instance of a service that a client publishes: the only one that lines name at its address; nil where that is open.
+  /// The instance of `service` that a client publishes; nil unless exactly one was logged at its address.
   private func instance(of client: ClientID, _ service: ServiceID) -> InstanceID? {
     names.isConnection(client)
       ? onlyNamed(service, at: names.ip(client))
@@ -190,9 +192,9 @@ extension World {
   }
 }
 
-// What lines leave out: the namespace of an instance, and whether it is persistent.
+// Infers details that lines omit: an instance's namespace, and whether it is persistent.
 extension World {
-  /// Whether lines of that kind name no namespace on 1.x, so that they were taken to be of `public`.
+  /// True if lines of this kind omit the namespace on 1.x, so that `public` was assumed.
   @inline(__always)
   static func mayLackNamespace(_ kind: EventKind) -> Bool {
     switch kind {
@@ -205,12 +207,14 @@ extension World {
     UInt64(instance.rawValue) << 16 | UInt64(node.rawValue)
   }
 
-  /// Whether the list of a node has an instance, or had it until just now: lines about a removal come behind it, too.
+  /// True if a node lists the instance or did so very recently.
+  ///
+  /// Some lines about a removal come after it.
   private func isPlaced(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool {
     placed[World.key(instance, node)].map { moment - $0 <= 15_000 } ?? false
   }
 
-  /// Gives an event the namespace in which its node has such an instance, where that is one only.
+  /// Sets an event's namespace if its node has the instance in exactly one other namespace.
   func findNamespace(_ event: inout Event) {
     let service = event.service
     guard !event.instance.isNone, names.namespace(service) == "public",
@@ -240,21 +244,23 @@ extension World {
     }
   }
 
-  /// Whether the instance was last registered as persistent: who asks for the removal of an ephemeral one does not reach it.
+  /// True if the instance was last registered as persistent.
+  ///
+  /// A request to remove an ephemeral instance then has no effect on it.
   package func isPersistent(_ instance: InstanceID) -> Bool { persistent.contains(instance) }
 
-  /// Whether a node's 1.x list has the instance, and as an ephemeral one.
+  /// True if any node lists the instance as ephemeral 1.x data.
   func isEphemeral(_ instance: InstanceID, at moment: Instant) -> Bool {
     !isPersistent(instance) && allNodes.contains { isPlaced(instance, on: $0, at: moment) }
   }
 }
 
-/// Services by their names alone, whatever their namespaces and groups.
+/// An index of services by name, ignoring namespace and group.
 package struct Namesakes: Sendable {
   private var services: [String: [ServiceID]] = [:]
   private var known = 0
 
-  /// Takes the services that were named since the last time.
+  /// Indexes the services that were added to the symbol table since the last call.
   /// - Complexity: O(new services)
   package mutating func learn(_ names: Names) {
     while known < names.serviceCount {
@@ -264,7 +270,7 @@ package struct Namesakes: Sendable {
     }
   }
 
-  /// All services that were learned with the name of `service`, in the order of their ids.
+  /// All indexed services with the same name as `service`, sorted by id.
   package func of(_ service: ServiceID, _ names: Names) -> [ServiceID] {
     service.isNone ? [] : services[names.serviceName(service)] ?? []
   }

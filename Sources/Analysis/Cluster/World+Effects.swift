@@ -1,7 +1,7 @@
 extension World {
-  /// What every node showed of `operation`, one effect a node, in node order.
+  /// The effect of `operation` on each node, in node order.
   ///
-  /// `replays` are those of its service now, where they are at hand.
+  /// Pass the current `replays` of its service if they are already available.
   package func effects(of operation: Operation, _ replays: [Replay]? = nil) -> [Effect] {
     let replays = replays ?? self.replays(operation.service)
     var effects = loggedEffects(of: operation, replays)
@@ -12,7 +12,7 @@ extension World {
   /// The effects that each node's own naming logs show.
   private func loggedEffects(of operation: Operation, _ replays: [Replay]) -> [Effect] {
     guard !operation.service.isNone, operation.kind != .write else {
-      // Of a write whose instance is not known only the lists of its service tell.
+      // If the instance is unknown, the service's lists are the only evidence.
       return operation.listed.isEmpty
         ? allNodes.map { Effect($0, .notEvaluable, .hiddenBody) } : operation.listed
     }
@@ -29,8 +29,7 @@ extension World {
     }
   }
 
-  /// When the operation's own window ends: the next operation on its subject; for a removal also the publisher's own
-  /// registering again.
+  /// End of the operation's observation window: the next operation on the same instance, or the time limit.
   package func windowEnd(_ operation: Operation) -> Instant {
     let limit = (operation.span?.to ?? now) + Operations.window
     return min(operation.closedAt ?? limit, limit)
@@ -40,7 +39,7 @@ extension World {
     guard let span = operation.span else { return Effect(node, .notEvaluable, .noLog) }
     // An HTTP DELETE never reaches what a gRPC client publishes (docs/nacos.md, Offline).
     let onlyHTTP = operation.kind.isRemoval && operation.via != .grpc
-    // A log that begins after the operation does not tell when it was done.
+    // A log that begins after the operation cannot show when it was applied.
     guard
       nodes[Int(node.rawValue)].begin(of: .namingServer) <= span.from
         || nodes[Int(node.rawValue)].begin(of: .namingServer) == .distantFuture && !replay.isBlind
@@ -72,7 +71,7 @@ extension World {
       guard goesOn(node, replay, behind: span.from, before) else {
         return Effect(node, .notEvaluable, .noLog)
       }
-      // Only a list from before tells whether it was hidden then: one of now may show what the operation did.
+      // Only an earlier list proves that the instance was already hidden; a later one may show this operation's effect.
       if effect.reason == .already, !replay.isV1, !operation.kind.isRemoval,
         !replay.lists(of: operation).isListedBefore, before?.kind != .gone
       {
@@ -109,7 +108,9 @@ extension World {
     }
   }
 
-  /// Whether a list that was put down to `operation` came when another one of the service was due: sizes do not say whose it is.
+  /// True if another operation on the service was due when the list attributed to `operation` arrived.
+  ///
+  /// Sizes alone cannot distinguish the two.
   private func fitsAnother(_ transition: Transition, _ operation: Operation) -> Bool {
     guard transition.basis == .pushGap, transition.operation == operation.id else { return false }
     let list = transition.from...transition.to
@@ -121,13 +122,13 @@ extension World {
       }
   }
 
-  /// Whether the logs of a node that told how it was before were read up to `moment`: it may have changed since they end.
+  /// True if the logs that showed the earlier state reach `moment`, so that a change would have been seen.
   private func goesOn(
     _ node: NodeID, _ replay: Replay, behind moment: Instant, _ before: Transition?
   ) -> Bool {
     let state = nodes[Int(node.rawValue)]
     guard state.end(of: .namingServer) >= moment else { return false }
-    // What was hidden or shown by a list is shown or hidden by another.
+    // A state inferred from a push can only be changed by another push.
     guard !replay.isV1, let before, before.basis == .pushGap else { return true }
     return state.end(of: .namingPush) >= moment
   }
@@ -137,7 +138,7 @@ extension World {
     one == other || clock(one) != nil && clock(other) != nil
   }
 
-  /// Says when an effect was seen, by stamps of its node, and how long behind the operation that was.
+  /// Sets an effect's time range from its node's timestamps, and its delay after the operation.
   func setTime(_ effect: inout Effect, from: Instant, to: Instant, behind span: Operation.Span) {
     let slack = uncertainty(effect.node)
     let from = max(from - slack.before, span.from)
@@ -146,10 +147,9 @@ extension World {
     (effect.delayLow, effect.delayHigh) = (from - span.to, to - span.from)
   }
 
-  /// Where it is shown again.
+  /// Records in `effect` whether the instance was listed again, and when that ended.
   ///
-  /// After an offline only a list or a datum tells: that a client is held says nothing of what
-  /// its list shows.
+  /// After an offline only a pushed list or a datum counts, because a registered client may still be hidden.
   func setBack(
     _ effect: inout Effect, _ after: [Transition], _ moment: Instant, _ end: Instant,
     _ operation: Operation
@@ -161,7 +161,7 @@ extension World {
     }
     effect.back = back
     guard let back else { return }
-    // Gone and back again is not over: the last word counts.
+    // The instance may leave and return repeatedly; the last transition counts.
     effect.backEnded = nil
     for next in after where next.changedAt > back.changedAt && next.changedAt < end {
       switch next.kind {
@@ -202,7 +202,7 @@ extension World {
     guard operation.status < 400, held == .hidden else {
       return Effect(node, .notEvaluable, operation.status < 400 ? .noPush : .failed)
     }
-    // A list rebuilt at once may be without it; on 1.x every change has its line, in a log that goes on.
+    // A list rebuilt immediately may lack the change. On 1.x every change is logged, provided that the log continues.
     let due = replay.lists(of: operation).due
     guard due != nil || replay.isV1 else { return Effect(node, .notEvaluable, .noPush) }
     guard !replay.isV1 || nodes[Int(node.rawValue)].end(of: .namingServer) >= told.due else {
@@ -218,11 +218,11 @@ extension World {
     let shownBefore = told.shownBefore
     let gone = told.after.first { $0.kind == .gone }
     if gone?.byRestart == true || told.after.first?.kind.isArrival == true && shownBefore != false {
-      // It left with the process, or came back without having been seen to leave: no line says when.
+      // The instance left with the process, or returned without a logged departure, so the time is unknown.
       return Effect(node, .notEvaluable, .noLog)
     }
     if let gone, gone.changedAt <= end + 5_000, isOwn(gone, operation) {
-      // A request that failed removed nothing: what expired since then did.
+      // A failed request removed nothing; a later expiry did.
       if let span = operation.span,
         operation.status >= 400
           ? expired(operation, from: span.from, to: gone.changedAt)
@@ -239,18 +239,21 @@ extension World {
       return Effect(node, .unchanged, .absent)
     }
     guard operation.status < 400 else { return Effect(node, .notEvaluable, .failed) }
-    // Silence counts only in a log that goes on.
+    // A missing line counts only if the log continues.
     guard nodes[Int(node.rawValue)].end(of: .namingServer) >= told.due else {
       return Effect(node, .notEvaluable, .noLog)
     }
     return Effect(node, .notApplied, .silent)
   }
 
-  /// How long after an operation a node that does not show it is behind, in ms: the protocol's own delay (docs/nacos.md, Delays)
-  /// and the rebuilding of the list.
+  /// How long after an operation a node may lack the change before it counts as lagging, in ms.
+  ///
+  /// Covers the protocol's delay (docs/nacos.md, Delays) and the rebuilding of the list.
   static func settling(_ isV1: Bool) -> Int64 { isV1 ? 6_000 : 4_000 }
 
-  /// Whether a removal seen after the next one of the same instance is still this one's: two in a row have one effect.
+  /// True if a removal belongs to `operation` rather than to the next one on the same instance.
+  ///
+  /// Two removals in a row have only one effect.
   private func isOwn(_ gone: Transition, _ operation: Operation) -> Bool {
     guard let closed = operation.closedAt, let span = operation.span, gone.changedAt >= closed,
       operation.closedBy?.hides == true
@@ -258,7 +261,7 @@ extension World {
     return gone.changedAt < span.to + 6_000
   }
 
-  /// Whether a server removed the instance, as no heartbeat came, between the two, and what the clocks leave open.
+  /// True if the instance expired for missing heartbeats between `from` and `to`, allowing for clock uncertainty.
   private func expired(_ operation: Operation, from: Instant, to: Instant) -> Bool {
     guard !operation.instance.isNone else { return false }
     return recent.expiries.contains {
@@ -267,7 +270,7 @@ extension World {
   }
 }
 
-/// When one operation became visible on one node.
+/// Whether and when an operation became visible on one node.
 package struct Effect: Sendable {
   package enum State: String, Sendable {
     case applied
@@ -276,60 +279,60 @@ package struct Effect: Sendable {
     case notEvaluable = "not-evaluable"
   }
 
-  /// Why it is not simply applied.
+  /// The reason for a state other than `applied`.
   package enum Reason: String, Sendable {
-    /// No list was pushed on that node: nothing there shows what its list held.
+    /// The node pushed no list, so the contents of its list are unknown.
     case noPush = "no-push"
-    /// The node's lines of this kind were not read.
+    /// The relevant log of the node was not read.
     case noLog = "no-log"
-    /// It was so before.
+    /// The instance already had the requested state.
     case already
     /// The instance was not there.
     case absent
-    /// It vanished because it expired, not because of this.
+    /// The instance vanished because it expired, not because of the operation.
     case expired
-    /// It left before the change could be seen.
+    /// The instance left before the change could be seen.
     case left
-    /// Lists rebuilt afterwards still show it.
+    /// Lists rebuilt after the operation still show the old state.
     case stillShown = "still-shown"
     /// No line of the node shows the change, though its log goes on.
     case silent
-    /// The next operation on it came before this one was seen.
+    /// The next operation on the instance came before this one's effect was seen.
     case overtaken
     /// The request failed.
     case failed
-    /// Nothing bounds that node's clock against the executing node's, and the change is further off than it takes.
+    /// The change appears late, but the clock skew between this node and the executing node is unknown.
     case clockUnknown = "clock-unknown"
     /// The instance is persistent, and the request was about an ephemeral one, or the other way round.
     case otherKind = "other-kind"
-    /// What the request said is in a body that was not logged.
+    /// The request's parameters are in a body that was not logged.
     case hiddenBody = "hidden-body"
   }
 
   package var node: NodeID
   package var state: State
-  /// Earliest and latest moment of the first list that shows it, the clock's uncertainty included.
+  /// Earliest and latest time of the first list that shows the change, including clock uncertainty.
   package var from: Instant?
   package var to: Instant?
-  /// `from` less the end of the execution; `to` less its beginning; in ms.
+  /// Lower and upper bound of the delay from execution to visibility, in ms.
   package var delayLow: Int64?
   package var delayHigh: Int64?
   package var basis: Transition.Basis?
   package var reason: Reason?
   package var evidence: [Citation] = []
-  /// Where the instance was shown again within the operation's window.
+  /// The transition by which the instance was listed again within the operation's window.
   @Boxed package var back: Transition?
-  /// What ended that: hidden or gone again within the window; nil when it stayed.
+  /// The transition that hid or removed the reappeared instance; nil if it stayed listed.
   @Boxed package var backEnded: Transition?
   /// Set if the node kept listing the instance for longer than usual.
   package var lag: Lag?
-  /// The transition itself.
+  /// The transition that the operation caused.
   @Boxed package var transition: Transition?
 
   /// True if the node still listed the instance when the operation was judged, or may have.
   package var isLagging: Bool { lag != nil && lag?.until == nil }
 
-  /// It still has the old state, by its lists or by the silence of a log that goes on.
+  /// True if the node still has the old state: its lists show it, or its log continues without the change.
   package var isBehind: Bool {
     state == .notApplied && (reason == .stillShown || reason == .silent)
   }
@@ -341,7 +344,7 @@ package struct Effect: Sendable {
   }
 }
 
-/// A large value that is mostly nil: it takes one word then.
+/// Stores a large optional value on the heap, so that nil takes only one word.
 ///
 /// A day of deployments keeps tens of thousands of effects.
 @propertyWrapper

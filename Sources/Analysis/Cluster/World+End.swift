@@ -1,8 +1,10 @@
-// How things stood when the logs end.
+// The state of the cluster at the end of the logs.
 extension World {
   /// Nodes that shut down within this belong to one shutdown of the cluster, in ms.
   private static let oneShutdown: Int64 = 30_000
-  /// Clients are often ended before the nodes they are connected to, in ms: what they take with them then is no news.
+  /// Departures of clients this long before a cluster shutdown are ignored, in ms.
+  ///
+  /// Clients are often stopped before their servers.
   private static let clientsLeave: Int64 = 15_000
 
   /// `NodeState.lastStop`, without a copy of the state.
@@ -26,37 +28,37 @@ extension World {
   /// `NodeState.restarts`, without a copy of the state.
   func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
 
-  /// Whether `node` began to start behind its last shutdown and did not come up.
+  /// True if `node` tried and failed to start after its last shutdown.
   package func failedToStart(_ node: NodeID) -> Bool {
     lastStop(of: node).map { nodes[Int(node.rawValue)].born > $0.at } ?? false
   }
 
-  /// When the whole cluster was shut down; nil when a node ran on, or was to run on.
+  /// When the whole cluster was shut down; nil if a node kept running or tried to restart.
   package var shutdown: Instant? {
     let stops = allNodes.compactMap { failedToStart($0) ? nil : lastStop(of: $0)?.at }
     guard stops.count == nodeCount, let last = stops.max() else { return nil }
     return stops.filter { last - $0 <= World.oneShutdown }.min()
   }
 
-  /// When any node last wrote on a day that is known.
+  /// Time of the last record with a known date on any node.
   package var lastDated: Instant? { allNodes.compactMap { state(of: $0).lastDated }.max() }
 
-  /// Whether the last stop of each node ended a start, before that came up.
+  /// True if the last stop of every node was a failed start.
   package var gaveUpStarting: Bool {
     allNodes.map(state(of:)).allSatisfy { $0.lastStop.map($0.givingUp.contains) == true }
   }
 
-  /// The moment for which it is said what is left to do: the end of what was read, or before the last node was shut down.
+  /// The time at which unresolved issues are assessed: the end of the input, or just before the cluster shut down.
   package var closing: Instant {
     let stops = allNodes.map { lastStop(of: $0)?.at ?? .distantFuture }
     guard let last = stops.max(), last < .distantFuture else { return now }
     return (shutdown ?? last) - World.clientsLeave
   }
 
-  /// So long a node that writes every few seconds was silent when it is dead, in ms.
+  /// Silence after which a node that normally logs every few seconds counts as dead, in ms.
   private static let dead: Int64 = 20_000
 
-  /// Whether a node answered then: one that was shut down or killed before shows nobody its last list.
+  /// True if the node had been neither shut down nor killed at `moment`, so that it still served its lists.
   private func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
     let state = nodes[Int(node.rawValue)]
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
@@ -70,20 +72,20 @@ extension World {
     replays(service, until: moment).filter { isRunning($0.node, at: moment) }
   }
 
-  /// What one node shows of an instance at the end.
+  /// The visibility of an instance on one node at the end of the logs.
   package struct Standing: Sendable {
     package var node: NodeID
-    /// Whether its list has the instance; nil when no line tells.
+    /// Whether the node lists the instance; nil if unknown.
     package var isShown: Bool?
     /// Whether the node holds the instance and leaves it out of its list.
     package var isOffline = false
-    /// Whether lines of this node tell which instances are offline: it pushes lists, or keeps 1.x data.
+    /// True if the node's logs reveal offline instances, through pushed lists or 1.x data.
     package var tellsOfflines = false
-    /// The line that says so: its last list, or the line by which it came.
+    /// The supporting line: the node's last list, or the instance's last change.
     package var evidence: Citation?
   }
 
-  /// What every node that answers shows of what `operation` is about at `moment`, in node order.
+  /// The visibility of the operation's target at `moment` on each running node, in node order.
   ///
   /// `applied` are the nodes whose lists showed the operation when it was judged, `lagging` those that still lacked it then.
   package func standings(
@@ -97,7 +99,7 @@ extension World {
         guard one.isShown != false, lagging.contains(one.node), operation.kind == .offline,
           !replay.isV1
         else { return one }
-        // Its raft state says what no list does.
+        // Without a list, the node's raft state decides.
         if awaitsRaft(one.node, for: operation, at: moment) {
           (one.isShown, one.tellsOfflines) = (true, true)
         } else if !one.tellsOfflines {
@@ -105,7 +107,7 @@ extension World {
         }
         return one
       }
-    // An offline goes to all nodes, also to those that have no subscriber and write nothing of it.
+    // An offline also reaches nodes that have no subscriber and so do not log it.
     if all.contains(where: { $0.isOffline || $0.tellsOfflines && $0.isShown == nil }) {
       for place in all.indices where !all[place].tellsOfflines && all[place].isShown == true {
         all[place].isShown = nil
@@ -119,7 +121,7 @@ extension World {
     let mine = replay.transitions.last { operation.isAbout($0, names) }
     standing.evidence = replay.lists(of: operation).last?.event ?? mine?.evidence.last
     standing.tellsOfflines = replay.state.delivered >= 0 || replay.isV1
-    // A node that was upgraded tells of both.
+    // An upgraded node logs both datums and clients.
     if let datum = replay.state.instances[operation.instance] {
       (standing.isShown, standing.isOffline) = (datum == .shown, datum == .hidden)
       return standing
@@ -131,12 +133,13 @@ extension World {
     } else if operation.kind == .offline, operation.status < 400,
       replay.lists(of: operation).due == nil, !(wasApplied && standing.tellsOfflines)
     {
-      // Only a list tells whether an offline is in force.
+      // Only a list shows whether an offline is in force.
       standing.isShown = held.allSatisfy { $0.value == .hidden } ? false : nil
     } else if operation.kind == .offline, replay.state.published > replay.state.delivered,
       held.contains(where: { names.isConnection($0.key) })
     {
-      // Somebody is hidden, and the port of a gRPC client is in no line: another instance at its address may be the one shown.
+      // Some instance is hidden, and gRPC ports are not logged: the visible one may be another instance on the same
+      // host.
       standing.isShown = held.contains { $0.value == .hidden } ? false : nil
     } else {
       let isUnknown = held.contains { $0.value == .unknown }
@@ -146,29 +149,29 @@ extension World {
     return standing
   }
 
-  /// A service that no node offers any instance of.
+  /// A service that has no available instance on any node.
   package struct Emptied: Sendable {
     package var service: ServiceID
-    /// The most instances that a list of it ever had.
+    /// The largest number of instances that the service ever listed.
     package var most: Int
     /// Instances that are registered and offline.
     package var hidden: Int
-    /// The last that happened to it, on the node that tells it first.
+    /// The transition that emptied the service, on the first node to log it.
     package var last: Transition
-    /// Whose lines tell of it.
+    /// The nodes whose logs show the service.
     package var nodes: [NodeID]
   }
 
-  /// The services that had an instance and have none at `moment`, by their numbers.
+  /// The services that once had an instance and have none at `moment`, sorted by id.
   /// - Complexity: O(services), and a replay for each whose last list was empty
   package func emptied(at moment: Instant) -> [Emptied] {
     viewsOfService.keys.sorted { $0.rawValue < $1.rawValue }.compactMap { emptied($0, at: moment) }
   }
 
-  /// Whether the lists of the nodes that run at `moment` say nothing else: what a replay is not needed for.
+  /// A quick check, without a replay, of whether the views of the nodes running at `moment` may all be empty.
   private func mayBeEmpty(_ own: [Int32], at moment: Instant) -> Bool {
     let running = own.filter { isRunning(views.views[Int($0)].node, at: moment) }
-    // Who published before the logs begin only a whole list tells.
+    // Only a complete list reveals instances registered before the logs begin.
     guard
       running.contains(where: {
         let node = nodes[Int(views.views[Int($0)].node.rawValue)]
@@ -176,24 +179,24 @@ extension World {
           || node.isWhole(at: moment)
       })
     else { return false }
-    // Behind a shutdown nearly every list is empty: what counts is what stood there before.
+    // After a shutdown nearly every list is empty, so use the state before it.
     return moment < now
       ? !running.contains { views.showedAny(Int($0), at: moment) } : views.areEmpty(running)
   }
 
-  /// The same of one service that ran empty not long ago; nil where an instance of it is offered.
+  /// Describes a service that recently became empty; nil if it has an available instance.
   package func emptied(_ service: ServiceID, at moment: Instant) -> Emptied? {
     let own = viewsOfService[service] ?? []
     let most = views.mostShown(of: own)
     return most > 0 && mayBeEmpty(own, at: moment) ? emptied(service, most, at: moment) : nil
   }
 
-  /// Whether any node has an instance of it online, as far as its lines tell.
+  /// True if any running node has an online instance of the service.
   package func isOffered(_ service: ServiceID) -> Bool {
     running(service, at: now).contains(where: \.offersAny)
   }
 
-  /// Where the instances of 1.x data are that any node has as the logs end.
+  /// The addresses of the 1.x instances that any node holds at the end of the logs.
   /// - Complexity: a replay of each service
   func offeredAddresses() -> Set<AddressID> {
     let all = viewsOfService.keys.flatMap { running($0, at: closing) }
@@ -208,7 +211,7 @@ extension World {
     }.min { $0.rawValue < $1.rawValue }
   }
 
-  /// A number that grows with everything that any node tells of a service.
+  /// A counter that increases with every observation of the service.
   package func changes(of service: ServiceID) -> Int {
     (viewsOfService[service] ?? []).reduce(0) { $0 &+ views.newestRow(Int($1)) }
   }
@@ -217,13 +220,13 @@ extension World {
     var last: Transition?
     var hidden = 0
     let told = running(service, at: moment).filter { !$0.isBlind }
-    // Who published before the logs begin only a whole list tells.
+    // Only a complete list reveals instances registered before the logs begin.
     guard
       told.contains(where: {
         $0.isV1 || $0.state.delivered >= 0 || nodes[Int($0.node.rawValue)].isWhole(at: moment)
       })
     else { return nil }
-    // Where an instance is offline, only a list tells.
+    // Only a list shows whether an instance is offline.
     let listed = told.filter { $0.state.delivered >= 0 }
     for replay in listed.isEmpty ? told : listed {
       guard !replay.offersAny, !replay.holdsStrangers else { return nil }

@@ -1,19 +1,19 @@
-/// Writes whose body was not logged (a console form on the node that executes it itself; every console write of 3.x).
+/// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
 extension World {
-  /// How many instances are told that a write may have been about.
+  /// Maximum number of candidate instances reported for an unidentified write.
   private static let mostCandidates = 8
 
-  /// Looks for what each hidden write was: a datum line in its span (1.x), or the only list that changed its size without
-  /// anything else that explains it right behind it (2.x, 3.x).
+  /// Tries to identify the writes without a logged body that are due for a check.
   ///
-  /// What cannot be told keeps candidates.
+  /// The evidence is a datum line during the request (1.x), or a single unexplained list change just after it (2.x,
+  /// 3.x). Ambiguous writes get a list of candidates.
   func resolveHiddenWrites() {
     guard now >= nextResolve else { return }
     nextResolve = now + 2_000
     resolve(operations.hidden.takeDue(at: now))
   }
 
-  /// Everything was read: what the last writes were is told by what is there.
+  /// Makes a last attempt to identify the remaining writes at the end of the input.
   package func finish() {
     resolve(operations.hidden.takeLast())
   }
@@ -32,12 +32,12 @@ extension World {
       }
       guard operations[id].kind != .write else { continue }
       if operations[id].kind == .offline { switched.insert(operations[id].service) }
-      // It explains from now on what was not explained.
+      // The identified write may now explain lists that were unexplained.
       known.forget(operations[id].service)
     }
   }
 
-  /// Gives the writes of which only the client's address is known the instance that a line named there.
+  /// Completes writes known only by client address with the instance that a line has since named at that address.
   private func nameWrites() {
     guard !namedLately.isEmpty else { return }
     for id in operations.unnamed where namedLately.contains(operations[id].service) {
@@ -80,7 +80,7 @@ extension World {
     return true
   }
 
-  /// What a request made of an instance's weight, where a datum line tells; nil where none does.
+  /// The weight change that a request caused, if a datum line shows one.
   package func weightChange(by operation: Operation) -> Recent.WeightMark? {
     guard let span = operation.span, !operation.instance.isNone else { return nil }
     return recent.weights.first {
@@ -96,7 +96,7 @@ extension World {
     var hasRivals = false
     if operation.service.isNone {
       let changed = changes(behind: operation, span, &known)
-      // What explains a list is not forgotten: the others need no second look.
+      // Explained lists stay explained, so other services need no second check.
       operations[operation.id].suspects = changed.map(\.service)
       found = only(changed, operation, span)
       let to = span.to + HiddenWrites.latestList
@@ -129,18 +129,18 @@ extension World {
     if !all.isEmpty {
       operations[operation.id].candidates = Array(all.prefix(World.mostCandidates))
     }
-    // Which service it was is as sure as that another one is out of the question.
+    // The service is known only if no competing write could have changed the list.
     guard operation.service.isNone, !hasRivals else { return }
     operations.place(operation.id, found.service)
     _ = changeByLists(operations[operation.id], span, known.of(found.service, self))
   }
 
-  /// The services whose lists changed without anything else that explains it right behind a write.
+  /// The services with an unexplained list change just after a write.
   private func changes(
     behind operation: Operation, _ span: Operation.Span, _ known: inout KnownReplays
   ) -> [Found] {
     let due = HiddenWrites.lists(behind: span)
-    // Of those that it may have asked for, where that is known.
+    // Consider only services with a matching permission check, if there are any.
     let checked = checked(operation).map(\.service)
     var services: [ServiceID] = []
     for row in recent.oddLists where due.contains(row.at) {
@@ -153,7 +153,7 @@ extension World {
     return services.compactMap { changed($0, by: known.unexplained($0, in: due, self)) }
   }
 
-  /// Of several the one of the page that the caller had open; nil where that leaves more than one, or none.
+  /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
   private func only(_ changed: [Found], _ operation: Operation, _ span: Operation.Span) -> Found? {
     guard changed.count > 1, let read = pageBefore(operation, span) else {
       return changed.count == 1 ? changed.first : nil
@@ -162,7 +162,7 @@ extension World {
     return found.count == 1 ? found.first : nil
   }
 
-  /// How a service changed by those of its lists that nothing explains; nil without one.
+  /// Combines the unexplained lists of a service into one change; nil if there are none.
   private func changed(_ service: ServiceID, by odd: [Replay.Unexplained]) -> Found? {
     guard let first = odd.first else { return nil }
     var found = Found(service, first)
@@ -170,7 +170,7 @@ extension World {
     return found
   }
 
-  /// A service whose list changed its size in time, and who of it may be the one.
+  /// An unexplained change in a service's list size, with the clients that may have caused it.
   struct Found {
     var service: ServiceID
     var change: Int
@@ -186,7 +186,7 @@ extension World {
       evidence = [list.event]
     }
 
-    /// Takes another list that changed the same way.
+    /// Merges another list that changed in the same direction.
     mutating func add(_ list: Replay.Unexplained) {
       clients.formIntersection(list.clients)
       hasStrangers = hasStrangers || list.hasStrangers
@@ -194,7 +194,7 @@ extension World {
     }
   }
 
-  /// The page the same caller read last before the write: an operator clicks what he sees.
+  /// The last console page that the same caller read before the write, and so probably clicked on.
   private func pageBefore(_ operation: Operation, _ span: Operation.Span) -> Recent.Read? {
     let limit = span.from - 300_000
     for number in recent.reads.indices.reversed() {
@@ -205,11 +205,11 @@ extension World {
     return nil
   }
 
-  /// Looks for what a write was that changed nothing: the instance of the page that the same browser had open, where it has one.
+  /// Identifies a failed write from the console page that the browser had open, if that page has a single instance.
   private func promoteByPage(_ operation: Operation, _ span: Operation.Span) {
     let read = pageBefore(operation, span)
     let all = pageCandidates(operation, read, span)
-    // A browser sends its clicks to the node that it has the page from.
+    // A browser sends its clicks to the node that served the page.
     guard all.count == 1, let only = all.first, let read, read.node == span.node else {
       operations[operation.id].candidates = all
       return
@@ -219,7 +219,9 @@ extension World {
       client: only.client, identified: .likely, evidence: [read.citation])
   }
 
-  /// The instances that the page had when the click began: a click on a hidden one puts it online.
+  /// The possible targets of a click: the instances on the console page at that time.
+  ///
+  /// A click on a hidden instance puts it online.
   private func pageCandidates(
     _ operation: Operation, _ read: Recent.Read?, _ span: Operation.Span
   ) -> [Operation.Candidate] {
@@ -228,7 +230,7 @@ extension World {
     }
     let evidence = read.map { $0.service == service ? [$0.citation] : [] } ?? []
     let before = replays(service, until: span.from)
-    // The page came from the node asked, so its lines count where it has any.
+    // The receiving node served the page, so prefer its lines.
     let own = before.filter { $0.node == span.node && !$0.isBlind }
     var clients: [Operation.Kind: Set<ClientID>] = [:]
     var instances: [InstanceID: Operation.Kind] = [:]
@@ -255,8 +257,9 @@ extension World {
     return Array(all.prefix(World.mostCandidates))
   }
 
-  /// The instances that `clients` stand for, those only that the node asked owns: it would have forwarded the others
-  /// (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
+  /// The instances of `clients` that the receiving node owns, as candidate targets of a write.
+  ///
+  /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
   private func candidates(
     _ operation: Operation, _ kind: Operation.Kind, _ service: ServiceID, _ clients: Set<ClientID>,
     _ evidence: [Citation]
@@ -264,7 +267,6 @@ extension World {
     var all: [Operation.Candidate] = []
     let inOrder = clients.map { (text: names.text($0), client: $0) }.sorted { $0.text < $1.text }
     for client in inOrder.lazy.map(\.client) {
-      // More are of no use to anybody.
       guard all.count <= World.mostCandidates else { break }
       var instances: [InstanceID] = []
       if names.isConnection(client) {
@@ -282,15 +284,15 @@ extension World {
     return all
   }
 
-  /// Whether the node that executed a write, or was to, is the one that owns `instance`; true also where that is not known.
+  /// True if the node that was to execute a write owns `instance`, or if the owner is unknown.
   private func isOwn(_ instance: InstanceID, _ operation: Operation) -> Bool {
     guard operation.api == 1, let span = operation.span,
       let address = ownerAddress(of: instance, for: operation)
     else { return true }
     let owner = node(of: address)
-    // To a member of which no log was read it may have been forwarded.
+    // The request may have been forwarded to a member whose logs were not read.
     if operation.status < 400 { return owner == nil || owner == span.node }
-    // What was refused did not come as far as that.
+    // A rejected request never reached the forwarding step.
     if operation.status < 500 { return true }
     if let target = lostTarget(of: span) {
       return target == address || owner != nil && owner == node(of: target)
@@ -299,7 +301,9 @@ extension World {
     return owner.map { $0 == span.node } ?? nodeNames.addresses(of: span.node).isEmpty
   }
 
-  /// Whether the node asked tried to carry out a request itself and raft did not take it: only who owns an instance does that.
+  /// True if the receiving node executed the request itself and raft rejected it.
+  ///
+  /// Only an instance's owner gets that far.
   private func isRefusedByRaft(_ span: Operation.Span) -> Bool {
     recent.refusedByRaft.contains {
       $0.node == span.node && $0.at >= span.from && $0.at <= span.to + 50
@@ -327,8 +331,7 @@ extension World {
     return Membership.owner(of: tag, among: membership.list(of: node)).flatMap(self.node(of:))
   }
 
-  /// Who owned `instance` by the members that the node asked for `operation` knew then, as that node writes it; nil when that is
-  /// not known.
+  /// Address of the owner of `instance`, according to the member list at the time of `operation`; nil if unknown.
   private func ownerAddress(of instance: InstanceID, for operation: Operation) -> String? {
     guard !instance.isNone, let span = operation.span else { return nil }
     let isV1 = nodes[Int(span.node.rawValue)].isV1(at: span.from)
@@ -336,7 +339,9 @@ extension World {
     return Membership.owner(of: tag, among: operation.members)
   }
 
-  /// 1.x: the service has the owner, later each address (`DistroMapper`; docs/nacos.md, Responsible node).
+  /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
+  ///
+  /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
   func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
     isV1
       ? "\(names.group(service))@@\(names.serviceName(service))"

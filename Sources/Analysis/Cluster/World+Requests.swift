@@ -1,7 +1,7 @@
 extension World {
-  /// Takes a DELETE, PUT or PATCH of an instance.
+  /// Records a DELETE, PUT or PATCH of an instance as an operation.
   func request(_ event: Event) {
-    // 1.x removes an expired instance by a DELETE to itself (`ClientBeatCheckTask`): not an operation of anybody.
+    // 1.x removes an expired instance by a DELETE to itself (`ClientBeatCheckTask`), which is not a user's operation.
     if event.flags.contains(.loopback), event.flags.contains(.forwarded) { return }
     let isCopy = event.flags.contains(.forwarded)
     let agent = names.text(event.other)
@@ -30,7 +30,7 @@ extension World {
 
   private func operationKind(_ event: Event, agent: String) -> Operation.Kind {
     if event.kind == .deregister {
-      // By the publisher itself: through the interface of clients, by a client library, or from the instance's own address.
+      // The provider deregisters itself: through the client API, a client library, or from the instance's own address.
       if event.isOfClientInterface { return .deregister }
       if agent.hasPrefix("Nacos-"), !agent.hasPrefix("Nacos-Server") { return .deregister }
       if !event.instance.isNone, names.ip(event.instance) == event.name {
@@ -44,8 +44,9 @@ extension World {
     return !event.isPartial && isOffline(event.instance, asked: event) ? .online : .update
   }
 
-  /// Whether an instance is offline when somebody changes something else of it: by the last request that said so, else by the
-  /// lists of any node.
+  /// True if an instance is offline when an update arrives.
+  ///
+  /// Uses the last offline or online request or, without one, the nodes' lists.
   private func isOffline(_ instance: InstanceID, asked event: Event) -> Bool {
     guard !instance.isNone else { return false }
     let service = names.service(instance)
@@ -68,8 +69,9 @@ extension World {
     }
   }
 
-  /// Whether a removal is asked for an ephemeral instance and the one that is there is persistent, or the other way round: they are
-  /// apart, and it is answered 200 all the same (docs/nacos.md, Offline).
+  /// True if a removal names an ephemeral instance but the registered one is persistent, or vice versa.
+  ///
+  /// Nacos stores the two separately and still answers 200 (docs/nacos.md, Offline).
   private func isOfOtherKind(_ event: Event) -> Bool {
     guard !event.instance.isNone else { return false }
     let isPersistent = event.flags.contains(.persistent)
@@ -84,10 +86,9 @@ extension World {
     return .openapi
   }
 
-  /// A `Client remove` of a connection of this node that stays: its client deregistered over gRPC.
+  /// Records a gRPC deregistration: a `Client remove` for a local connection that stays open.
   ///
-  /// The node that holds the connection
-  /// logs it at once, the others when the sync reaches them (docs/nacos.md, Delays).
+  /// The node with the connection logs it at once, the others when the sync reaches them (docs/nacos.md, Delays).
   func grpcRemoval(_ event: Event) {
     let slack = uncertainty(event.node)
     let span = Operation.Span(
@@ -102,11 +103,13 @@ extension World {
   }
 }
 
-/// Registrations by HTTP, lately: who came back by asking for it.
+/// Recent HTTP registrations, used to explain why an instance reappeared.
 package struct Posts: Sendable {
   package struct Post: Sendable {
     package var instance: InstanceID
-    /// When it was in work, on the reference clock: it ended within the second that begins at `ended`.
+    /// When processing began, on the reference clock.
+    ///
+    /// It finished within the second that starts at `ended`.
     package var began: Instant
     package var ended: Instant
     package var node: NodeID
@@ -157,25 +160,25 @@ package struct Posts: Sendable {
   }
 }
 
-// Where an offline took effect: on 1.x a datum line says so, later the sizes of the next list.
+// Determines where an offline took effect: from a datum line on 1.x, from the sizes of the next list on later versions.
 extension World {
-  /// What the lines of one node tell of the instance of an operation.
+  /// The evidence in one node's logs about the target of an operation.
   struct Told {
     let operation: Operation
     let replay: Replay
-    /// What happened to it from the operation on, in order.
+    /// The instance's transitions since the operation, in time order.
     let after: [Transition]
-    /// Whether it was shown before; nil when no line says.
+    /// Whether the instance was listed before the operation; nil if unknown.
     let shownBefore: Bool?
     /// When the operation's window ends.
     let end: Instant
 
     var node: NodeID { replay.node }
-    /// When the change had to be there.
+    /// The time by which the change should be visible.
     var due: Instant { (operation.span?.to ?? end) + World.settling(replay.isV1) }
   }
 
-  /// What an offline came to on one node.
+  /// The effect of an offline on one node.
   func offline(_ told: Told) -> Effect {
     let hidden = told.after.first { $0.kind == .hidden && $0.changedAt <= told.end + 2_000 }
     let gone = told.after.first { $0.kind == .gone }
@@ -185,7 +188,7 @@ extension World {
     if let hidden, hidden.changedAt <= gone?.changedAt ?? hidden.changedAt {
       return applied(told.node, hidden)
     }
-    // What failed may be done once the cluster is whole again; until then instances come and go.
+    // A failed request may still be applied once the cluster recovers; instances can come and go until then.
     if let hidden, told.operation.status >= 500, hidden.operation == told.operation.id {
       return applied(told.node, hidden)
     }
@@ -194,7 +197,7 @@ extension World {
     }
     if told.shownBefore == false { return Effect(told.node, .unchanged, .already) }
     if let first = told.after.first, first.kind == .appeared || first.kind == .bornHidden {
-      // Published later, without having been seen to leave: what was there before no line says.
+      // Registered later without a logged departure, so the earlier state is unknown.
       return Effect(told.node, .notEvaluable, .noPush)
     }
     if let gone { return left(told, gone) }
@@ -206,22 +209,23 @@ extension World {
     return told.replay.isV1 ? stayedByDatum(told) : stayedByLists(told)
   }
 
-  /// Whether it is hidden, and not by a later request.
+  /// True if the instance is hidden, and not because of a later request.
   private func wasHidden(_ told: Told) -> Bool {
     holds(told.replay, told.operation) == .hidden && !told.after.contains { $0.kind == .hidden }
   }
 
-  /// It left before the change was seen.
+  /// The effect of an offline whose instance left before the change was seen.
   private func left(_ told: Told, _ gone: Transition) -> Effect {
     let lists = told.replay.lists(of: told.operation)
     // Seen in a list that was due, on 1.x by the time alone.
     let known =
       told.replay.isV1 ? told.operation.span.map { $0.to + Lists.due } : lists.due?.at
-    // Who subscribes is sent a list at once: whom the list without it was sent to subscribed before, and had no other one since.
+    // A new subscriber gets a list at once. So the recipient of the list without the instance subscribed earlier and
+    // got no list in between.
     let isUnchanged =
       !told.replay.isV1 && lists.first.map { $0.at > gone.changedAt } ?? false
       && gone.basis == .pushGap && gone.changedAt > told.due
-    // No list of this node tells whether it was hidden before it left, or shown before that.
+    // No list of this node shows the instance's visibility before it left.
     guard known ?? .distantFuture < gone.changedAt || isUnchanged,
       told.replay.isV1 || lists.isListedBefore
     else { return Effect(told.node, .notEvaluable, .noPush) }
@@ -229,12 +233,13 @@ extension World {
       gone.wasShown
       ? Effect(told.node, .notApplied, .left) : Effect(told.node, .unchanged, .already)
     effect.evidence = gone.evidence
-    // Whether it comes back shown.
+    // Check whether the instance is listed again later.
     setBack(&effect, told.after, gone.changedAt, told.end, told.operation)
     return effect
   }
 
-  /// 1.x: the silence of a log that goes on says that nothing changed.
+  /// The effect of an offline without a transition on 1.x, where a log that continues silently proves that nothing
+  /// changed.
   private func stayedByDatum(_ told: Told) -> Effect {
     guard nodes[Int(told.node.rawValue)].end(of: .namingServer) >= told.due else {
       return Effect(told.node, .notEvaluable, .noLog)
@@ -245,12 +250,12 @@ extension World {
     return undecided(told) ?? stillShown(told, told.replay.lists(of: told.operation).last)
   }
 
-  /// 2.x and 3.x: only a list that had to show the change says that it did not.
+  /// The effect of an offline without a transition on 2.x and 3.x, where only a later list proves that nothing changed.
   private func stayedByLists(_ told: Told) -> Effect {
     let lists = told.replay.lists(of: told.operation)
     guard let last = lists.last else { return Effect(told.node, .notEvaluable, .noPush) }
     if wasHidden(told) {
-      // That is old news only where a list was seen before.
+      // "Already hidden" needs an earlier list as evidence.
       return lists.isListedBefore
         ? Effect(told.node, .unchanged, .already) : Effect(told.node, .notEvaluable, .noPush)
     }
@@ -262,7 +267,7 @@ extension World {
     return stillShown(told, last)
   }
 
-  /// Why nothing had to change: the request failed, or the next one came at once; nil when it had to.
+  /// A not-evaluable effect if the request failed or was superseded at once; otherwise nil.
   private func undecided(_ told: Told) -> Effect? {
     guard told.operation.status < 400 else { return Effect(told.node, .notEvaluable, .failed) }
     if let closed = told.operation.closedAt,

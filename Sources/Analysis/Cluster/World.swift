@@ -1,11 +1,10 @@
-/// What is known of the cluster at one moment of the order: the state that detectors ask.
+/// The state of the cluster at one point of the merged timeline, queried by the detectors.
 ///
-/// Built from events alone, in
-/// order; nothing in it looks ahead.
+/// It is built only from events, in time order, and never looks ahead.
 package final class World {
   package let names: Names
   package let nodeCount: Int
-  /// Heartbeats by source, absorbed before the merge.
+  /// One heartbeat table per source, filled before the sources are merged.
   package var routines: [RoutineTable] = []
   package var membership: Membership
   package let operations = Operations()
@@ -15,13 +14,15 @@ package final class World {
   /// Which node an address belongs to, as learned so far.
   package var nodeNames: NodeNames
   package private(set) var now = Instant.distantPast
-  /// When no node wrote anything.
+  /// The periods in which no node logged anything.
   package private(set) var rests = Rests()
 
-  /// How long a heartbeat is kept, in ms: `BeatWatch.settling` and its rhythm, and what an expiry looks back (30–35 s).
+  /// How long a heartbeat is retained, in ms.
+  ///
+  /// Covers `BeatWatch.settling` plus its polling interval, and the 30–35 s that an expiry looks back.
   package static let beatMemory: Int64 = 60_000
 
-  /// No list waits longer for its push, in ms: a larger number in a line is not believed.
+  /// Upper limit for the logged delay of a push, in ms; larger values are clamped.
   private static let longestPush: Int64 = 3_600_000
 
   private(set) var views = ServiceViews()
@@ -30,40 +31,42 @@ package final class World {
   /// Views by service, for all nodes.
   private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
   private(set) var holdings: [Holdings]
-  /// Registrations by POST, lately.
+  /// Recent HTTP registrations.
   package private(set) var posts = Posts()
   /// Instances whose last request registered them.
   private(set) var registered = IDSet<InstanceID>()
   private var nextSweep = Instant.distantPast
-  /// Seconds that were advanced to: heartbeats of each source are dropped in one of a few.
+  /// Number of calls to `advance`, used to spread heartbeat expiry over several seconds.
   private var round = 0
   private static let rounds = 4
-  /// What happened lately and is looked back for.
+  /// Recent events that rules look back at.
   package internal(set) var recent = Recent()
   package private(set) var connectivity = Connectivity()
   package private(set) var requestSettings = RequestSettings()
-  /// Instances whose ip:port a line named, by service: a gRPC client's id does not say its port.
+  /// Instances whose `ip:port` was logged, by service.
+  ///
+  /// Needed because a gRPC client's id lacks the instance's port.
   package private(set) var named: [ServiceID: [InstanceID]] = [:]
-  /// By instance id, whether it is among them.
+  /// Whether each instance is in `named`, indexed by instance id.
   private var isNamed: ContiguousArray<Bool> = []
-  /// Services of which an instance was named since `nameWrites` looked.
+  /// Services with a newly logged instance address since the last call of `nameWrites`.
   var namedLately: Set<ServiceID> = []
-  /// Services by their names alone.
+  /// An index of services by name, ignoring namespace and group.
   var namesakes = Namesakes()
-  /// 1.x: until when each instance is in the list of a node, by both their numbers; the distant future while it is.
+  /// When each 1.x instance left a node's list, keyed by instance and node; the distant future while it is listed.
   var placed: [UInt64: Instant] = [:]
   /// Instances that were registered as persistent, and not as ephemeral since.
   var persistent: Set<InstanceID> = []
-  /// Services of which an instance was ever taken offline, as far as a line says.
+  /// Services with at least one logged offline.
   var switched: Set<ServiceID> = []
-  /// Nodes whose zone a line or an option says.
+  /// Nodes whose time zone is known from a log line or an option.
   var hasZone: Set<NodeID> = []
-  /// What each node runs, where it says so.
+  /// The Nacos version of each node, if logged.
   private var versions: [ServerVersion?]
-  /// What applications registered, as their own logs say.
+  /// The instances that applications registered, according to their own logs.
   package private(set) var registering: Set<InstanceID> = []
   private static let mostRegistering = 100_000
-  /// When hidden writes are looked at again.
+  /// When to check unidentified writes next.
   var nextResolve = Instant.distantPast
 
   package init(nodeCount: Int, nodeNames: NodeNames, names: Names = Names()) {
@@ -88,7 +91,9 @@ package final class World {
     nodes[Int(node.rawValue)].isNative(client)
   }
 
-  /// Whether a line of `node` told of `client`: `NodeState.isTold`, without a copy of the state.
+  /// True if `node` has a connection or a synced copy of `client`.
+  ///
+  /// Calls `NodeState.isTold` without copying the state.
   package func isTold(_ client: ClientID, on node: NodeID) -> Bool {
     nodes[Int(node.rawValue)].isTold(client)
   }
@@ -108,15 +113,16 @@ package final class World {
     nodes[Int(node.rawValue)].begin(of: log)
   }
 
-  /// Whether `node` is starting up or shutting down: `NodeState.isStartingOrStopping`, without a copy of the state; or its machine
-  /// woke from a sleep, which is the same to its peers.
+  /// True if `node` is starting, shutting down or waking from a sleep, which all look the same to its peers.
+  ///
+  /// Calls `NodeState.isStartingOrStopping` without copying the state.
   package func isStartingOrStopping(_ node: NodeID, at moment: Instant) -> Bool {
     nodes[Int(node.rawValue)].isStartingOrStopping(moment) || rests.isWaking(at: moment)
   }
 
   // MARK: observe
 
-  /// Takes one event, in order, and leaves it as it is, but for the namespace where its line names none.
+  /// Applies the next event of the timeline, changing the event only to fill in a missing namespace.
   ///
   /// `inout` to avoid a copy: copying an event that was just written waits for all stores before it (80 cycles an event).
   package func observe(_ event: inout Event) {
@@ -124,7 +130,7 @@ package final class World {
     if !placed.isEmpty, World.mayLackNamespace(event.kind) { findNamespace(&event) }
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
-    // Asked here: a call that borrows a part of a value while that is changed copies the part (Swift 6.3).
+    // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
     if event.kind == .healthyListChanged { membership.observe(event, names) }
     if NodeState.mayBegin(event), nodes[node].begins(event) { restart(event) }
     switch event.kind {
@@ -155,7 +161,7 @@ package final class World {
       if holdings[node].remove(event.client, event.service) {
         note(&event, .remove, service: event.service)
       } else if holdings[node].isNew(event.client) {
-        // Only what was held is told to be removed (`AbstractClient.removeServiceInstance`).
+        // Nacos logs a removal only for an instance that it held (`AbstractClient.removeServiceInstance`).
         note(&event, .remove, service: event.service, marks: .isFromBefore)
       }
       if names.isConnection(event.client), nodes[node].isNative(event.client),
@@ -216,13 +222,13 @@ package final class World {
     }
   }
 
-  /// Begins to fetch what `observe` asks of a client on the node of that number.
+  /// Prefetches the client data that `observe` will read into the CPU cache.
   package func prefetch(_ client: ClientID, onNode node: Int) {
     holdings[node].prefetch(client)
     names.prefetch(client)
   }
 
-  /// Whether an event that tells of connections is about one.
+  /// True for a sync, connect or disconnect event whose client is a gRPC connection.
   @inline(__always)
   private func isOfConnection(_ event: Event) -> Bool {
     switch event.kind {
@@ -232,7 +238,7 @@ package final class World {
     }
   }
 
-  /// Every whole second: closes windows and drops what no rule looks back to.
+  /// Advances to the next whole second, closing windows and dropping data that no rule needs any more.
   package func advance(to second: Instant) {
     now = max(now, second)
     let latest = nodes.reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
@@ -262,9 +268,10 @@ package final class World {
     UInt64(client.rawValue) << 32 | UInt64(service.rawValue)
   }
 
-  /// When a gRPC client that published `service` last published it again, as the node says that holds its connection: perhaps
-  /// another port, in place of the one before (`AbstractClient.addServiceInstance` keeps one instance a service), so that its
-  /// lines do not say which instance it has.
+  /// When a gRPC client last registered a service that it already published, according to the node with its connection.
+  ///
+  /// The port may have changed (`AbstractClient.addServiceInstance` keeps one instance per service), so the instance is
+  /// then unknown.
   package func republished(_ client: ClientID, _ service: ServiceID) -> Instant? {
     recent.republished[World.key(client, service)]
   }
@@ -278,7 +285,7 @@ package final class World {
     views.append(&event, kind, marks: marks, view: slot)
     guard kind == .remove || kind == .datumRemoved else { return }
     noteLeaving(event, service: service, isV1: kind == .datumRemoved)
-    // Who published before the logs begin only a whole list tells.
+    // Only a complete list reveals instances registered before the logs begin.
     if views.isEmptied(slot),
       kind == .datumRemoved || views.lastDelivered(slot) >= 0
         || nodes[Int(event.node.rawValue)].isWhole(at: event.at)
@@ -306,7 +313,7 @@ package final class World {
     holdings[Int(event.node.rawValue)].clear()
     var lent = event
     for index in views.views.indices where views.views[index].node == event.node {
-      // Nobody sends a single server copies of what it had.
+      // A single server has no peer to restore its data from.
       if nodeCount == 1, !views.isEmptied(index) {
         recent.emptied.append(.init(at: event.at, service: views.views[index].service))
       }
@@ -332,12 +339,12 @@ package final class World {
       }
     } else if kind == .datumRemoved {
       let isGone = placed.updateValue(event.at, forKey: World.key(event.instance, event.node))
-      // The line that names it alone comes before the list without it, or behind.
+      // The line for the single instance may come before or after the list without it.
       if event.kind == .unlisted, let isGone, event.at - isGone < 1_000, isGone <= event.at {
         return
       }
     }
-    // The first datum of a log that begins in the middle says what was there, not what is new.
+    // In a log that begins mid-run, the first datum lists existing instances, not new ones.
     let isFromBefore =
       event.isOfFirstDatum && !nodes[Int(event.node.rawValue)].isWhole(at: event.at)
     note(&event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
@@ -361,8 +368,9 @@ package final class World {
     }
   }
 
-  /// Whether a new subscriber's list may be shorter because an instance is offline: else he asked for some clusters only, whose
-  /// instances are all that he gets (docs/nacos.md, Pushes).
+  /// True if an offline instance may explain why a new subscriber got a shorter list.
+  ///
+  /// Otherwise the subscriber asked for only some clusters (docs/nacos.md, Pushes).
   private func mayBeHidden(_ event: Event, at moment: Instant) -> Bool {
     switched.contains(event.service)
       || operations.hidden.mayExplain(listsIn: moment...moment, of: event.service)
@@ -374,7 +382,9 @@ package final class World {
     if !node.isNone { versions[Int(node.rawValue)] = version }
   }
 
-  /// The release that a node runs, as it or another one says; that of the others where nobody says it of this one.
+  /// The Nacos version of a node, as logged by itself or a peer.
+  ///
+  /// Falls back to the lowest version of the other nodes.
   package func version(of node: NodeID) -> ServerVersion? {
     versions[Int(node.rawValue)] ?? versions.lazy.compactMap { $0 }.min()
   }
@@ -393,12 +403,12 @@ package final class World {
     namedLately.insert(service)
   }
 
-  /// The instances of `service` at an ip that lines named.
+  /// The logged instances of `service` at an IP address.
   func named(_ service: ServiceID, at ip: NameID) -> [InstanceID] {
     (named[service] ?? []).filter { names.ip(names.address($0)) == ip }
   }
 
-  /// The same where there is exactly one.
+  /// The logged instance of `service` at an IP address, if there is exactly one.
   func onlyNamed(_ service: ServiceID, at ip: NameID) -> InstanceID? {
     let same = named(service, at: ip)
     return same.count == 1 ? same.first : nil

@@ -1,10 +1,13 @@
-/// `cluster-misconfigured`: nodes that are no cluster, by what stands in their `cluster.conf` or by the address they announce.
+/// Detects `cluster-misconfigured`: nodes that fail to form a cluster because of their `cluster.conf` or their
+/// announced address.
 ///
-/// Of one node one reason is told: who cannot read the file is alone for that reason.
+/// One cause is reported per node: for example, an unreadable file also explains why the node has no peers.
 struct ClusterConfRules: Detector {
-  /// Nodes of a cluster that starts or grows may have different lists for so long, in ms.
+  /// How long member lists may differ while a cluster starts or grows, in ms.
   var settling: Int64 = 60_000
-  /// Who waits for others says so every second (`DistroLoadDataTask`); after so long without that it has some, in ms.
+  /// Time without a "waiting for members" line after which the wait is over, in ms.
+  ///
+  /// `DistroLoadDataTask` logs one every second.
   private static let waiting: Int64 = 10_000
 
   private struct Trouble: Sendable {
@@ -12,13 +15,13 @@ struct ClusterConfRules: Detector {
     var detail = ""
   }
   private struct Conf: Sendable {
-    /// Whether it said where it gets its members from.
+    /// True if the node logged where it gets its member list from.
     var hasLookup = false
-    /// The file is `unreadable`, it is `alone`, or (`main`) it is not in its own list.
+    /// The node's open problems: an `unreadable` file, no peers (`alone`), or absence from its own list (`main`).
     var troubles: [Variant: Trouble] = [:]
-    /// Who reports to it and is not in its list, as written.
+    /// Peers that report to the node but are not in its member list, by logged address.
     var strangers: [String: Episode] = [:]
-    /// Its members, and the line that says so.
+    /// The node's member list, and the line that shows it.
     var members: Set<String> = []
     var source: Citation?
     /// An unfinished start with an empty member list; an address server may still supply members.
@@ -27,7 +30,7 @@ struct ClusterConfRules: Detector {
   private var confs: [Conf] = []
   private var corrected: [(NodeID, Variant, Trouble)] = []
   private var isFinished = false
-  /// The lines of the nodes that ran standalone side by side when the logs end.
+  /// One line from each standalone node that ran alongside the others at the end of the logs.
   private var sideBySide: [Citation] = []
 
   mutating func prepare(nodeCount: Int) { confs = Array(repeating: Conf(), count: nodeCount + 1) }
@@ -56,7 +59,7 @@ struct ClusterConfRules: Detector {
     case .stillStarting: confs[index].emptyStart?.append(citation)
     case .nodeStarted:
       confs[index].emptyStart = nil
-      // It would have said so again.
+      // If the problem remained, this start would have logged it again.
       if let alone = confs[index].troubles[.alone], citation.at - alone.episode.last > settling {
         correct(event.node, .alone, citation)
       }
@@ -83,7 +86,7 @@ struct ClusterConfRules: Detector {
     confs[index].troubles[variant]?.episode.append(citation)
   }
 
-  /// A node that ceased to wait for others only while its machine slept never had any.
+  /// Reopens a "no peers" problem that only seemed to end because the machine slept.
   private mutating func resume(at line: Citation, _ world: World) {
     guard confs[Int(line.node.rawValue)].troubles[.alone] == nil,
       let place = corrected.lastIndex(where: { $0.0 == line.node && $0.1 == .alone })
@@ -97,7 +100,7 @@ struct ClusterConfRules: Detector {
     confs[Int(line.node.rawValue)].troubles[.alone] = trouble
   }
 
-  /// Takes the members a node reads or works with.
+  /// Records a node's member list and resolves the problems that it disproves.
   private mutating func list(
     _ members: [String], _ node: NodeID, _ citation: Citation, isOfStart: Bool
   ) {
@@ -110,7 +113,8 @@ struct ClusterConfRules: Detector {
     if members.count > 1 { correct(node, .alone, citation) }
     if isOfStart || members.count > 1 { confs[index].emptyStart = nil }
     let members = Set(members.map { $0.contains(":") ? $0 : "\($0):8848" })
-    // A node that is not in its list says so and adds itself, in one breath; it repeats that list whenever a member changes its state.
+    // A node missing from its list logs that and adds itself at once. It repeats the list whenever a member changes
+    // state.
     if let unlisted = confs[index].troubles[.main], citation.at - unlisted.episode.last > 1_000,
       isOfStart || members != confs[index].members
     {
@@ -131,7 +135,7 @@ struct ClusterConfRules: Detector {
     }
   }
 
-  /// What an error message quotes.
+  /// Extracts the quoted part of an error message.
   ///
   ///     The IPv4 address("10.0.0.1.8848") is incorrect.
   private static func quoted(_ message: String) -> String {
@@ -201,7 +205,7 @@ struct ClusterConfRules: Detector {
     return finding
   }
 
-  /// Nodes whose members are not those of the others; of two nobody knows which is wrong.
+  /// Reports nodes whose member list differs from the majority; without a majority, all are reported.
   private func differing(except known: Set<NodeID>, at now: Instant) -> [Finding] {
     let told = confs.indices.filter {
       !confs[$0].members.isEmpty && !known.contains(NodeID(UInt16($0)))
@@ -230,7 +234,7 @@ struct ClusterConfRules: Detector {
     return [finding(odd.map { NodeID(UInt16($0)) }, .differing, trouble, at: now)]
   }
 
-  /// Who reports as a member and is in the list of none that it reports to.
+  /// Reports peers that act as members but are missing from the lists of the nodes they report to.
   private func strangers(
     except known: Set<NodeID>, announced: Set<String>, at now: Instant
   ) -> [Finding] {
@@ -251,17 +255,17 @@ struct ClusterConfRules: Detector {
   }
 }
 
-/// `switch-changed`: an operator switched off a mechanism that keeps the nodes alike or the lists true.
+/// Detects `switch-changed`: an operator disabled synchronisation, health checks or pushes.
 ///
-/// `PUT …/operator/switches?entry=…&value=…` (`OperatorController`, `SwitchManager`) holds for all nodes, by raft. It is in no
-/// other log. Entries that only tune something (intervals, limits) are not told, nor those that Nacos does not know: it answers `ok`
-/// to these and does nothing.
+/// `PUT …/operator/switches?entry=…&value=…` (`OperatorController`, `SwitchManager`) reaches all nodes through raft and
+/// appears only in the access log. Tuning entries (intervals, limits) are not reported, nor are unknown ones, which
+/// Nacos answers with `ok` and ignores.
 struct SwitchRules: Detector {
   private struct Change: Sendable {
     var entry: Variant
     var began: Instant
     var opener: Citation
-    /// It holds for the node that was asked alone.
+    /// True if the change applies only to the node that received the request.
     var isOfOneNode: Bool
     var healer: Citation?
   }
@@ -272,12 +276,12 @@ struct SwitchRules: Detector {
     guard event.kind == .switchChanged, event.status == 200, !event.other.isNone,
       !event.peer.isNone
     else { return }
-    // 3.3 has another name for the checks of heartbeats, too.
+    // 3.3 accepts a second name for the heartbeat check.
     let name = world.names.text(event.other)
     guard let entry = name == "healthCheckEnabled" ? .check : Variant(rawValue: name),
       RuleCard.switchChanged.variants.contains(entry.rawValue)
     else { return }
-    // Whatever is not true is false (`Boolean.parseBoolean`).
+    // Any value other than "true" means false (`Boolean.parseBoolean`).
     guard world.names.text(event.peer).lowercased() == "true" else {
       if open[entry] == nil {
         open[entry] = Change(

@@ -1,19 +1,22 @@
-/// `config-name-differs`: nobody fetches a configuration that was published, and a client asks in vain for one of nearly its name.
+/// Detects `config-name-differs`: a published configuration is never fetched, while a client requests a similar name
+/// that does not exist.
 ///
 /// Spring asks for `shop`, `shop.yml` and `shop-dev.yml` at each start and needs only one: a miss alone means nothing.
 struct ConfigNameRules: Detector {
-  /// A client has asked for all its names within this, in ms.
+  /// Time in which a starting client requests all of its configuration names, in ms.
   private static let asking: Int64 = 2_000
-  /// No more are followed at a time.
+  /// Maximum number of tracked configurations.
   private static let most = 4_096
 
   private struct Unfetched: Sendable {
     var config: FetchedConfig
     var published: Citation
-    /// The last request for nearly its name.
+    /// The last failed request for a similar name.
     var miss: (config: FetchedConfig, line: Citation)?
   }
-  /// By their stems; of several with one stem the last that was published.
+  /// Published configurations that were not fetched yet, by name without extension.
+  ///
+  /// The latest one wins.
   private var unfetched: [String: Unfetched] = [:]
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -26,12 +29,13 @@ struct ConfigNameRules: Detector {
       guard !config.checksum.isEmpty, unfetched.count < Self.most else { return }
       unfetched[stem] = Unfetched(config: config, published: Citation(event))
     } else if !config.checksum.isEmpty || config.namespace == "public" {
-      // It found that of its profile, or its own; for "public" a node answers and logs no checksum.
+      // The client found its own or its profile's configuration. For "public" a node answers without logging a
+      // checksum.
       for end in stem.indices.filter({ stem[$0] == "-" }) + [stem.endIndex] {
         unfetched[String(stem[..<end])] = nil
       }
     } else if let one = unfetched[stem], one.config.shown != config.shown {
-      // Of the names of one start, that with an extension is meant.
+      // Among the names requested by one start, prefer the one with an extension.
       let isSameStart = one.miss.map { event.at - $0.line.at <= Self.asking } == true
       guard !isSameStart || config.name.count > stem.count else { return }
       unfetched[stem]?.miss = (config, Citation(event))

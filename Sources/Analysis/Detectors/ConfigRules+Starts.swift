@@ -1,5 +1,5 @@
 extension ConfigRules {
-  /// Applications that start again and again, each time after the same pause: a container that crashes before it registers.
+  /// Detects applications that restart at regular intervals, such as a container that crashes before it registers.
   ///
   /// Spring Cloud asks for the bare name of the application at each start, and at once for that name with an extension.
   struct Starts: Sendable {
@@ -10,18 +10,18 @@ extension ConfigRules {
     }
     private struct Series: Sendable {
       var client: String
-      /// Between the last two starts, in ms; 0 behind the first.
+      /// Time between the last two starts, in ms; 0 after the first.
       var pause: Int64 = 0
     }
-    /// The bare names that were asked for just now.
+    /// Recent requests for a configuration name without an extension.
     private var asked: [Application: Instant] = [:]
     private var series = Episodes<Application, Series>()
 
-    /// A client asks for the second name within this, in ms.
+    /// Longest gap between the requests without and with an extension, in ms.
     private static let asking: Int64 = 2_000
-    /// A container that crashes is started again after 5 min at the latest, and takes a while to fail, in ms.
+    /// Longest interval between starts of a crashing container, in ms: up to 5 min of back-off plus the time to fail.
     private static let longestPause: Int64 = 420_000
-    /// Nobody restarts by hand so often in one rhythm.
+    /// Minimum number of evenly spaced starts, high enough to rule out manual restarts.
     private static let least: Int64 = 10
 
     mutating func observe(_ event: Event, _ config: FetchedConfig, _ world: World) {

@@ -1,18 +1,18 @@
-/// `config-fetched-repeatedly`: a client fetches one configuration without end (docs/nacos.md, Clients).
+/// Detects `config-fetched-repeatedly`: a client fetches one configuration in an endless loop (docs/nacos.md, Clients).
 ///
-/// It does so five times a second where its checksum never equals that of the node, and every few seconds where it needs one that
-/// does not exist. An application that only starts asks once for each.
+/// A client fetches five times a second if its checksum never matches the node's, and every few seconds if a required
+/// configuration does not exist. A normal start fetches each one once.
 struct ConfigRules: Detector {
-  /// Fetches a minute from which on it is a loop.
+  /// Minimum fetches per minute that count as a loop.
   var loop: Int64 = 120
-  /// The same of a configuration that does not exist.
+  /// Minimum fetches per minute for a configuration that does not exist.
   var missing: Int64 = 10
 
-  /// It has to go on for so long, in ms.
+  /// Minimum duration of a fetch loop, in ms.
   private static let lasting: Int64 = 60_000
-  /// Fetches further apart than this are two episodes, in ms.
+  /// Longest gap between fetches of one episode, in ms.
   private static let apart: Int64 = 15_000
-  /// No more are followed at a time.
+  /// Maximum number of entries tracked at a time.
   static let most = 4_096
 
   private struct Key: Hashable {

@@ -1,18 +1,19 @@
-/// `connection-flapping`: a client connects and loses its connection again and again.
+/// Detects `connection-flapping`: a client repeatedly connects and loses its connection.
 ///
-/// A connection's id is new each time; the client is known by its address. Chained are short connections of one address
-/// that follow one another, so that many clients of one host, each with its own connection, are none. Subscribers over UDP
-/// are clients of the server that come and go about once a minute and publish nothing (`IpPortBasedClient` of a
-/// `PushReceiver`): normal, told once.
+/// Each connection has a new id, so clients are identified by address. Only consecutive short connections count, which
+/// excludes several clients on one host. UDP subscribers appear as clients that publish nothing and come and go about
+/// once a minute (`IpPortBasedClient` of a `PushReceiver`); that is normal and reported once.
 struct ConnectionRules: Detector {
-  /// A connection that lived longer is none that flaps, in ms.
+  /// Longest lifetime of a connection that counts as flapping, in ms.
   var short: Int64 = 60_000
-  /// The next connection comes this soon, in ms: the client tries again at once, then with pauses up to 5 s (`RpcClient`).
+  /// Longest time until the next connection, in ms.
+  ///
+  /// A client retries at once, then with pauses of up to 5 s (`RpcClient`).
   var next: Int64 = 15_000
-  /// Short connections in a row that are worth telling.
+  /// Minimum number of consecutive short connections to report.
   var least: Int64 = 5
 
-  /// No more young connections, chains or pseudo-clients are kept.
+  /// Maximum number of tracked recent connections, reconnect chains or UDP pseudo-clients.
   private static let most = 4_096
 
   private struct Young: Sendable {
@@ -23,16 +24,16 @@ struct ConnectionRules: Detector {
   private struct Chain: Sendable {
     var client: ClientID
     var nodes: Set<NodeID>
-    /// The address as written.
+    /// The client's IP address as logged.
     var text: String
   }
   private var young: [ClientID: Young] = [:]
-  /// How many young connections an address has.
+  /// Number of recent connections per IP address.
   private var youngOf: [NameID: Int] = [:]
   private var chains = Episodes<NameID, Chain>()
-  /// How often a client that never published anything went, by client.
+  /// Number of disconnects of each client that never published a service.
   private var bare: [ClientID: Int64] = [:]
-  /// With the number of clients.
+  /// Disconnect episodes of UDP pseudo-clients per node, with the number of clients.
   private var pseudo = Episodes<NodeID, Int64>()
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -52,7 +53,7 @@ struct ConnectionRules: Detector {
     guard young.count < ConnectionRules.most, world.isNative(event.client, on: event.node)
     else { return }
     let ip = world.names.ip(event.client)
-    // Two at a time are two clients of one host.
+    // Two simultaneous connections are two clients on one host.
     if youngOf[ip] != nil { chains.close(ip, least: least) }
     let one = Young(ip: ip, citation: Citation(event))
     if young.updateValue(one, forKey: event.client) == nil { youngOf[ip, default: 0] += 1 }
@@ -88,7 +89,7 @@ struct ConnectionRules: Detector {
     youngOf[one.ip] = rest > 0 ? rest : nil
   }
 
-  /// A client that published nothing is gone.
+  /// Records the disconnect of a client that published nothing.
   private mutating func leftBare(_ event: Event) {
     guard bare.count < ConnectionRules.most || bare[event.client] != nil else { return }
     let times = bare[event.client, default: 0] + 1
@@ -123,14 +124,15 @@ struct ConnectionRules: Detector {
   }
 }
 
-/// `lost-in-restart`: a node that starts loads a peer's older copy of its own client, and drops the services that the copy lacks.
+/// Detects `lost-in-restart`: a starting node loads a peer's stale copy of its own client and drops the services that
+/// the copy lacks.
 struct SnapshotRules: Detector {
   private struct Key: Hashable {
     var node: NodeID
     var client: ClientID
     var service: ServiceID
   }
-  /// With the client and the service as written.
+  /// Lost registrations, each with its client id and service name as text.
   private var losses = Episodes<Key, String>()
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -140,7 +142,7 @@ struct SnapshotRules: Detector {
       world.names.text(event.client) + " " + world.names.serviceName(event.service))
   }
 
-  /// A loss ends when the client registers again or loses its connection: on a new one it registers everything.
+  /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
   mutating func advance(to second: Instant, _ world: World) {
     for key in losses.open.keys
     where world.publishes(key.client, key.service, on: key.node)

@@ -1,17 +1,17 @@
-/// A rule, or a few that share their state: sees events in order, never prints, reads no clock, knows no other detector.
+/// Implements one rule, or a few that share state, by observing events in time order.
 ///
-/// What it does not look at it leaves alone: it may be called for other kinds of events, too.
+/// A detector never prints, reads a clock or uses another detector. It must ignore event kinds that it does not need.
 protocol Detector: Sendable {
   init()
-  /// Makes room for what it keeps of each node, before the first event.
+  /// Allocates per-node state before the first event.
   mutating func prepare(nodeCount: Int)
-  /// Takes one event, in order, after the world has.
+  /// Processes one event, after the cluster state has applied it.
   mutating func observe(_ event: Event, _ world: World)
-  /// Told at every whole second of event time, before that second's events: for what does not come.
+  /// Called at every whole second of event time, before that second's events, to detect timeouts.
   mutating func advance(to second: Instant, _ world: World)
-  /// Told when everything was read.
+  /// Called at the end of the input.
   mutating func finish(_ world: World)
-  /// What was concluded so far, what is still going on included (`healed: false`, ending at `now`).
+  /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
   func findings(at now: Instant) -> [Finding]
 }
 
@@ -21,24 +21,24 @@ extension Detector {
   mutating func finish(_ world: World) {}
 }
 
-/// All rules of a run: the detectors that the cards name, one of each type.
+/// All detectors of a run: one instance of each type named by the rule descriptors.
 package struct Detectors {
   package private(set) var operations: OperationRules
-  /// Also tells where a log is not there, for the table of logs.
+  /// The log gap detector, which also feeds the report's table of logs.
   package private(set) var gaps: LogGapRules
-  /// Sees every event, so it is called by its own type.
+  /// The node detector, stored as its concrete type for speed because it sees every event.
   package private(set) var nodes: NodeRules
   private var others: [any Detector]
-  /// By kind of event, the places in `others` that are asked about it.
+  /// For each event kind, the indices in `others` of the detectors that receive it.
   private var asked: [[Int]]
   private let asksGaps: EventKindSet
-  /// A disturbance lists its findings in the order of their detectors: first what the nodes did not tell each other.
+  /// The detectors that come first, so that a node problem lists sync failures before its other findings.
   private static let first: [any Detector.Type] = [
     SyncRules.self, CopyRules.self, PushRules.self, EmptyListRules.self, LogLossRules.self,
     GhostRules.self,
   ]
 
-  /// The detectors of a run over that many nodes, with the limits that were changed, and the patterns that its events name.
+  /// Creates the detectors for a run, with the user's limit overrides and the patterns that events refer to.
   package init(
     nodeCount: Int, limits: [(rule: String, key: String, value: Int64)] = [],
     patterns: PatternSet? = nil
@@ -85,7 +85,9 @@ package struct Detectors {
     for place in asked[event.kind.index] { others[place].observe(event, world) }
   }
 
-  /// Call before the world advances to the same second: operations are judged before their observations are dropped.
+  /// Advances all detectors to the given second.
+  ///
+  /// Call before the cluster state advances, so that operations are evaluated before their observations are dropped.
   package mutating func advance(to second: Instant, _ world: World) {
     operations.advance(to: second, world)
     gaps.advance(to: second, world)
@@ -100,13 +102,13 @@ package struct Detectors {
     for place in others.indices { others[place].finish(world) }
   }
 
-  /// Findings that are about no operation, as things stand at `now`.
+  /// The current findings that do not belong to an operation.
   package func standing(at now: Instant) -> [Finding] {
     ([gaps, nodes] + others).flatMap { $0.findings(at: now) }
   }
 }
 
-/// Kinds of events, one bit each.
+/// A bit set of event kinds.
 struct EventKindSet: Sendable {
   private var bits: UInt128 = 0
 

@@ -1,7 +1,6 @@
-/// Judges every candidate cause for one removal or offline.
+/// Evaluates every candidate cause of an unexpected result of one removal or offline.
 ///
-/// It reads what the lines say of this operation
-/// (`OperationFacts`), never another finding.
+/// It reads only the evidence about this operation (`OperationFacts`), never other findings.
 struct Differential {
   let facts: OperationFacts
   /// Whether the executing node owns the instance as its member list says; nil when not known.
@@ -21,28 +20,29 @@ struct Differential {
     var citation: Citation
   }
 
-  /// A service of the same name in another namespace or group has an instance of this address, and no line tells of the one
-  /// that was named.
+  /// A service with the same name in another namespace or group that has the requested address, while the requested
+  /// instance was never logged.
   struct Twin {
-    /// Its namespace and group.
+    /// The namespace and group of the other service.
     var place: String
-    /// A list or the whole log of a node shows that the named one is not there.
+    /// True if a list or a complete log proves that the requested instance does not exist.
     var isSeen: Bool
   }
 
   var operation: Operation { facts.operation }
   var isOffline: Bool { operation.kind == .offline }
   var returned: [Effect] { facts.returned }
-  /// Several instances of the service share the address of a gRPC client, whose port its lines do not name: what comes
-  /// back there may be another one.
+  /// True if several instances share the gRPC client's IP address, so that the one that returns may be a different one.
+  ///
+  /// The client's lines do not name a port.
   let sharesAddress: Bool
   /// The instance that may have been meant; nil where there is none.
   let twin: Twin?
   /// Other changes of the same service that ran at the same time.
   let parallel: [Citation]
-  /// The connection whose instance is shown again published it itself.
+  /// True if the reappeared instance was registered again by its own connection.
   let isPublishedByItself: Bool
-  /// How sure it is that the record went while the instance was there; nil where no line says so.
+  /// How certain it is that the offline record expired while the instance was registered; nil without evidence.
   let wasThere: Sureness?
   var backEvidence: [Citation] { returned.flatMap { $0.back?.evidence ?? [] } }
 
@@ -59,12 +59,12 @@ struct Differential {
     ]
   }
 
-  /// What a request that failed leaves of a cause.
+  /// A cause whose verdict follows from the failure of the request.
   private func afterFailure(_ name: Cause.Name, _ verdict: Sureness) -> Cause {
     Cause(name, verdict, .requestFailed, number: Int64(operation.status))
   }
 
-  /// A heartbeat came after the removal, and the instance was registered anew.
+  /// Evaluates whether a heartbeat after the removal registered the instance again.
   var heartbeat: Cause {
     let name = Cause.Name.heartbeatAfterOffline
     if isOffline {
@@ -95,13 +95,13 @@ struct Differential {
     return Cause(name, .ruledOut, .beatsButNoReturn, number: Int64(facts.beatsAfter.count))
   }
 
-  /// Somebody registered it again.
+  /// Evaluates whether a new registration brought the instance back.
   var reregistered: Cause {
     let name = Cause.Name.reregisteredAfterOffline
     if facts.isBlind { return Cause(name, .notEvaluable, .noEvidenceAnywhere) }
     guard !returned.isEmpty else { return Cause(name, .ruledOut, .nobodyReturned) }
     if let (beat, post) = facts.compensation {
-      // A registration that a heartbeat asked for is that cause, where it is certain.
+      // A registration proved to be triggered by a heartbeat belongs to the heartbeat cause.
       let isProved = heartbeat.verdict == .proved
       return Cause(
         name, isProved ? .ruledOut : .possible, .beatAnsweredUnknownThenPost, node: beat.node,
@@ -113,7 +113,7 @@ struct Differential {
           name, .proved, .postOverwroteEnabled, node: post.node,
           evidence: [post.citation] + backEvidence)
       }
-      // Somebody deleted it and its publisher registers it without having been told: a restart, perhaps on purpose.
+      // The provider registered unprompted after the delete: a restart, perhaps on purpose.
       return Cause(
         name, isOffline ? .likely : .possible, .postBrought, node: post.node,
         evidence: [post.citation])
@@ -124,11 +124,11 @@ struct Differential {
     return Cause(name, .ruledOut, .noRegistration)
   }
 
-  /// How long the record of an instance that is gone is kept by default, in ms
+  /// How long Nacos keeps a departed instance's metadata by default, in ms
   /// (`nacos.naming.clean.expired-metadata.expired-time`).
   static let recordKept: Int64 = 60_000
 
-  /// Its offline state went with the instance, as designed.
+  /// Evaluates whether the offline state was discarded, by design, after the instance left.
   var forgotten: Cause {
     let name = Cause.Name.offlineForgotten
     guard isOffline else { return Cause(name, .ruledOut, .removalHasNoMemory) }
@@ -158,7 +158,7 @@ struct Differential {
         .recordExpiredBeforeReturn, node: mark.node,
         evidence: [mark.citation] + backEvidence)
     }
-    // One node only tells that it removed the record (docs/nacos.md, Offline): its line may be in no log that was read.
+    // Only one node logs the record's removal (docs/nacos.md, Offline), and its log may not have been read.
     if facts.awayFor >= Differential.recordKept {
       return Cause(
         name, sharesAddress ? .possible : .likely, .awayLongerThanKept, number: facts.awayFor,
@@ -167,13 +167,13 @@ struct Differential {
     return Cause(name, reappeared ? .possible : .ruledOut, .versionRemembers)
   }
 
-  /// Its offline state was deleted while it was there.
+  /// Evaluates whether the offline state was deleted while the instance was still registered.
   var recordExpired: Cause {
     let name = Cause.Name.offlineRecordExpired
     guard isOffline else { return Cause(name, .ruledOut, .removalHasNoMemory) }
     if facts.isV1 { return Cause(name, .ruledOut, .versionHasNoRecord) }
     guard let mark = facts.forgotten.first else {
-      // One node only tells it (docs/nacos.md, Offline).
+      // Only one node logs the expiry (docs/nacos.md, Offline).
       return facts.unreadMembers > 0
         ? Cause(name, .notEvaluable, .memberUnread, number: facts.unreadMembers)
         : Cause(name, .ruledOut, .noRecordExpired)
@@ -183,10 +183,10 @@ struct Differential {
     }
     let since = returned.compactMap(\.back).filter { $0.changedAt > mark.at }
     let sureness: Sureness = since.isEmpty ? .possible : .likely
-    // That it shows again because of it no line says.
+    // No line proves that the expiry made the instance reappear.
     if let wasThere { return cause(min(wasThere, sureness), .recordExpiredWhileAlive) }
     if since.contains(where: { $0.kind == .appeared }) {
-      // Gone for as long as a record is kept, it was forgotten as designed: that is another cause.
+      // After an absence longer than the retention time, the record expired by design, which is another cause.
       let isByDesign = facts.awayFor >= Differential.recordKept
       return cause(isByDesign ? .ruledOut : .possible, .recordExpiredBeforeReturn)
     }
@@ -204,7 +204,7 @@ struct Differential {
       evidence: Array(parallel.prefix(4)) + (overwritten ? backEvidence : []))
   }
 
-  /// A copy from another node brought it back.
+  /// Evaluates whether a stale copy from another node brought the instance back.
   var peer: Cause {
     let name = Cause.Name.undoneByPeer
     if facts.isBlind { return Cause(name, .notEvaluable, .noEvidenceAnywhere) }
@@ -226,7 +226,7 @@ struct Differential {
       }
     }
     if asked {
-      // On 1.x a copy that returns with a healed cut makes the client register again (docs/nacos.md, Sync).
+      // On 1.x a copy that arrives after a partition heals makes the client register again (docs/nacos.md, Sync).
       let removedByCopy =
         facts.isV1 && isOffline && facts.expiries.isEmpty && !facts.memberChanges.isEmpty
       return Cause(name, removedByCopy ? .possible : .ruledOut, .postBrought)
@@ -241,15 +241,15 @@ struct Differential {
   }
 }
 
-// Causes that lie in the request, in how it spread, or in who looked: nothing came back.
+// Causes without a reappearance: problems with the request, its propagation, or the read.
 extension Differential {
-  /// It stayed on a node that does not own the instance.
+  /// Evaluates whether the write stayed on a node that does not own the instance.
   var notForwarded: Cause {
     let name = Cause.Name.writeNotForwarded
     if operation.executed != nil && operation.requested != nil || facts.isForwarded {
       return Cause(name, .ruledOut, .wasForwarded)
     }
-    // What failed was executed by nobody, so far as its line says.
+    // A failed request was not executed anywhere, as far as its line shows.
     if operation.status >= 400 { return afterFailure(name, .ruledOut) }
     if operation.via == .grpc || operation.api < 2 {
       return Cause(name, .ruledOut, .executedByOwner)
@@ -261,7 +261,7 @@ extension Differential {
       : Cause(name, .likely, .notForwardedNonOwner, node: facts.span.node)
   }
 
-  /// The change came late to a node, or never.
+  /// Evaluates whether the change reached a node late or never.
   var sync: Cause {
     let name = Cause.Name.sync
     if operation.status >= 400 { return afterFailure(name, .notEvaluable) }
@@ -302,7 +302,7 @@ extension Differential {
     return Cause(name, .ruledOut, .inTimeEverywhere)
   }
 
-  /// A page was read before the change showed.
+  /// Evaluates whether a console page was read before the change became visible.
   var staleRead: Cause {
     let name = Cause.Name.staleRead
     guard facts.hasAccess else { return Cause(name, .notEvaluable, .noAccessLog) }
@@ -316,7 +316,7 @@ extension Differential {
       ? Cause(name, .ruledOut, .noReadBefore) : Cause(name, .notEvaluable, .noAccessLog)
   }
 
-  /// The request itself failed.
+  /// Evaluates whether the request itself failed.
   var failed: Cause {
     let name = Cause.Name.operationFailed
     if operation.status >= 400 {
@@ -332,7 +332,7 @@ extension Differential {
     return Cause(name, .ruledOut, .requestOk, number: Int64(operation.status))
   }
 
-  /// It named another instance.
+  /// Evaluates whether the request named the wrong instance.
   var missedTarget: Cause {
     let name = Cause.Name.operationMissedTarget
     if operation.missesKind { return Cause(name, .proved, .otherKind, node: facts.span.node) }
@@ -347,7 +347,7 @@ extension Differential {
     return Cause(name, .notEvaluable, .noEvidenceAnywhere)
   }
 
-  /// A DELETE that does not reach what a gRPC client publishes.
+  /// Evaluates whether an HTTP DELETE had no effect because a gRPC client publishes the instance.
   var noEffect: Cause {
     let name = Cause.Name.deleteHadNoEffect
     guard operation.kind.isRemoval, operation.via != .grpc else {
@@ -365,7 +365,7 @@ extension Differential {
     return Cause(name, .ruledOut, .nothingToDelete)
   }
 
-  /// The members changed around it.
+  /// Evaluates whether cluster membership changed around the time of the operation.
   var ownerConflict: Cause {
     let name = Cause.Name.ownerConflict
     guard let change = facts.memberChanges.first else {
@@ -377,7 +377,7 @@ extension Differential {
       evidence: facts.memberChanges.prefix(4).map(\.citation))
   }
 
-  /// The clocks differ.
+  /// Evaluates whether clock skew between nodes explains the result.
   var clock: Cause {
     let name = Cause.Name.clockSkew
     guard let largestSkew else { return Cause(name, .notEvaluable, .clockUnknown) }

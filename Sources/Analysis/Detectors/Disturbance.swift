@@ -1,14 +1,14 @@
-/// One thing that really happened to nodes or links: the cause that findings share.
+/// A failure of nodes or the links between them, which is the common cause of several findings.
 package struct Disturbance: Sendable {
-  /// What happened.
+  /// The type of node or link failure.
   package enum Kind: String, CaseIterable, Sendable {
-    /// One node and all others do not reach each other; its logs go on.
+    /// One node is partitioned from all others but keeps logging.
     case cutOff = "cut-off"
     /// Two nodes do not reach each other, and a third reaches both, as far as is known.
     case link
-    /// Only what goes through one port fails.
+    /// Only the traffic through one port fails.
     case portClosed = "port-closed"
-    /// A node's logs stop and go on without a start.
+    /// A node's logs stop and resume without a restart.
     case paused
     /// A node's process ended; it is over when the next one is up.
     case down
@@ -21,36 +21,36 @@ package struct Disturbance: Sendable {
   }
 
   package var kind: Kind
-  /// Who stood still, was down, or is what all broken links share; else both ends.
+  /// The failed node, or both ends of a broken link.
   package var nodes: [NodeID]
-  /// Both ends on the reference clock; one that is not over ends with the logs.
+  /// Start and end on the reference clock; an ongoing problem ends with the logs.
   package var began: Instant
   package var ended: Instant
   package var isOver: Bool
   package var verdict: Sureness
   package var evidence: [Citation] = []
-  /// Whether it was shut down in order, of a node that was down.
+  /// True if a node that was down had been shut down cleanly.
   package var isOrderly = false
-  /// Whether a start failed before it came up, of a node that was down.
+  /// True if a node that was down failed to start before it came up.
   package var hadFailed = false
-  /// The only node that told of it, of a link or a port: the other one may have stood still.
+  /// The only node that reported a broken link or port, in which case the other end may just have been paused.
   package var teller = NodeID.none
-  /// The other ends as written, where none of their logs was read.
+  /// Addresses of the peers involved whose logs were not read.
   package var peers: [String] = []
-  /// The port, of one that was closed; 0 for all else.
+  /// The number of the closed port; 0 for other kinds of problem.
   package var port = 0
-  /// Whether instances are copied through that port; else it is raft's.
+  /// True if the closed port carries instance synchronisation, false if it carries raft.
   package var isOfData = false
   /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
   package var isInboundOnly = false
-  /// Whether nodes that do not fit refuse each other's server identity.
+  /// True if the misconfigured nodes reject each other's server identity.
   package var isOfIdentity = false
-  /// How long a request waited for a slow node, in ms; 0 where none is known that did.
+  /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
-  /// The findings that follow from it, by their places.
+  /// Indices of the findings that this problem caused.
   package var findings: [Int] = []
 
-  /// Whether it keeps registrations from going from node to node.
+  /// True if the problem stops registrations from being synchronised between nodes.
   package var partsData: Bool {
     switch kind {
     case .cutOff, .link: true
@@ -62,22 +62,22 @@ package struct Disturbance: Sendable {
   /// True if its nodes cannot reliably make or receive changes.
   package var blocksChanges: Bool { kind != .slow && kind != .logHole }
 
-  /// Whether both went on at some moment.
+  /// True if the problem and the finding overlap in time.
   func overlaps(_ finding: Finding) -> Bool { began <= finding.ended && finding.began <= ended }
 
-  /// Whether it lasted at `moment`, or began or ended within so many ms of it.
+  /// True if `moment` lies within the problem's duration, extended by the given margins in ms.
   func lasts(at moment: Instant, before: Int64, behind: Int64) -> Bool {
     moment >= began - before && moment <= ended + behind
   }
 
-  /// Whether a finding began while it lasted, as far as the nodes can tell: they notice both its ends late.
+  /// True if a finding began during the problem, allowing for the delay with which nodes notice its start and end.
   func mayBegin(_ finding: Finding) -> Bool {
     lasts(at: finding.began, before: Disturbances.noticed, behind: Disturbances.settling)
   }
 
-  /// Whether a finding ended with it.
+  /// True if a finding ended together with the problem.
   ///
-  /// One that healed may have taken longer: raft waits for its next election.
+  /// A healed finding gets more time, because raft waits for its next election.
   func mayEnd(_ finding: Finding) -> Bool {
     let settled = ended + (finding.healed == true ? 2 : 1) * Disturbances.settling
     // A fault that is logged again and again is seen only up to its last line.
@@ -88,14 +88,14 @@ package struct Disturbance: Sendable {
 }
 
 extension Disturbance {
-  /// One that lasts as long as a finding, of its nodes and with its lines.
+  /// Creates a problem with the duration, nodes and evidence of one finding.
   init(_ kind: Kind, _ finding: Finding) {
     self.init(
       kind: kind, nodes: finding.affected.sorted(), began: finding.began, ended: finding.ended,
       isOver: finding.healed == true, verdict: finding.verdict, evidence: finding.evidence)
   }
 
-  /// One that lasts from the first of these findings to the last.
+  /// Creates a problem that spans all the given findings.
   init(_ kind: Kind, _ nodes: [NodeID], _ verdict: Sureness, over findings: [Finding]) {
     self.init(
       kind: kind, nodes: nodes.sorted(), began: findings.map(\.began).min() ?? .distantPast,
@@ -122,10 +122,10 @@ extension Disturbances {
       ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].partsData }
   }
 
-  /// The place of the disturbance that a finding follows from; nil for none.
+  /// The index of the node problem that caused a finding, or nil.
   ///
-  /// It is about one of the finding's nodes, and the finding begins and ends with it. Of several it is the one that lasted when the
-  /// finding began, else the nearest. What an instance suffers may outlive its cause.
+  /// The problem must involve one of the finding's nodes and match its start and end, although effects on an instance
+  /// may outlast it. Among several, the one closest to the finding's start wins.
   package static func cause(of finding: Finding, among all: [Disturbance]) -> Int? {
     guard finding.rule.card.consequence != .none, !all.isEmpty else { return nil }
     // A restart does not explain why a service stays away.
@@ -154,7 +154,9 @@ extension Disturbances {
 }
 
 extension Finding {
-  /// Whether a closed raft port can bring it about: registrations, heartbeats and pushes go through other ports.
+  /// True if a closed raft port can cause this finding.
+  ///
+  /// Registrations, heartbeats and pushes use other ports.
   fileprivate var goesThroughRaft: Bool {
     switch rule {
     case .raftElections, .raftGroupStuck, .raftNoLeader, .operationFailed, .splitView, .staleRead:

@@ -1,30 +1,36 @@
-/// Tells what really happened to nodes and links from what was found of them: who dropped whom, whose logs went on, who started.
+/// Infers node and link failures from findings about lost members, silent logs and restarts.
 ///
-/// A pure function of the findings and the world, so that a live run gets what a batch run gets.
+/// A pure function of the findings and the cluster state, so live and batch runs agree.
 package struct Disturbances {
-  /// Peers notice within this that a node is gone, in ms: reports every 2–4 s that wait 3 s, twice.
+  /// Longest time until peers notice that a node is gone, in ms.
+  ///
+  /// It takes two member reports, sent every 2–4 s with a 3 s timeout.
   static let noticed: Int64 = 20_000
-  /// The first of these reports fails within this, in ms.
+  /// Longest time until the first member report to a lost node fails, in ms.
   static let firstFailure: Int64 = 7_000
-  /// So long after a node is back its peers may still fail to reach it, in ms: connections are made anew every few seconds, and
-  /// a node that starts answers late on a busy host.
+  /// How long peers may still fail to reach a node after it is back, in ms.
+  ///
+  /// They reconnect every few seconds, and a starting node answers slowly on a busy host.
   static let settling: Int64 = 45_000
-  /// A raft group that one node does not follow for so long, though all see it, has a cause of its own, in ms: elections settle
-  /// within 20 s.
+  /// How long a reachable node must fail to follow a raft group to count as a separate problem, in ms.
+  ///
+  /// Elections settle within 20 s.
   private static let stuck: Int64 = 30_000
-  /// What began within this of each other is one cut, in ms: each node notices it in its own rhythm.
+  /// Member losses that begin this close together belong to one partition, in ms.
+  ///
+  /// Each node notices it on its own schedule.
   private static let together: Int64 = 25_000
-  /// The nodes of a cluster are stopped within this of each other, in ms.
+  /// Longest gap between the stops of nodes in one cluster shutdown, in ms.
   private static let stopping: Int64 = 10_000
-  /// What servers tell each other of instances goes through the port so far above the node's own (`GrpcClusterServer`).
+  /// Offset from a node's main port to the port for instance synchronisation (`GrpcClusterServer`).
   private static let aboveMain = 1001
 
   private var found: [Disturbance] = []
-  /// What was found of raft groups that one node does not follow, or that have no leader.
+  /// The findings about stuck or leaderless raft groups.
   private let raft: [Finding]
   private var stuck: [Finding] { raft.filter { $0.rule == .raftGroupStuck } }
 
-  /// The disturbances that `findings` tell of, in the order they began.
+  /// The node problems that `findings` indicate, sorted by start time.
   package static func of(_ findings: [Finding], at now: Instant, _ world: World) -> [Disturbance] {
     var all = Disturbances(
       raft: findings.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
@@ -37,7 +43,7 @@ package struct Disturbances {
     all.takeSlowNodes(findings)
     all.takeStuckGroups(findings, world)
     all.takeUnansweredPorts()
-    // Nodes that miss each other when their logs end may all be stopped, each a little later than the one before.
+    // Nodes that lose each other just before the logs end may simply have been stopped one after another.
     all.found.removeAll {
       !$0.isOver && now - $0.began < stopping
         && [.cutOff, .link, .portClosed].contains($0.kind)
@@ -51,7 +57,9 @@ package struct Disturbances {
 
   // MARK: misconfigured
 
-  /// A node that others do not have in their lists may be right: the list may be wrong.
+  /// Adds a problem for each misconfigured node.
+  ///
+  /// A peer missing from the others' lists is skipped, since the lists may be at fault.
   private mutating func takeMisconfigured(_ findings: [Finding]) {
     for finding in findings
     where finding.rule == .clusterMisconfigured
@@ -63,20 +71,20 @@ package struct Disturbances {
 
   // MARK: down
 
-  /// A node that started again was down before.
+  /// Adds the downtime before each restart.
   private mutating func takeStarts(_ findings: [Finding], _ world: World) {
     for start in findings where start.rule == .nodeRestarted {
       guard let node = start.affected.first else { continue }
       let state = world.state(of: node)
-      // The start before it, or the beginning of its log.
+      // The previous start, or the beginning of the log.
       let before = state.started.last { $0.at < start.ended }?.at ?? state.firstSeen ?? .distantPast
       let stops = state.stopping.filter { $0.at > before && $0.at < start.ended }
       // A start that failed stopped nothing, but it explains why peers missed the node from then on.
-      // Nor did anything behind it, where the node was never seen up.
+      // Later stops do not count either if the node was never seen up.
       let ends = state.started.first?.at == start.ended ? stops.prefix(1) : stops[...]
       let stop =
         ends.first { !state.givingUp.contains($0) } ?? (world.nodeCount > 1 ? stops.first : nil)
-      // One that was over when it still ran was a pause.
+      // A silence that ended while the node still ran was a pause.
       let gone = stop?.at ?? start.ended - NodeState.longestStart
       let silence = findings.first {
         $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
@@ -94,7 +102,9 @@ package struct Disturbances {
     }
   }
 
-  /// The first peer that missed a node until it was up again: that tells since when it was down, where its own logs do not.
+  /// The earliest member loss that lasted until the node restarted.
+  ///
+  /// It dates the downtime when the node's own logs do not.
   private func missed(
     _ node: NodeID, until start: Finding, in findings: [Finding], _ world: World
   ) -> Finding? {
@@ -103,16 +113,16 @@ package struct Disturbances {
       $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
         && abs($0.ended - start.ended) <= Disturbances.settling
     }
-    // Who misses others itself still runs.
+    // A node that itself reports lost peers is still running.
     guard !losses.contains(where: { $0.from == node }) else { return nil }
     return losses.filter { $0.to == node }.min { $0.began < $1.began }
   }
 
-  /// A node that shut down and did not come back, while another went on.
+  /// Adds a problem for each node that shut down for good while another kept running.
   private mutating func takeStops(at now: Instant, _ world: World) {
     let shutdown = world.shutdown
     for node in world.allNodes {
-      // Applications end whenever somebody likes.
+      // Applications may be stopped at any time.
       guard let stop = world.lastStop(of: node), stop.log != .client,
         shutdown == nil || stop.at < shutdown ?? stop.at
       else { continue }
@@ -131,7 +141,9 @@ package struct Disturbances {
 
   // MARK: paused
 
-  /// A node's own silence is never the consequence of an older trouble: only its being down explains it.
+  /// Adds a problem for each node that stopped logging, unless known downtime explains it.
+  ///
+  /// No other earlier problem can explain a node's own silence.
   private mutating func takeSilences(_ findings: [Finding], _ world: World) {
     for silence in findings where silence.rule == .nodeSilent && silence.variant == .main {
       guard let node = silence.affected.first, !has(.down, during: silence) else { continue }
@@ -142,7 +154,7 @@ package struct Disturbances {
         && !state.stopping.contains { $0.at > silence.began && $0.at < state.born }
       var one = Disturbance(isNew ? .down : .paused, silence)
       if isNew { one.ended = max(one.ended, state.born) }
-      // Only the lines of a start that did not come would show that it is the same process.
+      // Without a log that records starts, a restart cannot be ruled out.
       if !isNew, one.isOver, !state.wouldTellOfStart(at: silence.ended) {
         one.verdict = min(one.verdict, .likely)
       }
@@ -150,14 +162,14 @@ package struct Disturbances {
     }
   }
 
-  /// Whether the nodes of a finding had such a trouble meanwhile.
+  /// True if the finding's nodes had a problem of this kind at the same time.
   private func has(_ kind: Disturbance.Kind, during finding: Finding) -> Bool {
     found.contains { $0.kind == kind && $0.nodes == finding.affected && $0.overlaps(finding) }
   }
 
-  /// What is left of a finding where one of its nodes was down, frozen or no member: nil if it began and ended with such troubles.
+  /// The part of a finding that no down, paused or misconfigured node explains; nil if it is fully explained.
   ///
-  /// What outlives them has a cause of its own, from their end on.
+  /// A finding that outlasts such a problem has its own cause from then on.
   private func unexplained(_ finding: Finding) -> Finding? {
     let causes = found.filter { one in
       (one.kind == .down || one.kind == .paused || one.kind == .misconfigured)
@@ -174,7 +186,7 @@ package struct Disturbances {
 
   // MARK: holes
 
-  /// A log that is written all the time pauses and goes on, or all logs do though nobody missed the node.
+  /// Adds a problem for each gap in a continuously written log, or in all logs of a node that stayed reachable.
   private mutating func takeHoles(_ findings: [Finding]) {
     for hole in findings where hole.healed == true && !isExplained(hole) {
       let isOfLog = hole.rule == .logGap && hole.variant == .main && hole.verdict == .likely
@@ -190,7 +202,7 @@ package struct Disturbances {
 
   // MARK: slow
 
-  /// A node without CPU; one that also stood still, was cut off or down has that trouble.
+  /// Adds a problem for each CPU-starved node, unless it was also paused, partitioned or down.
   private mutating func takeSlowNodes(_ findings: [Finding]) {
     for slow in findings where slow.rule == .nodeSlow && !isExplained(slow) {
       guard !has(.cutOff, during: slow) else { continue }
@@ -209,7 +221,7 @@ package struct Disturbances {
       .sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
     while let first = losses.first {
       if takeCommonFault(&losses, world) { continue }
-      // All that goes on at the time of another one of them.
+      // Group the losses that overlap in time.
       var group = [first]
       var ended = first.ended
       for loss in losses.dropFirst()
@@ -227,7 +239,7 @@ package struct Disturbances {
     }
   }
 
-  /// Of two nodes that miss each other, the one that misses a peer without logs as well was cut off.
+  /// Turns a broken link into a partition of one node if that node also lost a peer whose logs were not read.
   private func widened(_ link: Disturbance, by findings: [Finding]) -> Disturbance {
     let others = findings.filter {
       $0.rule == .memberFlapping && $0.to.isNone && link.nodes.contains($0.from)
@@ -241,9 +253,9 @@ package struct Disturbances {
     return cut
   }
 
-  /// Where every pair of nodes fails at once, something changed on all of them.
+  /// Adds one cluster-wide problem if every pair of nodes fails at once, starting with the first loss.
   ///
-  /// Takes these losses away if the first is one of them.
+  /// On success, removes those losses and returns true.
   private mutating func takeCommonFault(_ losses: inout [Finding], _ world: World) -> Bool {
     let first = losses[0]
     let group = losses.prefix { $0.began <= min(first.ended, first.began + Disturbances.settling) }
@@ -261,7 +273,7 @@ package struct Disturbances {
     return true
   }
 
-  /// A node that loses several peers at a time, of which nothing was read, was cut off itself.
+  /// Adds a partition for each node that lost several peers at once whose logs were not read.
   private mutating func takeUnreadPeers(_ findings: [Finding], _ world: World) {
     let lost = findings.filter { $0.rule == .memberFlapping && $0.to.isNone }.compactMap(
       unexplained)
@@ -277,7 +289,7 @@ package struct Disturbances {
     }
   }
 
-  /// Adds a disturbance of links; what comes and goes within seconds is one.
+  /// Adds a problem, merging it with one of the same kind that ended seconds earlier.
   private mutating func join(_ one: Disturbance) {
     guard
       let place = found.lastIndex(where: {
@@ -295,15 +307,15 @@ package struct Disturbances {
     if found[place].teller != one.teller { found[place].teller = .none }
   }
 
-  /// What a group of losses at one time comes to.
+  /// Classifies a group of simultaneous member losses as node problems.
   private func disturbances(of group: [Finding], _ world: World) -> [Disturbance] {
     let pairs = Set(group.map(\.pair))
     let common = pairs.dropFirst().reduce(pairs.first ?? []) { $0.intersection($1) }
     if pairs.count > 1, let node = common.first, common.count == 1 {
-      // Whom all miss and who misses nobody stood still; its own logs would tell of a cut.
+      // A node that all peers lose but that loses none was paused; its own logs would show a partition.
       let isCut = group.contains { $0.from == node } || world.state(of: node).lastSeen == nil
       var one = disturbance(isCut ? .cutOff : .paused, [node], group)
-      // So long a pause would be a silence in its logs.
+      // A pause this long would appear as a silence in the node's logs.
       if !isCut, one.ended - one.began >= Disturbances.stuck {
         one.verdict = .likely
         if world.state(of: node).writesSteadily(from: one.began, to: one.ended) {
@@ -337,14 +349,16 @@ package struct Disturbances {
     }
   }
 
-  /// Whether a node that all others miss went on with raft all the while, which goes through another port.
+  /// True if an otherwise unreachable node kept taking part in raft, which uses another port.
   private func followsRaft(_ node: NodeID, _ one: Disturbance, _ world: World) -> Bool {
     hasDataPort(node, world) && one.ended - one.began >= Disturbances.stuck
       && isWitness(.alipayJraft, of: node, from: one.ended - Disturbances.stuck, world)
       && !hasRaftFailed(node, during: one)
   }
 
-  /// On 1.x data and reports go through the main port, and so do clients.
+  /// True if the node has a separate port for synchronisation.
+  ///
+  /// On 1.x, data, member reports and clients share the main port.
   private func hasDataPort(_ node: NodeID, _ world: World) -> Bool {
     world.version(of: node)?.has(.instancesApart) ?? true
   }
@@ -353,7 +367,8 @@ package struct Disturbances {
     raft.contains { $0.affected.contains(node) && one.overlaps($0) }
   }
 
-  /// Whether the silence of a log tells anything from `moment` on: it was read from before then, or from the node's start.
+  /// True if missing lines in a log are meaningful from `moment` on, because it begins before then or at the node's
+  /// start.
   private func isWitness(_ log: LogKind, of node: NodeID, from moment: Instant, _ world: World)
     -> Bool
   {
@@ -379,11 +394,11 @@ package struct Disturbances {
 
   // MARK: a port
 
-  /// A node that follows no raft group any more although all nodes see each other.
+  /// Adds a closed raft port for each node that stops following its raft groups although all nodes see each other.
   private mutating func takeStuckGroups(_ findings: [Finding], _ world: World) {
     let stuck = stuck.filter { $0.variant != .unanswered }
     for node in Set(stuck.flatMap(\.affected)).sorted() {
-      // A single server has nobody to whom a port could be closed.
+      // A single server has no peers.
       guard world.allNodes.count > 1 || world.membership.list(of: node).count > 1 else { continue }
       let mine = stuck.filter { $0.affected == [node] && !follows($0, on: node) }
       var times: [[Finding]] = []
@@ -397,12 +412,12 @@ package struct Disturbances {
       for time in times where time.count > 1 {
         var closed = Disturbance(.portClosed, [node], .likely, over: time)
         closed.port = Int(time[0].measured["port"] ?? 0)
-        // Whoever loses a member has more trouble than one port.
+        // A node that also loses a member has a wider problem than one port.
         let isAlone = findings.contains {
           $0.rule == .memberFlapping && $0.from == node && closed.overlaps($0)
         }
         guard !isAlone, closed.ended - closed.began >= Disturbances.stuck,
-          // Only the log in which it would miss the others says that it sees them.
+          // Only nacos-cluster.log can show that the node still sees its peers.
           isWitness(.nacosCluster, of: node, from: closed.began, world)
         else { continue }
         found.append(closed)
@@ -410,7 +425,7 @@ package struct Disturbances {
     }
   }
 
-  /// A peer without logs that answers no leader, as one node tells.
+  /// Adds a closed port for each peer without logs that does not answer a raft leader.
   private mutating func takeUnansweredPorts() {
     for finding in stuck
     where finding.variant == .unanswered
@@ -424,7 +439,7 @@ package struct Disturbances {
     }
   }
 
-  /// Whether another disturbance of the node is the reason.
+  /// True if another node problem explains the finding.
   private func follows(_ finding: Finding, on node: NodeID) -> Bool {
     found.contains {
       ($0.nodes.contains(node) || $0.kind == .down) && $0.kind != .portClosed
@@ -434,6 +449,6 @@ package struct Disturbances {
 }
 
 extension Finding {
-  /// Who lost whom, whichever way.
+  /// The two nodes of a member loss, regardless of direction.
   fileprivate var pair: Set<NodeID> { [from, to] }
 }

@@ -1,5 +1,4 @@
-/// Something that goes on for a while: opened by a record, continued by more of its kind, ended by a sign of health or by
-/// silence.
+/// A series of related log records, ended by a record that shows recovery or by silence.
 struct Episode: Sendable {
   var last: Instant
   var count: Int64 = 1
@@ -26,43 +25,43 @@ struct Episode: Sendable {
     healer = record
   }
 
-  /// It was not over after all.
+  /// Reopens an episode that had been marked as healed.
   mutating func relapse() {
     healedAt = nil
     healer = nil
   }
 
-  /// Its records: first, last, and the one that ended it.
+  /// The first and last record, plus the one that showed recovery.
   var evidence: [Citation] {
     [opener] + (count > 1 ? [latest] : []) + (healer.map { [$0] } ?? [])
   }
 }
 
 extension Episode? {
-  /// Adds a record, or begins with it.
+  /// Appends a record, creating the episode if there is none.
   mutating func extend(_ record: Citation) {
     if self == nil { self = Episode(record) } else { self?.append(record) }
   }
 }
 
-/// The episodes of a rule: at most one is open for each key, and `note` is what the rule knows of it beside its records.
+/// Tracks a rule's episodes, with at most one open per key and rule-specific data in `note`.
 ///
-/// Where `least` is given, an episode with fewer records is forgotten when it is closed.
+/// Methods that take a minimum count discard shorter episodes when closing them.
 struct Episodes<Key: Hashable & Sendable, Note: Sendable>: Sendable {
   typealias Entry = (key: Key, episode: Episode, note: Note)
 
   var open: [Key: Entry] = [:]
-  /// In the order in which they were closed.
+  /// The closed episodes, in the order in which they were closed.
   private(set) var closed: [Entry] = []
 
-  /// Opens an episode, in place of one that is open.
+  /// Opens an episode, replacing any open one with the same key.
   mutating func begin(_ key: Key, _ record: Citation, _ note: Note) {
     open[key] = (key, Episode(record), note)
   }
 
   /// Adds a record to the open episode; false if there is none.
   ///
-  /// An episode whose last record is more than `apart` ms older is closed instead.
+  /// If the gap since its last record exceeds the maximum, the episode is closed instead.
   mutating func append(
     _ record: Citation, to key: Key, apart: Int64 = .max, least: Int64 = 1
   ) -> Bool {
@@ -92,7 +91,7 @@ struct Episodes<Key: Hashable & Sendable, Note: Sendable>: Sendable {
     }
   }
 
-  /// Closes an episode that a sign of health ended.
+  /// Closes an episode as healed by `record`.
   mutating func heal(_ key: Key, by record: Citation, least: Int64 = 1) {
     open[key]?.episode.heal(by: record)
     close(key, least: least)
@@ -103,9 +102,9 @@ struct Episodes<Key: Hashable & Sendable, Note: Sendable>: Sendable {
     if entry.episode.count >= least { closed.append(entry) }
   }
 
-  /// Closes all episodes whose last record is more than `apart` ms old.
+  /// Closes all episodes that have been silent for longer than the given gap in ms.
   ///
-  /// Where silence is a sign of health, they healed with that record.
+  /// With `isHealthy`, they count as healed at their last record.
   mutating func closeSilent(
     at now: Instant, apart: Int64, least: Int64 = 1, isHealthy: Bool = false
   ) {
@@ -115,20 +114,20 @@ struct Episodes<Key: Hashable & Sendable, Note: Sendable>: Sendable {
     }
   }
 
-  /// Those that are closed, then those that are open.
+  /// The closed episodes, followed by the open ones that have enough records.
   func all(least: Int64 = 1) -> [Entry] {
     closed + open.values.filter { $0.episode.count >= least }
   }
 }
 
-/// The key of what one node does with one instance.
+/// A dictionary key for one instance on one node.
 struct InstanceOnNode: Hashable {
   var instance: InstanceID
   var node: NodeID
 }
 
 extension [Finding] {
-  /// By their beginning, their first node and their key.
+  /// The findings sorted by start time, first node and key.
   func inOrder() -> [Finding] {
     sorted {
       ($0.began, $0.affected.first ?? .none, $0.key) < (
@@ -139,7 +138,9 @@ extension [Finding] {
 }
 
 extension Finding {
-  /// Fills in when an episode was, whether it healed, and its records; one that did not heal lasts until `now`.
+  /// Creates a finding with the times, healed state and evidence of an episode.
+  ///
+  /// An unhealed episode lasts until `now`.
   init(
     _ rule: Rule, _ severity: Severity, _ verdict: Sureness, _ episode: Episode, at now: Instant,
     subject: Subject = Subject(), from: NodeID = .none, to: NodeID = .none, affected: [NodeID],

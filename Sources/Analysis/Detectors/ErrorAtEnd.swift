@@ -1,19 +1,21 @@
-/// How a logged error stands when the logs end, of which no line has said that it is over.
+/// Decides whether a logged error without an explicit recovery line is still active at the end of the logs.
 struct ErrorAtEnd {
   private let error: Finding
   private let logged: LoggedFault
   private let state: NodeState
   private let world: World
-  /// The last line of its node; what a process writes behind the start that it gave up shows nothing to be over.
+  /// Time of the node's last line, or of its failed start.
+  ///
+  /// Lines after a failed start are no evidence of recovery.
   private let last: Instant
-  /// When any node last wrote on a day that is known.
+  /// Time of the last record with a known date on any node.
   private let latest: Instant
 
   private let near = LoggedErrorRules.near
   private let settling = LoggedErrorRules.settling
   private let restAfterOne = LoggedErrorRules.restAfterOne
 
-  /// The errors with whether each is over, and how sure that is.
+  /// Returns the errors with their final healed state and certainty.
   static func judged(_ errors: [Finding], _ world: World) -> [Finding] {
     let latest = world.lastDated ?? .distantPast
     return errors.map { judged($0, latest: latest, world) }
@@ -49,7 +51,7 @@ struct ErrorAtEnd {
     } else if isBesideStart, state.triedShellOnWindows {
       (error.healed, error.severity) = (true, .notice)
     } else if lacksDay, state.ranAndStopped(before: error.began - settling) {
-      // Nobody wrote it on the day of the log that tells of starts.
+      // The error cannot be from the same day as the log that records the starts.
       error.healed = true
     } else {
       error.logged?.doubt = doubt
@@ -63,14 +65,16 @@ struct ErrorAtEnd {
     return error
   }
 
-  /// A line without a date says nothing of when others were written.
+  /// True if the error and the node's last line have real timestamps that can be compared.
   private var isDated: Bool { !Undated.isOrder(max(error.ended, last).milliseconds) }
 
   private var log: LogKind { error.evidence.last?.log ?? .unknown }
 
   // MARK: over
 
-  /// Each subscriber that ends leaves a few pushes unanswered: they are news only to whoever brings little else.
+  /// True for a few failed pushes in a long log, as every exiting subscriber leaves.
+  ///
+  /// They matter only in a short excerpt.
   private var isOfEndedSubscriber: Bool {
     logged.isBrief && !logged.isError && logged.event == .pushFailed && !logged.isPasted
       && error.began - (state.firstSeen ?? last) > restAfterOne
@@ -78,7 +82,7 @@ struct ErrorAtEnd {
 
   private var isRestarted: Bool { hasStarted && !isOfLastStart && !isUnwitnessed }
 
-  /// Of a few logs it may not be known that the next process came up: the one that failed is gone all the same.
+  /// True if the process that logged the error was replaced, even if the logs do not show that the next one came up.
   private var hasStarted: Bool {
     if state.started.contains(where: { $0.at > error.ended }) { return true }
     guard isDated else { return false }
@@ -88,13 +92,13 @@ struct ErrorAtEnd {
         && state.stopping.contains { $0.at >= error.ended && last - $0.at > 2 * near }
   }
 
-  /// Whether an application gave up its last start for it: who writes on is another process.
+  /// True if the error aborted the application's last start, so that later lines come from another process.
   private var endedLastStart: Bool {
     error.severity == .critical && isOfLastRun && state.launches.isUnderWay(at: error.ended)
       && state.stopping.contains { abs($0.at - error.ended) <= near }
   }
 
-  /// Whether it is grave, and the only start behind it breaks off with the log: that shows nothing to be mended.
+  /// True if the error is critical and the log ends during the next start, which therefore proves no fix.
   private var awaitsStart: Bool {
     error.severity == .critical && !isOfLastRun && state.hasLastStartWorked == false
       && !state.wasLaunched(behind: error.ended)
@@ -102,7 +106,7 @@ struct ErrorAtEnd {
 
   private var isOfLastRun: Bool { state.launches.began.last.map { $0 <= error.ended } == true }
 
-  /// Whether the log of a running application ends while it has lost Nacos, and another application came up behind that.
+  /// True if an application's log ends while it cannot reach Nacos, but another application started successfully later.
   private var isOverForOthers: Bool {
     isOfRunning && logged.isOfConnection
       && world.allNodes.compactMap { world.state(of: $0).launches.lastUp }.contains {
@@ -112,13 +116,13 @@ struct ErrorAtEnd {
 
   private var silence: Int64 { logged.isLasting || !isDated ? 0 : last - error.ended }
 
-  /// Whether its node wrote on without it for long enough.
+  /// True if the node kept logging without this error for long enough to count as recovered.
   private var isSilent: Bool {
-    // A log that does not tell of starts may begin with one.
+    // A log that does not record starts may begin with one.
     let isAtBeginning =
       logged.isError && logged.excuses.contains(.starting)
       && error.ended <= (state.firstSeen ?? last) + settling
-    // What went on until midnight, where its log ends, goes on in a file that was not read.
+    // An error that repeats until its log ends at midnight continues in a file that was not read.
     let zone = Int64(world.zoneMinutes(of: state.node)) * 60_000
     let toMidnight = Civil.day - (error.ended.milliseconds + zone) % Civil.day
     let isCutOff =
@@ -127,8 +131,9 @@ struct ErrorAtEnd {
     return !isCutOff && silence > (isAtBeginning ? min(logged.rest, 2 * settling) : logged.rest)
   }
 
-  /// Whether the last run of an application logged a grave fault that comes only with a start or a request: then a silence of hours may only
-  /// mean that nobody tried again.
+  /// True if an application's last run logged a severe error that only a start or a request triggers.
+  ///
+  /// Hours of silence may then just mean that nobody tried again.
   private var isUntried: Bool {
     if awaitsStart { return true }
     let isRare =
@@ -141,62 +146,70 @@ struct ErrorAtEnd {
 
   // MARK: not certain
 
-  /// It counts only as it lasts, and began just before the logs end: what excuses it may stand behind the last line that was read.
+  /// True if the error counts only when it persists, and began just before the logs end.
+  ///
+  /// Its recovery may follow the last line read.
   private var isTooNew: Bool {
     (logged.hasToLast || logged.isSlight && !logged.isPasted) && error.severity > .notice
       && error.began > world.closing - near
   }
 
-  /// What only a restart ends is not ended by the start that it came with.
+  /// True if the error needs a restart and came from the latest start.
   private var isOfLastStart: Bool {
     logged.isLasting && isDated && state.isOfLastStart(error.ended)
   }
 
-  /// What is wrong in the data of raft outlasts a start: only the raft log of the last process says that it is over.
+  /// True for a raft data error if the latest process's raft log was not read.
+  ///
+  /// Such errors survive a restart, and only that log shows recovery.
   private var isUnwitnessed: Bool { logged.isLasting && log == .alipayJraft && !state.isRead(log) }
 
-  /// Whether it should have been logged again by now.
+  /// True if an ongoing error would have been logged again by now.
   private var isOverdue: Bool {
-    // The pauses between several disturbances are no rhythm.
+    // Gaps between separate node problems are not a repeat interval.
     silence > near + (logged.excuses.contains(.disturbed) ? 0 : logged.rhythm)
-      // Only a restart ends it, but it came again and again, and ceased.
+      // The error needs a restart, but it used to repeat and has stopped.
       || isDated && logged.rhythm >= 1_000 && last - error.ended > logged.rest + restAfterOne
   }
 
-  /// Whether a running application lacked for less than a minute a connection that it makes anew by itself.
+  /// True if a running application lost a connection that it restores automatically, for less than a minute.
   private var isMomentary: Bool {
     isOfRunning && logged.mayPass && error.ended - error.began < 2 * near
   }
 
   private var isOfRunning: Bool { logged.isOfHistory && state.ran(at: error.began) }
 
-  /// Whether it may be a matter of single requests, or the other applications wrote on for an hour behind its log.
+  /// True if the error may concern only single requests, or its log ends an hour before those of other applications.
   private var mayBeNoTask: Bool {
     let isLesser = logged.isOfHistory && error.severity < .critical
     return isOfRunning && isLesser && !logged.mayPass
       || (isOfRunning || isLesser) && latest > last + LoggedErrorRules.longBefore
   }
 
-  /// A line without a date may be of a start that failed long before the one that runs.
+  /// True for an undated error next to a dated successful start.
+  ///
+  /// It may come from a much earlier failed start.
   private var isBesideStart: Bool {
     Undated.holds(error.ended.milliseconds)
       && state.started.last.map { !Undated.holds($0.at.milliseconds) } == true
   }
 
-  /// A log is rotated only when it is written again: error.log may be days older than the info.log beside it.
+  /// True if the error has only a time of day and no other log dates it.
+  ///
+  /// Logs rotate only when written, so error.log may be days older than info.log.
   private var lacksDay: Bool {
     logged.isApartFromStarts && Undated.isTimeOfDay(error.ended.milliseconds)
   }
 
   private var isDayInDoubt: Bool {
-    // The others were written for days behind the last date of this one.
+    // Other logs continue for days after this one's last date.
     let mayBeGivenUp =
       logged.isOfHistory && Undated.isTimeOfDay(error.ended.milliseconds)
       && latest > (state.lastDated ?? .distantPast) + 2 * OpenEnds.longAgo
     return !logged.isSlight && (lacksDay && !isSilent || mayBeGivenUp)
   }
 
-  /// Why it may be over.
+  /// The explanation for the user of why the error may already be over, or nil.
   private var doubt: Bilingual? {
     if logged.isOfHistory, logged.isSlight { return nil }
     if isDated, latest > (state.lastSeen ?? last) + OpenEnds.longAgo {

@@ -1,49 +1,61 @@
-/// `instance-expired`, `expired-while-beating` and `mass-expiry`: a server removed instances because no
-/// heartbeat arrived (docs/nacos.md, Heartbeats).
+/// Detects `instance-expired`, `expired-while-beating` and `mass-expiry`: instances removed for missing heartbeats
+/// (docs/nacos.md, Heartbeats).
 struct ExpiryRules: Detector {
-  /// A beat this recent anywhere means the client is alive: it beats every 5 s, three may be lost before it is unhealthy.
+  /// Maximum age of a heartbeat on any node for a client to count as alive, in ms.
+  ///
+  /// Clients beat every 5 s and are unhealthy after three lost beats.
   var alive: Int64 = 15_000
 
-  /// Living instances that one node removes within `together` which are worth telling as one thing.
+  /// Minimum number of live instances that one node must remove in a row to report a mass expiry.
   var many: Int64 = 5
-  /// Removals within this belong together, in ms: the check of all instances runs every 5 s, and what a new owner took over
-  /// is 30 s without a heartbeat at about one moment (`ClientBeatCheckTask`, `ClientBeatCheckTaskV2`).
+  /// Longest gap between removals of one mass expiry, in ms.
+  ///
+  /// The check runs every 5 s, and instances taken over by a new owner all reach 30 s without a heartbeat together
+  /// (`ClientBeatCheckTask`, `ClientBeatCheckTaskV2`).
   var together: Int64 = 30_000
 
-  /// Instances of one host that are removed within this are one thing about the host, in ms: the check of each runs every 5 s, on the
-  /// node that is responsible for it.
+  /// Removals of one host's instances within this time form one finding, in ms.
+  ///
+  /// Each instance is checked every 5 s by its owner.
   var oneHost: Int64 = 6_000
 
   private var done: [Finding] = []
-  /// Where in `done` the removals of an instance by a node stand.
+  /// Index in `done` of the finding for each instance and node.
   private var places: [InstanceOnNode: Int] = [:]
-  /// Expired lately: others of their host may follow, or the removal may turn out to have failed.
+  /// Recent expiries, held back because others from the same host may follow or the removal may fail.
   private var waiting: [Expired] = []
   private struct Expired: Sendable {
     var finding: Finding
     var host: NameID
-    /// Its text.
+    /// The host's IP address as text.
     var address: String
   }
   private var sweeps = Episodes<NodeID, Sweep>()
-  /// Living instances that one node removed one soon after the other.
+  /// A series of live instances that one node removed in quick succession.
   private struct Sweep: Sendable {
-    /// The first six removals, with what the change of the node's members said before them.
+    /// The preceding member list change, if any, and the first few removals.
     var evidence: [Citation]
     var hasMoved: Bool
   }
-  /// Lines about one instance within this on one node are one removal: 1.x logs it up to three times in a check round.
+  /// Lines about the same instance and node within this time are one removal, in ms.
+  ///
+  /// 1.x logs it up to three times per check.
   var oneRemoval: Int64 = 10_000
 
-  /// Lines this far apart may be one heartbeat and its forwarded copy: stamps in whole seconds, and what clocks leave open.
+  /// Longest gap between a heartbeat and its forwarded copy, in ms.
+  ///
+  /// Allows for whole-second timestamps and clock uncertainty.
   private static let oneBeat: Int64 = 1_500
 
-  /// Goodbyes kept before those are dropped that no beat in memory can follow; then twice those that are left.
+  /// Size at which deregistrations older than any retained heartbeat are pruned; then reset to twice the remaining
+  /// count.
   private var most = 1_024
 
-  /// When a removal was last told, by instance and node.
+  /// When a removal was last reported, by instance and node.
   private var told: [InstanceOnNode: Instant] = [:]
-  /// When a removal of an instance was last asked for, whatever came of it: beats that began before are no sign of life.
+  /// The last deregistration request of each instance, successful or not.
+  ///
+  /// Earlier heartbeats do not count as signs of life.
   private var goodbyes: [InstanceID: Citation] = [:]
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -56,7 +68,7 @@ struct ExpiryRules: Detector {
     }
   }
 
-  /// The removal that was told just now failed: it is still there.
+  /// Withdraws the expiry that was just recorded, because the removal failed.
   private mutating func stayed(_ event: Event) {
     func isOfIt(_ finding: Finding) -> Bool {
       finding.subject.instance == event.instance && finding.affected == [event.node]
@@ -66,7 +78,9 @@ struct ExpiryRules: Detector {
     if let last = done.last, last.rule == .expiredWhileBeating, isOfIt(last) { done.removeLast() }
   }
 
-  /// A client that says goodbye stops beating at once, also when it is refused; what beats on afterwards is alive.
+  /// Records a deregistration request.
+  ///
+  /// A client then stops its heartbeats even if the request is refused, so later ones mean that it is alive.
   private mutating func noteGoodbye(_ event: Event) {
     // 1.x removes an expired instance by a DELETE to itself (`ClientBeatCheckTask`).
     if event.flags.contains(.loopback), event.flags.contains(.forwarded) { return }
@@ -80,7 +94,7 @@ struct ExpiryRules: Detector {
     var last: Citation?
     var sent: Citation?
     var failing = 0
-    // The stamp of a request is the second in which it ended.
+    // A request's timestamp is the second in which it ended.
     let goodbye = goodbyes[event.instance]
     let left = goodbye.map { $0.at + 1_000 } ?? .distantPast
     var isAlive = false
@@ -91,13 +105,13 @@ struct ExpiryRules: Detector {
       if beat.status >= 500, at > event.at - 30_000 { failing += 1 }
       if event.at - at < alive, at - Int64(beat.took) >= left { isAlive = true }
     }
-    // Its client asked one node; a forwarded copy of the same request tells of another.
+    // Prefer the original heartbeat to its forwarded copy on another node.
     if let held = last, let own = sent, held.at - own.at <= ExpiryRules.oneBeat { last = own }
     let key = InstanceOnNode(instance: event.instance, node: event.node)
     if let last = told[key], event.at - last < oneRemoval { return }
     told[key] = event.at
     let silence = last == nil ? world.silence(event) : nil
-    // A single server that wakes removes all whose last heartbeat came before it slept.
+    // A single server that wakes from sleep removes every instance whose last heartbeat came before it.
     if let silence, silence >= Rests.least, world.standalone(event.node) != nil,
       world.rests.awake(from: event.at - silence, to: event.at) < alive
     {
@@ -107,7 +121,7 @@ struct ExpiryRules: Detector {
       rule: isAlive ? .expiredWhileBeating : .instanceExpired,
       severity: isAlive ? .critical : .notice, verdict: isAlive ? .likely : .proved,
       began: min(last?.at ?? event.at - (silence ?? 30_000), event.at), ended: event.at,
-      // Only what lives by its heartbeats is removed when they stop.
+      // Only ephemeral instances expire.
       subject: Finding.Subject(service: event.service, instance: event.instance, persistent: false),
       from: last?.node ?? .none, affected: [event.node], evidence: [Citation(event)],
       opener: Citation(event),
@@ -120,7 +134,7 @@ struct ExpiryRules: Detector {
     } else {
       finding.variant = last != nil ? .main : silence != nil ? .told : .unheard
     }
-    // Who asked for its own removal and beat no more had left, whatever became of the request.
+    // A client that tried to deregister and then stopped beating has left, even if the request failed.
     if !isAlive, let goodbye, let last, goodbye.at + 1_000 >= last.at,
       event.at - goodbye.at < World.beatMemory
     {
@@ -144,7 +158,7 @@ struct ExpiryRules: Detector {
     while let first = waiting.first { settle(first) }
   }
 
-  /// Tells what was removed of one host.
+  /// Reports the pending expiries of one host, as a single finding if several instances expired.
   private mutating func settle(_ first: Expired) {
     let all = waiting.filter { $0.host == first.host }.map(\.finding)
     waiting.removeAll { $0.host == first.host }
@@ -166,7 +180,8 @@ struct ExpiryRules: Detector {
     done.append(finding)
   }
 
-  /// Puts a removal to earlier ones of the same instance: who ends a process by force several times a day has one thing told.
+  /// Merges a removal into the finding for the same instance, so that a process killed several times a day is reported
+  /// once.
   private mutating func keep(_ finding: Finding) {
     let key = InstanceOnNode(instance: finding.subject.instance, node: finding.affected[0])
     guard let place = places[key] else {
@@ -175,16 +190,16 @@ struct ExpiryRules: Detector {
       return
     }
     done[place].ended = finding.ended
-    // Cited are the first and the last.
+    // Cite the first and the last removal.
     if done[place].measured["count"] != nil { done[place].evidence.removeLast() }
     done[place].measured["count", default: 1] += 1
     done[place].evidence += finding.evidence.prefix(1)
-    // Who registered again has sent a newer heartbeat.
+    // An instance that registered again has a newer heartbeat.
     let isSameBeat = abs(finding.began - done[place].began) <= ExpiryRules.oneBeat
     done[place].variant = isSameBeat ? .stays : .again
   }
 
-  /// One more living instance is gone from a node.
+  /// Counts the removal of a live instance towards a mass expiry.
   private mutating func sweep(_ event: Event, _ world: World) {
     let citation = Citation(event)
     if sweeps.append(citation, to: event.node, apart: together, least: many) {
@@ -193,7 +208,7 @@ struct ExpiryRules: Detector {
       }
       return
     }
-    // What a node takes over it has not heard of for 30 s when it removes it, at the latest two rounds later.
+    // A new owner removes an instance after 30 s without a heartbeat, at most two check rounds later.
     let moves = world.membership.changed(from: event.at - 90_000, to: event.at)
       .filter { $0.node == event.node }
     sweeps.begin(

@@ -1,12 +1,12 @@
-/// What a detector concluded: facts only; the words stand on the cards of the rules.
+/// A conclusion of a detector, as plain facts; the user-facing text comes from the rule's descriptor.
 package struct Finding: Sendable {
   package var rule: Rule
   package var severity: Severity
   package var verdict: Sureness
-  /// Both ends, on the reference clock.
+  /// Start and end on the reference clock.
   package var began: Instant
   package var ended: Instant
-  /// Nil where healing means nothing.
+  /// Whether the problem is over; nil if unknown or not applicable.
   package var healed: Bool?
   package var subject = Subject()
   package var operated = NodeID.none
@@ -18,24 +18,24 @@ package struct Finding: Sendable {
   package var measured: [String: Int64] = [:]
   package var alternatives: [Cause] = []
   package var evidence: [Citation] = []
-  /// The record that opened it, from which its id is made; nil for an absence.
+  /// The first record, from which the finding's id is derived; nil if the finding is about missing records.
   package var opener: Citation?
-  /// Its key as written: ip:port, client id, peer; "" for a node.
+  /// The `ip:port`, client id or peer that identifies the finding; empty for a finding about a node.
   package var key = ""
-  /// A name the text needs: a peer's address, a group, a log.
+  /// A value for the message text, such as a peer address, raft group or log name.
   package var detail = ""
-  /// Which of the rule's texts fits.
+  /// Selects which of the rule's texts to use.
   package var variant = Variant.main
-  /// How it came about the last time, where `variant` may only say that it did so again and again.
+  /// The variant of the latest occurrence, since `variant` may only say that the problem recurred.
   package var lastTime: Variant?
-  /// What the line's pattern says, of a `logged-error`.
+  /// Details from the matching pattern, for a `logged-error` finding.
   package var logged: LoggedFault?
-  /// Which nodes run what, the oldest release first.
+  /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
 
-  /// A number that changes when it worsens, heals or is about others, within this process.
+  /// A hash that changes when the finding worsens, heals or affects other nodes.
   ///
-  /// The sum of those of several findings does not depend on their order.
+  /// It is stable only within this process. Hashes can be summed to compare findings regardless of order.
   package var outline: Int {
     var hasher = Hasher()
     hasher.combine(rule)
@@ -47,19 +47,19 @@ package struct Finding: Sendable {
     return hasher.finalize()
   }
 
-  /// A release of Nacos and who runs it.
+  /// A Nacos version and the nodes that run it.
   package struct Release: Sendable {
-    /// As the nodes write it.
+    /// The version string as logged.
     package var version: String
     package var nodes: [NodeID]
     /// Addresses of nodes of which no log was read.
     package var others: [String]
   }
 
-  /// A node that writes on for so long without what it repeats as long as a fault lasts has mended it, in ms.
+  /// How long a node must keep logging without a repeating fault for it to count as resolved, in ms.
   private static let rest: Int64 = 60_000
 
-  /// The same, over with its last line where the node writes on without another one, or was started again without another one.
+  /// Returns the finding marked as healed at its last line if the node has since restarted or kept logging without it.
   package func rested(_ world: World) -> Finding {
     guard healed == false, logged == nil, let writer = from.isNone ? affected.first : from,
       !writer.isNone, let last = evidence.map(\.at).max()
@@ -77,7 +77,7 @@ package struct Finding: Sendable {
     return finding
   }
 
-  /// Whom it is about; what is not known is none.
+  /// The service, instance or client that a finding concerns; unknown parts are `.none`.
   package struct Subject: Sendable, Hashable {
     package var service = ServiceID.none
     package var instance = InstanceID.none
@@ -108,9 +108,9 @@ package struct Cause: Sendable, Hashable {
   package var name: Name
   package var verdict: Sureness
   package var because: Because
-  /// Where it matters: the node the sentence is about; none for all.
+  /// The node that the explanation refers to, or `.none` for all.
   package var node = NodeID.none
-  /// The number the sentence needs (ms, count, status).
+  /// The number shown in the explanation: milliseconds, a count or an HTTP status.
   package var number: Int64 = 0
   package var evidence: [Citation] = []
 

@@ -1,4 +1,4 @@
-/// Files and settings that advice names, and that older servers call otherwise.
+/// Maps file and setting names used in advice to their names in older Nacos versions.
 enum FormerNames {
   private static let all: [(name: String, since: ServerVersion, former: String)] = [
     ("mysql-schema.sql", ServerVersion(2, 1, 2), "nacos-mysql.sql"),
@@ -7,7 +7,7 @@ enum FormerNames {
     ("auth.plugin.nacos.token.", ServerVersion(2, 1, 0), "auth.default.token."),
   ]
 
-  /// The advice in the names of that version; one that gives both names stays.
+  /// Rewrites advice with the names that `version` uses, unless it already mentions both names.
   static func spell(_ advice: Bilingual, for version: ServerVersion) -> Bilingual {
     all.filter { version < $0.since && !advice.en.contains($0.former) }.reduce(advice) {
       ($0.en.replacing($1.name, with: $1.former), $0.zh.replacing($1.name, with: $1.former))

@@ -1,46 +1,55 @@
-/// `ghost-instance`: an instance that lives by its heartbeats has none any more, and no server removes it.
+/// Detects `ghost-instance`: an ephemeral instance has stopped sending heartbeats, but no server removes it.
 ///
-/// Without a check task nobody finds out that it is silent; or the check finds out every 5 s and its removal fails. An
-/// instance of a gRPC client sends no heartbeats and is removed with its connection: it is never one. That lines are absent
-/// counts only where every log that would hold them covers the time: the access logs of all members, for a heartbeat may
-/// go to any of them, and naming-server.log of all.
+/// Either it has no check task, or the check runs every 5 s and the removal fails. Instances of gRPC clients never
+/// qualify: they send no heartbeats and leave with their connection. Missing lines count only if the access log and
+/// naming-server.log of every member cover the period, since a heartbeat may go to any member.
 struct GhostRules: Detector {
-  /// So long without a heartbeat it is told, in ms: marked unhealthy after 15 s, removed after 30 s (`ClientBeatCheckTask`,
-  /// every 5 s; an instance may set more by `preserved.*`), three times over.
+  /// Time without a heartbeat before an instance is reported, in ms.
+  ///
+  /// This is three times the normal expiry: unhealthy after 15 s, removed after 30 s (`ClientBeatCheckTask`, every 5 s;
+  /// `preserved.*` can raise both).
   var silent: Int64 = 95_000
-  /// Removals of one instance by one node that are worth telling, where each should have been the last.
+  /// Minimum number of repeated removals of one instance by one node to report.
   var removals: Int64 = 5
-  /// Removals closer together than this are one: 1.x logs it up to three times in a round.
+  /// Removal lines closer together than this count once, in ms.
+  ///
+  /// 1.x logs up to three per check.
   var oneRound: Int64 = 4_000
-  /// Removals further apart than this are not of one loop, in ms: the check runs every 5 s.
+  /// Longest gap between removals of one loop, in ms.
+  ///
+  /// The check runs every 5 s.
   var apart: Int64 = 15_000
 
-  /// How often a watched instance is looked at, in ms: within `World.beatMemory`, so that no heartbeat is missed.
+  /// Interval between checks of a watched instance, in ms.
+  ///
+  /// It is below `World.beatMemory`, so no heartbeat is missed.
   private static let often: Int64 = 50_000
-  /// Of what is silent for longer, and cannot be judged, no more is expected, in ms.
+  /// Silence after which an instance that cannot be evaluated is no longer watched, in ms.
   private static let patience: Int64 = 600_000
-  /// Instances watched at a time; the check of each costs a look-up in every access log.
+  /// Maximum number of watched instances.
+  ///
+  /// Each check costs a look-up in every access log.
   private static let most = 1_024
 
   private struct Watch: Sendable {
     var instance: InstanceID
     var service: ServiceID
     var due: Instant
-    /// The line that says it is there.
+    /// The line that shows the instance's registration.
     var told: Citation
-    /// Its last heartbeat that was seen.
+    /// The last heartbeat seen.
     var beat: Citation?
-    /// A line that says a server knows it is silent, or that somebody took it away.
+    /// When a server last marked the instance unhealthy or removed it.
     var noticed: Instant?
     var ghost: Ghost?
   }
   private struct Ghost: Sendable {
-    /// Who holds it, and a list that one of them pushed.
+    /// The nodes that hold the instance, and a list that one of them pushed.
     var nodes: [NodeID]
     var list: Citation?
     var text: String
   }
-  /// Removals of one instance by one node, one check after the other.
+  /// Repeated removals of one instance by one node in consecutive checks.
   private struct Loop: Sendable {
     var service: ServiceID
     var text: String
@@ -50,11 +59,11 @@ struct GhostRules: Detector {
   private var watches: [Watch] = []
   private var place: [InstanceID: Int] = [:]
   private var nextLook = Instant.distantPast
-  /// An operator switched the checks off: then nothing is removed anywhere (`switch-changed`).
+  /// True if an operator disabled health checks, so that nothing expires (`switch-changed`).
   private var checksAreOff = false
   private var done: [Finding] = []
   private var loops = Episodes<InstanceOnNode, Loop>()
-  /// Loops kept before those are dropped that are over and were none; then twice those that are left.
+  /// Size at which ended loops with too few removals are pruned; then reset to twice the remaining count.
   private var mostLoops = 4_096
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -68,7 +77,7 @@ struct GhostRules: Detector {
       watch(instance, event)
     case .datumAdded: watch(event.instance, event)
     case .datumRemoved, .unhealthy, .datumUnhealthy, .deregister:
-      // A request that failed took nothing away.
+      // A failed request removed nothing.
       guard event.kind != .deregister || event.status == 200 else { return }
       notice(event)
     case .autoDelete:
@@ -90,7 +99,7 @@ struct GhostRules: Detector {
   /// Whether another instance can be watched.
   var hasRoom: Bool { watches.count < GhostRules.most }
 
-  /// A line says that a server knows the instance is silent, or that somebody took it away.
+  /// Records that a server marked the instance unhealthy or removed it.
   private mutating func notice(_ event: Event) {
     guard let at = place[event.instance] else { return }
     watches[at].noticed = max(watches[at].noticed ?? event.at, event.at)
@@ -105,7 +114,7 @@ struct GhostRules: Detector {
         told: Citation(event)))
   }
 
-  /// A server removes it again because no heartbeat came.
+  /// Counts an expiry of an instance towards a removal loop.
   private mutating func removed(_ event: Event, _ world: World) {
     guard !event.instance.isNone else { return }
     let key = InstanceOnNode(instance: event.instance, node: event.node)
@@ -130,7 +139,7 @@ struct GhostRules: Detector {
     }
   }
 
-  /// The last takes the place of one that is gone.
+  /// Stops watching an instance, moving the last entry into its slot.
   private mutating func forget(_ at: Int) {
     place[watches[at].instance] = nil
     watches.swapAt(at, watches.count - 1)
@@ -138,7 +147,7 @@ struct GhostRules: Detector {
     if at < watches.count { place[watches[at].instance] = at }
   }
 
-  /// Looks at one instance; false when it needs no watching any more.
+  /// Checks one watched instance; returns false if it no longer needs watching.
   private mutating func look(_ at: Int, _ second: Instant, _ world: World) -> Bool {
     watches[at].due = second + GhostRules.often
     let instance = watches[at].instance
@@ -149,7 +158,7 @@ struct GhostRules: Detector {
     }
     let isNew = last != watches[at].beat
     watches[at].beat = last
-    // Who holds it is asked last: the whole history of the service is gone through for it.
+    // Look up the holders last, because that replays the whole service.
     guard watches[at].ghost == nil else {
       guard isNew || holders(instance, world).isEmpty else { return true }
       done.append(finding(watches[at], until: second, healed: true))
@@ -157,7 +166,7 @@ struct GhostRules: Detector {
     }
     guard let last else { return second - watches[at].told.at < silent }
     guard !isNew, second - last.at >= silent else { return true }
-    // Whoever noticed its silence has a check for it; what came of that is another matter.
+    // If a server noticed the silence, a check task exists; its outcome is handled separately.
     let isNoticed = watches[at].noticed.map { $0 >= last.at - 1_000 } ?? false
     guard !isNoticed, isCovered(from: last.at, to: second, world) else {
       return second - last.at < GhostRules.patience
@@ -171,11 +180,11 @@ struct GhostRules: Detector {
     return true
   }
 
-  /// The nodes that hold it, as their lines tell.
+  /// The nodes that still hold the instance, according to their logs.
   private func holders(_ instance: InstanceID, _ world: World) -> [NodeID] {
     let address = world.names.address(instance)
     let replays = world.replays(world.names.service(instance))
-    // Its process went over to gRPC.
+    // The provider switched to gRPC.
     for client in replays.flatMap(\.state.clients.keys) where world.names.isConnection(client) {
       if world.names.ip(client) == world.names.ip(address) { return [] }
     }
@@ -187,8 +196,9 @@ struct GhostRules: Detector {
     }.map(\.node)
   }
 
-  /// Whether every line that would speak against it had to be read: of all members, over the whole time, and nobody stopped,
-  /// started, or was missing from a list.
+  /// True if the logs of all members cover the period, with no stop, start or membership change.
+  ///
+  /// Any heartbeat or removal would then have been seen.
   private func isCovered(from: Instant, to: Instant, _ world: World) -> Bool {
     guard !checksAreOff, world.nodeCount >= max(1, world.membership.mostMembers),
       world.membership.changed(from: from - 60_000, to: to).isEmpty
@@ -197,7 +207,7 @@ struct GhostRules: Detector {
       let state = world.state(of: node)
       return state.covers(.access, from: from, to: to - 25_000)
         && state.begin(of: .namingServer) <= from
-        // It goes on behind the moment at which the removal was due.
+        // The log must continue past the time at which the removal was due.
         && state.end(of: .namingServer) >= from + 45_000
         && state.lives(from: from - 60_000, to: to)
     }
@@ -218,7 +228,7 @@ struct GhostRules: Detector {
   private func finding(_ key: InstanceOnNode, _ episode: Episode, _ loop: Loop, now: Instant)
     -> Finding
   {
-    // Two rounds without it: it is over.
+    // The loop is over after two check rounds without a removal.
     let healed = now - episode.last > apart
     var finding = Finding(
       .ghostInstance, .warning, .proved, episode, at: healed ? episode.last : now,

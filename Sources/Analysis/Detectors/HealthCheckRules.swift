@@ -1,32 +1,35 @@
-/// `health-check-failing`: a node probes a persistent instance in vain, and nobody removes it (docs/nacos.md, Heartbeats).
+/// Detects `health-check-failing`: a persistent instance fails its health checks and is not removed (docs/nacos.md,
+/// Heartbeats).
 ///
-/// A node logs only that the result changed. So an instance fails until a line says that it answers, or that it was removed.
-/// An ephemeral instance is unhealthy only for the 15 s before its removal: that is told where the logs end meanwhile.
+/// Nodes log only changes of the result, so an instance fails until a line shows its recovery or removal. An ephemeral
+/// instance is unhealthy only for the 15 s before its removal, and is reported if the logs end in that time.
 struct HealthCheckRules: Detector {
   /// An instance that fails for less than this may only be restarting, in ms.
   var lasting: Int64 = 60_000
 
-  /// Of more addresses nothing is said.
+  /// Maximum number of tracked addresses.
   private static let most = 4_096
-  /// From 2.0 on a node stores the result as a change of the client, within this, in ms.
+  /// Longest delay until a node stores a check result as a client change (2.0 and later), in ms.
   private static let storing: Int64 = 5_000
-  /// An ephemeral instance that is unhealthy is removed within this, in ms.
+  /// Longest time until an unhealthy ephemeral instance is removed, in ms.
   private static let removing: Int64 = 20_000
 
   private struct Failing: Sendable {
     var subject: Finding.Subject
     var episode: Episode
     var address: String
-    /// False where a list has it anew, until that list says how it is.
+    /// False after the instance is added again, until the list gives its health.
     var isUnhealthy = true
-    /// For how long it has failed while its node ran, in ms; nil behind a start that tells nothing of it.
+    /// How long the instance has failed while its node ran, in ms; nil if nothing was logged about it after a restart.
     var lasted: Int64? = 0
   }
-  /// By address and name of the service: the line of a check names no namespace.
+  /// Failing instances by address and service name, because check lines have no namespace.
   private var failing: [AddressID: [String: Failing]] = [:]
-  /// Those of a standalone node that lately missed their heartbeats; the nodes of a cluster may differ on them.
+  /// Instances on a standalone node that recently missed their heartbeats.
+  ///
+  /// Clusters are excluded because their nodes may disagree.
   private var silent: [AddressID: Finding] = [:]
-  /// Those of them that are still to be removed when the logs end.
+  /// Findings for unhealthy instances that still await removal when the logs end.
   private var lastSilent: [Finding] = []
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -119,6 +122,6 @@ struct HealthCheckRules: Detector {
 }
 
 extension Event {
-  /// Whether a node says that it probed an instance in vain.
+  /// True if the event reports a failed active health check.
   fileprivate var isFailedCheck: Bool { kind == .unhealthy && b == 1 }
 }

@@ -1,11 +1,11 @@
-/// The last thing that was asked for each instance, held against what the nodes that answer show when the logs end.
+/// Compares the last request for each instance with what the running nodes list at the end of the logs.
 package struct LastRequests {
-  /// A failed click is told with its possible instances where there are no more than these.
+  /// Maximum number of candidate instances to name for a failed console click.
   private static let mostCandidates = 3
-  /// A click that the same browser makes within this after a failed one repeats it, in ms.
+  /// Time after a failed click in which another from the same browser counts as a retry, in ms.
   private static let retry: Int64 = 300_000
 
-  /// What failed and was not repeated, was undone, or is not known.
+  /// Requests that failed without a retry, were undone, or have an unknown outcome.
   package private(set) var open: [OpenEnd] = []
 
   private struct Key: Hashable {
@@ -23,14 +23,14 @@ package struct LastRequests {
   private let judgements: [Judgement]
   private let end: Instant
   private var known = KnownReplays()
-  /// The place in `judgements` of the last request for each instance.
+  /// Index in `judgements` of the last request for each instance.
   private var last: [Key: Int] = [:]
-  /// Successful writes whose instance no line names, by their ends.
+  /// Successful writes with an unknown instance, sorted by end time.
   private let hidden: [(span: Operation.Span, service: ServiceID)]
-  /// The operations whose instance no node shows any more, by their ids.
+  /// Ids of the operations whose instance no node lists any more.
   private var done: Set<Int> = []
 
-  /// Judges how things stand at `world.closing`.
+  /// Evaluates the requests against the cluster state at `world.closing`.
   package init(_ judgements: [Judgement], _ world: World) {
     self.world = world
     self.judgements = judgements
@@ -63,7 +63,7 @@ package struct LastRequests {
     judgements[place].operation.span?.from ?? .distantPast
   }
 
-  /// Whether an operation says how somebody wants an instance to stand.
+  /// True if an operation expresses the intended state of an instance.
   private func isRequest(_ operation: borrowing Operation) -> Bool {
     guard let span = operation.span, !operation.service.isNone else { return false }
     // Clients deregister when everything is shut down, and an online that failed changed nothing.
@@ -71,7 +71,8 @@ package struct LastRequests {
     return operation.kind.hides || operation.kind == .online && operation.status < 400
   }
 
-  /// The findings of an operation; those are over that a later request replaced, or that no node shows any more.
+  /// The findings of an operation, marked as healed if a later request superseded it or no node lists the instance any
+  /// more.
   package func findings(of judgement: Judgement) -> [Finding] {
     judgement.findings.map { finding in
       guard finding.healed == false else { return finding }
@@ -94,7 +95,7 @@ package struct LastRequests {
     }
   }
 
-  /// Whether the client that deregistered registered again, or may have: behind a start of which no access log was read.
+  /// True if a deregistered client registered again, or may have after a restart that the access logs do not cover.
   private func isRegisteredAgain(_ operation: Operation) -> Bool {
     guard operation.kind == .deregister, !operation.instance.isNone else { return false }
     return world.registered.contains(operation.instance)
@@ -103,13 +104,15 @@ package struct LastRequests {
       }
   }
 
-  /// Whether the instance that a removal missed is in none of the lists that the nodes made anew when they started.
+  /// True if all nodes restarted after a removal missed its instance, and none lists it now.
   private func isGoneSinceStart(_ operation: Operation) -> Bool {
     operation.missesKind && done.contains(operation.id)
       && world.allNodes.allSatisfy { world.state(of: $0).born > operation.span?.to ?? end }
   }
 
-  /// When a later request took the place of an operation: one for its instance or, if it missed, for the same address.
+  /// When a later request superseded an operation, or nil.
+  ///
+  /// It must target the same instance or, if the operation missed, the same address.
   private func replacement(of operation: Operation, _ rule: Rule) -> Instant? {
     if let next = operation.closedAt { return next }
     let names = world.names
@@ -124,7 +127,7 @@ package struct LastRequests {
       .map(began).filter { $0 > operation.span?.from ?? end }.min()
   }
 
-  // MARK: instances that were to go
+  // MARK: instances that should be gone
 
   private mutating func stillShown(_ judgement: Judgement) -> OpenEnd? {
     let operation = judgement.operation
@@ -150,13 +153,13 @@ package struct LastRequests {
     let all = world.standings(
       of: operation, applied: applied, lagging: lagging.map(\.node), at: end, &known)
     if let lag = lag(of: judgement, all) { return lag }
-    // An instance of the other kind is there, whether a list tells it or not.
+    // An instance of the other kind exists even if no list shows it.
     let shown = all.filter { operation.missesKind ? $0.isShown != false : $0.isShown == true }
     guard !shown.isEmpty else { return unknown(judgement, back, all) }
     let (reason, since) = reason(judgement, back, shown)
     var open = OpenEnd(reason, of: operation, shown, since: since)
     open.evidence.insert(contentsOf: back.flatMap { $0.back?.evidence ?? [] }, at: 1)
-    // No line tells the port of a gRPC client: the request may have meant another instance at its address.
+    // gRPC ports are not logged, so the request may have meant another instance on the same host.
     let host = world.names.ip(operation.instance)
     let isAlone = operation.instance.isNone || world.named(operation.service, at: host).count < 2
     guard isAlone || reason != .withoutEffect else { return nil }
@@ -171,9 +174,9 @@ package struct LastRequests {
     }
     open.isCertain =
       isAlone && operation.identified >= .likely && isProved(reason, judgement, back)
-      // Without any list nothing would tell of a later click that took it offline.
+      // Without pushed lists, a later click that took it offline would go unseen.
       && (shown.contains(where: \.tellsOfflines) || !isClicked(operation.service, after: span.to))
-      // What a node holds since it started again only its lines tell.
+      // After a restart, only the node's own lines show what it holds.
       && shown.contains { $0.isShown == true || world.state(of: $0.node).born <= span.to }
     return open
   }
@@ -204,7 +207,7 @@ package struct LastRequests {
     return open
   }
 
-  /// The same for an offline of which only the service is known.
+  /// The task for nodes that have not applied an offline of which only the service is known, or nil.
   private func laggingClick(_ judgement: Judgement) -> OpenEnd? {
     let click = judgement.operation
     let lagging = judgement.effects.filter(\.isLagging).map(\.node)
@@ -216,19 +219,19 @@ package struct LastRequests {
     return open
   }
 
-  /// Whether the reason is as sure as a task must be.
+  /// True if the reason is certain enough for a task.
   private func isProved(_ reason: OpenEnd.Reason, _ judgement: Judgement, _ back: [Effect]) -> Bool
   {
     guard reason == .undone || reason == .registeredAgain else { return true }
-    // Who put it online may stand in the logs of a node that were not read.
+    // The request that put it online may be in logs that were not read.
     guard world.membership.mostMembers <= world.nodeCount else { return false }
     if reason == .registeredAgain { return judgement.operation.kind == .delete }
-    // What a gRPC client shows again may be another port, unless a line names the cause.
+    // A reappeared gRPC instance may have another port, unless a line names the cause.
     return !back.contains { $0.back.map { world.names.isConnection($0.client) } ?? false }
       || judgement.findings.contains { $0.severity == .critical && $0.verdict >= .likely }
   }
 
-  /// What no node is known to show is to check where it went wrong and no line tells that this is over.
+  /// An issue to check if the operation went wrong and the instance's final state is unknown; otherwise nil.
   private mutating func unknown(
     _ judgement: Judgement, _ back: [Effect], _ standings: [World.Standing]
   ) -> OpenEnd? {
@@ -255,11 +258,11 @@ package struct LastRequests {
     }
   }
 
-  /// Why it is shown, and since when where that is later than the operation.
+  /// The reason why the instance is still listed, and when it reappeared, if it did.
   private func reason(
     _ judgement: Judgement, _ back: [Effect], _ standings: [World.Standing]
   ) -> (OpenEnd.Reason, Instant?) {
-    // What failed took nothing away, so that nothing came back.
+    // A failed request removed nothing, so nothing came back.
     if judgement.operation.status >= 400 { return (.failed, nil) }
     if judgement.operation.missesKind { return (.otherKind, nil) }
     let shown = Set(standings.map(\.node))
@@ -277,9 +280,9 @@ package struct LastRequests {
     return (wasDone ? .neverArrived : .withoutEffect, nil)
   }
 
-  /// As many writes at one moment explain as many returns.
+  /// Drops reappearances that an equal number of simultaneous writes explains.
   ///
-  /// Where there are more returns, nobody knows which is left over.
+  /// With fewer writes, all are kept as uncertain, since the unexplained one cannot be identified.
   private mutating func explainReturns() {
     let returns = open.filter { $0.reason == .undone }.map(\.since).sorted()
     open = open.compactMap { one in
@@ -294,8 +297,9 @@ package struct LastRequests {
     }
   }
 
-  /// How many requests may have put an instance online just before it came back: clicks, and onlines of other instances of its
-  /// gRPC client, which the lists do not tell apart.
+  /// Number of requests that may have put an instance online just before it reappeared.
+  ///
+  /// Counts unidentified clicks, and onlines on the same host, which list sizes cannot distinguish.
   private func writes(before one: OpenEnd) -> Int {
     let time = (one.since - OpenEnds.settling)...(one.since + 1_000)
     let clicks = hidden[hidden.partitioningIndex { $0.span.to >= time.lowerBound }...]
@@ -313,7 +317,7 @@ package struct LastRequests {
       }
   }
 
-  /// What was offline until a request that changed something else put it online: whether that was meant nobody knows.
+  /// An issue for an offline instance that an unrelated update put online, perhaps by accident.
   private mutating func putOnline(_ judgement: Judgement) -> OpenEnd? {
     let operation = judgement.operation
     let shown = world.standings(of: operation, at: end, &known).filter { $0.isShown == true }
@@ -323,7 +327,7 @@ package struct LastRequests {
 
   // MARK: clicks that failed
 
-  /// A click that failed and names no instance stays open until a list shows it done: once for each instance that it may have meant.
+  /// One issue per possible target of a failed, unidentified console click, unless a list shows that it was done.
   private mutating func failedClick(_ place: Int) -> [OpenEnd] {
     let click = judgements[place].operation
     guard let span = click.span else { return [] }

@@ -1,25 +1,30 @@
-/// `log-gap`: a log in which something is written every few seconds begins late, pauses or ends early, while its node goes
-/// on.
+/// Detects `log-gap`: a continuously written log begins late, pauses or ends early while its node keeps running.
 ///
-/// Only logs with a rhythm say so: requests of clients and peers, and what a server notes of its connections every 3 s; all
-/// others rest for as long as nothing happens. Asked nothing, an access log rests too: a pause is told only where another
-/// node is asked meanwhile, and stays as doubtful as that is.
+/// Only access logs and the logs with a connection check every 3 s qualify; others are silent while nothing happens. An
+/// access log is silent without traffic too, so its gap is reported only if another node gets requests, and with low
+/// certainty.
 package struct LogGapRules: Detector {
-  /// Shortest pause worth telling, in ms: what the longest look-back of heartbeats needs (`World.beatMemory`).
+  /// Shortest gap to report, in ms.
+  ///
+  /// Equals the longest look-back for heartbeats (`World.beatMemory`).
   package var least: Int64 = 60_000
-  /// The same of a log in which a server notes of its connections every 3 s, whatever happens.
+  /// Shortest gap to report in a log that gets a connection check every 3 s, in ms.
   package var leastOfChecks: Int64 = 20_000
-  /// A pause must be this many times the log's own longest before it.
+  /// Factor by which a gap must exceed the log's longest earlier pause.
   package var times: Int64 = 6
-  /// A log that once rested longer than this has no rhythm, in ms: beats come every 5 s, checks of connections every 3 s, and
-  /// a busy host adds to that.
+  /// Longest pause for a log to count as continuously written, in ms.
+  ///
+  /// Heartbeats come every 5 s and connection checks every 3 s, plus delays on a busy host.
   package var ordinary: Int64 = 10_000
-  /// Seconds in which it wrote something before it is believed to have a rhythm: four minutes of beats every 5 s.
+  /// Number of seconds with a record needed for a log to count as continuously written.
+  ///
+  /// This is four minutes of heartbeats every 5 s.
   package var proven = 48
-  /// The same for such notes: they come in an even rhythm.
+  /// Number of seconds with a record needed for a connection check log, which is more regular.
   private static let provenOfChecks = 15
-  /// So many of them say that they are made there: from 2.2 on one of these logs has lines of new connections alone, of which a start
-  /// brings as many.
+  /// Minimum number of timer lines to prove that a log gets the connection checks.
+  ///
+  /// From 2.2 on, one of these logs records only new connections, which a start produces in similar numbers.
   private static let leastTicks = 3
 
   private static let kinds: [LogKind] = [.access, .remote, .remoteDigest, .pluginControlConnection]
@@ -29,12 +34,12 @@ package struct LogGapRules: Detector {
     var last: Citation
     var longest: Int64 = 0
     var seconds = 1
-    /// Lines in it that tell of a timer of the server's.
+    /// Number of lines written by a server timer.
     var ticks = 0
-    /// It pauses, and its node goes on.
+    /// True while the log has a gap although its node is running.
     var isOpen = false
   }
-  /// A stretch of one log that is not there.
+  /// A missing period in one log.
   private struct Gap: Sendable {
     var node: NodeID
     var log: LogKind
@@ -42,11 +47,11 @@ package struct LogGapRules: Detector {
     var before: Citation?
     var after: Citation?
     var until: Instant? { after?.at }
-    /// The log's own longest pause before.
+    /// The log's longest pause before the gap, in ms.
     var longest: Int64
   }
 
-  /// By node and kind.
+  /// The write activity of each log, indexed by node and log kind.
   private var rhythms: [Rhythm?] = []
   private var done: [Gap] = []
 
@@ -56,7 +61,7 @@ package struct LogGapRules: Detector {
     }
   }
 
-  /// Takes the first record of a log in a new second (`EventKind.alive`).
+  /// Processes the first record of a log in each second (`EventKind.alive`).
   package mutating func observe(_ event: Event, _ world: World) {
     guard let slot = slot(event.node, event.log) else { return }
     if event.kind == .timerRan, rhythms.indices.contains(slot) { rhythms[slot]?.ticks += 1 }
@@ -68,7 +73,7 @@ package struct LogGapRules: Detector {
       return
     }
     guard event.at > rhythm.last.at else { return }
-    // A sleep is no pause of this log.
+    // Time in which the machine slept does not count.
     let gone = event.at - rhythm.last.at
     let pause = gone < Rests.least ? gone : world.rests.awake(from: rhythm.last.at, to: event.at)
     if rhythm.isOpen {
@@ -87,7 +92,7 @@ package struct LogGapRules: Detector {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
         second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, world),
         isOfChecks(rhythm) || isAskedElsewhere(rhythm, at: second),
-        // Behind a sleep one log is the first to go on.
+        // After a sleep, some logs resume before others.
         world.rests.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
       rhythms[slot]?.isOpen = true
@@ -110,15 +115,15 @@ package struct LogGapRules: Detector {
     max(isOfChecks(rhythm) ? leastOfChecks : least, rhythm.longest * times)
   }
 
-  /// Whether the log's node wrote into others all the while, and neither stopped nor started.
+  /// True if the node kept writing its other logs, without a stop or start.
   private func goesOn(_ rhythm: Rhythm, at second: Instant, _ world: World) -> Bool {
     let state = world.state(of: rhythm.last.node)
-    // Others of its logs rest for half of that when little happens.
+    // On a quiet node the other logs can be silent for half of the limit.
     guard (state.lastSeen ?? .distantPast) > second - limit(rhythm) / 2 else { return false }
     return state.lives(from: rhythm.last.at - 1_000, to: second)
   }
 
-  /// Whether the same log of another node goes on: else nobody is asked any more.
+  /// True if the same log continues on another node, which shows that clients still send requests.
   private func isAskedElsewhere(_ rhythm: Rhythm, at second: Instant) -> Bool {
     rhythms.contains { other in
       guard let other, other.last.log == rhythm.last.log, other.last.node != rhythm.last.node
@@ -133,15 +138,16 @@ package struct LogGapRules: Detector {
       after: until, longest: rhythm.longest)
   }
 
-  /// Logs that begin later than their nodes do, where the beginning of the process was not read: what was written before is
-  /// elsewhere.
+  /// Gaps for logs that begin later than the node's other logs, with no start in between.
+  ///
+  /// Their earlier records are in files that were not read.
   private func late(_ world: World) -> [Gap] {
     let steady = rhythms.compactMap(\.self).filter(isSteady)
     return steady.compactMap { rhythm -> Gap? in
       let state = world.state(of: rhythm.first.node)
       guard let begun = state.firstSeen, rhythm.first.at - begun > limit(rhythm),
         state.lives(from: begun, to: rhythm.first.at),
-        // What is written all the time elsewhere was written here.
+        // The same log was already written continuously on another node.
         steady.contains(where: {
           $0.first.log == rhythm.first.log && $0.first.node != rhythm.first.node
             && rhythm.first.at - $0.first.at > limit(rhythm)
@@ -152,7 +158,7 @@ package struct LogGapRules: Detector {
         before: nil, after: rhythm.first, longest: rhythm.longest)
     }
   }
-  /// What `late` said when everything was read.
+  /// The gaps of logs that begin late, computed at the end of the input.
   private var begunLate: [Gap] = []
 
   package mutating func finish(_ world: World) { begunLate = late(world) }
@@ -164,7 +170,7 @@ package struct LogGapRules: Detector {
     }
   }
 
-  /// Where `log` of `node` is missing, oldest first; a gap that goes on ends at `now`.
+  /// The periods missing from a node's log, oldest first; an ongoing gap ends at `now`.
   package func gaps(
     of node: NodeID, _ log: LogKind, at now: Instant
   ) -> [(from: Instant, until: Instant)] {
@@ -186,15 +192,15 @@ package struct LogGapRules: Detector {
   }
 }
 
-/// `log-loss`: records of naming-server.log are not there although its node must have written them.
+/// Detects `log-loss`: naming-server.log lacks records that the node must have written.
 ///
-/// A gRPC connection is told when it is made (`Client connection … connect`, `ConnectionBasedClientManager`), on its own
-/// node and on each that gets a copy, before anything it publishes. What is published by a connection that was never told,
-/// and is younger than the log, is proof of a record less: that log is written through an appender which drops records in
-/// bursts (queue of 1024, neverBlock), or somebody cut lines out.
+/// Every node logs a gRPC connection or its copy before anything that it publishes (`Client connection … connect`,
+/// `ConnectionBasedClientManager`). A registration by an unlogged connection younger than the log therefore proves a
+/// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
 struct LogLossRules: Detector {
-  /// A connection made this long behind the log's first record must be in it, in ms: its id bears the time of a clock that
-  /// may be a minute off.
+  /// How long after the log's first record a connection must be made to be expected in it, in ms.
+  ///
+  /// The time in a connection id may be a minute off.
   var settled: Int64 = 120_000
 
   private struct Loss: Sendable {
@@ -203,17 +209,17 @@ struct LogLossRules: Detector {
   }
   private var losses = Episodes<NodeID, Loss>()
 
-  /// Connections that need not be in their node's log, being made before `begin`, or by then.
+  /// A cache of connections made up to `begin`, which are too old to be expected in the log.
   ///
-  /// They publish over and over, and when they were made stands far away.
+  /// They publish repeatedly, and looking up their creation time is a cache miss.
   private struct Old: Sendable {
     var begin = Instant.distantFuture
     var clients = IDSet<ClientID>()
   }
-  /// By node id.
+  /// The connections that predate each node's log, indexed by node id.
   private var old: [Old] = []
 
-  /// Takes what a gRPC client published.
+  /// Checks that the connection of each gRPC registration was logged.
   mutating func observe(_ event: Event, _ world: World) {
     guard event.kind == .clientChange, !event.flags.contains(.late),
       world.names.isConnection(event.client)
@@ -249,24 +255,26 @@ struct LogLossRules: Detector {
   }
 }
 
-/// `clock-skew`, `zone-mixed`, `log-missing`, and of `log-loss` what was too long to keep: what is wrong with the evidence
-/// itself.
+/// Reports problems with the logs themselves: `clock-skew`, `zone-mixed`, `log-missing`, and `log-loss` for truncated
+/// records.
 package struct EvidenceRules {
   let nodes: [NodeEvidence]
   let began: Instant
   let ended: Instant
-  /// A clock this far off is worth telling, in ms: beyond what pairs leave open.
+  /// Smallest clock skew to report, in ms, beyond the uncertainty of the estimate.
   private let tell: Int64 = 200
-  /// From here on people misread logs: a warning.
+  /// Clock skew that is large enough to mislead readers of the logs and gets a warning, in ms.
   private let warn: Int64 = 1_000
 
-  /// What is known of one node at the end; `cut` are the records of which only the beginning was kept, and the bytes lost, by log.
+  /// A node's clock skew, time zones and logs at the end of the run.
+  ///
+  /// `cut` counts truncated records and lost bytes per log.
   package typealias NodeEvidence = (
     node: NodeID, clock: ClockBound?, zones: [ZoneInterval], logs: Set<LogKind>,
     cut: [LogKind: (records: Int64, bytes: Int64)]
   )
 
-  /// The findings on the evidence of these nodes, read from `began` to `ended`.
+  /// The findings about the logs of these nodes, which span `began` to `ended`.
   package static func findings(_ nodes: [NodeEvidence], began: Instant, ended: Instant) -> [Finding]
   {
     let rules = EvidenceRules(nodes: nodes, began: began, ended: ended)
@@ -287,7 +295,7 @@ package struct EvidenceRules {
   private func clocks() -> [Finding] {
     nodes.compactMap { node in
       guard let clock = node.clock else { return nil }
-      // The whole interval must lie beyond: what may be nothing is not told.
+      // The whole interval must exceed the threshold, so that a skew that may be zero is not reported.
       let off = max(Int64(clock.low), -Int64(clock.high))
       guard off >= tell else { return nil }
       return Finding(
@@ -300,7 +308,7 @@ package struct EvidenceRules {
     }
   }
 
-  /// That the clock of a node was set forward by so many ms, or back.
+  /// A finding that a node's clock was set forward or back by `change` ms.
   package static func clock(of node: NodeID, wasSetBy change: Int64, at: Instant) -> Finding {
     Finding(
       rule: .clockSkew, severity: .notice, verdict: .likely, began: at, ended: at, affected: [node],
@@ -326,12 +334,12 @@ package struct EvidenceRules {
     }
   }
 
-  /// A log that another node has, and rules need, is missing on this one.
+  /// Reports logs that the rules need but that are missing on a node.
   ///
-  /// Who gives a single log asks what that one says.
+  /// Nothing is reported if the user supplied only a single log.
   private func logs() -> [Finding] {
     guard nodes.reduce(0, { $0 + $1.logs.count }) > 1 else { return [] }
-    // The console holds the start alone: one word for all that lies elsewhere.
+    // Console output holds only the start, so one finding covers all missing logs.
     let (consoles, nodes) = (
       nodes.filter { $0.logs == [.startOut] }, nodes.filter { $0.logs != [.startOut] }
     )
@@ -346,7 +354,7 @@ package struct EvidenceRules {
     ]
     for kind in needed {
       let missing = nodes.filter { !$0.logs.contains(kind) }
-      // A log that no node has is said once for all of them, and only those without which no question is answered.
+      // A log that no node has is reported only if it is essential.
       let isVital = kind == .access || kind == .namingServer || kind == .namingPush
       guard !missing.isEmpty, missing.count < nodes.count || isVital else { continue }
       found += missing.map { node in

@@ -1,23 +1,24 @@
-// Which errors are over, harmless, or told by other findings.
+// Decides which errors are over, harmless, or covered by other findings.
 extension LoggedErrorRules {
-  /// What is left of logged errors beside everything else that was found.
+  /// The result of filtering logged errors against all other findings.
   package struct Settled {
-    /// All findings, without errors that are harmless or that others tell.
+    /// All findings except errors that are harmless or covered by another finding.
     package var findings: [Finding] = []
-    /// Patterns all of whose lines are harmless.
+    /// Ids of the patterns whose lines were all harmless.
     package var excused: Set<String> = []
   }
 
-  /// So long after a start or a disturbance peers still settle, in ms.
+  /// How long peers need to settle after a start or a node problem, in ms.
   static let settling: Int64 = 45_000
-  /// What began within this of each other may be one thing, in ms.
+  /// Longest gap between two events that may be related, in ms.
   static let near: Int64 = 30_000
-  /// What an application last logged so long before the other logs end may have been mended, in ms.
+  /// An application error this long before the end of the other logs may have been fixed, in ms.
   package static let longBefore: Int64 = 3_600_000
 
-  /// Leaves out what the logs excuse and what another finding tells already, and joins what is left of one kind.
+  /// Drops errors that are harmless in context or covered by another finding, and merges the rest by kind.
   ///
-  /// `standing` are findings that are about no operation, logged errors among them; `judged` those about operations.
+  /// `standing` holds the findings without an operation, including logged errors; `judged` holds those about
+  /// operations.
   package static func settled(
     _ standing: [Finding], beside judged: [Finding], _ world: World
   ) -> Settled {
@@ -44,8 +45,8 @@ extension LoggedErrorRules {
         settled.excused.insert(logged.pattern)
         continue
       }
-      // One that comes with each of several disturbances, and again when the cluster stops, follows from all of them.
-      // One that lasts from a start to the next stop follows from neither.
+      // An error that recurs with each node problem and at shutdown is caused by them. One that lasts from a start to
+      // the next stop is not.
       let half = (error.ended - error.began) / 2
       let moments = [error.began, error.ended] + (half > restAfterOne ? [error.began + half] : [])
       let isCaused =
@@ -57,7 +58,7 @@ extension LoggedErrorRules {
             }
         }
       let isTold = isCaused || others.tell(of: error, logged)
-      // A warning that has to last before it counts, and did not, was mended before anybody need know.
+      // A warning that counts only if it persists, and did not, resolved itself.
       // That needs a pattern for the message: a reason alone does not show that a server's warning was harmless.
       let isKnownOnlyByReason = logged.isReason && !logged.isOfClient
       if logged.isBrief, !logged.isError, error.healed == true, !isKnownOnlyByReason {
@@ -70,7 +71,8 @@ extension LoggedErrorRules {
         title: logged.title.en + logged.shape + logged.particulars, node: error.affected,
         key: error.key,
         subject: error.subject)
-      // A few lines of today do not go on with what an earlier process suffered, nor does a start that fails after one that worked.
+      // Do not merge a few new lines with an earlier process's error, or a failed start with one before a successful
+      // start.
       if let place = places[kind],
         !logged.isBrief && !starts.isGivenUp(of: error) || !starts.part(kept[place], from: error),
         !isNewBout(error, after: kept[place], world)
@@ -83,10 +85,10 @@ extension LoggedErrorRules {
       }
     }
     settled.excused.subtract(grave)
-    // Who stays although its heartbeats stopped has a rule of its own.
+    // Instances that stay without heartbeats are covered by `ghost-instance`.
     let ghosts = Set(settled.findings.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
     kept.removeAll { !$0.subject.instance.isNone && ghosts.contains($0.subject.instance) }
-    // An instance that could not be removed was not.
+    // An instance whose removal failed did not expire.
     let stay = Set(kept.map(\.subject.instance)).subtracting([.none])
     settled.findings.removeAll {
       stay.contains($0.subject.instance) && $0.rule.card.events.contains(.autoDelete)
@@ -95,17 +97,18 @@ extension LoggedErrorRules {
     return settled
   }
 
-  /// Whether an error of an application that goes on came back after it was over: it has not lasted since the first, long ago.
+  /// True if an ongoing application error is a new occurrence rather than a continuation of one that ended long ago.
   private static func isNewBout(_ error: Finding, after earlier: Finding, _ world: World) -> Bool {
     guard let logged = error.logged, logged.isOfClient, !logged.isSlight,
       let node = error.affected.first, error.healed != true, earlier.healed == true
     else { return false }
-    // Between the requests that fail in one run nobody has mended anything.
+    // Requests that fail within one run have had no fix in between.
     let isOfOneRun = !logged.mayPass && world.state(of: node).ran(at: earlier.began)
     return !isOfOneRun && error.began - earlier.began > 6 * restAfterOne
   }
 
-  /// Whether the last lines of the logs take up a fault after a short pause: they need not show again that it lasts.
+  /// True if a proved fault resumes after a short pause at the end of the logs, so that it needs no new proof of
+  /// persisting.
   private static func goesOn(_ fault: Finding, with last: Finding, _ world: World) -> Bool {
     guard let node = last.affected.first, !node.isNone, let logged = last.logged else {
       return false
@@ -117,10 +120,10 @@ extension LoggedErrorRules {
       && world.state(of: node).lives(from: fault.ended, to: last.ended)
   }
 
-  /// So many errors of one kind fill the log of an application.
+  /// Number of errors of one kind that count as flooding an application's log.
   private static let filling: Int64 = 200
 
-  /// The error, no longer to be checked where it is slight and the logs tell much more than it, unless it fills them.
+  /// Marks a minor error in a long log as needing no check, unless it floods the log.
   private static func weighed(_ error: Finding, _ world: World) -> Finding {
     guard let logged = error.logged, logged.isSlight, !logged.isPasted, error.severity == .notice,
       logged.doubt == nil, let node = error.affected.first, !node.isNone
@@ -140,7 +143,9 @@ extension LoggedErrorRules {
     return error
   }
 
-  /// What is one finding: two patterns that say the same are one as well.
+  /// The key by which errors are merged into one finding.
+  ///
+  /// Different patterns with the same title share a key.
   private struct Kind: Hashable {
     var title: String
     var node: [NodeID]
@@ -148,10 +153,10 @@ extension LoggedErrorRules {
     var subject: Finding.Subject
   }
 
-  /// Which errors starts and stops of nodes explain.
+  /// Decides which errors are explained by a node starting or stopping.
   private struct Starts {
     private let world: World
-    /// Until when a start goes on whose end no line tells: errors follow each other until then.
+    /// The estimated end of each start whose completion was not logged, based on when its errors stop.
     private var ends: [NodeID: Instant] = [:]
 
     init(_ errors: [Finding], _ world: World) {
@@ -163,12 +168,12 @@ extension LoggedErrorRules {
       }
     }
 
-    /// Whether all of it lies in a start or a stop of its node.
+    /// True if the error lies entirely within a start or a stop of its node.
     func explain(_ error: Finding) -> Bool {
       error.affected.first.map { explain(of: $0, from: error.began, to: error.ended) } ?? false
     }
 
-    /// Whether one is over, the other is not, and their node came up between them.
+    /// True if a successful start separates a healed error from an ongoing one.
     func part(_ earlier: Finding, from later: Finding) -> Bool {
       guard earlier.healed == true, later.healed != true, let node = later.affected.first else {
         return false
@@ -176,13 +181,15 @@ extension LoggedErrorRules {
       return world.state(of: node).started.contains { earlier.ended < $0.at && $0.at < later.began }
     }
 
-    /// Whether the last start of its node was given up behind it.
+    /// True if the node's last start was aborted after the error.
     func isGivenUp(of error: Finding) -> Bool {
       guard let node = error.affected.first, !node.isNone else { return false }
       return world.state(of: node).gaveUp(behind: error.began) != nil
     }
 
-    /// Whether it only comes of the end of its program: what fails before that may be why it ends.
+    /// True if the error is only a side effect of a shutdown.
+    ///
+    /// An error before the shutdown may instead be its cause.
     func isOfEnd(_ error: Finding, _ logged: LoggedFault) -> Bool {
       guard let node = error.affected.first, !node.isNone,
         isStopping(node, from: error.began - 1, to: error.ended)
@@ -190,7 +197,7 @@ extension LoggedErrorRules {
       return logged.isOfClient ? error.severity < .critical : logged.isBrief && ran(until: error)
     }
 
-    /// Whether its node was seen to come up before, and has given up no start since.
+    /// True if the node came up before the error and had no failed start in between.
     private func ran(until error: Finding) -> Bool {
       guard let state = error.affected.first.map(world.state(of:)),
         let up = state.started.last(where: { $0.at < error.began })
@@ -204,12 +211,13 @@ extension LoggedErrorRules {
       return state.stopping.contains { from >= $0.at && to <= $0.at + settling && launch <= $0.at }
     }
 
-    /// Whether the start does not excuse it: it is the last line of a start, which may hang there, or no pattern knows it and the
-    /// logs do not show that it is over.
+    /// True if an error during a start may have blocked it.
+    ///
+    /// It is either the start's last line, or an unknown error that has not healed.
     func stops(at error: Finding) -> Bool {
       guard let node = error.affected.first, !node.isNone else { return false }
       let state = world.state(of: node)
-      // What fails before a start is given up may be the reason for that.
+      // An error before an aborted start may be its cause.
       if let stop = state.stopping.first(where: { $0.at >= state.born }),
         state.hasComeUp || stop.at < error.began
       {
@@ -222,31 +230,31 @@ extension LoggedErrorRules {
     func explain(of node: NodeID, from: Instant, to: Instant) -> Bool {
       guard !node.isNone else { return false }
       let state = world.state(of: node)
-      // A stop begins just before its first line, unless it ends a start: then what stands before it is the reason.
+      // A stop begins just before its first line, unless it aborts a start: then the preceding error is the cause.
       let early: Int64 = state.launches.isUnderWay(at: from) ? -1 : 1_000
       let isOfKnown =
         state.started.contains { from >= $0.at - NodeState.longestStart && to <= $0.at + settling }
         || isStopping(node, from: from + early, to: to)
-      // A start that is not over, or of which the log does not tell the end.
+      // The start is still under way, or its end was not logged.
       return isOfKnown
         || state.born > .distantPast && !state.hasComeUp && from >= state.born - 1_000
           && to <= min(state.born + NodeState.longestStart, ends[node] ?? .distantFuture)
     }
   }
 
-  /// Whether an error may follow from a disturbance at `moment`.
+  /// True if a node problem may have caused the error at `moment`.
   private static func causes(_ one: Disturbance, _ error: Finding, at moment: Instant) -> Bool {
     // A node may be slow all day: that explains no error that is still there.
     guard one.kind != .slow || error.healed == true else { return false }
-    // Elections move between all nodes; a peer that was not read may be any.
+    // Elections involve all nodes, and an unidentified peer may be any of them.
     let isNear =
       error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
     return isNear && one.lasts(at: moment, before: near, behind: settling)
   }
 
-  /// Findings of other rules, as it is asked for them.
+  /// The findings of other rules, indexed by cited record and by node.
   private struct Others {
-    /// The gravest that cites a record.
+    /// For each record, the highest severity of a finding that cites it.
     private var citing: [RecordRef: Severity] = [:]
     private var byNode: [NodeID: [Finding]] = [:]
 
@@ -262,9 +270,10 @@ extension LoggedErrorRules {
       }
     }
 
-    /// Whether one of them tells of the same: it cites the line, or its rule looks at such lines, of this node and peer.
+    /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node
+    /// and peer.
     func tell(of error: Finding, _ logged: LoggedFault) -> Bool {
-      // Why it is so they do not know.
+      // Other findings would omit the reason.
       guard !logged.hasReason else { return false }
       if error.evidence.contains(where: { citing[$0.ref] ?? .info >= error.severity }) {
         return true
@@ -282,9 +291,9 @@ extension LoggedErrorRules {
 }
 
 extension Finding {
-  /// Takes over a later one of the same kind.
+  /// Merges a later error of the same kind into this one.
   fileprivate mutating func join(_ later: Finding) {
-    // A trace on the console has only the time of the line above it: the log that has it too knows when it was.
+    // A console stack trace only inherits the time of the line above it, so prefer the copy in a log file.
     if evidence.allSatisfy({ $0.log == .startOut }), logged?.isError == false,
       later.evidence.first?.log != .startOut
     {
@@ -294,9 +303,9 @@ extension Finding {
     let earlier = (ended, measured)
     measured["count", default: 0] += later.measured["count"] ?? 0
     measured["episodes", default: 1] += 1
-    // What only a restart ends is as the last process found it.
+    // For an error that needs a restart, use the details from the latest process.
     if logged?.isLasting == true { logged = later.logged }
-    // What is left to do is told as it was last.
+    // An ongoing error is described with its latest values.
     if later.healed != true, let places = later.logged?.places { logged?.places = places }
     logged?.isRepeated = true
     logged?.earlier = earlier

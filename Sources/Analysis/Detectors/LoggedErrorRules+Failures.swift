@@ -1,14 +1,14 @@
-// One failure writes several errors: which of them is told.
+// Chooses which error to report when one failure logs several.
 extension LoggedErrorRules {
-  /// Errors of one moment are of one failure, in ms.
+  /// Errors this close together belong to one failure, in ms.
   static let moment: Int64 = 2_000
 
-  /// Lines without a time that stand this near each other are of one error.
+  /// Maximum distance in lines between parts of one error that has no timestamps.
   private static let nearLines: Int64 = 15
-  /// Of the errors of one pattern and reason on a node so many are asked whether they explain another.
+  /// Maximum number of errors per node, pattern and reason that are tried as the cause of another error.
   private static let mostAlike = 8
 
-  /// The errors without the lines that only say that a start of an application failed, where an error just before says more.
+  /// Removes bare "start failed" errors of an application if a more specific error precedes them.
   static func withoutExplainedStarts(_ errors: [Finding]) -> [Finding] {
     let reasons = Dictionary(
       grouping: errors.filter {
@@ -23,7 +23,7 @@ extension LoggedErrorRules {
     }
   }
 
-  /// One error for each failure: the one that explains the others, and is as grave as they are.
+  /// Reduces each failure to the error that explains the others, raising its severity to theirs.
   static func told(_ errors: [Finding]) -> [Finding] {
     let asked = Dictionary(grouping: errors.indices) { errors[$0].affected }.mapValues { places in
       Dictionary(grouping: places) { errors[$0].logged.map { [$0.pattern, $0.cause, $0.shape] } }
@@ -47,13 +47,13 @@ extension LoggedErrorRules {
       if isWrapper, explainer(from: error.began, to: error.began) != nil {
         explainers[place] = ofLast
       } else if let earlier = error.logged?.earlier, errors[ofLast].logged?.isExplained == true {
-        // The last time is told with its reason; what is left are those before.
+        // The last occurrence is reported with its reason; only the earlier ones remain here.
         (told[place].ended, told[place].measured) = earlier
         told[place].healed = true
       }
     }
     for (place, error) in errors.enumerated() where explainers[place] != nil {
-      // What counts only as it lasts has counted when something failed of it, with each peer that it names.
+      // An error that counts only if it persists also counts once it causes a failure, for each peer that it names.
       let first = errors[lead(place)]
       for one in asked[error.affected] ?? []
       where errors[one].logged?.pattern == first.logged?.pattern && !errors[one].isRemark
@@ -68,7 +68,9 @@ extension LoggedErrorRules {
     return told.indices.filter { explainers[$0] == nil }.map { told[$0] }
   }
 
-  /// Of the errors of an application that has lost Nacos, the one is told that names the server, and was logged most.
+  /// True if `one` should represent `error` in an application's loss of its Nacos connection.
+  ///
+  /// The error that names the server and was logged most often wins.
   private static func leadsOutage(_ one: Finding, _ error: Finding) -> Bool {
     func weight(_ error: Finding) -> (Int, Int64, String) {
       (
@@ -83,7 +85,7 @@ extension LoggedErrorRules {
       && [nil, one.logged?.server].contains(error.logged?.server) && weight(one) > weight(error)
   }
 
-  /// Whether `one` says all that `error` of the same node does, or why that happened.
+  /// True if `one` duplicates or causes `error` on the same node.
   private static func explains(_ one: Finding, _ error: Finding) -> Bool {
     guard let own = one.logged, let other = error.logged else { return false }
     let isAsLate = one.healed != true || error.healed == true
@@ -91,8 +93,8 @@ extension LoggedErrorRules {
       return isAsLate && leadsOutage(one, error)
     }
     guard !own.follows(other) else { return false }
-    // The same line with its reason, and a line with the reason that stands alone; what is over tells nothing of what goes on.
-    // Lines that no pattern knows are not the same, but pasted ones may be the pieces of one.
+    // A line with a reason covers the same line without it, and the reason on its own. A healed error cannot explain an
+    // ongoing one. Unknown lines are all distinct, but pasted ones may be parts of one error.
     let isSame =
       own.pattern == other.pattern && (own.pattern != LoggedFault.unknown || other.isPasted)
     let isLater =
@@ -105,14 +107,14 @@ extension LoggedErrorRules {
       return true
     }
     let isOpen = !one.isRemark && isAsLate
-    // What goes on longer has a cause of its own; of two that still go on, one log may only reach further back.
+    // An error that lasts longer has its own cause. If both are ongoing, one log may just begin earlier.
     let isWithin = error.began >= one.began - near && error.ended <= one.ended + near
     let bothGoOn = one.healed == false && one.verdict == .proved && error.healed != true
     if isOpen, isWithin || bothGoOn, other.follows(own) { return true }
     guard isWithin else { return false }
-    // What is tried again and again takes others with it when it is given up.
+    // A retried action causes other errors when it finally gives up, so compare the ends too.
     let distance = min(abs(one.began - error.began), abs(one.ended - error.ended))
-    // A start is given up some seconds behind its fault.
+    // A start is aborted a few seconds after its fault.
     let isFatal =
       other.isWrapper && own.isExplained && min(one.severity, error.severity) == .critical
     // Of a fault that ended several starts, only the first and the last time are kept.
@@ -122,18 +124,18 @@ extension LoggedErrorRules {
       return isOpen && own.cause == other.cause && !isSame && !own.isReason
         && (one.severity, error.began) >= (error.severity, one.began)
     }
-    // What says no more than its line belongs to the failure of that moment.
-    // What does little harm is no reason for an error that nobody knows, nor is such a warning one for any error.
+    // An error without a known reason belongs to the simultaneous failure. A minor error cannot explain an unknown one,
+    // and a minor warning cannot explain any error.
     let isEnough =
       own.isGrave
       || other.pattern != LoggedFault.unknown && (own.isError || !other.isError)
-    // An application warns of much while it starts.
+    // Applications log many unrelated warnings while starting.
     let isBeside = own.isOfClient && !own.isPasted && own.isSlight && error.severity == .critical
     if own.isExplained, !isBeside, other.isWrapper || !other.shape.isEmpty, isEnough { return true }
     if own.isWrapper, other.isWrapper, isOpen, !own.cause.isEmpty, own.rank < other.rank {
       return true
     }
-    // Each pasted line is a record of its own, also where it is a piece of a longer error: the piece that tells most stays.
+    // Each pasted line is its own record, even if it is part of a longer error. Keep the most informative part.
     guard other.isPasted, !one.isRemark, other.cause.isEmpty else { return false }
     guard own.isGrave || !own.isExplained else { return false }
     return own.isReason && one.began - error.began == 1
@@ -143,6 +145,6 @@ extension LoggedErrorRules {
 }
 
 extension Finding {
-  /// Whether it is known to leave nothing to do: then it explains no other error.
+  /// True if the finding is known to need no action, and so cannot explain another error.
   var isRemark: Bool { severity == .notice && verdict == .proved }
 }

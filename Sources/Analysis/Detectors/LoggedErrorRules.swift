@@ -1,28 +1,30 @@
-/// `logged-error`: what Nacos itself wrote down as a fault, by what its pattern says of it.
+/// Detects `logged-error`: errors that Nacos or an application logged, described by their patterns.
 ///
-/// One finding for each pattern, node and thing that it is about. Which of them are harmless, or told by other findings, is
-/// known only beside these: `LoggedErrorRules.settled`.
+/// There is one finding per pattern, node and subject. `LoggedErrorRules.settled` later drops those that are harmless
+/// or covered by other findings.
 package struct LoggedErrorRules: Detector {
-  /// Lines further apart than this are of two episodes: what is tried again is tried every 30 s at least.
+  /// Longest gap between lines of one episode, in ms.
+  ///
+  /// Retries happen at least every 30 s.
   package var apart: Int64 = 60_000
-  /// The patterns that the events name by their numbers.
+  /// The patterns that events refer to by index.
   var patterns: PatternSet?
 
   private struct Key: Hashable {
     var pattern: Int
-    /// The reason, where that is a fault by itself.
+    /// Index of the reason's pattern, if the reason is a fault in its own right.
     var reason: Int?
     var node: NodeID
     var name: NameID
     var instance: InstanceID
   }
   private struct Spell: Sendable {
-    /// The line that opened it; of an application the first that is an error.
+    /// The episode's first line or, for an application, its first line at error level.
     var event: Event
     var reason: Int?
-    /// Longest time between two of its lines, in ms.
+    /// Longest gap between two lines of the episode, in ms.
     var longestPause: Int64 = 0
-    /// The time after which it comes again and again, though each time alone, in ms; 0 where it has none.
+    /// The regular interval at which the error recurs as separate episodes, in ms; 0 if it has none.
     var period: Int64 = 0
     var fields: [String: String]
     var peer: String
@@ -31,9 +33,9 @@ package struct LoggedErrorRules: Detector {
     var isOfItself: Bool
     /// Whether its node ran standalone.
     var isAlone: Bool
-    /// That peer, as written; "" where neither names one.
+    /// The peer address in the line or its reason; empty if there is none.
     var unreached: String
-    /// Whether its application has other logs, and wrote into none of them at that time.
+    /// True if the application has other logs but wrote to none of them at that time.
     var isUnwitnessed = false
     /// Whether the line rejects the server identity of a sender that is not a member.
     var isFromOutsider = false
@@ -45,7 +47,7 @@ package struct LoggedErrorRules: Detector {
   private var pauses: [Key: Int64] = [:]
   /// By node and raft group, when the node last named a leader of it.
   private var elected: [[Int]: Instant] = [:]
-  /// The logs of applications that tell of starts.
+  /// The application logs that record starts.
   private var withStarts: Set<SourceID> = []
   /// When each log of an application was last written.
   private var written: [NodeID: [SourceID: Instant]] = [:]
@@ -53,9 +55,11 @@ package struct LoggedErrorRules: Detector {
   private var offered: [String: Instant] = [:]
   /// The last error of an application.
   private var last: (key: Key, at: Instant, source: SourceID)?
-  /// A node that writes on for so long without such a line again has mended it, in ms.
+  /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
   static let restAfterOne: Int64 = 300_000
-  /// So many are told apart by what they are about; of those beyond each pattern has one for each node.
+  /// Maximum number of open episodes with distinct subjects.
+  ///
+  /// Further errors share one episode per pattern and node.
   private static let most = 10_000
   private static let outsiderWords = Fault.Words(
     title: Fault.Text(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
@@ -77,7 +81,7 @@ package struct LoggedErrorRules: Detector {
         versions[teller, default: []].append((event.at, text))
       }
     case .raftLeader:
-      // What was said of a group that had no leader, or lost it, is over when it has one.
+      // Errors about a missing or lost leader end when the group has one.
       guard !event.peer.isNone else { return }
       elected[[Int(event.node.rawValue), Int(event.name.rawValue)]] = event.at
       for key in open(on: event.node) where key.name == event.name && lacksLeader(key) {
@@ -90,7 +94,7 @@ package struct LoggedErrorRules: Detector {
         if isShort { spells.open[key] = nil } else { spells.heal(key, by: Citation(event)) }
       }
     case .registered:
-      // Who could not reach an instance, or found none, may have called while that was restarted.
+      // A caller that found or reached no instance may have called during the provider's restart.
       guard !event.service.isNone else { return }
       let address =
         event.instance.isNone ? nil : world.names.text(world.names.address(event.instance))
@@ -120,10 +124,10 @@ package struct LoggedErrorRules: Detector {
     case .springStarted:
       guard event.log == .client else { return }
       withStarts.insert(event.evidence.source)
-      // What ended a start, or came before this one began, was of a process that is gone.
+      // Errors that aborted a start or preceded this one belong to an earlier process.
       for (key, episode, spell) in spells.open.values where key.node == event.node {
         let isFatal = faults(key).contains { $0.severity == .critical }
-        // A start went on behind its warnings; whoever brings that start alone asks about them.
+        // The start succeeded despite its warnings. They are kept if the input holds only that start.
         let isPassed =
           !spell.event.isError && faults(key).allSatisfy(\.until.isEmpty)
           && event.at - (world.state(of: event.node).firstSeen ?? event.at) > Self.restAfterOne
@@ -133,12 +137,12 @@ package struct LoggedErrorRules: Detector {
           end(key)
         }
       }
-    // What a start or a stop explains is over with it.
+    // A start or a stop closes all episodes of the node.
     default: for key in open(on: event.node) { spells.close(key) }
     }
   }
 
-  /// Takes an error for over since its last line; `proof` shows that, perhaps much later.
+  /// Marks an error as healed at its last line, citing `proof`, which may be much later.
   private mutating func end(_ key: Key, by proof: Event? = nil) {
     let last = spells.open[key]?.episode.last
     spells.open[key]?.episode.healedAt = last
@@ -188,7 +192,7 @@ package struct LoggedErrorRules: Detector {
     let peer = event.peer.isNone ? "" : world.names.text(event.peer)
     let fields = Self.fields(of: event, world)
     let unreached = peer.isEmpty ? fields[LoggedFields.reason + EventField.peer.rawValue] : peer
-    // A job that fails does so after the same pause each time.
+    // A failing scheduled job recurs at a fixed interval.
     let before = pause > 0 ? pauses.updateValue(pause, forKey: key) : nil
     let isPeriodic = before.map { abs($0 - pause) < pause / 20 } == true
     let spell = Spell(
@@ -212,12 +216,14 @@ package struct LoggedErrorRules: Detector {
     return others?.max().map { event.at - $0 > apart } ?? false
   }
 
-  /// What its pattern and its reason say of an error.
+  /// The error definitions of an error's pattern and of its reason.
   private func faults(_ key: Key) -> [Fault] {
     [definition(key), key.reason.flatMap { patterns?[PatternIndex($0)] }].compactMap { $0?.trouble }
   }
 
-  /// Whether an error has this excuse; its reason decides only where its own pattern tells of no fault.
+  /// True if an error has this suppression condition.
+  ///
+  /// The reason's definition is used only if the pattern has none.
   private func has(_ excuse: Fault.Excuse, _ key: Key) -> Bool {
     faults(key).first?.excuses.contains(excuse) == true
   }
@@ -229,7 +235,7 @@ package struct LoggedErrorRules: Detector {
   /// The errors of a node that are still open.
   private func open(on node: NodeID) -> [Key] { spells.open.keys.filter { $0.node == node } }
 
-  /// Those of them that have this excuse.
+  /// The open errors of a node that have the given suppression condition.
   private func open(on node: NodeID, unless excuse: Fault.Excuse) -> [Key] {
     open(on: node).filter { has(excuse, $0) }
   }
@@ -266,9 +272,10 @@ package struct LoggedErrorRules: Detector {
       trouble.severity = .notice
       trouble.words = Self.outsiderWords
     }
-    // Of lines without any time nobody knows how long they went on: people paste one of many.
+    // Lines without timestamps have no known duration: users paste one of many.
     let isPasted = Undated.isOrder(episode.began.milliseconds)
-    // A last resort guesses from the message: a mistake in the code below it refutes that guess, and an application knows its own code.
+    // A fallback pattern guesses from the message. A programming error below it, or a frame in the application's own
+    // code, refutes the guess.
     let refutesGuess =
       !isPasted
       && (spell.event.log.isOfServer
@@ -280,19 +287,20 @@ package struct LoggedErrorRules: Detector {
       }
     let reason = why?.trouble
     let all = [trouble] + (reason.map { [$0] } ?? [])
-    // Why it is so makes it no graver once it is over, nor before it counts.
+    // The reason raises the severity only if the error is open and has reached its threshold.
     let isCounted = isPasted || counts(episode, on: nodes, for: trouble)
     let told =
       (episode.healedAt == nil && isCounted ? all : [trouble])
       .filter { isPasted || counts(episode, on: nodes, for: $0) }.map(\.severity).max() ?? .info
     let isHarmless = why?.isHarmless == true
-    // What counts only when it lasts is told from its first line on, but alarms nobody before.
+    // An error that must persist is reported from its first line, but only as a notice until then.
     let isBrief =
       !isHarmless && told == .info
       && (isPasted || spell.event.isError || all.contains { $0.severity > .notice })
     let severity =
       isBrief || isHarmless ? Severity.notice : Severity(rawValue: told.rawValue) ?? .info
-    // To be checked are a few lines, one that nobody explains, and one that some versions write by mistake where none is known.
+    // Uncertain cases: too few lines, an unknown error, or one that some versions log by mistake while the version is
+    // unknown.
     let isUnsettled =
       isBrief || definition?.trouble == nil
       || isPasted && told == .notice && trouble.count > 1
@@ -308,7 +316,7 @@ package struct LoggedErrorRules: Detector {
       finding.to = spell.peerNode
       finding.detail = spell.peer
     }
-    // Of one line nobody knows yet whether it is over.
+    // A single line does not show whether the error is over.
     if episode.healedAt == nil { finding.healed = episode.count > 1 ? false : nil }
     // The load balancer of Spring keeps an empty list for 35 s.
     if has(.offered, key), let since = spell.fields["name"].flatMap({ offered[$0] }),
@@ -335,7 +343,7 @@ package struct LoggedErrorRules: Detector {
     finding.logged?.peer = spell.unreached
     finding.logged?.hasToLast = !all.contains { $0.count == 1 && $0.severity > .notice }
     finding.logged?.rhythm = max(spell.longestPause, spell.period)
-    // A warning that has to last would have come again, and a push is tried again.
+    // A persistent warning would have repeated, and a push is retried.
     let wouldRepeat =
       episode.count > 1 || isBrief && (!spell.event.isError || finding.logged?.event == .pushFailed)
     let rest = wouldRepeat ? 3 * spell.longestPause + 60_000 : LoggedErrorRules.restAfterOne
@@ -343,7 +351,7 @@ package struct LoggedErrorRules: Detector {
     return finding
   }
 
-  /// The pattern of its lines; nil for those that no pattern knows.
+  /// The pattern that matched the error; nil for an unknown error.
   private func definition(_ key: Key) -> PatternDefinition? {
     key.pattern < 0 ? nil : patterns?[PatternIndex(key.pattern)]
   }

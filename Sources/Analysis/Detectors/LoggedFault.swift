@@ -1,73 +1,81 @@
-/// What the pattern of a line says of the fault that it tells of, in the words of a rule.
+/// The details of a logged error, combining its pattern's definition with its context to produce the user-facing text.
 package struct LoggedFault: Sendable {
   package static let unknown = "unknown"
   private static let startFailed = "reasons.start-failed"
   /// The id of the pattern; `unknown` where there is none.
   package let pattern: String
-  /// Whether its lines tell why something failed, and not what.
+  /// True if the pattern describes why something failed rather than what failed.
   let isReason: Bool
-  /// Whether it says that something failed and not why.
+  /// True if the error says that something failed without saying why.
   let isWrapper: Bool
-  /// The id of the pattern that says why; "" where none does.
+  /// Id of the pattern that gives the cause; empty if there is none.
   package let cause: String
-  /// What stands in the braces of the words beside what every finding has there.
+  /// Values for the `{placeholders}` in the texts, in addition to those that every finding has.
   package internal(set) var places: [String: String]
   package let references: [String]
-  /// What would make it harmless.
+  /// The conditions under which the error is harmless.
   let excuses: [Fault.Excuse]
-  /// The event that its line gives the other rules; nil when it gives none.
+  /// The event that the line also produces for other rules, if any.
   let event: EventKind?
-  /// Whether its line gives a reason of its own, which no other finding explains.
+  /// True if the line contains a reason that is a fault in its own right.
   let hasReason: Bool
-  /// Whether only a restart ends it.
+  /// True if only a restart resolves the error.
   let isLasting: Bool
-  /// Whether there were too few lines of it to count as a fault: what they mean is told, and whether it lasts has to be checked.
+  /// True if there were too few lines to count as a fault.
+  ///
+  /// The error is explained, and the user should check whether it persists.
   var isBrief = false
-  /// Whether its lines prove a fault, be that over or not.
+  /// True if the lines prove a fault, whether ongoing or over.
   var isProved = false
-  /// Whether Nacos wrote it as an error.
+  /// True if the line was logged at error level.
   var isError = false
-  /// Whether an application wrote it: what fails while that ends does no harm, unless it is critical.
+  /// True if an application logged the error.
+  ///
+  /// Its non-critical errors during shutdown are harmless.
   var isOfClient = false
-  /// Whether that application's logs tell more than this failure: a start that worked, minutes of work, other applications.
+  /// True if the input shows more than this application failure: a successful start, minutes of activity, or other
+  /// applications.
   var isOfHistory = false
-  /// Whether it stands in a log that does not tell of starts, such as error.log, and no other log was written at its time.
+  /// True if the error is in a log that does not record starts, such as error.log, and no other log was written at the
+  /// time.
   var isApartFromStarts = false
-  /// Whether the peer that it names is the node itself.
+  /// True if the peer in the message is the node itself.
   var isOfItself = false
-  /// Whether a standalone node wrote it, which is the only member that it has.
+  /// True if a standalone node logged the error.
   var isAlone = false
   /// Whether the logs show a cluster, so that advice for a single server does not apply.
   package var isInCluster = false
-  /// The peer that it or its reason names, as written; "" for none.
+  /// The peer address in the line or its reason; empty if there is none.
   var peer = ""
-  /// What parts it from others that say no more than what the line says.
+  /// A key that distinguishes errors without an error definition; empty for all others.
   var shape = ""
-  /// Whether one line of it is no fault yet.
+  /// True if the error counts as a fault only when it repeats.
   var hasToLast = false
-  /// Longest time between two of its lines, in ms.
+  /// Longest gap between two lines of the error, in ms.
   var rhythm: Int64 = 0
-  /// How long its node has to write on without such a line until it is over, in ms.
+  /// How long the node must keep logging without this error for it to count as resolved, in ms.
   var rest: Int64 = 0
-  /// Whether it has several lines.
+  /// True if the error was logged more than once.
   var isRepeated = false
-  /// The place of the pattern that says why: the more general ones stand further back.
+  /// Index of the pattern that gives the cause; more general patterns have higher indices.
   var rank = Int.max
-  /// Whether its lines have no time: nobody knows who wrote them, nor how often.
+  /// True if the lines have no timestamps, so that their source and frequency are unknown.
   var isPasted = false
-  /// Of one that came again: when the time before the last one ended, and what was measured until then.
+  /// For a recurring error, the end time and measurements of all occurrences before the last.
   var earlier: (ended: Instant, measured: [String: Int64])?
-  /// Why it may be over, which is said before what to do.
+  /// An explanation of why the error may already be over, shown before the advice.
   package internal(set) var doubt: Bilingual?
-  /// Whether it was last logged a day before the logs end, or may have been.
+  /// True if the error was, or may have been, last logged a day or more before the logs end.
   package internal(set) var isOld = false
-  /// That of the server that wrote it; nil where no line tells.
+  /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
   private let trouble: Fault
   private let reason: Fault?
   private let namesInstance: Bool
 
-  /// What `pattern` says of a line, and `reason` of why it was written; `namesInstance` where the line is about one.
+  /// Creates the details from a line's pattern and the pattern of its reason, `why`.
+  ///
+  /// `namesInstance` is true if the line concerns an instance.
   init(
     _ pattern: PatternDefinition?, _ trouble: Fault, because why: PatternDefinition?,
     fields: [String: String], namesInstance: Bool = false
@@ -88,57 +96,60 @@ package struct LoggedFault: Sendable {
     self.namesInstance = namesInstance
   }
 
-  /// Made when they are asked for: who follows logs looks at findings every second.
+  /// The title, text and advice for the user.
+  ///
+  /// Built on demand because `follow` reads findings every second.
   package var words: RuleWords { RuleWords(title: title, text: text, advice: advice) }
 
-  /// Whether it has no words but those of the record.
+  /// True if the error has no description of its own and only quotes the record.
   private var isQuoted: Bool { trouble.hasPlace(LoggedFields.text) }
 
-  /// Whether it says why something failed, and not only that.
+  /// True if the cause of the failure is known.
   var isExplained: Bool { !cause.isEmpty && !isWrapper }
 
-  /// Whether its pattern, or that of its reason, makes more than a notice of it.
+  /// True if the pattern or its reason has a severity above notice.
   var isGrave: Bool { max(trouble.severity, reason?.severity ?? .info) > .notice }
 
-  /// Whether it would be no more than a notice if it went on: its reason says so or, where it has none, its pattern.
+  /// True if the error would stay a notice even if it persisted, judged by its reason or else its pattern.
   var isSlight: Bool {
-    // That a connection was refused makes an unknown error of an application no lighter.
+    // A refused connection does not make an application's unknown error less severe.
     let isKnown = !isQuoted || reason != nil && !(isOfClient && isError)
     return !isWrapper && (hasReason ? reason?.severity == .notice : !isGrave && isKnown)
   }
 
-  /// Whether it ends as soon as its application gets a connection again.
+  /// True if the error ends as soon as the application reconnects.
   var mayPass: Bool {
     excuses.contains(.reconnected) || !trouble.until.isEmpty || reason?.until.isEmpty == false
   }
 
-  /// Whether it says no more than that a client has no connection to Nacos.
+  /// True if the error only says that a client has no connection to Nacos.
   var isOfConnection: Bool {
     let faults = (isQuoted ? [] : [trouble]) + (hasReason ? [reason] : [])
     return !faults.isEmpty && faults.allSatisfy { $0?.excuses.contains(.reconnected) == true }
   }
 
-  /// What its application does not reach, by a name that is the same for all errors about it; nil for any other error.
+  /// A key for the dependency that the application cannot reach, shared by all errors about it; nil for other errors.
   package var lost: String? {
     isOfConnection ? "nacos" : (reason?.until.first ?? trouble.until.first)
   }
 
-  /// The host that it names; nil for none.
+  /// The host in the error message, if any.
   var server: String? { places["ip"] ?? (peer.isEmpty ? nil : String(peer.prefix { $0 != ":" })) }
 
-  /// Whether its pattern says that the fault of `other` brings it about.
+  /// True if this error's pattern lists `other` as one of its causes.
   func follows(_ other: LoggedFault) -> Bool {
     guard !other.isWrapper, cause.isEmpty || cause != other.cause else { return false }
-    // A node that no longer knows itself takes its old address for a peer.
+    // A node whose address changed mistakes its old address for a peer.
     if other.event == .selfUnlisted, !isQuoted, trouble.excuses.contains(.disturbed) { return true }
-    // A client that names its reason has a fault of its own; between servers the reason only tells how a request ended.
+    // A client error with a reason is a separate fault; between servers the reason only shows how a request ended.
     let causes =
       (isExplained ? reason?.follows ?? [] : [])
       + (isExplained && reason != nil && isOfClient ? [] : trouble.follows)
     return causes.contains { other.pattern.hasPrefix($0) || other.cause.hasPrefix($0) }
   }
 
-  /// Whether it may be a bug of which its own words say nothing: no pattern names a reason, or a version without it.
+  /// True if the error may be a bug that its text does not mention, because no pattern gives a cause or a fixed
+  /// version.
   package var mayBeBug: Bool {
     guard trouble.fixed.isEmpty else { return false }
     if let why = reason ?? (isReason ? trouble : nil) {
@@ -148,26 +159,26 @@ package struct LoggedFault: Sendable {
     return !(isQuoted && isSaid)
   }
 
-  /// Whether it is a mistake in the code of an application, which only a new start mends.
+  /// True for a bug in the application's own code, which only a new start can fix.
   var isOwnBug: Bool { isQuoted && isError && !hasReason && family == .bug && isOfOwnWork }
 
   private var family: FailureText.Family { .init(of: places[LoggedFields.text] ?? "") }
 
-  /// How much it tells, to choose among the lines of one error.
+  /// A score for how informative the line is, used to choose among the lines of one error.
   var weight: Int {
     guard isQuoted, reason == nil else { return isQuoted && !hasReason ? 4 : 5 }
     let isNamed = FailureText.namesException(Array((places[LoggedFields.text] ?? "").utf8)[...])
     return (isNamed ? 2 : 0) + (family == .other ? 0 : 1)
   }
 
-  /// The title of `words` alone.
+  /// The error's title, without building its text and advice.
   var title: Bilingual {
     let says = says
     if namesInstance { return ("{subject}: \(says.en)", "{subject}：\(says.zh)") }
     return missesItself ? ErrorWords.itself(says: says) : says
   }
 
-  /// Whether a standalone node does not reach the only member that it has.
+  /// True if a standalone node cannot reach its only member, which is itself.
   private var missesItself: Bool {
     let isMainPort =
       peer.hasSuffix(":8848") || unusualPort != nil && event == nil && excuses.contains(.disturbed)
@@ -175,15 +186,16 @@ package struct LoggedFault: Sendable {
       && says.en.hasSuffix("peer}")
   }
 
-  /// The exception that ended a start, where no pattern knows it: it says more than that the line does not say why.
+  /// The innermost exception of a failed start, if no pattern gives a more specific cause.
   private var endOfStart: String? {
     cause == Self.startFailed ? places[LoggedFields.innermost] : nil
   }
 
-  /// Whether it says that a start failed, and nothing else.
+  /// True if the line says only that a start failed.
   var isBareEndOfStart: Bool { cause == Self.startFailed && endOfStart == nil }
 
-  /// What parts it from others of its title: the exception that ended a start, and what the title of an application's error names.
+  /// The values that distinguish errors with the same title: the exception that aborted a start, or an application
+  /// error's title fields.
   var particulars: String {
     let named = isOfClient && !isPasted ? Fault.Text(title).places : []
     return endOfStart ?? named.compactMap { places[$0] }.joined()
@@ -196,7 +208,7 @@ package struct LoggedFault: Sendable {
       let place = " {\(trouble.about)}"
       own = (own.en.replacing(place, with: ""), own.zh.replacing(place + " ", with: ""))
     }
-    // The words of the record itself say enough beside a mere remark, and nothing beside a reason.
+    // A real reason replaces the quoted record; an informational one does not.
     guard let reason, !isQuoted || hasReason else { return (Self.capitalised(own.en), own.zh) }
     let why = Self.named(reason.title)
     if isQuoted { return (Self.capitalised(why.en), why.zh) }
@@ -204,19 +216,19 @@ package struct LoggedFault: Sendable {
   }
 
   private var text: Bilingual {
-    // That nothing explains the record is not so beside a reason, nor is the guess of the line worth anything beside one that knows.
+    // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [trouble.cause.both]
     if let reason {
       let title = Self.named(reason.title)
-      // The title has all reasons but a mere remark.
+      // The title already includes every reason except an informational one.
       if isQuoted, !hasReason { parts.append(("\(Self.capitalised(title.en)).", "\(title.zh)。")) }
       parts.insert(Self.named(reason.cause), at: hasReason ? 0 : parts.count)
     }
-    // A pattern knows what mostly causes a line, not what did here.
+    // A pattern gives the usual cause, which may not be the actual one.
     if reason != nil || !isQuoted { parts[0] = ErrorWords.usualCause(cause: parts[0]) }
     if let innermost = places[LoggedFields.innermost] {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
-      // No pattern knows it, or that one would be the reason.
+      // No pattern matches this exception, or it would be the reason.
       let family = FailureText.Family(of: innermost)
       if isWrapper, family != .other { parts.append(family.words) }
     }
@@ -231,14 +243,14 @@ package struct LoggedFault: Sendable {
       let reset = LastResort(risk: .raftStandalone, text: Fault.Text(ErrorWords.addressGone))
       advice.append(Self.joined([ErrorWords.leadsItself, reset.words]))
     }
-    // A last resort knows less than a stack trace that says whose code failed.
+    // A stack trace that shows whose code failed is better than a fallback pattern.
     let isPlaced = isQuoted && places[LoggedFields.place] != nil
     if let reason,
       hasReason || !(isPlaced && isWrapper || isQuoted && isOfHistory && family != .other)
     {
       advice.append(Self.named(remedy(of: reason)))
     }
-    // Who knows why needs no general advice.
+    // A known reason makes general advice unnecessary.
     if !hasReason { advice.append(isQuoted ? general : remedy(of: trouble).both) }
     // How the connection failed matters less than to which server.
     if isOfHistory, isOfConnection, reason?.severity != .critical, places["ip"] != nil || !hasReason
@@ -264,7 +276,7 @@ package struct LoggedFault: Sendable {
     fault.remedy(inCluster: isInCluster && !isAlone)
   }
 
-  /// A remedy without its end, where that is for a Nacos server.
+  /// Removes the trailing part of a remedy that applies only to a Nacos server.
   private static func withoutServers(_ remedy: Bilingual) -> Bilingual {
     func cut(_ text: String, at marks: [String]) -> String {
       let end = marks.compactMap { text.firstRange(of: $0)?.lowerBound }.min()
@@ -276,16 +288,16 @@ package struct LoggedFault: Sendable {
     )
   }
 
-  /// The ports of a server that nobody moved: patterns give their advice for these.
+  /// The default Nacos ports, which the advice in patterns assumes.
   private static let usualPorts = [7848, 8848, 9848, 9849]
 
-  /// The port of its peer where that is none of them; from 32768 on it is one that a client calls from.
+  /// The peer's port, unless it is a Nacos default or an ephemeral port (32768 and above).
   private var unusualPort: Int? {
     peer.split(separator: ":").dropFirst().last.flatMap { Int($0) }
       .flatMap { 1..<32_768 ~= $0 && !Self.usualPorts.contains($0) ? $0 : nil }
   }
 
-  /// Whether it is about the code or the data of an application, where the first steps for Nacos and its clients lead astray.
+  /// True if the error concerns the application's own code or data, so that Nacos advice would mislead.
   private var isOfOwnWork: Bool {
     let text = [LoggedFields.text, LoggedFields.place].compactMap { places[$0]?.lowercased() }
     return isOfHistory
@@ -294,7 +306,7 @@ package struct LoggedFault: Sendable {
       && (pattern == Self.unknown && family != .other || places[LoggedFields.place] != nil)
   }
 
-  /// What to do about an error that no pattern explains: where it failed, and the first step for its family.
+  /// Advice for an unknown error: where it failed, and the first step for its category.
   private var general: Bilingual {
     let (isInNacos, family) = (places[LoggedFields.inNacos] != nil, family)
     var parts = places[LoggedFields.place] == nil ? [] : [ErrorWords.failedIn(place: "{place}")]
@@ -307,7 +319,7 @@ package struct LoggedFault: Sendable {
     (sentences.map(\.en).joined(separator: " "), sentences.map(\.zh).joined())
   }
 
-  /// The text of a reason, whose fields have names of their own beside those of the line.
+  /// Prefixes the placeholders in a reason's text, to separate its fields from those of the line.
   private static func named(_ text: Fault.Text) -> Bilingual {
     func named(_ text: String) -> String {
       text.replacing("{node}", with: "\u{0}").replacing("{", with: "{\(LoggedFields.reason)")

@@ -1,8 +1,10 @@
-/// `member-flapping`: a node loses sight of a member and finds it again.
+/// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
 struct MemberRules: Detector {
   /// Failed reports further apart than this are two episodes; each peer is reported to every 2–4 s (docs/nacos.md, Members).
   var apart: Int64 = 20_000
-  /// A single failed report is no news: a member is only suspicious after it, and reported to again.
+  /// Minimum number of failed member reports.
+  ///
+  /// After a single one Nacos only marks the member suspicious and retries.
   var least: Int64 = 2
 
   private struct Pair: Hashable, Comparable {
@@ -15,12 +17,13 @@ struct MemberRules: Detector {
     var peer = NodeID.none
     var byList = false
     var listChanges: Int64 = 0
-    /// How often it was missed when neither of the two was starting or stopping, and whether it was taken off the list then.
+    /// Number of failures while neither node was starting or stopping, and whether the peer left the member list in
+    /// that time.
     var felt: Int64 = 0
     var isFeltByList = false
-    /// Members of the list that it was taken off.
+    /// Size of the member list before the peer was removed.
     var size = 0
-    /// It was taken off where the log begins, and no line says that a start was the reason.
+    /// True if the peer was removed at the beginning of the log, with no logged start to explain it.
     var isAtBeginning = false
   }
   private var losses = Episodes<Pair, Lost>()
@@ -48,7 +51,7 @@ struct MemberRules: Detector {
   private mutating func listChanged(_ event: Event, _ world: World) {
     guard !event.flags.contains(.same) else { return }
     let now = Set(world.membership.list(of: event.node))
-    // As the line says: the list may have changed in a way that no line tells, as at a start.
+    // Use the line's old list: the list may have changed without being logged, as at a start.
     let before = Set(MemberList.addresses(world.names.text(event.other)))
     // The only member of a list is the node itself, which 1.x drops when its machine wakes.
     for peer in before.subtracting(now).sorted() where before.count > 1 {
@@ -74,14 +77,14 @@ struct MemberRules: Detector {
     }
   }
 
-  /// Whether a log simply begins there, of a node that is not known to have started or stopped, nor its peer.
+  /// True if no start or stop of the node or its peer is known, so that the log merely begins here.
   private func isBeginning(_ event: Event, _ world: World, _ peer: String) -> Bool {
     let state = world.state(of: event.node)
     guard state.born == .distantPast, state.stopping.isEmpty else { return false }
     return world.node(of: peer).map { !world.isStartingOrStopping($0, at: event.at) } ?? true
   }
 
-  /// Notes that a node missed a peer, also while one of them starts: it may go on behind that.
+  /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
   private mutating func failed(_ pair: Pair, _ event: Event, isNoise: Bool) {
     losses.extend(pair, Citation(event), or: Lost())
     if !isNoise { losses.open[pair]?.note.felt += 1 }
@@ -104,7 +107,7 @@ struct MemberRules: Detector {
   }
 
   mutating func finish(_ world: World) {
-    // Who starts has all members soon.
+    // After a real start the member would soon have returned.
     for (pair, _, lost) in losses.open.values where lost.isAtBeginning {
       losses.open[pair]?.note.isFeltByList = true
     }

@@ -1,29 +1,31 @@
-/// `node-silent` and `node-restarted`: a node's logs stop while its peers' go on; it started again.
+/// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
 package struct NodeRules: Detector {
-  /// Shortest silence worth telling.
+  /// Shortest silence to report, in ms.
   ///
   /// Nodes write something every 3 s from 2.0 on (connection check) and at least every
   /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/nacos.md, Logs).
   package var least: Int64 = 9_000
   /// A silence must be this many times the node's own longest ordinary one.
   package var times: Int64 = 2
-  /// What counts as ordinary: a node's own cadence, not its stalls.
+  /// Longest gap between records that counts as a node's normal cadence rather than a stall, in ms.
   package var ordinary: Int64 = 8_000
 
-  /// Peers of a node that does not answer any more say so within this, in ms: reports go to one member after the other every
-  /// 2 s and wait 3 s, a second one is needed, and a busy host adds to that (docs/nacos.md, Members).
+  /// Longest time until peers log that a node is unreachable, in ms.
+  ///
+  /// Reports go to one member every 2 s and time out after 3 s, two must fail, and a busy host adds delay
+  /// (docs/nacos.md, Members).
   package var soon: Int64 = 20_000
 
-  /// What was known of a node when it fell silent.
+  /// The state of a node at the moment it stopped logging.
   private struct Onset: Sendable {
     var since: Citation
-    /// Whether it was starting.
+    /// True if the node was starting.
     var wasStarting: Bool
-    /// Whether a log that never rests was read.
+    /// True if a continuously written log of the node was read.
     var hasRhythm: Bool
-    /// Whether a log of another node was read that would tell if it was missed.
+    /// True if a peer's log was read that would show the node as unreachable.
     var hasWitness: Bool
-    /// Whether a log was read from before in which it would have gone on writing, had it only been cut off.
+    /// True if a log was read that the node would have kept writing during a mere network partition.
     var wouldTell: Bool
   }
 
@@ -32,14 +34,14 @@ package struct NodeRules: Detector {
     var longest: Int64 = 0
     var restarts: [Citation] = []
     var silent: Onset?
-    /// Whether a log in which it goes on writing when it is cut off began after a silence.
+    /// True if a log that would show a network partition begins only after a silence.
     var tellsLater = false
-    /// When its access log begins, where one was read so far.
+    /// When the node's access log begins, if one has been read.
     var requestsSince = Instant.distantPast
-    /// When a peer first failed to reach it, or dropped it from its list, since it last wrote something.
+    /// When a peer first failed to reach the node or dropped it from its member list, since the node's last record.
     var missed: Instant?
 
-    /// Notes an event that is neither the first nor the end of a silence, as nearly all are; false for those.
+    /// Fast path that records an ordinary event; returns false for the node's first event or one that ends a silence.
     mutating func goOn(_ event: Event, _ ordinary: Int64) -> Bool {
       guard silent == nil, let before = last?.at else { return false }
       guard event.at >= before else { return true }
@@ -68,7 +70,7 @@ package struct NodeRules: Detector {
     noteMissed(event, world)
     if lives[index].goOn(event, ordinary) { return }
     let citation = Citation(event)
-    // What came too late for the order may add to what was found, and take nothing back.
+    // An event that arrived too late for the merged timeline may add to findings but not retract them.
     let isLate = event.flags.contains(.late) && lives[index].silent != nil
     if let last = lives[index].last, event.at > last.at, !isLate {
       if let onset = lives[index].silent {
@@ -104,14 +106,14 @@ package struct NodeRules: Detector {
       guard lives[index].silent == nil, let last = lives[index].last,
         world.lastStop(of: node) == nil, second - last.at > limit(lives[index])
       else { continue }
-      // The peers must have gone on, or nobody can tell.
+      // A silence counts only if the peers kept logging.
       let others = lives.indices.contains {
         $0 != index && $0 > 0
           && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index]) - 2_000
       }
       guard others, !isResuming(lives[index], since: last, at: second, world) else { continue }
       let state = world.state(of: node)
-      // What a node that starts does not write, and its peers cannot do, belongs to its start.
+      // Silence and unreachability during a start are part of that start.
       let wasStarting =
         state.starting != nil || state.started.last.map { last.at - $0.at <= 30_000 } ?? false
       lives[index].silent = Onset(
@@ -129,10 +131,10 @@ package struct NodeRules: Detector {
     return awakeMs < min(second - last.at, NodeState.longestStart) && !wasMissed(life, since: last)
   }
 
-  /// Whether a log of the node was read up to then in which something is written every few seconds.
+  /// True if a continuously written log of the node was read up to `moment`.
   ///
-  /// Requests of clients and peers, or its checks of its connections; the other logs rest for as long as nothing changes, also
-  /// where those were cut before.
+  /// These are the access log and the connection check logs. If they were truncated, silence in the other logs means
+  /// nothing.
   private func hasRhythm(_ node: NodeID, at moment: Instant, _ world: World) -> Bool {
     let state = world.state(of: node)
     let steady = ([.remote] + NodeState.ofChecks).filter(state.isSteady)
@@ -141,7 +143,7 @@ package struct NodeRules: Detector {
     }
   }
 
-  /// Whether a log of another node was read in which that one misses its peers.
+  /// True if another node has a log that records unreachable peers.
   private func hasWitness(_ node: NodeID, _ world: World) -> Bool {
     world.allNodes.contains { other in
       other != node
@@ -151,8 +153,9 @@ package struct NodeRules: Detector {
     }
   }
 
-  /// Peers of a node that stands still or died fail to reach it within seconds (docs/nacos.md, Members); of one
-  /// whose log merely ends, or was not written, they say nothing.
+  /// Records events that show a peer as unreachable.
+  ///
+  /// Peers log a paused or dead node within seconds (docs/nacos.md, Members), but not one whose log merely ends.
   private mutating func noteMissed(_ event: Event, _ world: World) {
     switch event.kind {
     case .memberReportFailed, .memberUnhealthy, .distroSyncCancelled, .distroSyncFailed,
@@ -172,7 +175,7 @@ package struct NodeRules: Detector {
     }
   }
 
-  /// A peer failed to reach `node`: that makes a silence one of the node, not of its log.
+  /// Records that a peer failed to reach `node`, which shows that the node itself was silent, not just its log.
   private mutating func miss(_ node: NodeID, at moment: Instant, _ world: World) {
     let life = lives[Int(node.rawValue)]
     if life.missed.map({ $0 < (life.last?.at ?? .distantPast) - 1_000 }) ?? true {
@@ -181,7 +184,7 @@ package struct NodeRules: Detector {
     for index in silences.indices.reversed() where silences[index].node == node {
       // A report waits up to 3 s, a change of the list some more.
       let silence = silences[index]
-      // Of a node that stops meanwhile they tell that it stopped.
+      // If the node has stopped since, the failure is due to the stop.
       let stops = world.lastStop(of: node).map { $0.at >= silence.onset.since.at } ?? false
       if !stops, moment <= min(silence.until.at, silence.onset.since.at + soon) + 15_000 {
         silences[index].wasMissed = true
@@ -191,7 +194,7 @@ package struct NodeRules: Detector {
   }
 
   private func wasMissed(_ life: Life, since: Citation) -> Bool {
-    // Later it is perhaps their own end that they tell of.
+    // A later failure may be due to the peers' own shutdown.
     life.missed.map { $0 >= since.at - 1_000 && $0 <= since.at + soon } ?? false
   }
 
@@ -201,7 +204,7 @@ package struct NodeRules: Detector {
     _ node: NodeID, _ onset: Onset, until: Instant, wasMissed: Bool, ender: Citation?
   ) -> Finding {
     let (since, wasStarting) = (onset.since, onset.wasStarting)
-    // Whose silence no peer noticed has a log that ends, or was not written.
+    // If no peer noticed the silence, the log was truncated or not written.
     return Finding(
       rule: .nodeSilent, severity: wasMissed && !wasStarting ? .warning : .notice,
       verdict: ender == nil || !wasMissed ? .likely : .proved, began: since.at, ended: until,
@@ -224,14 +227,14 @@ package struct NodeRules: Detector {
   package func findings(at now: Instant) -> [Finding] {
     var all = lives.flatMap(\.restarts).sorted { $0.at < $1.at }.map(restart)
     for silence in silences where silence.wasMissed || silence.onset.hasRhythm {
-      // The logs in which a node that is cut off goes on writing begin after it: they may have been cut.
+      // The logs that would show a partition begin after the silence, so they may have been truncated.
       if silence.wasMissed, !silence.onset.wouldTell, lives[Int(silence.node.rawValue)].tellsLater {
         continue
       }
-      // Its logs rest often, and the one that does not begins later: `tail` cut off what it wrote meanwhile.
+      // The node's only continuous log begins later: `tail` cut off its records from this period.
       let requests = lives[Int(silence.node.rawValue)].requestsSince
       if !silence.onset.hasRhythm, requests > silence.until.at { continue }
-      // Where nobody could tell that it was missed, a log that pauses and goes on is that of a node that did.
+      // Without peer logs to check, assume that a pause in the log was a pause of the node.
       var one = finding(
         silence.node, silence.onset, until: silence.until.at,
         wasMissed: silence.wasMissed || !silence.onset.hasWitness, ender: silence.until)

@@ -1,73 +1,73 @@
 /// Something that is left to do, or to be checked, when the logs end.
 package struct OpenEnd: Sendable {
-  /// What is left.
+  /// The type of unresolved issue.
   package enum Kind: String, CaseIterable, Sendable {
-    /// Somebody took it away, and it is listed.
+    /// An instance that was taken offline or removed is still listed.
     case stillShown = "still-shown"
     /// A service without an instance.
     case empty
   }
 
-  /// Why it is so.
+  /// The cause of an unresolved issue.
   package enum Reason: String, CaseIterable, Sendable {
     /// The request failed and did nothing.
     case failed
-    /// It was answered 200 and did nothing.
+    /// The request was answered with 200 but had no effect.
     case withoutEffect = "without-effect"
-    /// It took effect and was undone without anybody asking for it.
+    /// The change took effect and was reverted without a request.
     case undone
-    /// Its client registered it anew.
+    /// The client registered the instance again.
     case registeredAgain = "registered-again"
-    /// The nodes that show it never showed it any other way.
+    /// The change never reached the nodes that still list the instance.
     case neverArrived = "never-arrived"
-    /// It was offline, and a request that changed something else put it online.
+    /// An unrelated update put the offline instance online.
     case updated
-    /// It is persistent, and an ephemeral instance was to be removed, or the other way round.
+    /// The request removed an ephemeral instance but the registered one is persistent, or vice versa.
     case otherKind = "other-kind"
-    /// It failed or was undone, and the lines do not tell how the instance stands now.
+    /// The request failed or was undone, and the instance's final state is unknown.
     case unknown
     /// A click in the console failed, and no line names its instance.
     case unnamed
-    /// Of a service: its instances are registered and offline.
+    /// The service's instances are all registered but offline.
     case takenOffline = "taken-offline"
-    /// Of a service: its clients deregistered.
+    /// The service's providers deregistered.
     case deregistered
-    /// Of a service: its clients fell silent or lost their connection.
+    /// The service's providers stopped sending heartbeats or disconnected.
     case lost
-    /// Of a service: no line says why.
+    /// The service became empty for no logged reason.
     case vanished
-    /// Of a service: it is offered in another namespace.
+    /// The service is now available in another namespace.
     case moved
   }
 
   package var kind: Kind
   package var reason: Reason
-  /// Whether something is left to do whatever was meant; else it depends on that.
+  /// True if action is needed regardless of what the operator intended.
   package var isCertain: Bool
   package var subject = Finding.Subject()
-  /// Who shows it, or shows nothing.
+  /// The nodes that still list the instance, or on which the service is empty.
   package var nodes: [NodeID] = []
   package var since: Instant
-  /// The operation that is open, by its number; -1 for none.
+  /// Id of the unresolved operation, or -1.
   package var operation = -1
-  /// What kind it was.
+  /// The kind of the unresolved operation.
   package var asked: Operation.Kind?
-  /// Where it was asked.
+  /// The node that received the request.
   package var operated = NodeID.none
   package var status: UInt16 = 0
-  /// Who asked for it; none where that is not known.
+  /// The caller's address, or `.none` if unknown.
   package var remote = NameID.none
-  /// Instances that are registered and offline, of an empty service.
+  /// Number of offline instances of an empty service.
   package var hidden = 0
   /// The same service in the namespace in which it is offered now.
   package var twin = ServiceID.none
-  /// The instances of which a click that failed meant one; empty where there are too many to name.
+  /// The possible targets of a failed console click; empty if there are too many to list.
   package var candidates: [Finding.Subject] = []
   package var evidence: [Citation] = []
 }
 
 extension OpenEnd {
-  /// What an operation left on these nodes.
+  /// Creates an issue for an operation whose instance is still listed on the given nodes.
   init(_ reason: Reason, of operation: Operation, _ standings: [World.Standing], since: Instant?) {
     self.init(
       kind: .stillShown, reason: reason, isCertain: false, subject: Finding.Subject(operation),
@@ -80,7 +80,7 @@ extension OpenEnd {
 }
 
 extension Finding.Subject {
-  /// What an operation is about.
+  /// Creates the subject from an operation's target.
   package init(_ operation: Operation) {
     let isKnown = !operation.service.isNone && operation.kind != .write
     self.init(
@@ -89,21 +89,22 @@ extension Finding.Subject {
   }
 }
 
-/// What somebody took offline, deleted or deregistered and is shown when the logs end, and services that ended without an instance.
+/// Collects the issues left at the end of the logs: instances still listed after an offline or removal, and empty
+/// services.
 package enum OpenEnds {
-  /// What was asked so shortly before the end may still be on its way, in ms.
+  /// Requests this close to the end of the logs may still be propagating, in ms.
   static let settling: Int64 = 10_000
-  /// Nodes that write nothing for so long and then start were switched off, not restarted, in ms.
+  /// Silence before a start that indicates a switched-off machine rather than a restart, in ms.
   private static let switchedOff: Int64 = 3_600_000
-  /// Whoever needs a service or a configuration misses it sooner than this, in ms.
+  /// Age after which a missing service or configuration is assumed to be unneeded, in ms.
   static let longAgo = Civil.day
 
-  /// What the last requests left open, and the empty services: the certain first, then by time.
+  /// The issues from the last requests and from empty services, certain ones first, then by time.
   package static func of(
     _ requests: LastRequests, _ findings: [Finding], _ world: World
   ) -> [OpenEnd] {
     let end = world.closing
-    // Of a few lines that somebody cut out the last is what it is about.
+    // In a short excerpt, the last lines are the ones that the user cares about.
     let first = world.allNodes.compactMap { world.state(of: $0).firstSeen }.min() ?? end
     let isExcerpt = end - first < 3 * settling
     let empty =
@@ -121,7 +122,7 @@ package enum OpenEnds {
     return (requests.open + called.map { moved($0, world) }).sorted { rank($0) < rank($1) }
   }
 
-  /// Says of an empty service where it went, if it went to another namespace.
+  /// Marks an empty service as moved if it is available in another namespace.
   private static func moved(_ empty: OpenEnd, _ world: World) -> OpenEnd {
     guard empty.reason != .takenOffline, let twin = world.twin(of: empty.subject.service) else {
       return empty
@@ -132,9 +133,9 @@ package enum OpenEnds {
     return moved
   }
 
-  /// A service that ran empty long ago and still is.
+  /// The issue for a `service-empty` finding that still needs attention, or nil.
   private static func emptied(_ finding: Finding, at end: Instant, _ world: World) -> OpenEnd? {
-    // Whoever switches a single server off ends its applications too.
+    // Switching off a single server usually stops its applications too.
     guard finding.rule == .serviceEmpty, finding.healed == false, finding.lastTime != .starting,
       finding.severity > .info,
       let since = finding.evidence.last?.at, end - since > settling || finding.lastTime == .silent
@@ -152,9 +153,9 @@ package enum OpenEnds {
       case .silent, .disconnected: .lost
       default: unexplained(at: since, world)
       }
-    // A single instance that is taken away on purpose is what was wanted.
+    // Deliberately removing a service's only instance is not a problem.
     guard finding.severity > .notice || reason == .lost || reason == .vanished else { return nil }
-    // Nor does anybody miss one that ended long ago, or before the machine was switched off.
+    // Nor is a service that ended long ago, or before the machine was switched off.
     let off = end - since - world.rests.awake(from: since, to: end)
     let areNew = world.allNodes.allSatisfy { world.state(of: $0).born > since }
     let isOld = end - since > longAgo
@@ -168,7 +169,9 @@ package enum OpenEnds {
       evidence: finding.evidence.suffix(1))
   }
 
-  /// Why an instance left of which no line says so: a standalone node logs each one that it removes by itself.
+  /// Infers why an instance left when no reason was logged.
+  ///
+  /// A standalone node logs every expiry, so the instance must have deregistered.
   private static func unexplained(at moment: Instant, _ world: World) -> OpenEnd.Reason {
     let wouldTell = world.allNodes.allSatisfy {
       let state = world.state(of: $0)
@@ -181,7 +184,7 @@ package enum OpenEnds {
   private static func emptied(
     _ service: World.Emptied, isExcerpt: Bool, at end: Instant, _ world: World
   ) -> OpenEnd? {
-    // Who is removed for want of heartbeats was gone long before.
+    // An expired instance was gone long before its removal.
     let isExpired = world.recent.hasExpired(service.service, around: service.last.changedAt)
     guard isExpired || isExcerpt || end - service.last.changedAt > settling else { return nil }
     let wasAsked = world.operations.of(service.service).contains {
@@ -193,7 +196,7 @@ package enum OpenEnds {
       service.hidden > 0
       ? .takenOffline
       : wasAsked ? .deregistered : isLost ? .lost : unexplained(at: service.last.changedAt, world)
-    // A single instance that is taken away on purpose is what was wanted.
+    // Deliberately removing a service's only instance is not a problem.
     guard service.most > 1 || reason == .lost || reason == .vanished else { return nil }
     return OpenEnd(
       kind: .empty, reason: reason, isCertain: reason == .takenOffline,

@@ -1,46 +1,50 @@
-/// What the lines say about one operation, gathered once for the differential and the findings.
+/// The log evidence about one operation, gathered once for the cause analysis and the findings.
 struct OperationFacts {
   let operation: Operation
   let span: Operation.Span
-  /// What every node showed of its service.
+  /// The replay of the operation's service on each node.
   let replays: [Replay]
   var effects: [Effect]
-  /// Where the operation's own window ends.
+  /// End of the operation's observation window.
   var end: Instant
   /// Beats of the instance that began after the operation ended, oldest first.
   var beats: [BeatWatch.Seen] = []
   /// Registrations by POST after the operation began, oldest first, one per request.
   var posts: [Posts.Post] = []
-  /// A beat answered "unknown instance" with a registration right behind it.
+  /// A heartbeat answered with "unknown instance", and the registration that immediately followed.
   var compensation: (beat: BeatWatch.Seen, post: Posts.Post)?
-  /// `Remove expired metadata` of this instance within the window.
+  /// The `Remove expired metadata` lines for this instance within the window.
   var forgotten: [Recent.Mark] = []
   /// Removals by a server within the window, because no heartbeat came.
   var expiries: [Recent.Mark] = []
   /// Changes of the member list within ± 30 s.
   var memberChanges: [Membership.Change] = []
-  /// Whether whoever may have asked for a return would be seen: every node's access log (of a gRPC removal the lines of the
-  /// node that holds the connection) goes from the operation to the return, and no write with a hidden body came before it.
+  /// True if any request that brought the instance back would be visible in the logs.
+  ///
+  /// Every access log (for gRPC, the log of the node with the connection) must cover the time until the return, with no
+  /// unidentified write before it.
   var requestsAreKnown = true
   /// Effects on which the instance came back within the window.
   var returned: [Effect] { effects.filter { $0.back != nil } }
-  /// When it came back first; nil where it did not.
+  /// When the instance first reappeared, if it did.
   var firstReturn: Instant? { effects.compactMap { $0.back?.changedAt }.min() }
-  /// Whether any node shows that it was done.
+  /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
   let isV1: Bool
-  /// The release that was asked forwards such writes, also where the log with the copy was not read.
+  /// True if the node's Nacos version forwards such writes, even if the forwarded copy was not seen.
   let isForwarded: Bool
   /// Some node's access log was read.
   let hasAccess: Bool
-  /// Every node's access log goes on for two beats after the operation: only then does it tell anything that a request is in
-  /// none of them.
+  /// True if every node's access log continues for two heartbeats after the operation.
+  ///
+  /// Only then is a missing request meaningful.
   private(set) var hasAllAccess = false
-  /// How long it was in no node's data before it was published anew and shown, in ms; 0 where some node held it all along.
+  /// How long the instance was absent from all nodes before it reappeared, in ms; 0 if some node always held it.
   private(set) var awayFor: Int64 = 0
-  /// How many members there are beside the nodes that were read: what is in their logs alone nobody can tell.
+  /// Number of cluster members whose logs were not read.
   let unreadMembers: Int64
-  /// The size of a v2 or v3 answer 200 that is not that of a success, where nothing shows that it worked; nil otherwise.
+  /// The size of a v2 or v3 response with status 200 that differs from a success body, if no effect was seen; otherwise
+  /// nil.
   ///
   /// `{"code":0,"message":"success","data":"ok"}` has 42 bytes, 53 when chunked (docs/nacos.md, Logs).
   var oddAnswer: Int64? {
@@ -51,18 +55,18 @@ struct OperationFacts {
     else { return nil }
     return size
   }
-  /// No node's lines tell whether the instance came back.
+  /// True if no node's logs show whether the instance came back.
   var isBlind: Bool {
     isReturnUnseen || effects.allSatisfy { $0.state == .notEvaluable && $0.back == nil }
   }
-  /// The lines of all nodes that show the operation end before a return could be in them.
+  /// True if the logs that show the operation all end too early to show the instance reappearing.
   private(set) var isReturnUnseen = false
   /// Nodes that had a subscriber to push the change to, and pushed nothing in time, while other nodes show it.
   private(set) var unlisted: [NodeID] = []
-  /// 1.x: 5 s, later: 3 s (docs/nacos.md, Delays).
+  /// Longest normal delay until a change is visible on all nodes, in ms (docs/nacos.md, Delays).
   var limit: Int64 { isV1 ? 5_000 : 3_000 }
 
-  /// `replays` are those of the operation's service now.
+  /// Gathers the evidence for an operation from the current `replays` of its service.
   init?(_ operation: Operation, _ watch: BeatWatch?, _ replays: [Replay], _ world: World) {
     guard let span = operation.span else { return nil }
     self.operation = operation
@@ -86,13 +90,17 @@ struct OperationFacts {
     if isApplied { unlisted = withoutList(world) }
   }
 
-  /// Whether the access log of every member goes from the operation to `end`: one of which nothing was read may have been asked.
+  /// True if the access log of every member covers the time from the operation to `end`.
+  ///
+  /// A member without logs may have received a request.
   private func isAccessRead(until end: Instant, _ world: World) -> Bool {
     unreadMembers == 0
       && world.allNodes.allSatisfy { world.state(of: $0).covers(.access, from: span.from, to: end) }
   }
 
-  /// Where a list had to come and did not: who subscribes is sent one at once, so that who was sent one before still subscribes.
+  /// The nodes that should have pushed a list but did not.
+  ///
+  /// A node that pushed one earlier is assumed to still have a subscriber.
   private func withoutList(_ world: World) -> [NodeID] {
     guard !isV1, operation.kind == .offline || operation.kind == .online, operation.status < 400
     else { return [] }
@@ -104,10 +112,10 @@ struct OperationFacts {
     }.map(\.node)
   }
 
-  /// Whether a node's lines end before those of the others, or tell that the instance was published once more and not what
-  /// its list held then.
+  /// True if a node's logs cannot show a reappearance: they end before the others, or have a new registration without a
+  /// pushed list.
   private func endsEarly(_ effect: Effect, _ world: World) -> Bool {
-    // What one node's naming-server.log tells of clients the others' tell within seconds.
+    // All nodes log client changes in naming-server.log within seconds of each other.
     let furthest = world.allNodes.map { world.state(of: $0).end(of: .namingServer) }.max() ?? end
     if world.state(of: effect.node).end(of: .namingServer) < min(end, furthest) - 60_000 {
       return true
@@ -116,7 +124,7 @@ struct OperationFacts {
       let replay = replays.first(where: { $0.node == effect.node }),
       let again = replay.unlisted(operation, world.names)
     else { return false }
-    // A list comes within a second where anybody subscribes.
+    // With a subscriber, a list would have followed within a second.
     return again > span.to && again < end && world.now - again > 5_000
   }
 
@@ -173,9 +181,9 @@ struct OperationFacts {
 
   /// Whether a beat was answered "unknown instance".
   ///
-  /// 1.x and 3.x say so by the size of the answer; 2.x answers both with the
-  /// same size (seen 2.0.3–2.3.2: 64 relayed, 75 local), so there a beat counts that goes on in the client's own rhythm
-  /// over a removal by somebody else: it never stopped, and what it met was gone.
+  /// On 1.x and 3.x the response size shows this. 2.x uses one size for both answers (seen 2.0.3–2.3.2: 64 relayed, 75
+  /// local), so there a heartbeat counts if it continues the client's regular interval across a removal by someone
+  /// else.
   private func wasRefused(_ beat: BeatWatch.Seen, among seen: [BeatWatch.Seen]) -> Bool {
     if beat.unknown { return true }
     guard operation.kind == .delete, operation.requested != nil, !isV1, operation.api == 1 else {
@@ -187,7 +195,7 @@ struct OperationFacts {
     }
   }
 
-  /// What comes after the publisher registered again by its own will is no return: that ends the window of a removal.
+  /// Ends a removal's observation window when the provider deliberately registers again, which is not a reappearance.
   private mutating func endAtOwnRegistration(_ world: World) {
     var limit = end
     if operation.via == .grpc {
@@ -217,7 +225,7 @@ struct OperationFacts {
   /// Beats that certainly began after the operation had ended.
   var beatsAfter: [BeatWatch.Seen] { beats.filter { $0.from > span.to && $0.from < end } }
 
-  /// A finding that lasts from the beginning of the operation to `end`, or to its own.
+  /// Creates a finding that lasts from the start of the operation to `end`, or to the operation's end if nil.
   func finding(
     _ rule: Rule, _ severity: Severity, _ verdict: Sureness, until end: Instant? = nil,
     healed: Bool? = nil, from: NodeID = .none, to: NodeID = .none, affected: [NodeID] = [],
@@ -229,7 +237,7 @@ struct OperationFacts {
       measured: measured, evidence: evidence, variant: variant)
   }
 
-  /// Nodes on which it was seen late, by the lowest delay that is possible.
+  /// The effects that were applied late, even by the lowest estimate of their delay.
   var late: [Effect] {
     effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
   }
@@ -241,8 +249,9 @@ struct OperationFacts {
   }
 }
 
-/// The heartbeats of one open operation's instance, collected while the routine tables still hold them: those keep a minute,
-/// an operation is judged after ten.
+/// Collects the heartbeats of an open operation's instance before the heartbeat tables drop them.
+///
+/// The tables retain one minute, but an operation is evaluated after ten.
 struct BeatWatch: Sendable {
   /// One heartbeat, on the reference clock.
   struct Seen: Sendable {
@@ -250,25 +259,25 @@ struct BeatWatch: Sendable {
     /// Earliest begin and latest end.
     var from: Instant
     var to: Instant
-    /// Answered "unknown instance", as far as the size tells.
+    /// True if the response size indicates "unknown instance".
     var unknown: Bool
     var beat: Beat
   }
 
-  /// In order of their stamps, then node and place.
+  /// The heartbeats, sorted by time, node and file offset.
   private(set) var beats: [Seen] = []
-  /// Up to here they are collected, on the reference clock.
+  /// The time up to which heartbeats have been collected, on the reference clock.
   private(set) var until: Instant
-  /// Twelve minutes of one instance beating every 5 s, forwarded copies included.
+  /// Maximum number of stored heartbeats: twelve minutes at one per 5 s, including forwarded copies.
   static let most = 320
-  /// How long before an operation the client's rhythm is looked at, in ms: one beat of 5 s.
+  /// How long before an operation collection begins, in ms: enough for one 5 s heartbeat interval.
   static let before: Int64 = 6_500
-  /// How long a beat's line may come after it: a flush of the access log, and disorder in it.
+  /// Longest delay until a heartbeat appears in the access log, due to buffering and reordering, in ms.
   static let settling: Int64 = 30_000
 
   init(from: Instant) { until = from }
 
-  /// Collects what lies between the last time and `limit`.
+  /// Collects the heartbeats from the previous call up to `limit`.
   mutating func collect(_ instance: InstanceID, to limit: Instant, _ world: World) {
     guard limit > until else { return }
     var found: [Seen] = []
@@ -289,7 +298,7 @@ struct BeatWatch: Sendable {
 }
 
 extension Citation {
-  /// The line of a heartbeat, which was absorbed and is in no event.
+  /// Creates a citation for a heartbeat, which is stored in a table rather than as an event.
   init(_ beat: Beat, of node: NodeID, at moment: Instant) {
     var event = Event(
       written: beat.written, node: node, log: .access, kind: .none, evidence: beat.evidence)
@@ -299,21 +308,25 @@ extension Citation {
 }
 
 extension Citation? {
-  /// Keeps the later of two heartbeats; of those in one second the one on the lowest node: which table is asked first is chance.
+  /// Keeps the later of two heartbeats.
+  ///
+  /// Ties go to the lowest node, so the result does not depend on table order.
   mutating func keepLater(_ beat: Beat, of node: NodeID, at moment: Instant) {
     if let held = self, (moment, held.node) <= (held.at, node) { return }
     self = Citation(beat, of: node, at: moment)
   }
 }
 
-/// All that is concluded of one operation.
+/// The evaluation of one operation: its per-node effects, candidate causes and findings.
 package struct Judgement: Sendable {
   package var operation: Operation
   package var effects: [Effect]
   package var differential: [Cause]
   package var findings: [Finding]
 
-  /// The sum of the outlines of its findings; it also changes when the next operation ends one of them.
+  /// A hash of the findings for change detection.
+  ///
+  /// It also changes when a later operation ends one of them.
   var outline: Int {
     findings.reduce(0) {
       $0 &+ $1.outline &+ ($1.healed == false && operation.closedAt != nil ? 1 : 0)

@@ -1,5 +1,5 @@
 extension OperationRules {
-  /// The findings one operation gives.
+  /// All findings for one operation.
   func findings(
     _ facts: OperationFacts, _ causes: [Cause], _ about: Differential, _ world: World
   ) -> [Finding] {
@@ -11,7 +11,7 @@ extension OperationRules {
     add(missedTarget(facts, about))
     if operation.kind.hides {
       let (back, expired) = (comeBack(facts, causes, about), recordExpired(facts, world))
-      // Its record went while it was there: that it had left, and so was forgotten as designed, is no second truth.
+      // If the record expired while the instance was registered, do not also report it as forgotten by design.
       if expired == nil || back?.rule != .offlineForgotten { add(back) }
       add(noEffect(facts, causes))
       add(expired)
@@ -26,7 +26,7 @@ extension OperationRules {
     return found.map { finish($0, facts, causes, world) }
   }
 
-  /// Fills in what every finding of an operation says.
+  /// Fills in the fields that all findings of an operation share.
   private func finish(
     _ finding: Finding, _ facts: OperationFacts, _ causes: [Cause], _ world: World
   ) -> Finding {
@@ -34,11 +34,11 @@ extension OperationRules {
     let operation = facts.operation
     finding.subject = Finding.Subject(operation)
     finding.operated = operation.requested?.node ?? .none
-    // A request that was not forwarded was executed where it was asked, if it was.
+    // A successful request that was not forwarded ran on the receiving node.
     finding.executed =
       operation.executed?.node ?? (operation.status < 400 ? facts.span.node : .none)
     if world.isExecutedByOwner(operation) == true { finding.owner = facts.span.node }
-    // Nothing is surer than whom it is about.
+    // A finding is no more certain than the identification of its instance.
     finding.verdict = min(finding.verdict, operation.identified)
     finding.evidence.insert(Citation(operation.opener), at: 0)
     finding.opener = Citation(operation.opener)
@@ -54,7 +54,7 @@ extension OperationRules {
     return finding
   }
 
-  /// It did not happen.
+  /// The finding for a request that returned an error status.
   private func failed(_ facts: OperationFacts, _ world: World) -> Finding {
     var finding = facts.finding(
       .operationFailed, .warning, .proved,
@@ -81,14 +81,16 @@ extension OperationRules {
     return finding
   }
 
-  /// Whether the node asked by a v1 or v2 path is of a release that has none; where it does not say which, 3.x paths tell.
+  /// True if a v1 or v2 request went to a Nacos version without those APIs.
+  ///
+  /// If the version is unknown, v3 requests on the node are taken as evidence.
   private func isLegacyAPIGone(_ facts: OperationFacts, _ world: World) -> Bool {
     guard facts.operation.api < 3 else { return false }
     let node = facts.operation.requested?.node ?? facts.span.node
     return world.version(of: node)?.has(.legacyAPIsGone) ?? world.state(of: node).hasV3
   }
 
-  /// It may not have happened: an error inside a 200 (v2 and v3 answers have a code of their own).
+  /// The finding for a possible error inside a 200 response, since v2 and v3 bodies have their own result code.
   private func businessError(_ facts: OperationFacts) -> Finding? {
     guard let size = facts.oddAnswer else { return nil }
     return facts.finding(
@@ -96,7 +98,7 @@ extension OperationRules {
       variant: .hidden)
   }
 
-  /// It named an instance that is not there, while its twin is.
+  /// The finding for a request that named the wrong namespace, group or persistence type.
   private func missedTarget(_ facts: OperationFacts, _ about: Differential) -> Finding? {
     if facts.operation.missesKind {
       return facts.finding(
@@ -111,7 +113,7 @@ extension OperationRules {
     return finding
   }
 
-  /// It came back.
+  /// The finding for an instance that reappeared after its offline or removal.
   private func comeBack(
     _ facts: OperationFacts, _ causes: [Cause], _ about: Differential
   ) -> Finding? {
@@ -127,11 +129,11 @@ extension OperationRules {
     var best: (cause: Cause, rule: Rule)?
     for (name, rule) in candidates {
       guard let cause = causes.first(where: { $0.name == name }), cause.verdict >= .possible,
-        // That has a finding of its own, which does not say what came back.
+        // This cause has its own finding, which does not describe the reappearance.
         cause.because != .recordExpiredWhileAlive
       else { continue }
       if let held = best, held.cause.verdict >= cause.verdict {
-        // Of what is only possible the publication is the one that was seen.
+        // Among merely possible causes, prefer the registration that was actually logged.
         let wasSeen = rule == .reregisteredAfterOffline && about.isPublishedByItself
         guard wasSeen, held.cause.verdict == cause.verdict, about.sharesAddress else { continue }
       }
@@ -175,7 +177,7 @@ extension OperationRules {
     return finding
   }
 
-  /// One beat in flight: the instance is removed again because no more come.
+  /// True if a single in-flight heartbeat brought the instance back, so that it will expire again.
   private func healsAsRace(_ facts: OperationFacts) -> Bool {
     guard let compensation = facts.compensation else { return false }
     let end = compensation.post.ended + 5_000
@@ -183,7 +185,7 @@ extension OperationRules {
       && facts.beats.filter { $0.beat.flags.contains(.forwarded) == false && $0.from > end }.isEmpty
   }
 
-  /// An HTTP DELETE that changes nothing.
+  /// The finding for an HTTP DELETE that changed nothing.
   private func noEffect(_ facts: OperationFacts, _ causes: [Cause]) -> Finding? {
     guard let cause = causes.first(where: { $0.name == .deleteHadNoEffect }),
       cause.verdict >= .possible, facts.operation.status < 400,
@@ -196,7 +198,8 @@ extension OperationRules {
       evidence: cause.evidence)
   }
 
-  /// The record was cleaned up while its instance was alive: a time bomb.
+  /// The finding for an offline record that expired while its instance was registered, so that it can go online
+  /// unexpectedly.
   func recordExpired(_ facts: OperationFacts, _ world: World) -> Finding? {
     guard facts.operation.kind == .offline, !facts.isV1, facts.operation.status < 400 else {
       return nil
@@ -228,7 +231,7 @@ extension OperationRules {
     return nil
   }
 
-  /// A new instance at the same address was born offline.
+  /// The finding for a new instance that inherited the offline state of its address.
   private func inherited(_ facts: OperationFacts, _ world: World) -> Finding? {
     guard facts.operation.kind == .offline else { return nil }
     var end = facts.end
@@ -261,13 +264,13 @@ extension OperationRules {
       }
     }
     guard let first = births.map(\.1.changedAt).min() else { return nil }
-    // Offline, stop, start is how deployments are rolled: what was deregistered in order and started again waits for its
-    // online. What died and came back was put offline for another life.
+    // Offline, stop, start is a normal deployment: a cleanly restarted instance waits for its online. After a crash,
+    // the offline was meant for the previous process.
     let online = facts.operation.closedBy == .online
     var finding = facts.finding(
       .offlineInherited, graceful || online || reconnected ? .notice : .warning, .proved,
       until: births.map(\.1.to).max(),
-      // An offline that stays in force over a reconnection is nothing that heals.
+      // An offline that stays in force across a reconnect has nothing to heal.
       healed: reconnected && !online ? nil : online, affected: births.map(\.0),
       evidence: births.flatMap(\.1.evidence),
       variant: reconnected ? .reconnect : graceful || online ? .deploy : .main)
@@ -275,7 +278,7 @@ extension OperationRules {
     return finding
   }
 
-  /// Beats after an offline or a removal that changed nothing: said once, so that nobody blames them.
+  /// The finding for harmless heartbeats after an offline or removal, reported so that users do not suspect them.
   private func beats(_ facts: OperationFacts) -> Finding? {
     let after = facts.beatsAfter.filter { !$0.beat.flags.contains(.forwarded) }
     guard let first = after.first, let last = after.last, facts.operation.status < 400 else {
@@ -310,7 +313,7 @@ extension OperationRules {
   }
 }
 
-// What the nodes showed late, not at all, or differently.
+// Findings about changes that nodes applied late, never, or inconsistently.
 extension OperationRules {
   func late(_ facts: OperationFacts) -> [Finding] {
     guard facts.operation.status < 400 else { return [] }
@@ -343,7 +346,7 @@ extension OperationRules {
     }
   }
 
-  /// Nodes showed different states for longer than one retry and one verify.
+  /// The finding for nodes that showed different states for longer than one sync retry and one verification.
   func split(_ facts: OperationFacts) -> Finding? {
     guard facts.operation.status < 400 else { return nil }
     let limit = facts.isV1 ? splitLimitV1 : splitLimit

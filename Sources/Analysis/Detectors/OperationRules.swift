@@ -1,10 +1,11 @@
-/// Judges every operation once its window has passed: its effects, why one node differed, and the findings that follow.
+/// Evaluates each operation after its observation window: its effects, their causes and the resulting findings.
 ///
-/// An assessment is a pure function of the operation and the world, so a live run may ask for one at any time and gets at
-/// the end of the window what a batch run gets.
+/// The result is a pure function of the operation and the cluster state, so a live run can ask at any time and ends up
+/// with the batch result.
 package struct OperationRules: Detector {
-  /// From when on the nodes' showing different states is a split view, in ms beyond the protocol's own delay: one retry and
-  /// one verify (docs/nacos.md, Delays).
+  /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
+  ///
+  /// Allows one retry and one verification (docs/nacos.md, Delays).
   package var splitLimitV1: Int64 = 12_000
   package var splitLimit: Int64 = 10_000
 
@@ -13,15 +14,15 @@ package struct OperationRules: Detector {
   private var watches: [Int: BeatWatch] = [:]
   private var nextCollect = Instant.distantPast
   package private(set) var judgements: [Judgement] = []
-  /// The sum of the outlines of their findings.
+  /// The combined change-detection hash of all finished results.
   private var judgedOutline = 0
 
-  /// Operations are what the world makes of events.
+  /// Does nothing, because the cluster state turns events into operations.
   package mutating func observe(_ event: Event, _ world: World) {}
 
   /// Judges the operations whose window has passed.
   ///
-  /// Call before the world drops what belongs to them.
+  /// Call before the cluster state drops their observations.
   package mutating func advance(to now: Instant, _ world: World) {
     collect(now, world)
     var known = KnownReplays()
@@ -39,10 +40,12 @@ package struct OperationRules: Detector {
     }
   }
 
-  /// How often heartbeats are collected, in ms: a beat has settled after 30 s, and the routine tables drop it after 60 s.
+  /// Interval between heartbeat collections, in ms.
+  ///
+  /// A heartbeat is logged within 30 s and dropped from the tables after 60 s.
   private static let collecting: Int64 = 20_000
 
-  /// Collects heartbeats before the routine tables drop them.
+  /// Collects the heartbeats of open operations before the heartbeat tables drop them.
   private mutating func collect(_ now: Instant, _ world: World) {
     guard now >= nextCollect else { return }
     nextCollect = now + OperationRules.collecting
@@ -56,11 +59,11 @@ package struct OperationRules: Detector {
     }
   }
 
-  /// Judges what is left.
+  /// Evaluates the remaining operations at the end of the input.
   package mutating func finish(_ world: World) {
     namesakes.learn(world.names)
     var known = KnownReplays()
-    // Those of a service one behind the other: what its nodes showed is worked out once.
+    // Group by service, so that each is replayed once.
     let left = (next..<world.operations.all.count)
       .map { (id: $0, service: world.operations[$0].service.rawValue) }
       .sorted { ($0.service, $0.id) < ($1.service, $1.id) }
@@ -74,10 +77,10 @@ package struct OperationRules: Detector {
     next = world.operations.all.count
   }
 
-  /// None: what is concluded of an operation is in its judgement.
+  /// Always empty, because findings about operations are stored in `judgements`.
   package func findings(at now: Instant) -> [Finding] { [] }
 
-  /// The judgements of the operations that are still open, as things stand.
+  /// Provisional results for the operations that are still open.
   package func pending(_ world: World) -> [Judgement] {
     var copy = self
     copy.judgements = []
@@ -96,15 +99,15 @@ package struct OperationRules: Detector {
     judgedOutline &+= judgement.outline
   }
 
-  /// Services by their names alone.
+  /// An index of services by name, ignoring namespace and group.
   private var namesakes = Namesakes()
-  /// Lists of causes that were met: those of most operations are equal, and are then one in memory.
+  /// Interned cause lists, so that the many operations with equal lists share storage.
   private var lists: Set<[Cause]> = []
 
-  /// A judgement with its lists of causes made one with those of earlier ones.
+  /// Reduces a result's memory by interning its cause lists and dropping its transitions.
   private mutating func shared(_ judgement: Judgement) -> Judgement {
     var judgement = judgement
-    // Only the judging needed these, and they take half of its memory.
+    // Only the evaluation needed these, and they take half of a result's memory.
     for place in judgement.effects.indices { judgement.effects[place].transition = nil }
     judgement.differential = lists.insert(judgement.differential).memberAfterInsert
     for place in judgement.findings.indices {
@@ -114,7 +117,7 @@ package struct OperationRules: Detector {
     return judgement
   }
 
-  /// What is concluded of one operation as things stand.
+  /// Evaluates one operation against the current cluster state.
   private func assess(
     _ operation: Operation, _ world: World, _ known: inout KnownReplays
   ) -> Judgement? {
@@ -144,9 +147,9 @@ package struct OperationRules: Detector {
       findings: findings(facts, causes, about, world))
   }
 
-  /// A request that changed the weight of an instance and nothing else; nil for any other.
+  /// The result for a request that changed only an instance's weight; nil for any other.
   ///
-  /// The console sends `enabled` with it.
+  /// The console always sends `enabled` too, so such a request can look like an online.
   private func weightChange(by operation: Operation, _ world: World) -> Judgement? {
     guard operation.status < 400, operation.kind == .update || operation.kind == .online else {
       return nil
@@ -156,7 +159,7 @@ package struct OperationRules: Detector {
       told.weight = mark.weight
       told.formerWeight = mark.formerWeight
       told.evidence.append(mark.citation)
-      // What was offline and is not any more was put online.
+      // If the instance was offline before, the request really was an online.
       let isOnline = world.recent.flips.contains {
         $0.instance == operation.instance && !$0.disabled && abs($0.at - mark.at) <= 1_000
       }
@@ -168,9 +171,9 @@ package struct OperationRules: Detector {
     return Judgement(operation: told, effects: [], differential: [], findings: [])
   }
 
-  // MARK: what only the world knows
+  // MARK: cluster state queries
 
-  /// The service beside the one that was named which holds the address: same name, another namespace or group.
+  /// Finds a service with the same name in another namespace or group that holds the requested address.
   private func twin(_ facts: OperationFacts, _ world: World) -> Differential.Twin? {
     let operation = facts.operation
     guard operation.kind.hides || operation.kind == .online, operation.status < 400,
@@ -239,11 +242,10 @@ package struct OperationRules: Detector {
     return world.named(operation.service, at: ip).count > 1
   }
 
-  /// Whether the connection whose copies are shown again published the service itself between the operation and that: asked
-  /// for by its client, not brought by a peer.
+  /// True if the reappeared instance was registered again by its own connection, rather than restored by a peer.
   private func isPublishedByItself(_ facts: OperationFacts, _ world: World) -> Bool {
     guard let back = facts.firstReturn else { return false }
-    // A copy may be stamped before its original by what the clocks leave open.
+    // Clock uncertainty can put a copy's timestamp before the original's.
     let window = facts.span.from...back + 1_500
     return clients(of: facts.returned).contains { client in
       if let again = world.republished(client, facts.operation.service), window.contains(again) {
@@ -270,14 +272,14 @@ package struct OperationRules: Detector {
       guard let back = effect.back?.changedAt else { return [] }
       return world.recent.installed.filter {
         $0.node == effect.node && $0.at >= back - 2_000 && $0.at <= back + 100
-          // A connection that was made since is no copy of what was taken away.
+          // A newer connection is not a copy of the removed instance.
           && world.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds + 5_000
           && facts.operation.isAbout($0.client, world.names)
       }.map(\.citation)
     }
   }
 
-  /// Nodes that asked for votes in the group that carries the offline state while it was in question.
+  /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries the offline state.
   private func stuck(_ facts: OperationFacts, _ world: World) -> [Citation] {
     guard facts.operation.kind == .offline || facts.operation.kind == .online, !facts.isV1 else {
       return []
@@ -320,7 +322,7 @@ package struct OperationRules: Detector {
     var largest: Int64 = 0
     for node in world.allNodes {
       guard let bound = world.clock(node) else { return nil }
-      // What the bounds leave open is part of it.
+      // Include the uncertainty of the estimate.
       largest = max(largest, Int64(max(abs(bound.low), abs(bound.high))))
     }
     return largest
@@ -338,7 +340,7 @@ extension OperationRules {
       facts.isV1 || operation.kind.isRemoval && !(facts.beats.isEmpty && facts.posts.isEmpty)
     else { return nil }
     let tag = world.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
-    // What was done in time everywhere, and stayed, an owner that changed long after it does not explain.
+    // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.
     let isOdd =
       !facts.late.isEmpty || !facts.missing.isEmpty || !facts.returned.isEmpty
       || operation.status >= 400

@@ -1,26 +1,30 @@
 extension PushRules {
   /// Hosts that do not answer pushes over UDP (`PushService`).
   ///
-  /// A push that is given up names its subscriber by ip and port, an answer only by ip. Each subscriber that ends leaves some pushes
-  /// unanswered, and the next process has another port: only a port that goes on failing is of one that lives and gets nothing.
+  /// A failed push names its subscriber by IP and port, an answer only by IP. Every exiting subscriber leaves some
+  /// pushes unanswered, and its successor has another port, so only a port that keeps failing indicates a live
+  /// subscriber that gets nothing.
   struct Unanswered: Sendable {
     private struct Host: Sendable {
       var text: String
-      /// When a push to each of its last subscribers first failed.
+      /// The time of the first failed push to each of the host's recent subscribers.
       var subscribers: [(name: NameID, since: Instant)] = []
       var isAlive = false
-      /// Whether it has answered the process that pushes: then the way to it is open.
+      /// True if the host has answered the current server process, which proves that it is reachable.
       var hasAnswered: Bool
     }
     private var hosts = Episodes<Target, Host>()
     private var answers: [Target: Instant] = [:]
-    /// When an answer last came from each port that Nacos took for late: it does so too where the answer has another address than
-    /// the push, as through NAT, and then gives up a push that arrived.
+    /// When Nacos last rejected an answer from each port as late.
+    ///
+    /// It also does so if the answer comes from another address, as with NAT, and then logs a delivered push as failed.
     private var latePorts: [UInt16: Instant] = [:]
 
-    /// So many subscribers of a host are told apart.
+    /// Maximum number of subscribers tracked per host.
     private static let subscribers = 32
-    /// Only changes are pushed: what failed within this of the end would fail again, in ms.
+    /// A failure this close to the end of the logs counts as ongoing, in ms.
+    ///
+    /// The time is long because only changes are pushed.
     private static let lately: Int64 = 3_600_000
 
     mutating func failed(_ event: Event, apart: Int64, lasting: Int64, _ world: World) {
@@ -55,7 +59,7 @@ extension PushRules {
       hosts.heal(target, by: Citation(event), least: host.isAlive ? 1 : .max)
     }
 
-    /// 2.x logs no answer, but that the push has succeeded.
+    /// Treats a successful push as an answer, since 2.x does not log answers.
     mutating func succeeded(_ event: Event, _ world: World) {
       guard !hosts.open.isEmpty, hosts.open[Target(node: event.node, name: event.name)] != nil
       else { return }

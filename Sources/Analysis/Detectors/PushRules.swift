@@ -1,26 +1,36 @@
-/// `push-failed` and `push-slow`: subscribers were not told of a change, or late.
+/// Detects `push-failed` and `push-slow`: subscribers were notified of a change late or not at all.
 ///
-/// Of a push that fails 2.x tells `[PUSH-FAIL]` and tries again 1 s later while the connection stands
-/// (`PushExecuteTask`, `PushConfig.pushTaskRetryDelay`); a subscriber that died is given up with its connection. So it takes
-/// several failures in a row to mean anything.
+/// 2.x logs `[PUSH-FAIL]` and retries after 1 s while the connection is open (`PushExecuteTask`,
+/// `PushConfig.pushTaskRetryDelay`). A dead subscriber is dropped with its connection, so only several consecutive
+/// failures are significant.
 struct PushRules: Detector {
-  /// Failures in a row that are worth telling: a subscriber that dies gives one or two before its connection is gone.
+  /// Minimum number of consecutive failures to report.
+  ///
+  /// A dying subscriber causes one or two before its connection closes.
   var least: Int64 = 3
   /// Failures of one target further apart than this are two episodes, in ms.
   var apart: Int64 = 60_000
-  /// The same over UDP, where only a change is pushed again and an answer ends them, in ms.
+  /// Longest gap between UDP failures of one episode, in ms.
+  ///
+  /// Only the next change triggers another push, and an answer ends the episode.
   var apartUDP: Int64 = 21_600_000
-  /// Failures over UDP that all lie within this are those of a subscriber that died: 1.x forgets it 10 s after its last poll.
+  /// Minimum duration of UDP failures to rule out a dead subscriber, in ms.
+  ///
+  /// 1.x drops a subscriber 10 s after its last poll.
   var leastUDP: Int64 = 60_000
-  /// A list told this late is slow, in ms: 0.5 s by the protocol (`pushTaskDelay`), 4.6 s on a healthy cluster under load
-  /// (measured), 5 s until a push that nobody answers is given up (`pushTaskTimeout`).
+  /// Delay from which a push counts as slow, in ms.
+  ///
+  /// The protocol takes 0.5 s (`pushTaskDelay`), a healthy cluster under load 4.6 s (measured), and an unanswered push
+  /// times out after 5 s (`pushTaskTimeout`).
   var slow: Int64 = 10_000
-  /// Fewer slow lists than this are one hiccup of the node: a notice.
+  /// Minimum number of slow pushes for a warning rather than a notice.
   var many: Int64 = 3
 
-  /// No more targets with open failures are kept.
+  /// Maximum number of subscribers with open failures to track.
   static let most = 4_096
-  /// A push is tried for as long as its subscriber is there: after so long without another try that is gone, in ms.
+  /// Time without a retry after which the subscriber is assumed gone, in ms.
+  ///
+  /// Nacos retries as long as it exists.
   private static let givenUp: Int64 = 300_000
 
   struct Target: Hashable {
@@ -28,20 +38,22 @@ struct PushRules: Detector {
     var name: NameID
   }
   private struct Failing: Sendable {
-    /// At most eight: what fails to a subscriber is all it subscribes to.
+    /// Up to eight of the services whose pushes failed.
+    ///
+    /// A failure usually affects all of a subscriber's services.
     var services: Set<ServiceID>
     var text: String
-    /// Whether other lists reached the subscriber well behind the last failure.
+    /// True if other lists reached the subscriber well after the last failure.
     var isReached = false
   }
   private struct Slow: Sendable {
     var longest: Int64
     var service: ServiceID
-    /// When the change of the first was due.
+    /// Time of the earliest change that was pushed late.
     var began: Instant
   }
   private var failures = Episodes<Target, Failing>()
-  /// The last failure of those to whom enough failed, until any list reaches them well behind it.
+  /// The last failure of each subscriber with enough failures to report, until a much later push succeeds.
   private var unreached: [Target: Instant] = [:]
   private var overUDP = Unanswered()
   private var delays = Episodes<NodeID, Slow>()
@@ -78,7 +90,7 @@ struct PushRules: Detector {
       Failing(services: [event.service], text: world.names.text(event.name)))
   }
 
-  /// A list reached its target: that of a service that failed ends the failures at once.
+  /// Records a successful push, which ends the subscriber's failures at once if it is for an affected service.
   private mutating func succeeded(_ event: Event) {
     let target = Target(node: event.node, name: event.name)
     if let last = unreached[target], event.at - last > apart {
@@ -132,9 +144,9 @@ struct PushRules: Detector {
     if failing.services.count == 1, let only = failing.services.first {
       finding.subject.service = only
     }
-    // It gets other lists, and what failed is no longer tried.
+    // The subscriber gets other lists, and the failed push is no longer retried.
     if failing.isReached { finding.healed = true }
-    // Without a list that reached it, its connection is gone or it was not told again: not known to be well.
+    // Without a successful push the outcome is unknown: the connection is gone or nothing more was pushed.
     if finding.healed == false, now - episode.last > PushRules.givenUp { finding.healed = nil }
     return finding
   }
@@ -150,21 +162,23 @@ struct PushRules: Detector {
   }
 }
 
-/// `empty-list-pushed`: subscribers were told an empty list although publishers live.
+/// Detects `empty-list-pushed`: subscribers received an empty list although providers are alive.
 ///
-/// A node that just started, lost its copies, or was cut off rebuilds a list before it has what the others hold. That a
-/// service is empty is normal as long as the other nodes come to the same list: it is judged when they had their time.
+/// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
+/// service is normal if all nodes agree, so the check waits until they have had time to.
 struct EmptyListRules: Detector {
-  /// What other nodes had shown for so long before the empty list, and show so long after it, cannot be on its way, in ms: a
-  /// sync that fails is sent again every 3 s, a list is rebuilt 0.5 s later, and what a busy host adds.
+  /// How long other nodes' lists must be unchanged before and after the empty list to rule out a change in transit, in
+  /// ms.
+  ///
+  /// A failed sync is retried every 3 s and a list is rebuilt 0.5 s later, plus delays on a busy host.
   var settled: Int64 = 15_000
   /// Empty lists of one node further apart than this are two episodes, in ms.
   var apart: Int64 = 30_000
 
-  /// Services of a node that are looked at in a second.
+  /// Maximum number of services checked for recovery per node and second.
   private static let asked = 64
 
-  /// Empty lists that wait for their judgement; what is beyond is left out.
+  /// Maximum number of empty lists that await evaluation; further ones are dropped.
   private static let most = 4_096
 
   private struct Empty: Sendable {
@@ -181,7 +195,7 @@ struct EmptyListRules: Detector {
   private struct Case: Sendable {
     var holder: NodeID
     var services: Set<ServiceID>
-    /// Of these the node did not show any instance yet; one may be there more than once.
+    /// The services for which the node has not listed an instance yet; may contain duplicates.
     var unhealed: [ServiceID]
     var publishers: Int64
     var shown: Citation?
@@ -190,11 +204,11 @@ struct EmptyListRules: Detector {
   private var isWaiting: Set<Key> = []
   private var cases = Episodes<NodeID, Case>()
 
-  /// Whether a pushed list holds nothing at all: what is only hidden is in the first of its two sizes.
+  /// True if a pushed list has no instances at all, not even offline ones.
   static func isEmpty(_ push: Event) -> Bool { push.listSize == 0 && push.publishedSize <= 0 }
 
   mutating func observe(_ event: Event, _ world: World) {
-    // The list of persistent instances is another one, of the same name.
+    // Persistent instances have a separate list with the same name.
     guard event.kind == .push, EmptyListRules.isEmpty(event), !event.service.isNone,
       !event.flags.contains(.persistent),
       waiting.count < EmptyListRules.most,
@@ -208,7 +222,7 @@ struct EmptyListRules: Detector {
 
   mutating func advance(to second: Instant, _ world: World) {
     for (node, _, one) in cases.open.values where !one.unhealed.isEmpty {
-      // It is over when all are shown: of many the last few are asked until they are.
+      // The episode ends when all services recover. Only the last few are checked each time.
       let tail = one.unhealed.suffix(EmptyListRules.asked)
       let left = tail.filter { world.lastDelivered(of: $0, on: node) <= 0 }
       guard left.count < tail.count else { continue }
@@ -232,7 +246,7 @@ struct EmptyListRules: Detector {
     }
     guard !others.isEmpty, !isStopping(empty, world) else { return }
     let replays = world.replays(empty.service)
-    // Who never had it is mistaken against all others; who took it away may be the one that is right.
+    // A node that never had the instance is outvoted by the others; one that removed it may be right.
     let hadNone =
       replays.first { $0.node == empty.node }?.transitions.contains {
         $0.kind == .gone && !$0.byRestart && $0.to >= empty.at - settled
@@ -259,7 +273,7 @@ struct EmptyListRules: Detector {
     }
   }
 
-  /// A node that shuts down drops its clients first.
+  /// True if the list was pushed during a shutdown, when a node drops its clients first.
   private func isStopping(_ empty: Empty, _ world: World) -> Bool {
     world.state(of: empty.node).stopping.contains {
       empty.at >= $0.at - 1_000 && empty.at <= $0.at + 15_000

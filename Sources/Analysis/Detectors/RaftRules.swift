@@ -1,35 +1,41 @@
-/// `raft-group-stuck`: one node does not follow a raft group that others follow.
+/// Detects `raft-group-stuck`: one node does not follow a raft group that the others follow.
 ///
-/// A node that prevotes in a group has lost its leader; while the others ignore it because the leader's lease is valid, it
-/// has not got what the group applied since: distro health says nothing about it (docs/nacos.md, Raft). Where the logs of that
-/// node are not there, a leader whose entries it does not answer tells of it.
+/// A node that sends pre-votes has lost its leader. While the others ignore it because the leader's lease is valid, it
+/// misses the group's changes, regardless of Distro health (docs/nacos.md, Raft). Without that node's logs, the
+/// leader's replication errors are used.
 struct RaftRules: Detector {
-  /// Prevotes come every 5 s (election timeout); three of them are no hiccup.
+  /// Minimum number of pre-votes to report.
+  ///
+  /// They repeat every 5 s, the election timeout.
   var least: Int64 = 3
-  /// No prevote for this long: it has a leader again.
+  /// Time without a pre-vote after which the node is assumed to have a leader again, in ms.
   var quiet: Int64 = 12_000
-  /// So long a peer may not answer a leader, in ms: a restart takes about as long.
+  /// How long a peer may fail to answer its leader before it is reported, in ms.
+  ///
+  /// A restart takes about as long.
   var unanswered: Int64 = 45_000
 
   private struct Key: Hashable {
     var node: NodeID
     var group: NameID
   }
-  /// With the last refusal that its prevotes had met when it was closed.
+  /// Pre-vote episodes, each with the last line in which a peer ignored a pre-vote.
   private var prevotes = Episodes<Key, Citation?>()
   private var ignored: [Key: Citation] = [:]
   private var groupText: [NameID: String] = [:]
   /// The port that a node's raft listens at, as its lines say.
   private var ports: [NodeID: Int64] = [:]
 
-  /// A leader and a peer, as written, that does not answer it.
+  /// A raft leader and the address of a peer that does not answer it.
   private struct Line: Hashable {
     var node: NodeID
     var peer: String
   }
-  /// With whether the peer was missed in other ways too: it is away, not only its port.
+  /// Episodes of unanswered raft requests, each flagged if the peer was also unreachable on other ports.
   private var silent = Episodes<Line, Bool>()
-  /// The leader goes on failing now and then, in ms: of ten errors in a row it writes one (`Replicator`).
+  /// Longest gap between a leader's replication errors, in ms.
+  ///
+  /// `Replicator` logs only every tenth.
   private static let betweenErrors: Int64 = 40_000
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -47,7 +53,7 @@ struct RaftRules: Detector {
         silent.heal(line, by: Citation(event), least: leastCount(silence, until: event.at))
       }
     case .raftBecameLeader, .raftLeader:
-      // What came too late for the order takes back nothing that was found.
+      // An event that arrived too late for the merged timeline does not retract a finding.
       if !event.flags.contains(.late) { heal(event) }
     case .raftRpcFailed: fail(event, world)
     case .memberReportFailed, .memberUnhealthy, .portUnanswered:
@@ -72,14 +78,14 @@ struct RaftRules: Detector {
     prevotes.extend(key, Citation(event), or: ignored[key])
   }
 
-  /// A node that names a leader after its prevotes follows the group again.
+  /// Ends a pre-vote episode when the node logs a leader again.
   private mutating func heal(_ event: Event) {
     let key = Key(node: event.node, group: event.name)
     guard let episode = prevotes.open[key]?.episode, event.at > episode.last else { return }
     prevotes.heal(key, by: Citation(event), least: least)
   }
 
-  /// A refusal that a cut-off node's requests met when they arrived at last.
+  /// A peer's refusal of pre-votes that were delivered only when the partition healed.
   private func lateRefusal(_ key: Key, _ episode: Episode) -> Citation? {
     guard let refusal = ignored[key], let healed = episode.healedAt,
       refusal.at >= episode.began, refusal.at - healed <= quiet
@@ -92,7 +98,7 @@ struct RaftRules: Detector {
   private mutating func fail(_ event: Event, _ world: World) {
     guard !event.peer.isNone, !world.isStartingOrStopping(event.node, at: event.at) else { return }
     let line = Line(node: event.node, peer: world.names.text(event.peer))
-    // Its own log says more.
+    // The peer's own raft log is better evidence.
     if let node = world.node(of: line.peer),
       world.begin(of: .alipayJraft, on: node) < .distantFuture
     {
@@ -119,7 +125,8 @@ struct RaftRules: Detector {
     }
   }
 
-  /// How many errors are worth telling; no number is while the peer is missed in other ways too, or only for a moment.
+  /// Minimum number of errors to report; `.max` if the failure was brief or the peer was unreachable on other ports
+  /// too.
   private func leastCount(_ silence: Episodes<Line, Bool>.Entry, until end: Instant) -> Int64 {
     silence.note || end - silence.episode.began < unanswered ? .max : least
   }
@@ -162,41 +169,44 @@ struct RaftRules: Detector {
     return finding
   }
 
-  /// That of a node at 8848: it is 1,000 below the node's own.
+  /// The default raft port, 1,000 below the main port 8848.
   private static let usualPort: Int64 = 7848
 }
 
-/// `raft-no-leader`: a raft group has no leader, as nodes say that lost it or look for it in vain.
+/// Detects `raft-no-leader`: a raft group has lost its leader, or nodes cannot find one.
 struct LeaderRules: Detector {
-  /// An election shorter than this is a hand-over.
+  /// Shortest time without a leader to report, in ms; anything shorter is a normal hand-over.
   var leaderless: Int64 = 15_000
-  /// Who looks for a leader says so at least this often, in ms: groups are looked up every few seconds (`JRaftServer`), the raft of
-  /// 1.x votes every 15 to 20 s (`RaftCore`).
+  /// Longest gap between the lines of a node that searches for a leader, in ms.
+  ///
+  /// Groups are looked up every few seconds (`JRaftServer`), and 1.x votes every 15 to 20 s (`RaftCore`).
   var quiet: Int64 = 60_000
 
   private struct Loss: Sendable {
     var episode: Episode
-    /// Whether a node said that neither started nor stopped.
+    /// True if a node that was neither starting nor stopping logged the loss.
     var isFelt = false
-    /// Whether the group's own state was told, not only that a node looks for its leader.
+    /// True if a line reported the group's own state, not just one node's failed search.
     var isOfGroup = false
-    /// Who looks for it in vain.
+    /// The nodes that cannot find a leader.
     var seekers: Set<NodeID> = []
-    /// Peers that refused to vote, as written, and with what status.
+    /// Addresses of the peers that refused to vote, and their response status.
     var refusers: Set<String> = []
     var status: Int64 = 0
-    /// The raft of 1.x, which has one group without a name.
+    /// True for the raft implementation of 1.x, which has a single unnamed group.
     var isOld = false
   }
 
-  /// Nodes whose raft lines are read: whether a group has a leader only a majority of them can tell.
+  /// The nodes whose raft lines were read.
+  ///
+  /// A majority is needed to decide that a group has no leader.
   private var witnesses: Set<NodeID> = []
-  /// The node that said last that it became leader of a group.
+  /// The most recently elected leader of each group.
   private var leaders: [NameID: NodeID] = [:]
   private var lost: [NameID: Loss] = [:]
   private var closed: [(group: String, loss: Loss, leaderless: Int64)] = []
   private var isJudged = false
-  /// Members of which nothing was read: whether they had a leader is not known.
+  /// True if the logs cover no majority of the members, so that the others may have had a leader.
   private var isAlone = false
   private var groupText: [NameID: String] = [:]
   private var rests = Rests()
@@ -214,7 +224,7 @@ struct LeaderRules: Detector {
       if let leader = leaders[event.name], leader != event.node { return }
       lose(event, world)
     case .raftBecameLeader, .raftLeader:
-      // What came too late for the order takes back nothing that was found.
+      // An event that arrived too late for the merged timeline does not retract a finding.
       if event.flags.contains(.late) { return }
       if event.kind == .raftBecameLeader { leaders[event.name] = event.node }
       guard var loss = lost[event.name], event.at > loss.episode.began else { return }
@@ -228,7 +238,7 @@ struct LeaderRules: Detector {
     let isFelt = !world.isStartingOrStopping(event.node, at: event.at)
     if groupText[event.name] == nil { groupText[event.name] = world.names.text(event.name) }
     var loss = Loss(episode: Episode(Citation(event)))
-    // What a start said long before is another matter.
+    // Lines from a much earlier start are unrelated.
     if let held = lost[event.name], held.isFelt || event.at - held.episode.last <= quiet {
       loss = held
       loss.episode.append(Citation(event))
@@ -255,7 +265,7 @@ struct LeaderRules: Detector {
     closed.append((groupText[group] ?? "", loss, leaderless))
   }
 
-  /// Whether it is the group that has no leader: one node of several that looks for it was left behind.
+  /// True if the whole group lacks a leader, rather than a minority of nodes that cannot find it.
   private func isTold(_ loss: Loss) -> Bool {
     loss.isFelt && (loss.isOfGroup || loss.seekers.count * 2 > witnesses.count)
   }
@@ -277,7 +287,7 @@ struct LeaderRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    // Who looks for a leader in vain says so again.
+    // A node that still has no leader keeps logging it.
     let open = lost.filter {
       isJudged && isTold($0.value)
         && ($0.value.isOfGroup || $0.value.episode.last - $0.value.episode.began >= leaderless)
@@ -305,31 +315,31 @@ struct LeaderRules: Detector {
   }
 }
 
-/// `raft-elections`: the leadership of a raft group moves repeatedly.
+/// Detects `raft-elections`: the leadership of a raft group moves repeatedly.
 ///
 /// A group elects a new leader when its followers hear nothing from the old one for 5 s (jraft's election timeout). Once is
 /// a hiccup or a restart; again and again it means a slow link, a node that stands still, or a disk that cannot follow.
 /// While it elects, an offline or online fails or hangs (2.x and later).
 struct ElectionRules: Detector {
-  /// Elections of one group that are worth telling.
+  /// Minimum number of elections in one group to report.
   var least: Int64 = 3
-  /// Within this they belong together, in ms.
+  /// The time window in which elections are counted, in ms.
   var within: Int64 = 600_000
-  /// So long without another the leadership rests, in ms.
+  /// Time without an election after which the leadership counts as stable, in ms.
   var quiet: Int64 = 120_000
 
   private struct Group: Sendable {
     var text: String
     /// At most 32 elections, oldest first.
     var elections: [Citation] = []
-    /// What was told of it: an episode that began `least` elections ago.
+    /// The elections of the currently reported episode; empty until the threshold is reached.
     var open: [Citation] = []
   }
   private var groups: [NameID: Group] = [:]
   private var closed: [(String, [Citation])] = []
 
   mutating func observe(_ event: Event, _ world: World) {
-    // A node that starts or stops takes leaders with it: a rolling restart moves them all. A standalone node elects itself.
+    // Starts and stops move leaders, and a rolling restart moves them all. A standalone node elects itself.
     guard event.kind == .raftBecameLeader, !event.name.isNone, event.groupSize != 1,
       !world.allNodes.contains(where: { isUnsettled(world.state(of: $0), event.at) })
     else { return }
@@ -349,7 +359,9 @@ struct ElectionRules: Detector {
     groups[event.name] = group
   }
 
-  /// Whether a node starts or stops; one whose log did not tell yet that it is up may still start, for three minutes.
+  /// True if a node is starting or stopping.
+  ///
+  /// Without a "started" line, the first three minutes count as starting.
   private func isUnsettled(_ state: NodeState, _ moment: Instant) -> Bool {
     if state.isStartingOrStopping(moment) { return true }
     guard state.started.isEmpty, let first = state.firstSeen else { return false }

@@ -1,18 +1,21 @@
-/// `requests-refused`: a client whose heartbeats or registrations are answered 401 or 403 or use a missing API, or whose registrations all fail.
+/// Detects `requests-refused`: a client's heartbeats or registrations get 401 or 403 or use a missing API, or all its
+/// registrations fail.
 ///
-/// Its instance is removed 30 s later, or never comes. A client that logs in again when its token has run out is refused once.
+/// The instance is removed 30 s later or never appears. A client that renews an expired token is refused only once.
 struct RefusalRules: Detector {
-  /// Refusals of one instance that are worth telling.
+  /// Minimum number of refusals for one instance to report.
   var least: Int64 = 3
-  /// Refusals further apart than this are two episodes, in ms: a client beats every 5 s, and asks for a new token meanwhile.
+  /// Longest gap between refusals of one episode, in ms.
+  ///
+  /// A client beats every 5 s and requests a new token in between.
   var apart: Int64 = 60_000
 
-  /// No more instances with open refusals are kept.
+  /// Maximum number of instances with open refusals to track.
   private static let most = 4_096
 
   private struct Key: Hashable {
     var instance: InstanceID
-    /// Who asks, where no line names the instance.
+    /// The caller's address, used if the line names no instance.
     var remote: NameID
   }
   private struct Refused: Sendable {
@@ -20,12 +23,12 @@ struct RefusalRules: Detector {
     var status: UInt16
     var variant: Variant
     var began: Instant
-    /// Who asks, and the instance, as written.
+    /// The logged addresses of the caller and the instance.
     var remote: String
     var text: String
   }
   private var refusals = Episodes<Key, Refused>()
-  /// Registrations that were answered with an error of the server, until one works.
+  /// Registrations that failed with a server error, until one succeeds.
   private var failures = Episodes<Key, Refused>()
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -55,7 +58,9 @@ struct RefusalRules: Detector {
     }
   }
 
-  /// Clients of 3.x probe v3 paths on older servers, so only the older APIs count.
+  /// True if the request used a v1 or v2 API that the server lacks.
+  ///
+  /// v3 is excluded because 3.x clients probe it on older servers.
   private static func usesMissingAPI(_ event: Event) -> Bool {
     VersionFact.isGone(event.status) && !event.flags.contains(.v3)
   }
@@ -69,7 +74,7 @@ struct RefusalRules: Detector {
   }
 
   mutating func advance(to second: Instant, _ world: World) {
-    // Heartbeats that are accepted come every 5 s and are no events.
+    // Accepted heartbeats come every 5 s and are not events, so poll for them.
     guard second.milliseconds % 5_000 == 0 else { return }
     func accepted(_ key: Key, behind episode: Episode) -> Citation? {
       guard !key.instance.isNone else { return nil }
@@ -99,14 +104,14 @@ struct RefusalRules: Detector {
         variant: refused.variant)
       finding.began = refused.began
       finding.operated = episode.opener.node
-      // Who is silent since was removed or gave up.
+      // A client that has been silent since was removed or gave up.
       if episode.healedAt == nil, now - episode.last > apart { finding.healed = nil }
       return finding
     }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
   }
 }
 
-/// `peers-refuse`: a node refuses the inner requests of another.
+/// Detects `peers-refuse`: a node rejects another node's internal requests.
 ///
 /// With authentication on, servers show each other an identity (`nacos.core.auth.server.identity.key` and `.value`, from
 /// 1.4.1); where it differs, the request is answered 403 by `AuthFilter`, and nothing that goes over HTTP is ever synced:
@@ -118,7 +123,8 @@ struct PeerRules: Detector {
   }
   private struct Refusal: Sendable {
     var status: Int64
-    /// It refused data, not only reports and checks, of which the first of each kind is told.
+    /// True if data was refused, not just member reports and checks, of which only the first of each kind becomes an
+    /// event.
     var isData: Bool
   }
   private var refusals = Episodes<Pair, Refusal>()
@@ -164,13 +170,14 @@ struct PeerRules: Detector {
   }
 }
 
-/// `write-not-forwarded` of registrations: a v2/v3 HTTP registration executed by a node that does not own the instance
-/// stays on that node alone (`DistroFilter` is mapped to `/v1/ns/*` only; docs/nacos.md, Responsible node).
+/// Detects `write-not-forwarded` for registrations: a v2/v3 HTTP registration on a node that does not own the instance
+/// stays on that node.
 ///
-/// Newer releases forward it. Where a node's version is not known, the copy at another node tells.
+/// `DistroFilter` is mapped to `/v1/ns/*` only (docs/nacos.md, Responsible node). Newer releases forward the request;
+/// if the version is unknown, a forwarded copy shows that.
 struct RegistrationRules: Detector {
   private var done: [InstanceOnNode: Finding] = [:]
-  /// Nodes that were seen to forward one.
+  /// The nodes that were seen to forward a registration.
   private var forwarding: Set<NodeID> = []
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -204,7 +211,7 @@ struct RegistrationRules: Detector {
       variant: .register)
   }
 
-  /// What a node forwards once it always does: nothing that it was said to have kept is on that node alone.
+  /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.
   private mutating func noteCopy(_ event: Event, _ world: World) {
     let sender = event.peer.isNone ? event.name : event.peer
     guard let node = world.node(of: world.names.text(sender)), node != event.node,

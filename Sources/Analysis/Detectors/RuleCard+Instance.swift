@@ -1,4 +1,4 @@
-// What happened to an instance.
+// Rules about instances.
 extension RuleCard {
   static let deleteHadNoEffect = RuleCard(
     .deleteHadNoEffect, about: .instance, severities: [.warning], detector: OperationRules.self,
@@ -128,7 +128,7 @@ extension RuleCard {
     variants: [.register, .delete])
 }
 
-// How that came to the other nodes.
+// Rules about the propagation of changes between nodes.
 extension RuleCard {
   static let syncDelay = RuleCard(
     .syncDelay, about: .spread, severities: [.warning, .critical], detector: OperationRules.self,
@@ -144,7 +144,7 @@ extension RuleCard {
     consequence: .ofNodes, variants: [.distro, .raft])
 }
 
-// What nodes and subscribers showed meanwhile.
+// Rules about the data that nodes and subscribers see.
 extension RuleCard {
   static let configFetchedRepeatedly = RuleCard(
     .configFetchedRepeatedly, about: .view, severities: [.warning], detector: ConfigRules.self,

@@ -1,4 +1,4 @@
-// What troubled the nodes.
+// Rules about the health of nodes.
 extension RuleCard {
   static let clusterMisconfigured = RuleCard(
     .clusterMisconfigured, about: .nodes, severities: [.warning, .critical],
@@ -19,7 +19,9 @@ extension RuleCard {
       RuleLimit("least", \ConnectionRules.least),
     ])
 
-  /// Its findings have the words of the line's pattern; these stand for all of them.
+  /// The rule for logged errors.
+  ///
+  /// Its texts are generic; each finding uses those of its own pattern.
   static let loggedError = RuleCard(
     .loggedError, about: .nodes, severities: [.notice, .warning, .critical],
     detector: LoggedErrorRules.self,
@@ -27,7 +29,7 @@ extension RuleCard {
       .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
       .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .reached, .alive,
     ],
-    // What a disturbance explains is left out; the rest may be its cause.
+    // Errors explained by a node problem are already dropped; the rest may be its cause.
     consequence: .none, limits: [RuleLimit("apart", \LoggedErrorRules.apart)])
 
   static let memberFlapping = RuleCard(
@@ -127,7 +129,7 @@ extension RuleCard {
     limits: [RuleLimit("least", \VerifyRules.least)])
 }
 
-// What the logs cannot tell.
+// Rules about the quality of the logs.
 extension RuleCard {
   static let clockSkew = RuleCard(
     .clockSkew, about: .logs, severities: [.notice, .warning], detector: nil,

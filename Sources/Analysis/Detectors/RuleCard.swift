@@ -1,60 +1,61 @@
-/// All that is known of a rule: who finds it, what it is about, and what it says, which patterns/rules holds.
+/// The metadata of a rule: its detector, topic, limits and texts from patterns/rules.
 ///
-/// Who is asked about an event, the order in an incident, `rules show`, `explain` and the schema of the report follow from the
-/// cards.
+/// Event dispatch, the order of findings in an incident, `rules show`, `explain` and the report schema all derive from
+/// these descriptors.
 package struct RuleCard: Sendable {
-  /// What a rule is about, in the order in which a reader of an incident asks.
+  /// The subject area of a rule, in the order in which an incident presents its findings.
   package enum Topic: Int, Sendable {
-    /// What happened to an instance.
+    /// Changes to an instance.
     case instance
-    /// How that came to the other nodes.
+    /// Propagation of changes between nodes.
     case spread
-    /// What nodes and subscribers showed meanwhile.
+    /// The data that nodes and subscribers see.
     case view
-    /// What troubled the nodes.
+    /// The health of the nodes.
     case nodes
-    /// What the logs cannot tell.
+    /// The completeness and reliability of the logs.
     case logs
   }
 
-  /// What a finding has to do with others about the same node at the same time.
+  /// The causal role of a finding among others on the same node at the same time.
   package enum Role: Sendable {
-    /// It is a reason why something was late, lost or undone there.
+    /// The finding can explain why a change was late, lost or undone.
     case reason
-    /// It may have such a reason.
+    /// The finding can be caused by another one.
     case outcome
     case other
   }
 
-  /// Whether it may follow from a disturbance of nodes or links, under which it is then told.
+  /// Which node problems can cause a rule's findings, which are then reported under that problem.
   package enum Consequence: Sendable {
-    /// It stands by itself.
+    /// The finding is independent of node problems.
     case none
-    /// Of one that names a node which it names too.
+    /// A problem of one of the finding's own nodes can cause it.
     case ofNodes
-    /// Of any: responsibility and leadership move between all nodes.
+    /// A problem of any node can cause the finding, because ownership and leadership move between all nodes.
     case ofCluster
   }
 
   package let topic: Topic
-  /// The severities it can have, the graver last.
+  /// The severities that the rule can report, in ascending order.
   package let severities: [Severity]
-  /// Who finds it; nil where the logs as a whole are judged (`EvidenceRules`).
+  /// The detector that implements the rule; nil for rules about the logs as a whole (`EvidenceRules`).
   let detector: (any Detector.Type)?
-  /// Kinds of events that speak for or against it; its detector is called for these.
+  /// The event kinds that are evidence for or against the rule, and are dispatched to its detector.
   package let events: [EventKind]
   package let role: Role
-  /// Whether it is a standing condition of a version, which nobody asked for: told once, however often it is seen.
+  /// True if the rule describes a permanent behaviour of a Nacos version, reported once however often it occurs.
   package let isStanding: Bool
   package let consequence: Consequence
-  /// Whether it is a fault only if something else was meant, so that what to do begins with "if".
+  /// True if the finding is a fault only when the operator intended something else, so that its advice begins with
+  /// "if".
   package let dependsOnIntent: Bool
-  /// Whether the node writes it again every few seconds for as long as it lasts.
+  /// True if the node logs the problem every few seconds for as long as it lasts.
   let isRepeated: Bool
-  /// The names of its variants, the main one first; one that is "" where it always says the same.
+  /// The names of the rule's text variants, main one first; a single "" if it has only one text.
   package let variants: [String]
   package let limits: [RuleLimit]
-  /// All that it says.
+  /// The rule's user-facing texts.
   package let texts: RuleTexts
 
   init(
@@ -77,7 +78,7 @@ package struct RuleCard: Sendable {
     texts = RuleTexts.of(rule)
   }
 
-  /// The words of a variant; the main ones for a name that is none.
+  /// The texts of a variant, or of the main variant if the name is unknown.
   package func words(_ variant: String) -> RuleWords {
     guard let words = texts.words[variant] ?? texts.words[variants[0]] else {
       preconditionFailure("patterns/rules has no words for the variant '\(variant)'")
@@ -85,11 +86,11 @@ package struct RuleCard: Sendable {
     return words
   }
 
-  /// What a limit limits, and its unit.
+  /// The description of a limit, including its unit.
   package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? ("", "") }
 }
 
-/// A case in which a rule speaks in words of its own; patterns/rules says what each means for its rule.
+/// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
 package enum Variant: String, Sendable {
   case main = ""
   case oneNode = "debug"
@@ -108,12 +109,12 @@ package enum Variant: String, Sendable {
   case unseen, v1
 }
 
-/// A limit of a rule that `--limit RULE.KEY=VALUE` changes; patterns/rules says what it limits.
+/// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; patterns/rules describes it.
 package struct RuleLimit: Sendable {
   package let key: String
-  /// What it is when nobody changes it.
+  /// The default value.
   package let standard: Int64
-  /// Changes it in a detector; one that does not have it stays as it is.
+  /// Sets the limit on a detector; does nothing for a detector of another type.
   let set: @Sendable (inout any Detector, Int64) -> Void
 
   init<Owner: Detector>(_ key: String, _ place: any WritableKeyPath<Owner, Int64> & Sendable) {
@@ -127,27 +128,27 @@ package struct RuleLimit: Sendable {
   }
 }
 
-/// All that a rule says, from its entry in patterns/rules (`RuleTexts+Generated.swift`).
+/// The user-facing texts of a rule, generated from patterns/rules into `RuleTexts+Generated.swift`.
 package struct RuleTexts: Sendable {
-  /// What it finds, in one sentence without places.
+  /// A one-sentence description of the rule, without placeholders.
   package var summary: Bilingual = ("", "")
-  /// Its words by the raw value of the variant.
+  /// The title, text and advice of each variant, by its raw value.
   package var words: [String: RuleWords] = [:]
-  /// When it is told and nothing is wrong, or something else.
+  /// Known situations in which the rule reports a wrong or harmless finding.
   package var falsePositives: [Bilingual] = []
-  /// What each of its limits limits, and the unit, by key.
+  /// The description and unit of each limit, by key.
   package var limits: [String: Bilingual] = [:]
   /// URLs of public issues.
   package var references: [String] = []
 
-  /// Those of a rule without an entry.
+  /// The texts of a rule that has no entry in patterns/rules.
   package static let empty = RuleTexts()
 }
 
-/// What a rule says: its title, its text, and what to do.
+/// The title, text and advice templates of a rule.
 ///
-/// Places that are filled for each finding: {subject}, {node} (asked), {executed}, {affected}, {from}, {to}, {peer} (the
-/// other node by name, else as written), {detail}, {key}, {releases} (which nodes run what), and each measured number by its key, `…Ms` as a duration; {ahead} is a
-/// measured difference, {apart} the same without its sign, {low} and {high} its bounds in ms. `{place|one|more}` is the
-/// first word for one thing, else the second.
+/// Placeholders filled for each finding: {subject}, {node} (the receiving node), {executed}, {affected}, {from}, {to},
+/// {peer} (the other node's name or address), {detail}, {key}, {releases} (versions by node), and each measured number
+/// by its key, with `…Ms` shown as a duration. {ahead} is a measured difference, {apart} its absolute value, {low} and
+/// {high} its bounds in ms. `{name|one|more}` selects the singular or plural word.
 package typealias RuleWords = (title: Bilingual, text: Bilingual, advice: [Bilingual])

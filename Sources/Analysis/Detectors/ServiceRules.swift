@@ -1,27 +1,31 @@
-/// `service-empty`, `service-flapping` and `host-gone`: what becomes of the lists of services as instances leave them.
+/// Detects `service-empty`, `service-flapping` and `host-gone` from instances leaving their services.
 ///
-/// Every second it looks at what left since; the world has made that of the lines of each version.
+/// Every second it reads the new departures, which the cluster state has normalised across Nacos versions.
 struct ServiceRules: Detector {
-  /// So long without an instance a service is told, in ms: a single one that is restarted is back before.
+  /// How long a service must be empty to be reported, in ms.
+  ///
+  /// A restarted single instance is back sooner.
   var empty: Int64 = 30_000
-  /// Times that an instance leaves which are worth telling.
+  /// Minimum number of departures of one instance to report as flapping.
   var least: Int64 = 5
-  /// An instance that leaves again within this comes and goes, in ms: containers that crash are started again after up to 5 min.
+  /// Longest gap between departures of a flapping instance, in ms.
+  ///
+  /// Crashed containers are restarted after up to 5 min.
   var apart: Int64 = 360_000
-  /// Instances of one host that leave within this leave at once, in ms.
+  /// Departures from one host within this time count as simultaneous, in ms.
   var atOnce: Int64 = 2_000
 
-  /// Services that are looked at or are without an instance; of more nothing is said.
+  /// Maximum number of empty or possibly empty services to track.
   private static let most = 4_096
 
   private var gaps = Gaps()
   private var departures = Departures()
   private var hosts = Hosts()
-  /// Numbers of what is looked at next.
+  /// Queue positions of the next unread departure and empty list.
   private var nextLeaving = 0
   private var nextEmptied = 0
 
-  /// All it needs the world makes of events.
+  /// Does nothing, because all input comes from the cluster state.
   mutating func observe(_ event: Event, _ world: World) {}
 
   mutating func advance(to second: Instant, _ world: World) {
@@ -30,13 +34,13 @@ struct ServiceRules: Detector {
     gaps.look(at: second, after: empty, world)
   }
 
-  /// Takes what happened since the last time.
+  /// Processes the departures and empty lists recorded since the last call.
   private mutating func take(_ world: World) {
     let leavings = max(nextLeaving, world.recent.leavings.first)..<world.recent.leavings.end
     for number in leavings {
       departures.fetch(behind: number, before: leavings.upperBound, world)
       let leaving = world.recent.leavings[number]
-      // Who is removed because somebody asked for it does not come and go by itself.
+      // A requested removal is not flapping.
       guard !world.operations.explains(leaving) else { continue }
       departures.note(leaving, least: max(2, least), within: apart, world)
       if leaving.isV1 { hosts.note(leaving, atOnce: atOnce) }
@@ -67,20 +71,20 @@ struct ServiceRules: Detector {
 }
 
 extension ServiceRules {
-  /// Services without an instance.
+  /// Tracks the periods in which services have no instance.
   struct Gaps: Sendable {
     private struct Gap: Sendable {
-      /// The first of them.
+      /// The line at which the service first became empty.
       var opener: Citation
       var began: Instant
-      /// The last of them.
+      /// The line at which the service last became empty.
       var latest: Citation
       var since: Instant
       var ended: Instant?
-      /// `World.changes` when it was looked at last: while nobody tells anything new, nothing is to be looked at.
+      /// The value of `World.changes` at the last check, used to skip unchanged services.
       var seen: Int
       var count: Int64 = 1
-      /// The most instances that the service had.
+      /// The largest number of instances that the service had.
       var most: Int64
       var hidden: Int64
       var variant: Variant
@@ -88,21 +92,26 @@ extension ServiceRules {
       var operated: NodeID
       var nodes: [NodeID]
       var text: String
-      /// Whether a log was read in which an instance would have come back.
+      /// True if a log was read that would show an instance returning.
       var isWitnessed = true
-      /// Where its last instance was; none where only its client is known.
+      /// Address of the service's last instance, or `.none` if only its client is known.
       var address: AddressID
-      /// Whether another service has an instance there when the logs end: somebody gave the application another name.
+      /// True if another service has an instance at that address in the end, which means that the application was
+      /// renamed.
       var isRenamed = false
     }
-    /// Services whose lists ran empty, and when: most have an instance again at once.
+    /// When each service's list became empty, pending confirmation.
+    ///
+    /// Most get an instance again at once.
     private var suspects: [ServiceID: Instant] = [:]
     private var gaps: [ServiceID: Gap] = [:]
-    /// Services that a standalone node forgot when it started again, until they register anew: nearly all do, which is no news.
+    /// Services that a standalone node lost in a restart and that have not registered again yet.
+    ///
+    /// Nearly all do, and are not reported.
     private var forgotten: [ServiceID: Gap] = [:]
     private var nextLook = Instant.distantPast
 
-    /// What is kept now.
+    /// Number of tracked services.
     var count: Int { suspects.count + gaps.count + forgotten.count }
 
     mutating func suspect(_ service: ServiceID, at moment: Instant) {
@@ -111,7 +120,7 @@ extension ServiceRules {
       }
     }
 
-    /// Judges those that were empty for long enough, and sees which have an instance again.
+    /// Evaluates the services that have been empty for `length` ms, and checks which have recovered.
     mutating func look(at second: Instant, after length: Int64, _ world: World) {
       for (service, moment) in suspects where second - moment >= length {
         suspects[service] = nil
@@ -122,7 +131,7 @@ extension ServiceRules {
       close(at: second, world)
     }
 
-    /// Sees which have an instance again.
+    /// Ends the empty period of each service that has an instance again.
     mutating func close(at second: Instant, _ world: World) {
       for (service, gap) in gaps where gap.ended == nil {
         let changes = world.changes(of: service)
@@ -142,7 +151,7 @@ extension ServiceRules {
       guard let emptied = world.emptied(service, at: second),
         !emptied.last.byRestart || world.isStandalone, let citation = emptied.last.evidence.first
       else { return }
-      // It had an instance meanwhile.
+      // The service had an instance in the meantime.
       guard second - emptied.last.changedAt >= length else {
         suspects[service] = emptied.last.changedAt
         return
@@ -183,7 +192,9 @@ extension ServiceRules {
       gaps[service] = gap
     }
 
-    /// Judges those that ran empty just before the logs of a standalone node end; the nodes of a cluster may still differ on them.
+    /// Evaluates the services that became empty just before a standalone node's logs end.
+    ///
+    /// Clusters are skipped because their nodes may still disagree.
     mutating func judgeLast(_ world: World) {
       guard world.isStandalone else { return }
       for (service, moment) in suspects where moment <= world.closing {
@@ -197,12 +208,12 @@ extension ServiceRules {
       }
     }
 
-    /// What clients take with them when the cluster is shut down is no news.
+    /// Drops the services that became empty during the cluster's shutdown.
     mutating func forget(from closing: Instant) {
       gaps = gaps.filter { $0.value.since <= closing }
     }
 
-    /// Behind a start of which no naming log was read, nobody knows whether a service is still empty.
+    /// Marks a service's state as unknown if its nodes restarted and no later naming log was read.
     mutating func doubtUnwitnessed(_ world: World) {
       for (service, gap) in gaps where gap.ended == nil {
         gaps[service]?.isWitnessed = gap.nodes.map(world.state(of:)).contains {
@@ -211,7 +222,7 @@ extension ServiceRules {
       }
     }
 
-    /// Nobody misses a service whose application runs on under another name.
+    /// Marks empty services whose application still runs under another name.
     mutating func noteRenamed(_ world: World) {
       let open = gaps.filter { $1.ended == nil && $1.hidden == 0 && !$1.address.isNone }
       guard world.isStandalone, !open.isEmpty else { return }
@@ -240,55 +251,57 @@ extension ServiceRules {
     }
   }
 
-  /// Instances that leave their lists, and how often one after the other.
+  /// Counts repeated departures of instances to detect flapping.
   ///
-  /// Those of a service are told as one.
+  /// The instances of one service share a finding.
   struct Departures: Sendable {
-    /// Who left: an instance, or where only its gRPC client is known the service and the client's address.
+    /// The key of a departure: the instance or, for a gRPC client, its service and IP address.
     private static func key(_ leaving: Recent.Leaving) -> UInt64 {
       guard leaving.instance.isNone else { return UInt64(leaving.instance.rawValue) }
       return 1 << 63 | UInt64(leaving.service.rawValue) << 32 | UInt64(leaving.host.rawValue)
     }
-    /// How often one left, each time soon after the time before.
+    /// Consecutive departures of one instance with short gaps between them.
     ///
-    /// Nearly all leave once.
+    /// Nearly all series have a single departure.
     private struct Series: BitwiseCopyable, Sendable {
       let key: UInt64
-      /// Its node is whose lines are counted: the others tell of the same.
+      /// The first departure.
+      ///
+      /// Only its node's lines are counted, since other nodes log the same departures.
       var first: Citation
       var last: Instant
       var count: Int32 = 1
-      /// Where in `flappings` it counts, from as many times on as are worth telling; before that -1.
+      /// Index in `flappings` once the series reaches the threshold; -1 before.
       var place: Int32 = -1
     }
     private struct Flapping: Sendable {
       let service: ServiceID
-      /// Who was found first; none where only its client is known.
+      /// The first flapping instance, or `.none` if only its client is known.
       let instance: InstanceID
-      /// That one's first time, from which the finding has its id.
+      /// The first departure of the first instance, from which the finding's id is derived.
       var opener: Citation
       var began: Instant
       var latest: Citation
       var count: Int64
       var instances: Int64 = 1
-      /// The first few of them, as written, and what proves the others.
+      /// Addresses of the first few flapping instances, and the evidence for those after the first.
       var names: [String]
       var others: [Citation] = []
     }
     private var series: ContiguousArray<Series> = []
-    /// Places in `series`, counted from 1, by who left.
+    /// One-based indices into `series`, by departure key.
     private var places = WordTable()
-    /// What came and went in each service, in the order in which it was found.
+    /// The flapping episodes of all services, in order of detection.
     private var flappings: [Flapping] = []
-    /// Where in `flappings` the last one of a service is.
+    /// Index in `flappings` of each service's latest episode.
     private var latest: [ServiceID: Int] = [:]
-    /// Kept before those are dropped that left too long ago; then twice those that are left.
+    /// Size at which expired series are pruned; then reset to twice the remaining count.
     private var most = 65_536
 
-    /// So many of a service are named.
+    /// Maximum number of instances named per service.
     private static let named = 3
 
-    /// Begins to fetch what those behind `number` need: so many left that each is far away.
+    /// Prefetches the entries for the departures after `number`, since the tables are too large for the CPU cache.
     mutating func fetch(behind number: Int, before end: Int, _ world: World) {
       if number + 16 < end { places.prefetch(Departures.key(world.recent.leavings[number + 16])) }
       guard number + 8 < end else { return }
@@ -328,7 +341,7 @@ extension ServiceRules {
       for (index, kept) in series.enumerated() { places.set(kept.key, UInt32(index + 1)) }
     }
 
-    /// Counts one more that comes and goes; gives where in `flappings`.
+    /// Adds a flapping instance to its service's episode and returns the index in `flappings`.
     private mutating func join(
       _ leaving: Recent.Leaving, _ one: Series, within apart: Int64, _ world: World
     ) -> Int {
@@ -381,15 +394,15 @@ extension ServiceRules {
     }
   }
 
-  /// Instances of one host that leave the lists at once without a reason that any line says.
+  /// Detects instances of one host that leave simultaneously without a logged reason.
   struct Hosts: Sendable {
-    /// Each is of one host on one node.
+    /// Pending departures, grouped by host and node.
     private var groups: [[Recent.Leaving]] = []
-    /// When a host was told last: each node tells of the same.
+    /// When each host was last reported, to avoid a duplicate from every node.
     private var told: [NameID: Instant] = [:]
     private(set) var done: [Finding] = []
 
-    /// Other nodes follow within this, in ms.
+    /// Time in which other nodes log the same departures, in ms.
     private static let oneThing: Int64 = 30_000
 
     mutating func note(_ leaving: Recent.Leaving, atOnce: Int64) {
@@ -402,7 +415,7 @@ extension ServiceRules {
       }
     }
 
-    /// Judges those that began before `limit`: what explains them was told by then.
+    /// Evaluates the groups that began before `limit`, for which any explanation has been logged by now.
     mutating func settle(before limit: Instant, _ world: World) {
       while let group = groups.first, group[0].at < limit { judge(groups.removeFirst(), world) }
     }

@@ -1,35 +1,41 @@
-/// `node-slow`: a node gets hardly any CPU, and does late what it does every 3 s.
+/// Detects `node-slow`: a node is starved of CPU and runs its 3 s timer tasks late.
 ///
 /// From 2.0 on a server checks its connections 3 s after the last check ended, from 2.2 on it counts them in the same way
 /// (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it the next one is 1 or 2 ms late. Of nodes that
 /// worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of each that was
 /// starved, seven in ten and more (measured, docs/nacos.md, Logs).
 struct SlowNodeRules: Detector {
-  /// A task that begins so long after it was due is late, in ms.
+  /// Delay from which a timer task counts as late, in ms.
   var late: Int64 = 10
-  /// Late tasks among those of half a minute, in percent, that make a node slow.
+  /// Percentage of late tasks within half a minute that makes a node slow.
   var share: Int64 = 60
-  /// A request that took so long is worth a warning, in ms: those of a node that has time take a few.
+  /// Request duration that raises the finding to a warning, in ms.
+  ///
+  /// A healthy node takes a few ms.
   var longest: Int64 = 500
 
-  /// Servers leave so much between two such tasks, in ms.
+  /// The interval between two runs of a server's timer task, in ms.
   private static let rhythm: Int64 = 3_000
-  /// What is looked at together, in ms: ten runs of each task.
+  /// Length of the sliding window, in ms: ten runs of each task.
   private static let together: Int64 = 32_000
-  /// Fewer runs tell nothing, nor do fewer late ones.
+  /// Minimum number of runs, and of late runs, for a conclusion.
   private static let leastRuns = 10
   private static let leastLate = 7
-  /// Windows wakes a task at the next tick of its clock, so on an idle host it is up to this late, or a little more, in ms.
+  /// The timer resolution of Windows, in ms.
+  ///
+  /// Tasks are about this late even on an idle host.
   private static let tick: Int64 = 16
-  /// macOS lets the tasks of a program in the background be a twentieth late, to save power, in ms.
+  /// The delay that macOS adds to background timers to save power, in ms: about 5 % of the interval.
   private static let leeway: ClosedRange<Int64> = 130...160
-  /// A task that did not run for longer stood still with its node, which is told otherwise, in ms.
+  /// Delay from which the node counts as paused rather than slow, in ms.
+  ///
+  /// Another rule reports that.
   private static let pause: Int64 = 30_000
-  /// An access log is written up to so much later, in ms.
+  /// Longest buffering delay of the access log, in ms.
   private static let flush: Int64 = 12_000
 
   private struct Run: Sendable {
-    /// When it was due.
+    /// When the task was due.
     var due: Instant
     var line: Citation
     var lateBy: Int64
@@ -38,18 +44,20 @@ struct SlowNodeRules: Detector {
     var began: Instant
     var first: Citation
     var last: Citation
-    /// Runs since then, and those that were late.
+    /// Number of runs since the slow period began, and how many were late.
     var runs: Int64
     var late: Int64
     var slowest: Citation?
     var longest: Int64 = 0
-    /// Up to when requests were looked at.
+    /// The time up to which requests have been searched for the slowest one.
     var searched: Instant
-    /// Whether it is a single server: on a desktop, late tasks alone say that it saves power or is busy with other things.
+    /// True for a standalone server.
+    ///
+    /// On a desktop, late tasks alone only indicate power saving or other load.
     var isAlone: Bool
   }
   private struct Rhythm: Sendable {
-    /// When the tasks last ended, by their names as written.
+    /// When each timer task last ended, by its logged name.
     var ended: [NameID: Instant] = [:]
     var runs: [Run] = []
     var slow: Slow?
@@ -57,7 +65,7 @@ struct SlowNodeRules: Detector {
     var punctual = 0
     var ticked = 0
 
-    /// Whether the clock of its host ticks as slowly as that of Windows.
+    /// True if the host's timers are as coarse as those of Windows.
     var isCoarse: Bool { ticked >= 2 * SlowNodeRules.leastRuns && ticked > punctual }
   }
 
@@ -92,7 +100,7 @@ struct SlowNodeRules: Detector {
     judge(index, world)
   }
 
-  /// Whether a node is slow now, by the runs of the last half minute.
+  /// Starts, extends or ends a node's slow period, based on the runs of the last half minute.
   private mutating func judge(_ index: Int, _ world: World) {
     guard let newest = rhythms[index].runs.last else { return }
     rhythms[index].runs.removeAll { newest.line.at - $0.line.at > SlowNodeRules.together }
@@ -102,12 +110,12 @@ struct SlowNodeRules: Detector {
     let lateOnes = runs.filter { $0.lateBy >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
     if var slow = rhythms[index].slow {
       slow.runs += 1
-      // What is late behind a gap in the log does not make the node slow during it.
+      // A late run after a gap in the log does not show that the node was slow during the gap.
       if newest.lateBy >= late, runs.count > 1 {
         slow.late += 1
         slow.last = newest.line
       }
-      // Half of them is what a busy host does, too.
+      // Up to half of the runs are late on a merely busy host.
       let isOver = lateOnes.count * 2 < runs.count || runs.count < SlowNodeRules.leastRuns
       if isOver || newest.line.at - slow.searched > 2 * SlowNodeRules.flush {
         search(&slow, NodeID(UInt16(index)), isOver: isOver, world)
@@ -150,7 +158,7 @@ struct SlowNodeRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    // The log that tells it may end long before the others.
+    // The log with the timer lines may end long before the others.
     done.compactMap { finding($0, until: nil) }
       + rhythms.compactMap(\.slow).compactMap {
         finding($0, until: now - $0.last.at > 2 * SlowNodeRules.together ? nil : now)

@@ -1,16 +1,17 @@
-/// `sync-failed`: sends of one node to another fail, or it gets no data from that one when it starts.
+/// Detects `sync-failed`: a node fails to send data to a peer, or to load a peer's snapshot at startup.
 struct SyncRules: Detector {
   /// Failures further apart than this are two episodes; retries come every 3 s (2.x) or 5 s (1.x).
   var apart: Int64 = 60_000
 
-  /// Failed copies at a start that are worth telling: they are tried again every 30 s (`DistroLoadDataTask`), and nodes that start
-  /// together may take a minute.
+  /// Minimum number of failed snapshot loads to report.
+  ///
+  /// They are retried every 30 s (`DistroLoadDataTask`), and nodes that start together may take a minute.
   var leastCopies: Int64 = 3
 
   private struct Pair: Hashable {
     var from: NodeID
     var to: NameID
-    /// A node that starts asks the other one for all its data.
+    /// True for the snapshot load of a starting node.
     var isCopy = false
   }
   private var open: [Pair: Episode] = [:]
@@ -37,7 +38,7 @@ struct SyncRules: Detector {
       close(pair, episode, world)
       return
     }
-    // Starting up and shutting down fail in passing (docs/nacos.md, Logs).
+    // Failures during a start or shutdown are transient (docs/nacos.md, Logs).
     guard !world.isStartingOrStopping(event.node, at: event.at) else { return }
     let peer = peerNode(event.peer, world)
     if let peer, world.isStartingOrStopping(peer, at: event.at) { return }
@@ -86,22 +87,22 @@ struct SyncRules: Detector {
   }
 }
 
-/// `verify-loop`: the verification of one client fails again and again on one node.
+/// Detects `verify-loop`: the verification of one client fails repeatedly on one node.
 ///
-/// Owners verify their clients every 5 s. A client younger than its first sync fails once (docs/nacos.md, Sync), a change that
-/// meets a verify once more; what fails in round after round is never repaired. Consumers do not feel it, so it is a notice:
-/// other rules tell of instances that a node shows wrongly.
+/// Owners verify their clients every 5 s. A client fails once before its first sync (docs/nacos.md, Sync), and once if
+/// a change races with a verification; failing in every round means that it is never repaired. Consumers are
+/// unaffected, so this is a notice. Other rules report wrongly listed instances.
 struct VerifyRules: Detector {
-  /// Failures this far apart are no longer rounds in a row: two rounds of 5 s and what a busy host adds.
+  /// Longest gap between consecutive failures, in ms: two 5 s rounds plus delays on a busy host.
   var apart: Int64 = 13_000
-  /// Rounds that are worth telling: six are half a minute.
+  /// Minimum number of failed rounds to report; six take half a minute.
   var least: Int64 = 6
 
   private struct Key: Hashable {
     var node: NodeID
     var client: ClientID
   }
-  /// With the client as written.
+  /// Episodes of failed verifications, each with the logged client id.
   private var failures = Episodes<Key, String>()
 
   mutating func observe(_ event: Event, _ world: World) {
@@ -132,21 +133,25 @@ struct VerifyRules: Detector {
   }
 }
 
-/// `half-open-connection` and `sync-silent`: a node dropped the copies of clients that another node still holds.
+/// Detects `half-open-connection` and `sync-silent`: a node dropped its copies of clients that their owner still holds.
 ///
-/// A copy lives as long as its owner verifies it: a node that hears nothing for 3 min drops it
-/// (`nacos.naming.client.expired.time`). Ends the client's own connection, its node says so first and the others follow; so
-/// that they drop a client whose node goes on and holds it means that its verifies do not arrive.
+/// A node drops a copy after 3 min without a verification (`nacos.naming.client.expired.time`). On a real disconnect
+/// the owner logs it first, so a copy dropped while the owner still holds the client means that verifications do not
+/// arrive.
 struct CopyRules: Detector {
-  /// The node that holds the connection may only be late to say that it ended, in ms: what clocks and busy hosts leave open.
+  /// How much later than its peers the owner may log a disconnect, in ms.
+  ///
+  /// Allows for clock uncertainty and busy hosts.
   var settled: Int64 = 10_000
-  /// So long it waits for a further line of the holder's naming-server.log, which rests while nothing changes, in ms.
+  /// How long to wait for another line in the owner's naming-server.log, which is silent while nothing changes, in ms.
   var patience: Int64 = 300_000
   /// Copies dropped further apart than this are two episodes, in ms.
   var apart: Int64 = 60_000
-  /// Clients of one node, dropped by a peer, that say more of the node than of the client.
+  /// Number of dropped clients from which the owning node, rather than a client, is blamed.
   var many: Int64 = 3
-  /// A node that sent or failed to send anything within this is not silent, in ms: copies die after 3 min.
+  /// Time without any sync attempt after which a node counts as silent, in ms.
+  ///
+  /// Copies expire after 3 min.
   var silent: Int64 = 180_000
 
   private static let most = 4_096
@@ -167,10 +172,10 @@ struct CopyRules: Detector {
   }
   private var waiting: [Dropped] = []
   private var cases = Episodes<Pair, Case>()
-  /// The clients of these cases that their node still holds, and when it gave up each of the others.
+  /// The dropped clients that their owner still holds, and when it released each of the others.
   private var held: [ClientID: Dropped] = [:]
   private var released: [ClientID: Instant] = [:]
-  /// When a node last told of a send, whatever became of it, by node.
+  /// When each node last logged a sync attempt, successful or not.
   private var sent: ContiguousArray<Instant> = []
 
   mutating func prepare(nodeCount: Int) {
@@ -214,7 +219,7 @@ struct CopyRules: Detector {
         left.append(one)
         continue
       }
-      // The log in which the end would stand must go on behind it, or it may only have been cut.
+      // The owner's log must continue past the drop; otherwise it may just be truncated.
       if world.state(of: one.holder).end(of: .namingServer) <= one.citation.at + settled {
         if second - one.citation.at < patience { left.append(one) }
       } else if isHeld(one, world) {
@@ -224,23 +229,25 @@ struct CopyRules: Detector {
     waiting = left
   }
 
-  /// Whether the connection's node has dropped it too, or was started again; a node that shuts down mends nothing.
+  /// True if the owner has dropped the client too or has restarted.
+  ///
+  /// A shutdown does not count.
   private func isReleased(_ one: Dropped, _ world: World) -> Bool {
     world.restarts(of: one.holder).last?.at ?? .distantPast > one.citation.at
       || !world.isNative(one.client, on: one.holder) && world.lastStop(of: one.holder) == nil
   }
 
-  /// Whether the connection's node goes on and did not say that it ended.
+  /// True if the owner is still running and has not logged the client's disconnect.
   private func isHeld(_ one: Dropped, _ world: World) -> Bool {
     let state = world.state(of: one.holder)
-    // Whose clock nothing bounds may have said it long ago.
+    // With unknown clock skew, the disconnects cannot be ordered.
     guard world.clock(one.holder) != nil, world.clock(one.citation.node) != nil else {
       return false
     }
     guard state.isNative(one.client), (state.lastSeen ?? .distantPast) >= one.citation.at + 5_000,
       !state.isStartingOrStopping(one.citation.at)
     else { return false }
-    // What it held before it last started is gone, whether it said so or not.
+    // Connections from before the owner's last start are gone, even without a line.
     let made = Instant(world.names.epochMilliseconds(one.client))
     return state.started.allSatisfy { $0.at + 60_000 < made || $0.at > one.citation.at + settled }
   }
@@ -263,7 +270,7 @@ struct CopyRules: Detector {
       let isSilent = one.isSilent && one.clients.count >= many
       var episode = episode
       let ends = one.clients.compactMap { released[$0] }
-      // A node that sends nothing does not begin to because its clients leave.
+      // A node that has stopped syncing does not recover just because its clients leave.
       if !isSilent, ends.count == one.clients.count {
         episode.healedAt = episode.healedAt ?? ends.max()
       }
@@ -278,7 +285,7 @@ struct CopyRules: Detector {
   }
 }
 
-/// `redirect-refused` and `owner-conflict`: two nodes disagree about who is responsible.
+/// Detects `redirect-refused` and `owner-conflict`: two nodes disagree about which of them owns an instance or service.
 ///
 /// A node that gets a forwarded request for what it does not own either refuses it (`receive invalid redirect request from
 /// peer`, the caller gets 400), and a 1.x node that is sent checksums of what it owns itself says so (`receive responsible
@@ -286,9 +293,10 @@ struct CopyRules: Detector {
 struct OwnerRules: Detector {
   /// Lines further apart than this are two episodes: beats come every 5 s, checksums too.
   ///
-  /// So long without one is also the only sign of health while the two nodes' lists are not known.
+  /// If the two nodes' member lists are unknown, a silence this long is the only evidence of recovery.
   var apart: Int64 = 30_000
-  /// Once both nodes work with one list, two beats or checksums without a refusal say that they agree, in ms.
+  /// Time without a refusal that confirms recovery once both member lists are equal, in ms: two heartbeats or
+  /// checksums.
   var agreed: Int64 = 10_000
 
   private struct Key: Hashable {
@@ -299,7 +307,7 @@ struct OwnerRules: Detector {
   private struct Claim: Sendable {
     var peer: NodeID
     var peerText: String
-    /// The service it is about; none when there are several, or no line says.
+    /// The disputed service, or `.none` if there are several or it is unknown.
     var service: ServiceID
   }
   private var claims = Episodes<Key, Claim>()
@@ -311,7 +319,7 @@ struct OwnerRules: Detector {
     case .ownerConflict: rule = .ownerConflict
     default: return
     }
-    // A standalone node has no peer: its errors tell of its new address.
+    // A standalone node has no peer; these errors mean that its address changed.
     guard !event.peer.isNone, world.standalone(event.node) == nil else { return }
     let text = world.names.text(event.peer)
     let peer = world.node(of: text) ?? .none
@@ -330,7 +338,7 @@ struct OwnerRules: Detector {
     where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {
       let mine = world.membership.list(of: key.node)
       guard !mine.isEmpty, mine == world.membership.list(of: claim.peer) else { continue }
-      // The change that made them equal, where it came behind the first refusal.
+      // The change that made the lists equal, if it came after the first refusal.
       let change = world.membership.changed(from: episode.began, to: second).last {
         $0.node == key.node || $0.node == claim.peer
       }

@@ -1,39 +1,47 @@
-/// `upgrade-unfinished`: nodes of different releases run side by side, or nodes of 2.0 never left the mode of 1.x.
+/// Detects `upgrade-unfinished`: nodes run different releases, or 2.0 nodes never left 1.x mode.
 ///
 /// A node of 2.0 (of 2.1 where `nacos.core.support.upgrade.from.1x` is set) works as 1.x does until all members are of 2.x and
 /// ready, and says every 5 s whether they are (`UpgradeJudgement`).
 struct UpgradeRules: Detector {
-  /// The mode of 1.x may last so long behind a start, in ms: a healthy cluster leaves it 25 to 60 s after the last start.
+  /// How long 1.x mode may last after a start, in ms.
+  ///
+  /// A healthy cluster leaves it 25 to 60 s after the last start.
   var waiting: Int64 = 90_000
-  /// While nodes are upgraded one after the other their releases differ; told at once only when the logs end, in ms.
+  /// How long versions may differ during a rolling upgrade, in ms.
+  ///
+  /// At the end of the logs a difference is reported at once.
   var rolling: Int64 = 600_000
 
-  /// Whoever waits says so every 5 s: behind a longer pause it does not wait any more, in ms.
+  /// Time without an "upgrade pending" line after which a node is no longer waiting, in ms.
+  ///
+  /// It logs one every 5 s.
   private static let rhythm: Int64 = 15_000
-  /// How long it is between two comparisons at the least, in ms; without news only nodes that stop or leave change anything.
+  /// Minimum interval between version comparisons, with and without a new version line, in ms.
+  ///
+  /// Without one, only nodes that stop or leave change the result.
   private static let rest = (news: Int64(30_000), quiet: Int64(300_000))
-  /// No more nodes without logs are remembered.
+  /// Maximum number of peer addresses whose version is tracked.
   private static let most = 256
 
   private struct Told: Sendable {
     var version: NameID
     var line: Citation
   }
-  /// By the node that named itself.
+  /// The version that each node logged for itself.
   private var own: [NodeID: Told] = [:]
-  /// By the address under which another node knows it.
+  /// The versions that nodes logged for their peers, by peer address.
   private var ofPeers: [NameID: Told] = [:]
-  /// Nodes in the mode of 1.x.
+  /// The nodes that are still in 1.x mode.
   private var pending: [NodeID: Episode] = [:]
-  /// What runs as far as is known, the oldest release first.
+  /// The releases known to be running, oldest first.
   private var releases: [Finding.Release] = []
   private var lines: [Citation] = []
   private var isMixed: Bool { releases.count > 1 }
   private var isOwn = false
-  /// Since when it is so.
+  /// When the cluster began to run mixed versions.
   private var since: Instant?
   private var compared = Instant.distantPast
-  /// Whether a line named a release since they were compared.
+  /// True if a version was logged since the last comparison.
   private var isNews = false
   private var isFinished = false
 
@@ -64,13 +72,13 @@ struct UpgradeRules: Detector {
     compare(at: world.closing, world)
     isFinished = true
     for (node, episode) in pending where episode.last < world.closing - UpgradeRules.rhythm {
-      // It ended in a way of which no line tells, or its log did.
+      // The wait ended without a line, or its log was truncated.
       let end = world.lastStop(of: node)?.at ?? world.state(of: node).lastSeen ?? episode.last
       if episode.last < end - UpgradeRules.rhythm { pending[node] = nil }
     }
   }
 
-  /// Which releases run at a moment.
+  /// Recomputes which releases are running at `moment`.
   private mutating func compare(at moment: Instant, _ world: World) {
     var latest: [String: (node: NodeID, told: Told)] = [:]
     func take(_ key: String, _ node: NodeID, _ told: Told) {
@@ -110,17 +118,17 @@ struct UpgradeRules: Detector {
     (world.lastStop(of: node)?.at ?? .distantFuture) > moment && !world.failedToStart(node)
   }
 
-  /// What the lists of members call a node of which no log was read, with or without its port; nil where it is in none.
+  /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.
   private func member(_ peer: String, _ world: World) -> String? {
     let members = Set(world.allNodes.flatMap { world.membership.list(of: $0) })
     let onHost = members.filter { $0.prefix { $0 != ":" } == peer.prefix { $0 != ":" } }
     if onHost.count == 1 { return onHost.first }
-    // Lines may name by its address whom the lists know by name.
+    // A line may use the IP address of a member that is listed by host name.
     return onHost.isEmpty && !members.contains { $0.first?.isLetter == true } ? nil : peer
   }
 
   func findings(at now: Instant) -> [Finding] {
-    // Once one of them waits for long, all that wait are of that upgrade.
+    // Once one node has waited too long, all waiting nodes belong to the finding.
     let isLong = pending.values.contains { $0.last - $0.began >= waiting }
     let waiters = isLong || isMixed ? pending : [:]
     let isOld = isMixed && (isFinished || now - (since ?? now) >= rolling)
