@@ -2,12 +2,12 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What each node showed of an operation, and when")
+@Suite("The effect of an operation on each node")
 struct EffectTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
 
-  /// The effects of the scene's operation of that number, in node order.
+  /// The per-node effects of the operation with the given index.
   private static func effects(
     _ scene: Scene, of number: Int = 0, to end: Double? = nil
   ) throws -> [Effect] {
@@ -32,7 +32,7 @@ struct EffectTests {
 
   // MARK: offline
 
-  @Test("Applied where the next list shows it no more, bracketed by the clock's uncertainty")
+  @Test("An offline is applied when the next list omits the instance, within clock uncertainty")
   func applied() throws {
     var scene = Self.offline()
     scene.clocks[3] = ClockBound(low: -40, high: 60, applied: 10, pairs: 9)
@@ -41,13 +41,13 @@ struct EffectTests {
     #expect(Self.words(effects) == ["applied", "applied", "applied"])
     #expect(effects[0].from == Scene.at(30.94) - 5 && effects[0].to == Scene.at(31.02) + 5)
     #expect(effects[2].from == Scene.at(30.94) - 50 && effects[2].to == Scene.at(31.02) + 50)
-    // In work from 29.9 on to within second 30, each bound 5 ms off.
+    // Processed from 29.9 until some time in second 30, with 5 ms of uncertainty at each end.
     #expect(effects[0].delayLow == -70)
     #expect(effects[0].delayHigh == 1_130)
     #expect(effects.allSatisfy { $0.basis == .pushGap && $0.evidence.count == 1 && $0.back == nil })
   }
 
-  @Test("A node whose later lists still show it has not applied it")
+  @Test("A node whose later lists still show the instance has not applied the offline")
   func stillShown() throws {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -59,7 +59,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene, to: 34))[2] == "not-evaluable no-push")
   }
 
-  @Test("What was so before is so still only as far as the node's logs go")
+  @Test("An earlier state is assumed to hold only as far as the node's logs reach")
   func endsBefore() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -69,7 +69,7 @@ struct EffectTests {
       scene.push(node, "orders", 1, of: 1, at: 61)
       scene.push(node, "orders", 0, of: 1, at: 91)
     }
-    // Nothing of node 3 tells of the time since its last list.
+    // Node 3 has logged no list for this period.
     let effects = try Self.effects(scene, of: 2, to: 120)
     #expect(Self.words(effects) == ["applied", "applied", "not-evaluable no-log"])
     scene.push(3, "orders", 0, of: 1, at: 95)
@@ -77,7 +77,7 @@ struct EffectTests {
   }
 
   @Test(
-    "Where no list from before was read, none from after says how it was, or that it left shown")
+    "Without an earlier list, the previous state of an instance is unknown")
   func listsBeginLater() throws {
     var scene = Scene()
     for node in 1...3 {
@@ -97,7 +97,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(gone, to: 90)).allSatisfy { $0 == "not-evaluable no-push" })
   }
 
-  @Test("A list rebuilt at once, before the change was due, tells nothing")
+  @Test("A list rebuilt before the change was due is no evidence")
   func early() throws {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -105,7 +105,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene, to: 60))[2] == "not-evaluable no-push")
   }
 
-  @Test("A node that pushed no list since cannot be told")
+  @Test("A node that pushed no later list cannot be evaluated")
   func noPush() throws {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -114,7 +114,7 @@ struct EffectTests {
         == ["applied", "applied", "not-evaluable no-push"])
   }
 
-  @Test("A node of which nothing was read cannot be told")
+  @Test("A node without logs cannot be evaluated")
   func noLog() throws {
     var scene = Scene()
     for node in [1, 2] {
@@ -126,7 +126,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene))[2] == "not-evaluable no-log")
   }
 
-  @Test("What was hidden before is unchanged")
+  @Test("An offline of a hidden instance changes nothing")
   func already() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -136,7 +136,7 @@ struct EffectTests {
     #expect(Set(Self.words(effects)) == ["unchanged already"])
   }
 
-  @Test("What was not there is unchanged")
+  @Test("An offline of an absent instance changes nothing")
   func absent() throws {
     var scene = Self.offline()
     scene.withdraw("orders", Self.client, owner: 2, at: 20)
@@ -149,7 +149,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(never))) == ["unchanged absent"])
   }
 
-  @Test("What left after a list that still showed it has not been hidden there")
+  @Test("An offline is not applied if the instance stays listed until it leaves")
   func left() throws {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -159,7 +159,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene))[2] == "not-applied left")
   }
 
-  @Test("What left before a list was due tells nothing")
+  @Test("An offline cannot be evaluated if the instance leaves before a list is due")
   func leftUnseen() throws {
     var scene = Self.offline()
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -169,7 +169,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene))[2] == "not-evaluable no-push")
   }
 
-  @Test("An online right behind it overtakes it")
+  @Test("An offline cannot be evaluated if an online follows at once")
   func overtaken() throws {
     var scene = Self.offline()
     scene.put(2, "orders", Self.a, enabled: true, at: 31.1, took: 10)
@@ -179,7 +179,7 @@ struct EffectTests {
     #expect(words == ["not-evaluable no-push"], "\(words)")
   }
 
-  @Test("A failed one is judged only by lines that show an effect")
+  @Test("A failed offline is evaluated only on nodes that show an effect")
   func failed() throws {
     var scene = Self.offline(status: 500)
     scene.push(1, "orders", 0, of: 1, at: 31)
@@ -189,7 +189,7 @@ struct EffectTests {
         == ["applied", "not-evaluable failed", "not-evaluable failed"])
   }
 
-  @Test("A hidden body tells no effect")
+  @Test("An unidentified write has no known effect")
   func hidden() throws {
     var scene = Scene()
     scene.hiddenPut(1, at: 30)
@@ -197,7 +197,7 @@ struct EffectTests {
   }
 
   @Test(
-    "Shown again by a list within the window is a return, by the client's line alone it is none")
+    "A reappearance needs a pushed list, not just a client line")
   func back() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -210,7 +210,7 @@ struct EffectTests {
     #expect(effects[1].back == nil && effects[2].back == nil)
   }
 
-  @Test("What the next operation gives back on purpose is no return")
+  @Test("A requested online is not a reappearance")
   func online() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -222,7 +222,7 @@ struct EffectTests {
     #expect(second.allSatisfy { $0.transition?.kind == .shownAgain })
   }
 
-  @Test("On 1.x the datum lines tell, the node asked among the late ones")
+  @Test("On 1.x datum lines show the effect, which reaches the receiving node late")
   func v1() throws {
     var scene = Scene()
     scene.datumAll(.datumAdded, "orders", Self.a, owner: 1, at: 1)
@@ -236,7 +236,7 @@ struct EffectTests {
   }
 
   @Test(
-    "On 1.x a node without the datum line has not got it, once its lines cover a retry and a verify"
+    "On 1.x a missing datum line counts once the log covers a retry and a verification"
   )
   func v1Missing() throws {
     var scene = Scene()
@@ -251,20 +251,20 @@ struct EffectTests {
 
   // MARK: logs that begin later
 
-  @Test("A list that becomes shorter in time is the offline's, also of one that no line named")
+  @Test("A list that shrinks in time is attributed to the offline of an unlogged instance")
   func stranger() throws {
     var scene = Scene()
     scene.pushAll("orders", 2, of: 2, at: 20)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     for node in [1, 2] { scene.push(node, "orders", 1, of: 2, at: 31) }
-    // Too late to be told from another's.
+    // Too late to be attributed to this offline.
     scene.push(3, "orders", 1, of: 2, at: 37)
     let effects = try Self.effects(scene, to: 60)
     #expect(Self.words(effects) == ["applied", "applied", "not-evaluable no-log"])
     #expect(effects[0].basis == .pushGap)
   }
 
-  @Test("That it is hidden in the first list of a log does not say since when")
+  @Test("The first list of a log does not show when an instance was hidden")
   func firstList() throws {
     var scene = Scene()
     for node in 1...3 { scene.change(node, "orders", Self.client, at: 1) }
@@ -273,7 +273,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene, to: 60))) == ["not-evaluable no-push"])
   }
 
-  @Test("What was published later says nothing of what was there before")
+  @Test("A later registration does not reveal the earlier state")
   func successor() throws {
     var scene = Scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
@@ -282,7 +282,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene, to: 90))) == ["not-evaluable no-push"])
   }
 
-  @Test("Half a minute late by a clock that nothing bounds is not late")
+  @Test("A delay is not reported if the node's clock skew is unknown")
   func unboundClock() throws {
     var scene = Self.offline()
     scene.clocks[3] = nil
@@ -295,7 +295,7 @@ struct EffectTests {
 
   // MARK: online
 
-  @Test("An online of what is shown, of what is not there, and of what lists keep hiding")
+  @Test("An online distinguishes listed, absent and still hidden instances")
   func onlines() throws {
     var scene = Scene()
     scene.change(1, "orders", Self.client, at: 1)
@@ -312,7 +312,7 @@ struct EffectTests {
         == ["unchanged already", "unchanged absent", "not-applied still-shown"])
   }
 
-  @Test("An online without any list after it cannot be told")
+  @Test("An online without a later list cannot be evaluated")
   func onlineNoPush() throws {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -334,7 +334,7 @@ struct EffectTests {
 
   // MARK: removals
 
-  @Test("A removal is applied where its line is, shown by the list or 400–750 ms later")
+  @Test("A removal takes effect with the next list, or 400–750 ms after its line")
   func removal() throws {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -350,7 +350,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene, to: 33))[2] == "not-evaluable no-log")
   }
 
-  @Test("What expired since a removal failed was not removed by it, however soon")
+  @Test("An expiry soon after a failed removal is not that removal's effect")
   func failedAndExpired() throws {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -361,7 +361,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene))) == ["not-applied expired"])
   }
 
-  @Test("An offline that is undone, gone and undone again is over when the last of it is")
+  @Test("A repeated reappearance ends only with the last transition")
   func undoneTwice() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -376,7 +376,7 @@ struct EffectTests {
     #expect(ended.changedAt > Scene.at(98))
   }
 
-  @Test("A removal of what is hidden changes no list")
+  @Test("Removing a hidden instance changes no list")
   func removalHidden() throws {
     var scene = Self.offline()
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -386,7 +386,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene, of: 1))) == ["unchanged already"])
   }
 
-  @Test("A removal of what is not there changes nothing")
+  @Test("Removing an absent instance changes nothing")
   func removalAbsent() throws {
     var scene = Scene()
     scene.pushAll("orders", 0, of: 0, at: 1)
@@ -394,7 +394,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene))) == ["unchanged absent"])
   }
 
-  @Test("What vanished long after a removal for want of beats was not removed by it")
+  @Test("An expiry long after a removal is not that removal's effect")
   func expired() throws {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -405,7 +405,7 @@ struct EffectTests {
     #expect(Self.words(try Self.effects(scene))[2] == "not-applied expired")
   }
 
-  @Test("An HTTP DELETE does not reach what a connection publishes")
+  @Test("An HTTP DELETE does not affect the instance of a gRPC client")
   func removalOfGrpc() throws {
     var scene = Scene()
     let id = "1795384800000_10.0.1.21_5000"
@@ -424,7 +424,7 @@ struct EffectTests {
     #expect(Set(Self.words(try Self.effects(scene))) == ["not-evaluable failed"])
   }
 
-  @Test("A connection's own removal is seen on every node, its successor's coming is no return")
+  @Test("A gRPC deregistration reaches every node, and a new connection is no reappearance")
   func grpcRemoval() throws {
     var scene = Scene()
     let id = "1795384800000_10.0.1.30_5000"
@@ -436,7 +436,7 @@ struct EffectTests {
     #expect(effects.allSatisfy { $0.back == nil })
   }
 
-  @Test("Where nothing bounds a node's clock half a second either side is left open")
+  @Test("Unknown clock skew adds half a second of uncertainty on each side")
   func unbounded() throws {
     var scene = Self.offline()
     scene.clocks[1] = nil

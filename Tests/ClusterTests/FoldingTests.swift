@@ -2,16 +2,16 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("Folding what is old changes nothing of what is known in the end")
+@Suite("Folding old observations does not change the final state")
 struct FoldingTests {
-  /// What a line tells of the one service.
+  /// One generated observation of the test service.
   private struct Line {
     var event: Event
     var kind: Observation.Kind
     var lag: Int64 = 0
     var marks: ServiceViews.Marks = []
 
-    /// When it was so.
+    /// When the change happened.
     var at: Instant { event.at - lag }
 
     func tell(_ views: inout ServiceViews, view: Int) {
@@ -20,10 +20,10 @@ struct FoldingTests {
     }
   }
 
-  /// A list is told that much later at the most, in ms.
+  /// Longest delay from rebuilding a list to logging it, in ms.
   private static let mostLag = 500
 
-  /// A made-up life of one service on one node: clients and 1.x instances come and go, lists are rebuilt.
+  /// Generates a random history of one service on one node, with clients, 1.x instances and pushed lists.
   private static func life(_ seed: UInt64) -> (lines: [Line], names: Names) {
     var random = Random(state: seed)
     var scene = Scene(nodes: 1)
@@ -75,7 +75,7 @@ struct FoldingTests {
     return (clients + instances + remembered).sorted() + ["\(state.published) \(state.delivered)"]
   }
 
-  @Test("Folded at any moment, or at several, the final state is that of the whole")
+  @Test("Folding at random moments gives the same final state as not folding")
   func anyMoment() {
     for seed in UInt64(1)...150 {
       let (lines, names) = Self.life(seed)
@@ -104,7 +104,7 @@ struct FoldingTests {
     }
   }
 
-  @Test("What an event tells is given back as it was told, of whatever kind")
+  @Test("Observations survive packing and unpacking")
   func packing() throws {
     var scene = Scene(nodes: 2)
     scene.add(2, .alive, .namingPush, at: 3)
@@ -134,7 +134,7 @@ struct FoldingTests {
     #expect(list.published == -1 && list.delivered == 5)
   }
 
-  @Test("Observations that come late are put in their place")
+  @Test("Late observations are sorted by time")
   func disorder() {
     let (lines, names) = Self.life(9)
     var views = ServiceViews()
@@ -151,9 +151,9 @@ struct FoldingTests {
         == Self.told(whole.replay(0, names: names).state))
   }
 
-  /// Views are folded in turns: each second another turn comes first when the operation closes.
+  /// Partitions are folded in rotation, so each argument closes the operation at a different point of it.
   @Test(
-    "What a closed operation hid stays known when it and its lists are long folded",
+    "An instance stays hidden after its offline and lists have been folded",
     arguments: 0..<10)
   func afterOperations(_ second: Int) {
     var scene = ReplayTests.both()
@@ -171,7 +171,7 @@ struct FoldingTests {
     #expect(late.unexplained.isEmpty)
   }
 
-  @Test("While operations follow one another, what the oldest open one needs is kept, not more")
+  @Test("Only the observations that the oldest open operation needs are retained")
   func neverQuiet() {
     var scene = ReplayTests.both()
     for round in 0..<40 {

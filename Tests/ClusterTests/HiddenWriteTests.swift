@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("A write whose body was not logged is put down to what it alone can have changed")
+@Suite("Identifying writes whose body was not logged")
 struct HiddenWriteTests {
   /// 10.88.0.2:8080 belongs to node 1, 10.0.1.21:8080 to node 2, 10.88.0.1:8080 to node 3 (captured owners).
   static let own = "10.88.0.2:8080"
@@ -23,7 +23,7 @@ struct HiddenWriteTests {
     }
   }
 
-  @Test("The only list that shrank without anything else to explain it tells an offline")
+  @Test("A single list that shrinks without another cause identifies an offline")
   func byList() throws {
     var scene = Self.scene([Self.own])
     scene.hiddenPut(1, at: 30.2, took: 40)
@@ -37,7 +37,7 @@ struct HiddenWriteTests {
     #expect(world.effects(of: one).map(\.state) == [.applied, .applied, .applied])
   }
 
-  @Test("The list that grew tells an online")
+  @Test("A list that grows identifies an online")
   func online() {
     var scene = Self.scene([Self.own])
     scene.put(1, "orders", Self.own, enabled: false, at: 30.2)
@@ -49,7 +49,7 @@ struct HiddenWriteTests {
     #expect(all.first?.closedBy == .online)
   }
 
-  @Test("A list that shrank because an instance left tells nothing")
+  @Test("A list that shrinks because an instance left identifies nothing")
   func explained() {
     var scene = Self.scene([Self.own, Self.second])
     scene.hiddenPut(1, at: 30.2, took: 40)
@@ -60,7 +60,7 @@ struct HiddenWriteTests {
     #expect(world.operations.hidden.count == 1)
   }
 
-  @Test("Of two instances the node asked owns, either may be it: candidates, no promotion")
+  @Test("Two instances owned by the receiving node both remain candidates")
   func candidates() throws {
     var scene = Self.scene([Self.own, Self.second])
     scene.hiddenPut(1, at: 30.2, took: 40)
@@ -73,7 +73,7 @@ struct HiddenWriteTests {
     #expect(one.candidates.allSatisfy { $0.kind == .offline && $0.sureness == .possible })
   }
 
-  @Test("An instance of another owner would have been forwarded, so it is not meant")
+  @Test("An instance of another owner is ruled out, since the request was not forwarded")
   func ownership() throws {
     var scene = Self.scene([Self.own, Self.others])
     scene.hiddenPut(1, at: 30.2, took: 40)
@@ -82,7 +82,7 @@ struct HiddenWriteTests {
     #expect(one.kind == .offline && one.instance == scene.instance("orders", Self.own))
   }
 
-  @Test("A 3.x console executes where it is asked: ownership tells nothing")
+  @Test("Ownership is ignored for the 3.x console, which does not forward")
   func consoleOf3() throws {
     var scene = Self.scene([Self.own, Self.others])
     scene.hiddenPut(1, at: 30.2, took: 40, api: 3)
@@ -91,10 +91,10 @@ struct HiddenWriteTests {
     #expect(one.kind == .write && one.candidates.count == 2)
   }
 
-  @Test("Owners are those of the moment of the write, not of the moment it is looked at")
+  @Test("Ownership uses the member list at the time of the write")
   func membersOfTheTime() throws {
     var scene = Self.scene([Self.own, Self.others])
-    // Until then node 1 had both; two seconds later, before the write is looked at, the list is whole again.
+    // Node 1 owns both at first; the member list recovers two seconds after the write, before it is checked.
     for node in 1...3 { scene.list(node, [1], from: [1, 2, 3], at: 5) }
     scene.hiddenPut(1, at: 30.2, took: 40)
     scene.pushAll("orders", 1, of: 2, at: 31)
@@ -103,7 +103,7 @@ struct HiddenWriteTests {
     #expect(one.kind == .write && one.candidates.count == 2)
   }
 
-  @Test("Two hidden writes of the same moments are rivals: neither is promoted")
+  @Test("Two simultaneous writes both stay unidentified")
   func rivals() {
     var scene = Self.scene([Self.own])
     scene.hiddenPut(1, at: 30.2, took: 40)
@@ -114,7 +114,7 @@ struct HiddenWriteTests {
     #expect(all.allSatisfy { $0.candidates.map(\.instance) == [scene.namedInstance(Self.own)] })
   }
 
-  @Test("Of two services that changed, the one whose page the operator read is meant")
+  @Test("If two services changed, the operator's console page decides")
   func pageDecides() {
     var scene = Self.scene([Self.own])
     Self.add(&scene, [Self.second], "payments")
@@ -126,7 +126,7 @@ struct HiddenWriteTests {
     #expect(one?.kind == .offline && one?.service == scene.serviceID("payments"))
   }
 
-  @Test("Of two services that changed and no page, nothing is said")
+  @Test("If two services changed and no page was read, the write stays unidentified")
   func noPage() {
     var scene = Self.scene([Self.own])
     Self.add(&scene, [Self.second], "payments")
@@ -137,7 +137,7 @@ struct HiddenWriteTests {
     #expect(one?.kind == .write && one?.candidates.isEmpty == true)
   }
 
-  @Test("A list of its time that changed before the write had begun is not its doing")
+  @Test("A list that changed before the write is not attributed to it")
   func before() {
     var scene = Self.scene([Self.own])
     scene.pushAll("orders", 0, of: 1, at: 28)
@@ -156,7 +156,7 @@ struct HiddenWriteTests {
   }
 
   @Test(
-    "One that raft refused was meant for an instance of the node asked: others it would have forwarded"
+    "A write that raft rejected targeted an instance of the receiving node"
   )
   func refusedByRaft() throws {
     var scene = Self.scene([Self.own, Self.others])
@@ -169,7 +169,7 @@ struct HiddenWriteTests {
     #expect(one.kind == .offline && one.instance == scene.instance("orders", Self.own))
   }
 
-  @Test("With one node's logs it may have been forwarded to a member of which none was read")
+  @Test("An instance stays a candidate if its owner's logs were not read")
   func unreadOwner() throws {
     var scene = Scene(nodes: 1)
     scene.members = (1...3).map { "10.77.0.\($0):8848" }
@@ -183,7 +183,7 @@ struct HiddenWriteTests {
     #expect(one.kind == .write && one.candidates.count == 2)
   }
 
-  @Test("On 1.x the datum line within the request says what it was")
+  @Test("On 1.x a datum line during the request identifies the write")
   func byDatum() throws {
     var scene = Scene()
     scene.datumAll(.datumAdded, "orders", Self.own, owner: 1, at: 1)
@@ -194,7 +194,7 @@ struct HiddenWriteTests {
     #expect(one.identified == .likely)
   }
 
-  @Test("Two instances flipped by data within one request: it cannot be told which")
+  @Test("Two datum changes during one request leave it unidentified")
   func twoFlips() {
     var scene = Scene()
     for address in [Self.own, Self.second] {
@@ -207,7 +207,7 @@ struct HiddenWriteTests {
   }
 
   @Test(
-    "A gRPC client's port is not in its lines: the write has its client, a later line names the instance"
+    "A write identified by gRPC client gets its instance from a later line"
   )
   func named() throws {
     var scene = Scene()
@@ -223,7 +223,7 @@ struct HiddenWriteTests {
     #expect(late.instance == scene.instance("orders", "10.0.1.30:8080"))
   }
 
-  @Test("With two instances known at the client's address it stays the client's")
+  @Test("With two instances at the client's address, only the client is identified")
   func unnamed() throws {
     var scene = Scene()
     let id = "1795384800000_10.0.1.30_5000"

@@ -2,14 +2,14 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A node's holdings say which services a client publishes")
+@Suite("The services that each client publishes on a node")
 struct HoldingsTests {
   let client = ClientID(70)
   let a = ServiceID(1)
   let b = ServiceID(2)
   let c = ServiceID(3)
 
-  @Test("Adding says whether it is new")
+  @Test("Adding returns whether the service is new")
   func adding() {
     var holdings = Holdings()
     let said = [a, a, b, b].map { holdings.add(client, $0) }
@@ -18,7 +18,7 @@ struct HoldingsTests {
     #expect(other)
   }
 
-  @Test("Removing says whether it was there, whichever came first")
+  @Test("Removing returns whether the service was present, in any order")
   func removing() {
     var holdings = Holdings()
     let early = holdings.remove(client, a)
@@ -30,7 +30,7 @@ struct HoldingsTests {
     #expect(rest == [c])
   }
 
-  @Test("What is added after the first was taken away is there once")
+  @Test("Adding after the first service was removed creates no duplicate")
   func again() {
     var holdings = Holdings()
     for service in [a, b] { _ = holdings.add(client, service) }
@@ -43,7 +43,7 @@ struct HoldingsTests {
     #expect(none.isEmpty)
   }
 
-  @Test("Taking everything away leaves other clients alone")
+  @Test("Removing all services of a client leaves other clients unchanged")
   func all() {
     var holdings = Holdings()
     for service in [a, b, c] { _ = holdings.add(client, service) }

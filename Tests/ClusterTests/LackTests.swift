@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What only some nodes have when the logs end")
+@Suite("Instances that only some nodes have when the logs end")
 struct LackTests {
   /// Three nodes whose logs begin with their starts.
   private static func scene() -> Scene {
@@ -24,7 +24,7 @@ struct LackTests {
   }
 
   @Test(
-    "Each instance is told with the nodes that do not know it, those without a line of its service too"
+    "Each instance lists the nodes that lack it, even those that never log its service"
   )
   func split() {
     var scene = Self.scene()
@@ -42,7 +42,7 @@ struct LackTests {
       ])
   }
 
-  @Test("A node whose log begins in the middle may have it")
+  @Test("A node whose log begins mid-run is not reported as lacking an instance")
   func partial() {
     var scene = Scene()
     scene.isTicking = false

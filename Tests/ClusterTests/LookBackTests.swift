@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What happened lately is found by time and dropped when no rule looks back to it")
+@Suite("Recent events are queried by time and dropped when no rule needs them")
 struct LookBackTests {
   static let service = "orders"
   static let address = "10.0.1.21:8080"
@@ -23,7 +23,7 @@ struct LookBackTests {
     #expect(world.posts.of(instance, from: Scene.at(20), to: Scene.at(20)).count == 1)
   }
 
-  @Test("A registration without a subject is not kept")
+  @Test("A registration without an instance is not stored")
   func nameless() {
     var scene = Scene()
     scene.request(1, .register, .none, by: .console, at: 1, flags: .bodyHidden)
@@ -44,7 +44,7 @@ struct LookBackTests {
     #expect(world.tableSizes.posts == left.count)
   }
 
-  @Test("Marks are dropped after eleven minutes, list sizes after two")
+  @Test("Server actions are dropped after eleven minutes, list sizes after two")
   func recent() {
     var scene = Scene()
     for second in [0.0, 400, 700] {
@@ -72,7 +72,7 @@ struct LookBackTests {
     #expect(late.recent.oddLists.map { Scene.seconds($0.at) } == [700])
   }
 
-  @Test("A list of the same sizes is no news")
+  @Test("A list with unchanged sizes is not recorded as unexplained")
   func same() {
     var scene = Scene()
     scene.push(1, Self.service, 2, of: 2, at: 1)
@@ -82,7 +82,7 @@ struct LookBackTests {
     #expect(scene.play().recent.oddLists.map { Scene.seconds($0.at) } == [3])
   }
 
-  @Test("A list that those who came and went explain is no news", arguments: [true, false])
+  @Test("Additions and removals explain a change in list size", arguments: [true, false])
   func explained(saysPublished: Bool) {
     var scene = Scene()
     func sizes(_ shown: Int32, _ published: Int32) -> (Int32, Int32?) {

@@ -36,7 +36,7 @@ struct MembershipTests {
     #expect(world.membership.list(of: one) == scene.addresses(1, 2))
   }
 
-  @Test("Changes are asked by time, both ends included, and kept eleven minutes")
+  @Test("Changes are queried by an inclusive time range and kept for eleven minutes")
   func asked() {
     var scene = Scene()
     scene.isTicking = false
@@ -58,7 +58,7 @@ struct MembershipTests {
     #expect(world.membership.owner(of: "10.0.1.21:8080", seenBy: NodeID(3)) == Scene.address(3))
   }
 
-  @Test("A node whose list nobody knows has no owner for anything")
+  @Test("The owner is unknown if the member list is unknown")
   func unknown() {
     var scene = Scene()
     scene.members = []

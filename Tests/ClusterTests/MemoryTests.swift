@@ -2,10 +2,10 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("The world's tables are as large after two hours as after one")
+@Suite("The tables of the cluster state do not grow over time")
 struct MemoryTests {
-  /// Every service's instance goes and comes back every two minutes; now and then one is put offline, also by forms
-  /// whose body is hidden; beats go on.
+  /// A scenario in which every instance leaves and returns every two minutes, with occasional offlines and unidentified
+  /// writes.
   private static func churn(hours: Double, services: Int) -> Scene {
     var scene = Scene()
     var random = Random(state: 11)
@@ -36,7 +36,7 @@ struct MemoryTests {
     return scene
   }
 
-  @Test("Two hours of 200 services that come and go")
+  @Test("Tables stay flat over two hours of churn in 200 services")
   func flat() {
     let scene = Self.churn(hours: 2, services: 200)
     var one = scene.begin().tableSizes
@@ -67,7 +67,7 @@ struct MemoryTests {
     #expect(scene.play(to: 3_600).tableSizes.observations <= 50 * 3 * 8)
   }
 
-  @Test("Writes without a body keep nothing of services that they did not change")
+  @Test("Unidentified writes retain no observations of unrelated services")
   func hiddenWrites() {
     func observations(writes: Bool) -> Int {
       var scene = Scene()

@@ -2,14 +2,14 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("A list that shows two changes at once shows both")
+@Suite("Two changes that are merged into one pushed list")
 struct MergedListTests {
   static let b = ReplayTests.b
   static let clientB = ReplayTests.clientB
-  /// It published the service before the logs begin.
+  /// A client that registered before the logs begin.
   static let stranger = "1795385857819_10.0.9.9_45078"
 
-  /// Both instances and one that no line told of are listed; one of both is taken offline.
+  /// A scenario with two logged instances and an unlogged one, in which a logged one is taken offline.
   private func hidden() -> Scene {
     var scene = ReplayTests.both()
     scene.push(1, "orders", 3, of: 3, at: 5)
@@ -18,7 +18,7 @@ struct MergedListTests {
     return scene
   }
 
-  @Test("An online is seen though somebody leaves at the same time of whom nothing was known")
+  @Test("An online is detected even if an unlogged client leaves at the same time")
   func onlineAndStranger() {
     var scene = hidden()
     scene.remove(1, "orders", Self.stranger, at: 20)
@@ -28,7 +28,7 @@ struct MergedListTests {
     #expect(told.contains("shownAgain \(Self.clientB) 20.7 op1"), "\(told)")
   }
 
-  @Test("Who left and may have been hidden was, where as many are hidden as are known to be")
+  @Test("A departed client counts as hidden if the remaining hidden count matches")
   func hiddenStranger() {
     var scene = hidden()
     scene.push(1, "orders", 2, of: 4, at: 15)
@@ -40,7 +40,7 @@ struct MergedListTests {
   }
 
   @Test(
-    "Who published before the logs begin is offline when it comes back, as those are that were seen to publish"
+    "An offline instance registered before the logs begin stays offline when it restarts"
   )
   func restartOfStranger() {
     var scene = Scene()

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("A write is one operation: the request, its copy, what it was")
+@Suite("A request and its forwarded copy form one operation")
 struct OperationTests {
   static let a = "10.0.1.21:8080"
   static let b = "10.0.1.22:8080"
@@ -14,7 +14,7 @@ struct OperationTests {
   // MARK: kinds
 
   @Test(
-    "The kind follows from the request and who asks",
+    "The kind of a removal depends on the caller",
     arguments: [
       (Caller.client("10.0.1.21"), Operation.Kind.deregister),
       (.curl("10.0.1.21"), .deregister), (.curl("10.0.9.8"), .delete), (.console, .delete),
@@ -25,7 +25,7 @@ struct OperationTests {
     #expect(Self.all(scene).map(\.kind) == [kind])
   }
 
-  @Test("Whoever uses the interface of clients is one, whatever library it has")
+  @Test("A removal through the client API is a deregistration, whatever the user agent")
   func clientInterface() {
     var scene = Scene()
     scene.request(
@@ -36,7 +36,7 @@ struct OperationTests {
     #expect(Self.all(scene).map(\.kind) == [.deregister, .delete])
   }
 
-  @Test("PUTs are offline, online, or hidden; a change of weight is none of ours")
+  @Test("A PUT is an offline, an online or an unidentified write; other updates are ignored")
   func puts() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 10)
@@ -46,7 +46,7 @@ struct OperationTests {
     #expect(Self.all(scene).map(\.kind) == [.offline, .online, .write])
   }
 
-  @Test("1.x removing an expired instance by a request to itself is nobody's operation")
+  @Test("The loopback request with which 1.x expires an instance is not an operation")
   func loopback() {
     var scene = Scene()
     scene.request(
@@ -55,7 +55,7 @@ struct OperationTests {
     #expect(Self.all(scene).isEmpty)
   }
 
-  @Test("A connection's own removal is an operation of the node that holds it, a copy's is none")
+  @Test("A gRPC deregistration is an operation only on the node with the connection")
   func grpc() {
     var scene = Scene()
     let id = "1795384800000_10.0.1.30_5000"
@@ -77,7 +77,7 @@ struct OperationTests {
     #expect(Self.all(scene).map { $0.requested?.node } == [NodeID(2)])
   }
 
-  @Test("Without naming-distro.log nobody knows which node holds a connection and which a copy")
+  @Test("Without naming-distro.log a connection cannot be distinguished from its copies")
   func grpcWithoutDistro() {
     var scene = Scene()
     scene.isTicking = false
@@ -102,7 +102,7 @@ struct OperationTests {
   // MARK: joining
 
   @Test(
-    "A copy before its request and a copy after it are the same operation",
+    "A forwarded copy is joined with its request in either order",
     arguments: [true, false])
   func joined(_ copyFirst: Bool) throws {
     var scene = Scene()
@@ -123,7 +123,7 @@ struct OperationTests {
   }
 
   @Test(
-    "A console form hides what it wants; its copy on the owner says it", arguments: [true, false])
+    "The forwarded copy identifies a console form without a logged body", arguments: [true, false])
   func hiddenForm(_ copyFirst: Bool) {
     var scene = Scene()
     if copyFirst { scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 10.2) }
@@ -138,7 +138,7 @@ struct OperationTests {
   }
 
   @Test(
-    "The asker gave up with 500 after 2 s, the copy went on: one operation, failed for its caller")
+    "A request that times out while its copy succeeds is one failed operation")
   func lateCopy() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 12.1, took: 2_007, status: 500)
@@ -148,7 +148,7 @@ struct OperationTests {
     #expect(all.first?.status == 500 && all.first?.executed?.status == 200)
   }
 
-  @Test("A copy that began after its request had ended is another's")
+  @Test("A copy that begins after the request has ended is a separate operation")
   func tooLate() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 20)
@@ -176,7 +176,7 @@ struct OperationTests {
       })
   }
 
-  @Test("Hidden forms of one second take one copy each, whatever they are of")
+  @Test("Console forms in the same second are each joined with at most one copy")
   func hiddenBurst() {
     var scene = Scene()
     for _ in 0..<3 { scene.hiddenPut(1, at: 10.4, took: 50) }
@@ -202,7 +202,7 @@ struct OperationTests {
     #expect(Self.all(scene).count == 6)
   }
 
-  @Test("A request without its copy for 15 s no longer waits for it")
+  @Test("A request waits at most 15 s for its forwarded copy")
   func waiting() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 20)
@@ -227,7 +227,7 @@ struct OperationTests {
     #expect(world.windowEnd(one) == Scene.at(30) - 5)
   }
 
-  @Test("Without another an operation is open for ten minutes")
+  @Test("An operation stays open for ten minutes unless another one follows")
   func window() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 0)

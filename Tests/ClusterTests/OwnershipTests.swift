@@ -6,7 +6,7 @@ struct OwnershipTests {
   static let members = ["10.77.0.1:8848", "10.77.0.2:8848", "10.77.0.3:8848"]
 
   @Test(
-    "Owners are those the captures forwarded to",
+    "Computed owners match the forwarding targets in captured logs",
     arguments: [
       // 2.3.2 healthy-churn and console-offline-beats: who has the nofix=1 lines of that ip:port.
       ("10.0.1.21:8080", 2), ("10.88.0.1:8080", 3), ("10.88.0.2:8080", 1), ("10.88.0.3:8080", 2),

@@ -3,12 +3,12 @@ import Scenes
 import Testing
 
 @Suite(
-  "A subscriber that asked for some clusters gets a shorter list, which says nothing of the service"
+  "Shorter lists for subscribers of only some clusters are ignored"
 )
 struct PartialListTests {
   static let a = "10.0.1.21:8080"
 
-  /// Lists of one change, to two subscribers, in this order.
+  /// A scenario in which each change is pushed to several subscribers, with the given list sizes.
   private func scene(_ lists: [(at: Double, sizes: [Int32])]) -> Scene {
     var scene = Scene(nodes: 1)
     scene.connect(1, Self.a + "#true", at: 1)
@@ -21,7 +21,9 @@ struct PartialListTests {
     return scene
   }
 
-  @Test("Whichever is sent first, the longest counts", arguments: [[1, 0], [0, 1]] as [[Int32]])
+  @Test(
+    "The longest list counts, whichever is pushed first",
+    arguments: [[1, 0], [0, 1]] as [[Int32]])
   func longest(_ sizes: [Int32]) {
     var scene = scene([(1.6, sizes), (60.9, [0, 0]), (120.9, sizes)])
     scene.put(1, "orders", Self.a, enabled: false, at: 60.3)
@@ -33,7 +35,7 @@ struct PartialListTests {
     #expect(effects.allSatisfy { ($0.delayHigh ?? 0) < 3_000 })
   }
 
-  @Test("What all subscribers are sent because of one change is one list, told by the first line")
+  @Test("Pushes of one change to all subscribers form one list that cites the first line")
   func once() {
     var scene = scene([(1.6, [1, 1, 1]), (60.9, [1, 1])])
     let lists = scene.play(to: 62).replays(scene.service("orders"))[0].lists
@@ -41,7 +43,7 @@ struct PartialListTests {
   }
 
   @Test(
-    "A new subscriber's shorter list says nothing either, where nobody took an instance offline")
+    "A new subscriber's shorter list is ignored if no instance was taken offline")
   func newcomer() {
     var scene = scene([(1.6, [1])])
     scene.push(1, "orders", 0, of: 1, at: 60)

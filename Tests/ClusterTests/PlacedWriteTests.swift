@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("Of a write whose service is known, the next list that changed is the effect")
+@Suite("Writes whose service is known but whose instance is not")
 struct PlacedWriteTests {
   static let addresses = (1...5).map { "10.0.1.\($0):8080" }
 
@@ -16,7 +16,7 @@ struct PlacedWriteTests {
     return scene
   }
 
-  @Test("It is told on every node, though nobody knows which instance it was")
+  @Test("The effect is found on every node even if the instance is unknown")
   func effects() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -33,7 +33,7 @@ struct PlacedWriteTests {
     }
   }
 
-  @Test("Who leaves behind it while the list stays as long as it was is whom it had hidden")
+  @Test("An instance that later leaves without shrinking the list was the target")
   func leaving() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -46,7 +46,7 @@ struct PlacedWriteTests {
     #expect(world.names.text(world.names.address(one.instance)) == Self.addresses[2])
   }
 
-  @Test("Who leaves and makes the list shorter was shown, and is not the one")
+  @Test("An instance whose departure shrinks the list was not the target")
   func shown() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -56,7 +56,7 @@ struct PlacedWriteTests {
     #expect(scene.play(to: 120).operations.all.first?.kind == .write)
   }
 
-  @Test("A list of another service is none of its doing")
+  @Test("A list of another service is not attributed to the write")
   func otherService() throws {
     var scene = Self.scene()
     for node in 1...3 {
@@ -71,7 +71,7 @@ struct PlacedWriteTests {
     #expect(world.effects(of: one).map(\.state) == Array(repeating: .notEvaluable, count: 3))
   }
 
-  @Test("Behind two writes that may both have changed a list, neither is said to have")
+  @Test("A list that two writes could have changed is attributed to neither")
   func rivals() {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -82,7 +82,7 @@ struct PlacedWriteTests {
     #expect(states == Array(repeating: .notEvaluable, count: 6))
   }
 
-  @Test("Two writes one behind the other have each their own list")
+  @Test("Two consecutive writes each get their own list")
   func oneByOne() {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -94,7 +94,7 @@ struct PlacedWriteTests {
     #expect(states == Array(repeating: .applied, count: 6))
   }
 
-  @Test("Lists rebuilt behind it, as long as they were, say that it was so already")
+  @Test("Lists rebuilt with the same size show that the write changed nothing")
   func unchanged() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -104,7 +104,7 @@ struct PlacedWriteTests {
     #expect(world.effects(of: one).map(\.state) == [.unchanged, .unchanged, .unchanged])
   }
 
-  @Test("Two permissions of one moment leave open which service it was")
+  @Test("Two simultaneous permission checks leave the service unknown")
   func twoPermissions() throws {
     var scene = Self.scene()
     scene.click(1, "orders", at: 30.2)
@@ -113,7 +113,7 @@ struct PlacedWriteTests {
     #expect(one.service.isNone)
   }
 
-  @Test("A failed write that was forwarded in vain was meant for an instance of that node")
+  @Test("A write whose forwarding failed targeted an instance of the unreachable node")
   func forwarded() throws {
     // 10.88.0.2:8080 belongs to node 1, 10.0.1.21:8080 to node 2, 10.88.0.1:8080 to node 3 (captured owners).
     var scene = Scene()
@@ -136,7 +136,7 @@ struct PlacedWriteTests {
 }
 
 extension Scene {
-  /// A console click on a 3.x node with logins: its line names nothing, the permission looked up for it the service.
+  /// Adds a console click on a 3.x node with authentication, where only the permission check names the service.
   fileprivate mutating func click(_ node: Int, _ service: String, at end: Double) {
     permission(node, service, at: end - 0.01)
     hiddenPut(node, at: end, took: 20, api: 3)

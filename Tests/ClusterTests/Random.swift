@@ -1,4 +1,4 @@
-/// Small generator of equal numbers on every machine (SplitMix64).
+/// A small deterministic random number generator (SplitMix64).
 struct Random {
   var state: UInt64
   mutating func next() -> UInt64 {

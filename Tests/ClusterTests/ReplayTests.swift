@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("A node's lists are put down to what explains them")
+@Suite("A replay attributes each list change to its cause")
 struct ReplayTests {
   static let a = "10.0.1.21:8080"
   static let b = "10.0.1.22:8080"
@@ -22,7 +22,7 @@ struct ReplayTests {
 
   // MARK: the first list
 
-  @Test("The first list that shows all shows what was added before it")
+  @Test("A first list with all instances confirms the earlier additions")
   func firstAll() {
     let replay = Self.both().replay(1)
     #expect(
@@ -31,7 +31,7 @@ struct ReplayTests {
     #expect(replay.transitions.allSatisfy { $0.basis == .pushGap && !$0.wasShown })
   }
 
-  @Test("The first list that shows none has them born hidden")
+  @Test("An empty first list marks new instances as hidden from the start")
   func firstNone() {
     var scene = Scene()
     scene.change(1, "orders", Self.clientA, at: 1)
@@ -41,7 +41,7 @@ struct ReplayTests {
     #expect(replay.state.clients.allSatisfy { $0.value == .hidden })
   }
 
-  @Test("A first list that shows some leaves open which")
+  @Test("A partial first list leaves the visibility of all instances unknown")
   func firstSome() {
     var scene = Scene()
     scene.change(1, "orders", Self.clientA, at: 1)
@@ -53,7 +53,7 @@ struct ReplayTests {
 
   // MARK: added and removed
 
-  @Test("Removed and added within half a second was never seen")
+  @Test("A removal that is undone within half a second is never visible")
   func flicker() {
     var scene = Self.both()
     scene.remove(1, "orders", Self.clientA, at: 10)
@@ -62,7 +62,7 @@ struct ReplayTests {
     #expect(scene.replay(1).told(after: 5).isEmpty)
   }
 
-  @Test("Removed and added further apart was seen")
+  @Test("A removal that is undone after several seconds is visible")
   func absence() {
     var scene = Self.both()
     scene.remove(1, "orders", Self.clientA, at: 10)
@@ -76,7 +76,7 @@ struct ReplayTests {
     #expect(replay.transitions.last?.changedAt == Scene.at(15))
   }
 
-  @Test("Added and removed within half a second leaves nothing")
+  @Test("An addition that is undone within half a second leaves no transition")
   func passing() {
     var scene = Self.both()
     scene.change(1, "orders", "10.0.1.23:8080#true", at: 10)
@@ -87,7 +87,7 @@ struct ReplayTests {
     #expect(replay.state.clients.count == 2)
   }
 
-  @Test("A removal by disconnect says so")
+  @Test("A removal by disconnect is marked as such")
   func disconnect() {
     var scene = Self.both()
     scene.disconnect(1, Self.clientA, at: 10)
@@ -109,7 +109,7 @@ struct ReplayTests {
 
   // MARK: operations
 
-  @Test("A list that shows one less is put down to the offline before it")
+  @Test("A list that shrinks by one is attributed to the preceding offline")
   func offline() {
     var scene = Self.both()
     scene.put(2, "orders", Self.b, enabled: false, at: 10.3)
@@ -121,7 +121,7 @@ struct ReplayTests {
     #expect(replay.lists.map(\.at) == [Scene.at(1.6), Scene.at(11)])
   }
 
-  @Test("Several changes of one list are put down in the order of the operations")
+  @Test("Several changes of a list are attributed in the order of the operations")
   func several() {
     var scene = Self.both()
     scene.put(2, "orders", Self.b, enabled: false, at: 10.1)
@@ -139,7 +139,7 @@ struct ReplayTests {
       ])
   }
 
-  @Test("An online shows again what is hidden")
+  @Test("An online shows a hidden instance again")
   func online() {
     var scene = Self.both()
     scene.put(2, "orders", Self.b, enabled: false, at: 10.1)
@@ -154,7 +154,7 @@ struct ReplayTests {
     #expect(replay.shown == [Self.clientA: .shown, Self.clientB: .shown])
   }
 
-  @Test("An offline and a removal in one list are told apart by the line of the removal")
+  @Test("The removal's line separates an offline from a removal in the same list")
   func mixed() {
     var scene = Self.both()
     scene.put(2, "orders", Self.b, enabled: false, at: 10.1)
@@ -180,7 +180,7 @@ struct ReplayTests {
   }
 
   @Test(
-    "A publisher at a remembered address is born hidden or shown, as its list says",
+    "The list size decides whether a client at a formerly hidden address starts hidden",
     arguments: [(Int32(1), "bornHidden"), (2, "appeared")])
   func rebirth(_ shown: Int32, _ kind: String) {
     var scene = Self.both()
@@ -208,7 +208,7 @@ struct ReplayTests {
 
   // MARK: unexplained
 
-  @Test("What only one instance can explain is put to it, without an operation")
+  @Test("An unexplained change is attributed to the only possible instance")
   func onlyOne() {
     var scene = Scene()
     scene.change(1, "orders", Self.clientA, at: 1)
@@ -221,7 +221,7 @@ struct ReplayTests {
     #expect(replay.unexplained.map(\.change) == [-1, 1])
   }
 
-  @Test("What several instances can explain is put to none, and all of them are named")
+  @Test("An unexplained change with several possible instances lists them as candidates")
   func either() {
     var scene = Self.both()
     scene.push(1, "orders", 1, of: 2, at: 10)
@@ -232,7 +232,7 @@ struct ReplayTests {
   }
 
   @Test(
-    "Sizes that say all or nothing are taken at their word again",
+    "A full or empty list makes the visibility of all instances known again",
     arguments: [(Int32(2), ServiceView.Shown.shown), (0, .hidden)])
   func resync(_ shown: Int32, _ state: ServiceView.Shown) {
     var scene = Self.both()
@@ -241,7 +241,7 @@ struct ReplayTests {
     #expect(scene.replay(1).shown == [Self.clientA: state, Self.clientB: state])
   }
 
-  @Test("2.0.3 says no published size: an offline is still the list that shrank after it")
+  @Test("On 2.0.3, which logs no published size, a shrinking list still shows the offline")
   func withoutSizes() {
     var scene = Scene()
     scene.change(1, "orders", Self.clientA, at: 1)
@@ -258,7 +258,7 @@ struct ReplayTests {
 
   // MARK: 1.x
 
-  @Test("A datum line says both what is held and what is shown")
+  @Test("Datum lines show both registration and visibility")
   func datum() {
     var scene = Scene()
     scene.datum(1, .datumAdded, "orders", Self.a, at: 1)
@@ -278,7 +278,7 @@ struct ReplayTests {
     #expect(replay.transitions.allSatisfy { $0.basis == .datum })
   }
 
-  @Test("Added and disabled by one datum is born hidden")
+  @Test("An instance added and disabled by the same datum starts hidden")
   func datumBorn() {
     var scene = Scene()
     scene.datum(1, .datumAdded, "orders", Self.a, at: 1)
@@ -297,9 +297,9 @@ struct ReplayTests {
     #expect(scene.replay(1).told == ["appeared \(Self.clientA) 1.4"])
   }
 
-  // MARK: asking
+  // MARK: queries
 
-  @Test("What was held at a moment follows from the transitions around it")
+  @Test("The surrounding transitions show whether an instance was held at a moment")
   func held() throws {
     var scene = Self.both()
     scene.withdraw("orders", Self.clientA, owner: 1, at: 20, list: 1)
@@ -314,7 +314,7 @@ struct ReplayTests {
   }
 
   @Test(
-    "A connection of the address holds what an HTTP request asks for, another port's HTTP client does not"
+    "A request matches gRPC clients on its host, but not HTTP clients on other ports"
   )
   func matching() throws {
     var scene = Scene()

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("Heartbeats are asked by instance and time, whatever was read so far")
+@Suite("Heartbeats are queried by instance and time")
 struct RoutineTests {
   private static func beat(_ seconds: Double, _ instance: UInt32) -> Beat {
     Beat(
@@ -23,7 +23,7 @@ struct RoutineTests {
     return all
   }
 
-  @Test("Newest first, both ends included, only of that instance")
+  @Test("A query returns one instance's heartbeats in an inclusive range, newest first")
   func query() {
     var table = RoutineTable(source: SourceID(0), node: NodeID(1))
     for second in stride(from: 0.0, through: 50, by: 5) {
@@ -36,7 +36,7 @@ struct RoutineTests {
     #expect(Self.found(table, 5_000, 0, 99).isEmpty)
   }
 
-  @Test("A query stops when told to")
+  @Test("A query stops when its callback returns false")
   func stops() {
     var table = RoutineTable(source: SourceID(0), node: NodeID(1))
     for second in 0..<9 { table.append(Self.beat(Double(second), 1)) }
@@ -55,7 +55,7 @@ struct RoutineTests {
     #expect(Set(Self.found(table, 1, 25, 30)) == [25, 26, 30])
   }
 
-  @Test("Old rows go from the front by the chunk, links across the cut end the search")
+  @Test("Old rows expire in chunks, and a search stops at the oldest remaining row")
   func expiry() {
     var table = RoutineTable(source: SourceID(0), node: NodeID(1))
     for second in 0..<10_000 { table.append(Self.beat(Double(second), UInt32(second % 2 + 1))) }
@@ -73,7 +73,7 @@ struct RoutineTests {
     #expect(Self.found(table, 2, 0, 8_195) == [8_195, 8_193])
   }
 
-  @Test("The world asks all nodes and corrects zone and clock")
+  @Test("The cluster state queries all nodes and corrects their clocks")
   func corrected() {
     var scene = Scene(nodes: 2)
     scene.beat(1, "orders", "10.0.1.21:8080", at: 20, took: 7)

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What each node showed of what was taken away, from when to when")
+@Suite("The visibility history of removed instances on each node")
 struct ShowingsTests {
   private static let a = "10.0.1.21:8080"
   private static let b = "10.0.1.22:8080"
@@ -23,11 +23,11 @@ struct ShowingsTests {
     return scene
   }
 
-  /// The strips in words, node by node: "gone, shown 1.5, gone 20.5".
+  /// Each instance's history as one string per node, such as "gone, shown 1, gone 20".
   private func told(_ scene: Scene, to end: Double = 60) -> [String: [String]] {
     var showings = Showings()
     let world = scene.play(to: end) { second, world in
-      // As a run does: operations are taken when their windows end.
+      // As in a real run, operations are recorded when their windows end.
       let all = world.operations.all.filter {
         $0.span.map { second - $0.to >= 598_000 && second - $0.to < 599_000 } ?? false
       }
@@ -47,10 +47,10 @@ struct ShowingsTests {
     return told
   }
 
-  @Test("an instance that nobody took away has no strips")
+  @Test("An instance that was never removed has no history")
   func untouched() { #expect(told(scene()).isEmpty) }
 
-  @Test("a deletion that one node does not learn of leaves it shown there")
+  @Test("An instance stays listed on a node that misses its deletion")
   func behind() {
     var scene = scene()
     scene.delete(1, "orders", Self.a, by: .curl("10.0.9.9"), at: 20)
@@ -65,7 +65,7 @@ struct ShowingsTests {
     )
   }
 
-  @Test("an operation long after another one of the same instance goes on where that ended")
+  @Test("A much later operation continues the history of the same instance")
   func later() {
     var scene = scene()
     for (at, isBack) in [(20.0, true), (1_500.0, false)] {
@@ -82,7 +82,7 @@ struct ShowingsTests {
     #expect(told(scene, to: 2_400) == [Self.a: [all, all, all]])
   }
 
-  @Test("more than there is room for are counted, and what went wrong is kept")
+  @Test("Instances beyond the limit are counted as omitted")
   func many() {
     var showings = Showings()
     var scene = Scene()

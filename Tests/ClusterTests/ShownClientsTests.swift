@@ -2,9 +2,9 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Held clients are counted by whether they are shown")
+@Suite("Clients are counted by visibility")
 struct ShownClientsTests {
-  @Test("Against a dictionary, over many random lives")
+  @Test("Random operations give the same results as a dictionary")
   func model() {
     for seed in UInt64(1)...40 {
       var random = seed &* 0x9E37_79B9_7F4A_7C15

@@ -1,12 +1,12 @@
 @testable import Analysis
 
-/// How many rows the tables of the world hold that grow with events.
+/// Row counts of the cluster state's tables that grow with events.
 struct TableSizes {
   /// Observations kept by all views.
   var observations: Int
-  /// Registrations looked back for.
+  /// Number of retained registrations.
   var posts: Int
-  /// Marks, reads and list sizes looked back for.
+  /// Number of retained server actions, page reads and list updates.
   var recent: Int
   /// Operations whose window is open, or that are not folded yet.
   var operations: Int

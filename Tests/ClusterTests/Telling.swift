@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 
 extension Scene {
-  /// What a node shows of `orders` when the scene is over.
+  /// Plays the scenario and returns one node's replay of a service.
   func replay(_ node: Int, _ service: String = "orders", to end: Double? = nil) -> Told {
     var copy = self
     let id = copy.service(service)
@@ -16,7 +16,7 @@ extension Scene {
   }
 }
 
-/// A replay in words.
+/// A replay with text summaries for assertions.
 @dynamicMemberLookup
 struct Told {
   var replay: Replay
@@ -24,7 +24,9 @@ struct Told {
 
   subscript<T>(dynamicMember path: KeyPath<Replay, T>) -> T { replay[keyPath: path] }
 
-  /// Each transition as "kind subject seconds", with its operation where it has one; a list's moment, else the earliest.
+  /// Each transition as "kind subject seconds", plus its operation if any.
+  ///
+  /// The time is that of the pushed list, or else the earliest possible.
   var told: [String] { told(after: -1_000) }
 
   func told(after seconds: Double) -> [String] {
@@ -39,7 +41,7 @@ struct Told {
     }
   }
 
-  /// What is shown, by client as written.
+  /// The visibility of each client, by logged client id.
   var shown: [String: ServiceView.Shown] {
     Dictionary(
       uniqueKeysWithValues: replay.state.clients.map { (world.names.text($0.key), $0.value) })

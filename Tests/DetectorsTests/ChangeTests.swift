@@ -2,14 +2,14 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What a request changed is told by what it said and by what it left out")
+@Suite("A request's effect follows from its given and omitted parameters")
 struct ChangeTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
-  /// As an event holds a weight of 5.
+  /// A weight of 5 in the encoding that events use.
   static let five: Int32 = 5_001
 
-  /// `PUT …/instance?…&weight=5`.
+  /// Adds a `PUT …/instance?…&weight=5` request.
   private static func weigh(
     _ scene: inout Scene, at second: Double, isPartial: Bool = false
   ) {
@@ -29,7 +29,7 @@ struct ChangeTests {
     return scene
   }
 
-  @Test("A weight set without enabled brings an offline instance online: nothing else did")
+  @Test("Setting a weight without enabled puts an offline instance online")
   func unasked() throws {
     var scene = offline()
     Self.weigh(&scene, at: 200.3)
@@ -44,7 +44,7 @@ struct ChangeTests {
     #expect(one.since == Scene.at(200) && scene.names.text(one.remote) == "10.0.9.9")
   }
 
-  @Test("A partial change leaves it offline, and of one that is online only the weight changes")
+  @Test("A partial update, or an update of an online instance, changes only the weight")
   func partial() {
     var scene = offline()
     Self.weigh(&scene, at: 200.3, isPartial: true)
@@ -56,7 +56,7 @@ struct ChangeTests {
     #expect(told.map(\.operation.kind) == [.update] && told.first?.operation.weight?.text == "5.0")
   }
 
-  @Test("A console's change of which only the datum line tells is a new weight, also at the end")
+  @Test("A datum line identifies a console weight change, even at the end of the logs")
   func console() throws {
     var scene = Scene(nodes: 1)
     scene.datum(1, .datumAdded, "orders", Self.a, at: 1)
@@ -74,7 +74,7 @@ struct ChangeTests {
   }
 
   @Test(
-    "A persistent instance is not removed as an ephemeral one: on no node, and no sync is at fault")
+    "An ephemeral removal misses a persistent instance, and sync is not blamed")
   func persistent() throws {
     var scene = Scene(nodes: 2)
     scene.request(
@@ -99,7 +99,7 @@ struct ChangeTests {
     let later = scene.judged(to: 2_000)
     let left = OpenEnds.of(LastRequests(later.judgements, later.world), later.standing, later.world)
     #expect(left.map(\.isCertain) == [false])
-    // The lists that they make anew have only another one.
+    // The lists rebuilt after the restart hold only another instance.
     for node in 1...2 { scene.datum(node, .datumAdded, "orders", "10.0.1.99:8080", at: 1_020) }
     let listed = scene.judged(to: 2_000)
     let requests = LastRequests(listed.judgements, listed.world)
@@ -107,7 +107,7 @@ struct ChangeTests {
     #expect(requests.findings(of: listed.judgements[0]).map(\.healed) == [true])
   }
 
-  @Test("An old API that is answered 501 is gone, one answered 404 where the release says so")
+  @Test("Status 501 means a removed API; 404 does so only on releases that removed it")
   func legacy() {
     func grade(_ version: String?, _ status: UInt16 = 404) -> [String] {
       var scene = Scene(nodes: 1)
@@ -120,7 +120,7 @@ struct ChangeTests {
     #expect(grade(nil, 501) == ["warning proved 404"])
   }
 
-  @Test("Lines that name no namespace join the one that has the instance, if only one has it")
+  @Test("A line without a namespace gets the only namespace that has the instance")
   func namespace() throws {
     var scene = Scene(nodes: 1)
     scene.datum(1, .datumAdded, "dev/orders", Self.a, at: 1)

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("cluster-misconfigured: nodes that are no cluster by their cluster.conf")
+@Suite("cluster-misconfigured: cluster.conf keeps nodes from forming a cluster")
 struct ClusterConfRuleTests {
   private static func told(
     _ scene: inout Scene, _ node: Int, _ kind: EventKind, _ text: String = "", b: Int64 = 0,
@@ -23,14 +23,14 @@ struct ClusterConfRuleTests {
     scene.judged(to: end).findings(.clusterMisconfigured)
   }
 
-  @Test("A node whose own address is not in its list, until a list has it")
+  @Test("A node missing from its own member list is reported until the list is corrected")
   func unlisted() throws {
     var scene = Scene()
     Self.told(&scene, 3, .selfUnlisted, "172.17.0.1:8848", at: 10)
     Self.told(&scene, 3, .memberList, Self.members + ", 172.17.0.1:8848", at: 10.001)
     // It repeats that list when a member goes down.
     Self.told(&scene, 3, .memberList, Self.members + ", 172.17.0.1:8848", at: 15)
-    // Its peers refuse it: that is the same thing.
+    // Its peers refuse it, which is the same problem.
     for second in stride(from: 20.0, through: 100, by: 6) {
       Self.told(&scene, 1, .strangerReported, "172.17.0.1:8848", at: second)
     }
@@ -43,7 +43,7 @@ struct ClusterConfRuleTests {
     #expect(Self.found(scene, to: 200).map(\.grade) == ["warning proved"])
   }
 
-  @Test("A node that waits for the members in its list has members", arguments: [false, true])
+  @Test("A node that waits for known members is not reported as alone", arguments: [false, true])
   func waitsForOthers(_ hasOthers: Bool) {
     var scene = Scene()
     let members = hasOthers ? "10.77.0.1:8848, 10.77.0.2:8848, 10.77.0.3:8848" : "10.77.0.1:8848"
@@ -64,7 +64,8 @@ struct ClusterConfRuleTests {
     #expect(rules == (isStandalone ? [] : [.clusterMisconfigured, .raftGroupStuck]))
   }
 
-  @Test("Standalone nodes are to check only where they run side by side", arguments: [false, true])
+  @Test(
+    "Standalone nodes are reported only if they run at the same time", arguments: [false, true])
   func standalone(_ isStopped: Bool) {
     var scene = Scene(nodes: 2)
     Self.told(&scene, 1, .memberLookup, "StandaloneMemberLookup", at: 1)
@@ -75,7 +76,7 @@ struct ClusterConfRuleTests {
     #expect(Self.found(scene, to: 400).map(\.grade) == told)
   }
 
-  @Test("A line that cannot be read is named, by the error or by the list itself")
+  @Test("An invalid member entry is quoted from the error or from the list")
   func unreadable() {
     var scene = Scene()
     let error = "The IPv4 address(\"10.77.0.2.8848\") is incorrect."
@@ -87,7 +88,7 @@ struct ClusterConfRuleTests {
   }
 
   @Test(
-    "A node that waits for others in cluster mode is alone; a standalone one is not, nor one that starts"
+    "A node without peers is reported only in cluster mode, until it gets members"
   )
   func alone() {
     var scene = Scene(nodes: 1)
@@ -102,7 +103,7 @@ struct ClusterConfRuleTests {
     #expect(Self.found(cluster, to: 100).isEmpty)
   }
 
-  @Test("The node whose list is not that of the others; two clusters are none")
+  @Test("A differing member list is reported, but two separate clusters are not")
   func differing() throws {
     var scene = Scene()
     for node in [1, 2] { Self.told(&scene, node, .memberList, Self.members, at: 5) }
@@ -123,7 +124,7 @@ struct ClusterConfRuleTests {
     #expect(Self.found(short, to: 100).isEmpty)
   }
 
-  @Test("Somebody who reports as a member and is none, for more than a moment")
+  @Test("A non-member that keeps sending member reports is reported")
   func stranger() {
     var scene = Scene(nodes: 1)
     for second in stride(from: 10.0, through: 22, by: 6) {

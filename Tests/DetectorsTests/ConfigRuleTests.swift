@@ -17,7 +17,7 @@ struct ConfigRuleTests {
     return scene.judged(to: end).findings(.configFetchedRepeatedly)
   }
 
-  @Test("A loop is told with who, what and how often, and is over when it stops")
+  @Test("A loop is reported with its client, configuration and rate, and heals when it stops")
   func loop() throws {
     let one = try #require(found("shop.yml|SHOP|test|5d41", every: 0.25).first)
     #expect(one.grade == "warning proved" && one.healed == false)
@@ -26,14 +26,14 @@ struct ConfigRuleTests {
     #expect(found("shop.yml|SHOP|test|5d41", every: 0.25, to: 300).map(\.healed) == [true])
   }
 
-  @Test("The line tells why")
+  @Test("The fetch line determines the cause of the loop")
   func reasons() {
     #expect(found("shop.yml|SHOP|public|", every: 0.25).map(\.variant) == [.namespace])
     #expect(found("shop.yml|SHOP||5d41", every: 0.25, status: 300).map(\.variant) == [.unreadable])
     #expect(found("shop.yml|SHOP||", every: 5).map(\.variant) == [.missing])
   }
 
-  @Test("An application that asks for the names of a start in one rhythm starts again and again")
+  @Test("Startup requests at regular intervals indicate a restart loop")
   func starts() {
     func found(_ names: [String], pauses: [Double], then rest: Double = 20) -> [Finding] {
       var scene = Scene()
@@ -57,7 +57,7 @@ struct ConfigRuleTests {
     #expect(found(["shop.yml"], pauses: steady).isEmpty)
   }
 
-  @Test("Polling and a burst are none")
+  @Test("Polling and short bursts are not loops")
   func quiet() {
     #expect(found("shop.yml|SHOP||5d41", every: 5).isEmpty)
     #expect(found("shop.yml|SHOP|public|", every: 5).isEmpty)
@@ -65,7 +65,7 @@ struct ConfigRuleTests {
   }
 }
 
-@Suite("config-name-differs: a configuration that was published under nearly the name asked for")
+@Suite("config-name-differs: a configuration was published under a slightly wrong name")
 struct ConfigNameRuleTests {
   private func found(published: String, asked: String, to end: Double = 200) -> [Finding] {
     var scene = Scene()
@@ -75,7 +75,7 @@ struct ConfigNameRuleTests {
   }
 
   @Test(
-    "Extension, group or namespace differ",
+    "A different extension, group or namespace is reported",
     arguments: [
       "shop.ymal|SHOP||5d41", "shop|SHOP||5d41", "shop.yml|TILL||5d41", "shop.yml|SHOP|test|5d41",
     ])
@@ -84,7 +84,7 @@ struct ConfigNameRuleTests {
     #expect(one.grade == "warning likely" && one.key == "shop.yml (SHOP)")
   }
 
-  @Test("Another key, a node that does not have it yet, and a client that still asks are none")
+  @Test("Unrelated keys, identical names and unfinished starts are not reported")
   func quiet() {
     #expect(found(published: "store.mode|SEATA||5d41", asked: "store.file|SEATA||").isEmpty)
     #expect(found(published: "shop.yml|SHOP||5d41", asked: "shop.yml|SHOP||").isEmpty)

@@ -16,7 +16,7 @@ struct ConnectionRuleTests {
     return scene
   }
 
-  @Test("Five short connections in a row of one address")
+  @Test("Five or more consecutive short connections from one address are reported")
   func flaps() throws {
     let found = Self.flapping(6, life: 12, every: 15).judged(to: 400).findings(.connectionFlapping)
     #expect(found.map(\.grade) == ["warning likely"])
@@ -26,7 +26,7 @@ struct ConnectionRuleTests {
     #expect(one.began == Scene.at(100) && one.ended == Scene.at(187))
   }
 
-  @Test("Four are too few; connections that live, or with pauses between them, are none")
+  @Test("Few, long-lived or widely spaced connections are not reported")
   func quiet() {
     #expect(
       Self.flapping(4, life: 12, every: 15).judged(to: 400).findings(.connectionFlapping).isEmpty)
@@ -36,13 +36,13 @@ struct ConnectionRuleTests {
       Self.flapping(8, life: 10, every: 40).judged(to: 900).findings(.connectionFlapping).isEmpty)
   }
 
-  @Test("Several clients of one host at a time are no chain")
+  @Test("Simultaneous clients on one host are not flapping")
   func oneHost() {
     #expect(
       Self.flapping(12, life: 20, every: 9).judged(to: 400).findings(.connectionFlapping).isEmpty)
   }
 
-  @Test("Subscribers over UDP are told once, as normal")
+  @Test("UDP subscribers are reported once, as normal behaviour")
   func pseudo() throws {
     var scene = Scene()
     for round in 0..<8 {
@@ -57,7 +57,7 @@ struct ConnectionRuleTests {
     #expect(found.first?.measured["clients"] == 2)
   }
 
-  @Test("An HTTP instance that goes and comes is no subscriber")
+  @Test("An HTTP instance that comes and goes is not a UDP subscriber")
   func instance() {
     var scene = Scene()
     for round in 0..<8 {
@@ -70,9 +70,9 @@ struct ConnectionRuleTests {
   }
 }
 
-@Suite("half-open-connection and sync-silent: a peer dropped what a node still holds")
+@Suite("half-open-connection and sync-silent: a peer drops a client that its owner holds")
 struct CopyRuleTests {
-  /// Node 1 holds so many clients; node 2 drops its copies at 400 s.
+  /// Node 1 holds `count` clients; node 2 drops its copies at 400 s.
   private static func dropped(_ count: Int) -> Scene {
     var scene = Scene()
     scene.sent(1, to: 2, ok: true, at: 1)
@@ -84,7 +84,7 @@ struct CopyRuleTests {
     return scene
   }
 
-  @Test("A copy that dies while its owner goes on and holds it")
+  @Test("A copy that is dropped while the owner still holds the client is reported")
   func halfOpen() throws {
     var scene = Self.dropped(1)
     scene.sent(1, to: 3, ok: true, at: 395)
@@ -97,7 +97,7 @@ struct CopyRuleTests {
   }
 
   @Test(
-    "It is over when the holder drops the client too, or starts again", arguments: [true, false])
+    "The finding heals when the owner drops the client or restarts", arguments: [true, false])
   func released(_ isDropped: Bool) {
     var scene = Self.dropped(1)
     if isDropped {
@@ -115,7 +115,7 @@ struct CopyRuleTests {
     #expect(scene.judged(to: 500).findings(.halfOpenConnection).isEmpty)
   }
 
-  @Test("A holder whose naming-server.log is cut, or whose clock nothing bounds, may have said so")
+  @Test("Nothing is reported if the owner's log is truncated or its clock skew is unknown")
   func cut() {
     var scene = Self.dropped(1)
     scene.isTicking = false
@@ -123,12 +123,12 @@ struct CopyRuleTests {
       scene.add(node, .alive, .namingDistro, at: -180)
       for second in stride(from: -180.0, through: 900, by: 3) {
         scene.add(node, .alive, .remote, at: second)
-        // The holder's ends before the copy is dropped.
+        // The owner's log ends before the copy is dropped.
         if node != 1 || second < 300 { scene.add(node, .alive, .namingServer, at: second) }
       }
     }
     #expect(scene.judged(to: 900).findings(.halfOpenConnection).isEmpty)
-    // It only rested: a later line shows that the log goes on.
+    // A later line shows that the log was only quiet.
     scene.add(1, .alive, .namingServer, at: 600)
     #expect(scene.judged(to: 900).findings(.halfOpenConnection).map(\.grade) == ["warning likely"])
     var loose = Self.dropped(1)
@@ -147,14 +147,14 @@ struct CopyRuleTests {
     #expect(dead.judged(to: 500).findings(.halfOpenConnection).isEmpty)
   }
 
-  @Test("Three clients of a node that told of no send for 3 min: it may have stopped sending")
+  @Test("Three dropped clients of a node with no sync for 3 min give sync-silent")
   func silent() {
     let found = Self.dropped(3).judged(to: 500)
     #expect(found.findings(.syncSilent).map(\.grade) == ["critical possible"])
     #expect(found.findings(.halfOpenConnection).isEmpty)
   }
 
-  @Test("Sends that fail are no silence")
+  @Test("A node whose syncs fail is not silent")
   func failing() {
     var scene = Self.dropped(3)
     for second in stride(from: 200.0, to: 400, by: 3) {

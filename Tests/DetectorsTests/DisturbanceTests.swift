@@ -2,9 +2,9 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What happened to nodes and links is told once, with both its ends")
+@Suite("Each node or link problem is reported once, with its start and end")
 struct DisturbanceTests {
-  /// Two nodes drop each other from one second on, until both lists are whole again.
+  /// Makes two nodes drop each other from their member lists for a period.
   private func cut(
     _ scene: inout Scene, _ a: Int, _ b: Int, from: Double, to: Double
   ) {
@@ -35,7 +35,8 @@ struct DisturbanceTests {
     #expect(one.began == Scene.at(50) && one.ended == Scene.at(95.2))
   }
 
-  @Test("A silence that a new process ends was no pause", arguments: [false, true])
+  @Test(
+    "A silence that ends with a new process is downtime, not a pause", arguments: [false, true])
   func endedByStart(_ isNew: Bool) {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 100, to: 160)]
@@ -44,14 +45,14 @@ struct DisturbanceTests {
     #expect(told(scene.judged(to: 165)).map(\.kind) == [isNew ? .down : .paused])
   }
 
-  /// The peers of node 2 fail to reach it all that time, and it misses nobody.
+  /// Makes node 2 unreachable for its peers, while it logs no failures itself.
   private func miss(_ scene: inout Scene, from: Double, to: Double) {
     for second in stride(from: from, through: to, by: 4) {
       for node in [1, 3] { scene.peer(node, .memberReportFailed, 2, at: second) }
     }
   }
 
-  @Test("A node that is missed while it starts is not paused, though the logs end before it is up")
+  @Test("An unreachable node that is still starting when the logs end is down, not paused")
   func missedWhileStarting() {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 100, to: 160)]
@@ -60,7 +61,7 @@ struct DisturbanceTests {
     #expect(told(scene.judged(to: 220)).map(\.kind) == [.down])
   }
 
-  @Test("A node whose logs show no silence was down since its peers missed it, if it starts then")
+  @Test("Without a silence, the downtime before a restart begins when peers lose the node")
   func missedUntilStart() {
     var scene = Scene()
     miss(&scene, from: 200, to: 300)
@@ -69,7 +70,7 @@ struct DisturbanceTests {
     #expect(found.map(\.kind) == [.down] && found.first?.began == Scene.at(200))
   }
 
-  @Test("A node that all miss, and that writes all the while, is not paused")
+  @Test("An unreachable node that keeps logging is cut off, not paused")
   func missedWhileWriting() {
     var scene = Scene()
     miss(&scene, from: 100, to: 200)
@@ -80,7 +81,7 @@ struct DisturbanceTests {
     #expect(found.map(\.kind) == [.cutOff] && found.map(\.verdict) == [.likely])
   }
 
-  @Test("Of two that miss each other, the one that misses an unread peer too was cut off")
+  @Test("If two nodes lose each other, the one that also loses an unread peer is cut off")
   func cutWithUnreadPeer() {
     var scene = Scene(nodes: 2)
     cut(&scene, 1, 2, from: 50, to: 95)
@@ -89,14 +90,14 @@ struct DisturbanceTests {
     #expect(found.map(\.kind) == [.cutOff] && found.map(\.nodes) == [[NodeID(2)]])
   }
 
-  @Test("Without the logs of a third node a closed port looks the same")
+  @Test("A broken link is only likely without the logs of a third node")
   func linkOfTwo() {
     var scene = Scene(nodes: 2)
     cut(&scene, 1, 2, from: 50, to: 95)
     #expect(told(scene.judged(to: 200)).map(\.verdict) == [.likely])
   }
 
-  @Test("A node that drops all others, and they it, was cut off; what follows hangs under it")
+  @Test("A node that loses all peers is cut off, which explains the related findings")
   func cutOff() throws {
     var scene = Scene()
     for node in 1...3 { scene.list(node, [1, 2, 3], from: [1, 2, 3], at: 1) }
@@ -120,13 +121,13 @@ struct DisturbanceTests {
     #expect(!causes.isEmpty && causes.allSatisfy { $0 == 0 })
   }
 
-  /// Node 2 freezes for 20 s, and its peers miss it.
+  /// Freezes node 2 for 20 s, which its peers notice.
   private func freeze(_ scene: inout Scene, at second: Double) {
     scene.pauses.append((node: 2, from: second, to: second + 20))
     for node in [1, 3] { scene.peer(node, .memberReportFailed, 2, at: second + 4 + Double(node)) }
   }
 
-  @Test("A second pause is a trouble of its own, however soon", arguments: [5.0, 20, 40])
+  @Test("A second pause is a separate problem, however soon", arguments: [5.0, 20, 40])
   func secondPause(gap: Double) {
     var scene = Scene()
     freeze(&scene, at: 100)
@@ -134,7 +135,7 @@ struct DisturbanceTests {
     #expect(told(scene.judged(to: 300)).map(\.kind) == [.paused, .paused])
   }
 
-  @Test("What outlives a pause has a cause of its own")
+  @Test("A member loss that outlasts a pause is a separate problem")
   func outlives() throws {
     var scene = Scene()
     freeze(&scene, at: 100)
@@ -144,7 +145,7 @@ struct DisturbanceTests {
     #expect(try #require(found.last).began >= Scene.at(120))
   }
 
-  @Test("Where every pair of nodes fails at once, one cause is told", arguments: [false, true])
+  @Test("A failure of all node pairs at once is one problem", arguments: [false, true])
   func allAtOnce(checksIdentity: Bool) throws {
     var scene = Scene()
     for node in 1...3 {
@@ -163,7 +164,7 @@ struct DisturbanceTests {
     #expect(one.isOfIdentity == checksIdentity)
   }
 
-  @Test("A node whose logs stop, and that its peers miss, stood still")
+  @Test("An unreachable node whose logs stop is paused")
   func paused() throws {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 100, to: 120)]
@@ -177,7 +178,7 @@ struct DisturbanceTests {
     #expect(one.began == Scene.at(99) && one.ended == Scene.at(120))
   }
 
-  @Test("A node that shut down in order is down until its start line")
+  @Test("A node that shut down cleanly is down until its start line")
   func restarted() throws {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 101, to: 130)]
@@ -202,7 +203,7 @@ struct DisturbanceTests {
     #expect(down.map(\.began) == [Scene.at(400)])
   }
 
-  @Test("One that is shut down while the others go on is down to the end; all together are not")
+  @Test("A single stopped node is down until the end, but a stopped cluster is not")
   func stopped() throws {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 101, to: 1_000)]
@@ -219,7 +220,7 @@ struct DisturbanceTests {
   @Test("A node that follows no raft group though all see each other has a closed port")
   func port() throws {
     var scene = Scene()
-    // The log in which it would miss the others is read.
+    // The log that would show lost peers is present.
     scene.add(3, .alive, .nacosCluster, at: 1)
     for group in ["naming_instance_metadata", "naming_service_metadata"] {
       for second in stride(from: 50.0, to: 120, by: 5) {
@@ -243,7 +244,7 @@ struct DisturbanceTests {
     #expect(verdicts.findings(.raftGroupStuck).count == 4 && told(verdicts).isEmpty)
   }
 
-  @Test("A node that all others miss, and that follows raft all the while, has another port closed")
+  @Test("An unreachable node that still follows raft has a closed sync port")
   func dataPort() throws {
     var scene = Scene()
     scene.add(3, .alive, .alipayJraft, at: 1)
@@ -258,7 +259,7 @@ struct DisturbanceTests {
     #expect(one.port == 9849 && one.isOfData)
   }
 
-  @Test("Its own logs alone tell that port too; a node of 1.x has none such, and was cut off")
+  @Test("A node's own logs reveal a closed sync port; 1.x has none and counts as cut off")
   func dataPortAlone() throws {
     for version in ["2.5.1", "1.4.7"] {
       var scene = Scene(nodes: 1)
@@ -276,7 +277,7 @@ struct DisturbanceTests {
   }
 
   @Test(
-    "A leader tells of the raft port of a peer without logs, unless that peer is missed otherwise")
+    "A leader's log reveals a peer's closed raft port, unless the whole peer is unreachable")
   func unansweredPort() throws {
     var scene = Scene(nodes: 1)
     for second in stride(from: 50.0, through: 130, by: 10) {
@@ -289,7 +290,7 @@ struct DisturbanceTests {
     #expect(told(scene.judged(to: 132)).isEmpty)
   }
 
-  @Test("A node that is no member by its configuration is told as that, not as cut off")
+  @Test("A misconfigured node is not reported as cut off")
   func misconfigured() throws {
     var scene = Scene()
     scene.add(3, .selfUnlisted, .nacosCluster, at: 10) { $0.peer = $1.name("172.17.0.1:8848") }
@@ -305,7 +306,7 @@ struct DisturbanceTests {
     #expect(!one.isOver && one.verdict == .proved && one.began == Scene.at(10))
   }
 
-  @Test("A log with a rhythm of 3 s that pauses while its node works has a hole")
+  @Test("A gap in the connection check log of a working node is a log hole")
   func hole() throws {
     var scene = Scene()
     for node in 1...3 {
@@ -320,7 +321,7 @@ struct DisturbanceTests {
     #expect(one.began == Scene.at(47) && one.ended == Scene.at(92))
   }
 
-  @Test("So its own logs say alone: what is written every 3 s needs no other node to compare with")
+  @Test("A log hole is detected without another node to compare with")
   func holeAlone() throws {
     var scene = Scene(nodes: 1)
     for second in stride(from: -100.0, through: 200, by: 3) where second < 50 || second > 90 {
@@ -329,6 +330,6 @@ struct DisturbanceTests {
     #expect(told(scene.judged(to: 200)).map(\.kind) == [.logHole])
   }
 
-  @Test("A quiet cluster has none")
+  @Test("A healthy cluster has no node problems")
   func quiet() { #expect(told(Scene().judged(to: 200)).isEmpty) }
 }

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("raft-elections: the leadership of a group moves repeatedly")
 struct ElectionRuleTests {
-  @Test("Three elections of one group within ten minutes")
+  @Test("Three elections in one group within ten minutes are reported")
   func moves() throws {
     var scene = Scene()
     for (node, at) in [(1, 100.0), (2, 160), (1, 220)] {
@@ -18,7 +18,7 @@ struct ElectionRuleTests {
     #expect(one.healed == false && one.evidence.count == 3)
   }
 
-  @Test("Two are a hiccup; elections of several groups are not those of one")
+  @Test("Two elections per group, or widely spaced ones, are not reported")
   func few() {
     var scene = Scene()
     for group in ["naming_instance_metadata", "naming_service_metadata", "nacos_config"] {
@@ -29,7 +29,7 @@ struct ElectionRuleTests {
     #expect(scene.judged(to: 2_400).findings(.raftElections).isEmpty)
   }
 
-  @Test("A standalone node elects itself at each start: that is no election")
+  @Test("A standalone node electing itself is not reported")
   func standalone() {
     var scene = Scene(nodes: 1)
     for at in [100.0, 160, 220] {
@@ -41,7 +41,7 @@ struct ElectionRuleTests {
     #expect(scene.judged(to: 300).findings(.raftElections).isEmpty)
   }
 
-  @Test("A cluster whose logs begin with its start elects several times until it is up")
+  @Test("Elections during a cluster's start are not reported")
   func starting() {
     var scene = Scene()
     scene.isTicking = false
@@ -53,7 +53,7 @@ struct ElectionRuleTests {
     #expect(scene.judged(to: 300).findings(.raftElections).isEmpty)
   }
 
-  @Test("A rolling restart moves leaders with every node")
+  @Test("Elections during a rolling restart are not reported")
   func rolling() {
     var scene = Scene()
     for (node, at) in [(1, 100.0), (2, 200), (3, 300)] {

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("empty-list-pushed: subscribers are told an empty list although publishers live")
+@Suite("empty-list-pushed: subscribers get an empty list although providers are alive")
 struct EmptyListRuleTests {
   static let client = "1795384790000_10.0.1.21_50001"
 
@@ -21,7 +21,7 @@ struct EmptyListRuleTests {
   }
 
   @Test(
-    "The node that holds the connection says that the publisher left: who still shows it is behind")
+    "An empty list from the node with the provider's connection is trusted")
   func behind() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 1, at: 20)
@@ -30,7 +30,7 @@ struct EmptyListRuleTests {
     #expect(scene.judged(to: 400).findings(.emptyListPushed).isEmpty)
   }
 
-  @Test("A copy that is dropped while the node with the connection shows it")
+  @Test("An empty list after a dropped copy is reported while the owner lists the instance")
   func dropped() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 1, at: 20)
@@ -39,7 +39,7 @@ struct EmptyListRuleTests {
     #expect(scene.judged(to: 400).findings(.emptyListPushed).map(\.grade) == ["warning likely"])
   }
 
-  @Test("While it shows nothing it is not healed")
+  @Test("The finding stays open while the node's list is empty")
   func unhealed() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 1, at: 20)
@@ -48,7 +48,7 @@ struct EmptyListRuleTests {
     #expect(scene.judged(to: 400).findings(.emptyListPushed).first?.healed == false)
   }
 
-  @Test("The last instance leaves: each node shows nothing within a second or two")
+  @Test("The departure of the last instance on all nodes is not reported")
   func left() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 1, at: 20)
@@ -56,7 +56,7 @@ struct EmptyListRuleTests {
     #expect(scene.judged(to: 400).findings(.emptyListPushed).isEmpty)
   }
 
-  @Test("A subscriber that comes before the publisher; an offline that hides what is there")
+  @Test("Empty lists before the first registration or after an offline are not reported")
   func early() {
     var scene = Scene()
     scene.push(3, "orders", 0, of: 0, at: 19)
@@ -66,7 +66,7 @@ struct EmptyListRuleTests {
     #expect(scene.judged(to: 400).findings(.emptyListPushed).isEmpty)
   }
 
-  @Test("An HTTP instance that stays on the node it was registered on is another rule's")
+  @Test("An HTTP registration that was not forwarded is left to another rule")
   func notForwarded() {
     var scene = Scene()
     scene.connect(1, "10.0.1.21:8080#true", at: 20)

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("clock-skew, zone-mixed, log-missing: what is wrong with the evidence itself")
+@Suite("clock-skew, zone-mixed, log-missing: problems with the logs themselves")
 struct EvidenceRuleTests {
   private static func node(
     _ id: UInt16, low: Int32, high: Int32, zones: [Int16] = [480],
@@ -20,7 +20,7 @@ struct EvidenceRuleTests {
   }
 
   @Test(
-    "A clock is told of only by the part that is certain",
+    "Only the certain part of a clock skew counts",
     arguments: [
       (3_990, 4_010, "warning proved"), (-4_010, -3_990, "warning proved"),
       (300, 1_500, "notice proved"), (-900, -250, "notice proved"),
@@ -33,14 +33,14 @@ struct EvidenceRuleTests {
     #expect(found.allSatisfy { $0.rule == .clockSkew && $0.affected == [NodeID(1)] })
   }
 
-  @Test("Without a bound nothing is said of a clock")
+  @Test("An unknown clock skew is not reported")
   func unbounded() {
     let node = EvidenceRules.NodeEvidence(
       node: NodeID(1), clock: nil, zones: [], logs: Set(LogKind.allCases), cut: [:])
     #expect(Self.findings([node]).isEmpty)
   }
 
-  @Test("The node in another zone than most is told of, equal zones are quiet")
+  @Test("A node in another time zone than the majority is reported")
   func zones() {
     let same = [1, 2, 3].map { Self.node($0, low: 0, high: 0) }
     #expect(Self.findings(same).isEmpty)
@@ -50,13 +50,13 @@ struct EvidenceRuleTests {
     #expect(found.first?.measured["zoneMinutes"] == 0)
   }
 
-  @Test("Who gives a single log is not told which others there are")
+  @Test("No logs are reported missing if the input is a single log")
   func single() {
     #expect(Self.findings([Self.node(1, low: 0, high: 0, logs: [.namingServer])]).isEmpty)
   }
 
   @Test(
-    "A log that others have is missing; one that nobody has only where no question is answered without"
+    "A log is reported missing if other nodes have it or if it is essential"
   )
   func logs() {
     let all = Set(LogKind.allCases)

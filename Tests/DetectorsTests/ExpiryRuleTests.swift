@@ -8,7 +8,7 @@ import Testing
 struct ExpiryRuleTests {
   static let a = "10.0.1.21:8080"
 
-  @Test("Beats that stopped 33 s before: it expired")
+  @Test("An instance removed 33 s after its last heartbeat has expired")
   func expired() throws {
     var scene = Scene()
     scene.beats(2, "orders", Self.a, from: 10, to: 101)
@@ -21,7 +21,7 @@ struct ExpiryRuleTests {
     #expect(one.key == Self.a && one.affected == [NodeID(2)])
   }
 
-  @Test("Beats that go on at another node: it was removed although it lives")
+  @Test("An instance that still sends heartbeats to another node was removed while alive")
   func beating() throws {
     var scene = Scene()
     scene.beats(1, "orders", Self.a, from: 10, to: 200)
@@ -32,7 +32,7 @@ struct ExpiryRuleTests {
     #expect(found.first?.from == NodeID(1) && found.first?.affected == [NodeID(3)])
   }
 
-  @Test("Beats that are answered with 500 are told apart")
+  @Test("Heartbeats answered with 500 get their own variant")
   func refused() {
     var scene = Scene()
     for second in stride(from: 100.0, to: 131, by: 5) {
@@ -44,25 +44,25 @@ struct ExpiryRuleTests {
     #expect((found.first?.measured["failedBeats"] ?? 0) >= 5)
   }
 
-  @Test("A client that said goodbye, though refused, is not alive for the beats it sent before")
+  @Test("Heartbeats before a failed deregistration do not make a client alive")
   func goodbye() {
     var scene = Scene()
     for second in stride(from: 100.0, through: 120, by: 5) {
       scene.beat(1, "orders", Self.a, at: second, took: 2_000, status: 500)
     }
     scene.delete(1, "orders", Self.a, by: .client("10.0.1.21"), at: 122, took: 2_000, status: 500)
-    // In work before the goodbye, answered after it.
+    // Started before the deregistration and answered after it.
     scene.beat(1, "orders", Self.a, at: 123, took: 4_000, status: 500)
     scene.expire(3, "orders", Self.a, at: 133.4)
     #expect(scene.judged(to: 150).findings(.expiredWhileBeating).isEmpty)
     let found = scene.judged(to: 150).findings(.instanceExpired)
     #expect(found.map(\.grade) == ["notice proved goodbye"] && found.first?.evidence.count == 3)
-    // What beats on is alive, whoever asked for the removal.
+    // A later heartbeat shows that the client is alive.
     scene.beat(1, "orders", Self.a, at: 128)
     #expect(scene.judged(to: 150).findings(.expiredWhileBeating).count == 1)
   }
 
-  @Test("Without any beat in the logs it is an expiry like any other")
+  @Test("An expiry is reported even without logged heartbeats")
   func noBeats() {
     var scene = Scene()
     scene.expire(3, "orders", Self.a, at: 133.4)
@@ -71,7 +71,7 @@ struct ExpiryRuleTests {
     #expect(found.first?.measured["lastBeatBeforeMs"] == nil)
   }
 
-  @Test("Whatever it says of the last heartbeat, that heartbeat is cited, and its node named")
+  @Test("The finding cites the last heartbeat and names its node")
   func lastBeat() throws {
     var scene = Scene()
     for second in stride(from: 100.0, through: 120, by: 5) {
@@ -96,7 +96,7 @@ struct ExpiryRuleTests {
     #expect(scene.judged(to: 150).findings(.instanceExpired).first?.from == NodeID(3))
   }
 
-  @Test("A client that said goodbye had left, also when its last heartbeat is long past")
+  @Test("A failed deregistration is recognised long after the last heartbeat")
   func longGone() {
     var scene = Scene()
     scene.beat(1, "orders", Self.a, at: 100)
@@ -106,7 +106,7 @@ struct ExpiryRuleTests {
       scene.judged(to: 150).findings(.instanceExpired).map(\.grade) == ["notice proved goodbye"])
   }
 
-  @Test("1.x tells one removal up to three times within a round")
+  @Test("Up to three lines of one 1.x check round count as one removal")
   func once() {
     var scene = Scene()
     for at in [133.4, 133.5, 135] { scene.expire(3, "orders", Self.a, at: at) }
@@ -114,7 +114,7 @@ struct ExpiryRuleTests {
       scene.judged(to: 250).findings(.instanceExpired).map(\.grade) == ["notice proved unheard"])
   }
 
-  @Test("Who expires again and again has one thing told, with the last time")
+  @Test("Repeated expiries of an instance form one finding that ends with the last")
   func again() throws {
     var scene = Scene()
     for second in stride(from: 100.0, to: 1_300, by: 100) {
@@ -127,7 +127,7 @@ struct ExpiryRuleTests {
     #expect(one.evidence.map(\.at) == [Scene.at(100), Scene.at(1_200)])
   }
 
-  @Test("A single server that wakes has not lost the instance", arguments: [false, true])
+  @Test("An expiry after a standalone server's sleep is ignored", arguments: [false, true])
   func slept(_ isAsleep: Bool) {
     var scene = Scene(nodes: 1)
     scene.add(1, .nodeStarted, .nacos, at: 0) { $0.name = $1.name("stand alone") }
@@ -138,11 +138,11 @@ struct ExpiryRuleTests {
     #expect(scene.judged(to: 2_020).findings(.instanceExpired).isEmpty == isAsleep)
   }
 
-  @Test("The line says itself when the last heartbeat came", arguments: [false, true])
+  @Test("The time of the last heartbeat is read from the removal line", arguments: [false, true])
   func lineTells(_ isZoneKnown: Bool) throws {
     var scene = Scene()
     scene.expire(3, "orders", Self.a, at: 2_000)
-    // Its stamp is told by a zone that nobody says, eight hours off.
+    // The timestamp is in an unknown zone, eight hours off.
     let off: Int64 = isZoneKnown ? 0 : 8 * 3_600_000
     scene.change(0) { $0.a = Scene.at(2_000 - 1_160).milliseconds - off }
     scene.zones = isZoneKnown ? [3: 0] : [:]
@@ -160,7 +160,7 @@ struct ExpiryRuleTests {
     #expect(scene.judged(to: 150).findings(.instanceExpired).isEmpty)
   }
 
-  @Test("What is removed of one host within seconds is one thing, whichever node removes it")
+  @Test("Expiries of one host within seconds form one finding across nodes")
   func host() throws {
     var scene = Scene()
     for port in 8080..<8084 {
@@ -189,7 +189,7 @@ struct ExpiryRuleTests {
     #expect(found.map(\.affected) == [[NodeID(1)], [NodeID(3)]])
   }
 
-  /// So many instances whose clients beat at node 1 are removed by node 3, half a second apart.
+  /// A scenario in which node 3 removes `count` instances in a row whose heartbeats go to node 1.
   private static func swept(_ count: Int, beating: Bool = true, apart: Double = 0.5) -> Scene {
     var scene = Scene()
     for number in 0..<count {
@@ -214,7 +214,7 @@ struct ExpiryRuleTests {
     #expect(all.findings(.expiredWhileBeating).count == 6)
   }
 
-  @Test("Without a change of members it is possible at most")
+  @Test("Without a membership change a mass expiry is only possible")
   func massUnmoved() {
     #expect(
       Self.swept(6).judged(to: 150).findings(.massExpiry).map(\.grade)
@@ -222,7 +222,7 @@ struct ExpiryRuleTests {
   }
 
   @Test(
-    "A host that dies takes all its instances along; four are not many, nor are those far apart")
+    "Dead, few or widely spaced instances are not a mass expiry")
   func massQuiet() {
     #expect(Self.swept(20, beating: false).judged(to: 200).findings(.massExpiry).isEmpty)
     #expect(Self.swept(4).judged(to: 200).findings(.massExpiry).isEmpty)

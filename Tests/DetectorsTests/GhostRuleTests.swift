@@ -2,11 +2,11 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("ghost-instance: no heartbeats, and nobody removes it")
+@Suite("ghost-instance: an instance without heartbeats is never removed")
 struct GhostRuleTests {
   static let a = "10.0.1.21:8080"
 
-  /// An HTTP instance on three nodes that beats until 100; the access logs of all go on, and so does naming-server.log.
+  /// An HTTP instance on three nodes whose heartbeats stop at `last`, while all logs continue.
   private static func scene(last: Double = 100) -> Scene {
     var scene = Scene()
     scene.hasAccessLogs = true
@@ -15,7 +15,7 @@ struct GhostRuleTests {
     return scene
   }
 
-  @Test("Silent for a minute and a half, held by all, noticed by none")
+  @Test("An instance that stays registered for 95 s without heartbeats is reported")
   func ghost() throws {
     let found = Self.scene().judged(to: 320).findings(.ghostInstance)
     let one = try #require(found.first)
@@ -23,11 +23,11 @@ struct GhostRuleTests {
     #expect(one.key == Self.a && one.from == NodeID(2) && one.healed == false)
     #expect(one.affected == [NodeID(1), NodeID(2), NodeID(3)])
     #expect(Scene.seconds(one.began) == 100 && one.measured["silentMs"] == 220_000)
-    // The line that tells of it, and its last heartbeat: lists are not kept so long.
+    // The registration and the last heartbeat; pushed lists are not retained that long.
     #expect(one.evidence.map { Scene.seconds($0.at).rounded() } == [1, 100])
   }
 
-  @Test("1.x: the same by its datum")
+  @Test("A ghost instance on 1.x is detected from datum lines")
   func datum() {
     var scene = Scene()
     scene.hasAccessLogs = true
@@ -38,7 +38,7 @@ struct GhostRuleTests {
     #expect(scene.judged(to: 320).findings(.ghostInstance).isEmpty)
   }
 
-  @Test("It beats again, or is removed at last: over")
+  @Test("The finding heals when heartbeats resume")
   func healed() throws {
     var scene = Self.scene()
     scene.beats(3, "orders", Self.a, from: 300, to: 400)
@@ -47,7 +47,7 @@ struct GhostRuleTests {
     #expect(try #require(found.first).ended <= Scene.at(360))
   }
 
-  @Test("Whoever is removed, asked to go, or noticed as silent is no ghost")
+  @Test("A removed, deregistered or unhealthy instance is not a ghost")
   func noticed() {
     var removed = Self.scene()
     removed.expire(2, "orders", Self.a, at: 132)
@@ -62,7 +62,7 @@ struct GhostRuleTests {
     #expect(asked.judged(to: 320).findings(.ghostInstance).isEmpty)
   }
 
-  @Test("Never of gRPC, also where a process went over from HTTP")
+  @Test("A gRPC instance is never a ghost, even after switching from HTTP")
   func grpc() {
     var scene = Self.scene()
     scene.publish("orders", "1795384899000_10.0.1.21_41001", owner: 1, at: 99)
@@ -73,7 +73,7 @@ struct GhostRuleTests {
     #expect(only.judged(to: 320).findings(.ghostInstance).isEmpty)
   }
 
-  @Test("Nothing is said where a log that would show the opposite is not read, or a node restarted")
+  @Test("Nothing is reported with missing logs, a restart or disabled checks")
   func uncovered() {
     var scene = Self.scene()
     scene.hasAccessLogs = false
@@ -93,7 +93,7 @@ struct GhostRuleTests {
     #expect(switched.judged(to: 320).findings(.ghostInstance).isEmpty)
   }
 
-  @Test("Five removals in a row that came to nothing; three lines of one round are one")
+  @Test("Five ineffective removals in a row are a loop, counting each check round once")
   func loop() throws {
     var scene = Scene()
     for second in stride(from: 100.0, to: 140, by: 5) {

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("health-check-failing: a persistent instance that a node probes in vain")
+@Suite("health-check-failing: a persistent instance fails its health checks")
 struct HealthCheckRuleTests {
   static let a = "10.0.1.21:8080"
 
@@ -18,7 +18,7 @@ struct HealthCheckRuleTests {
     scene.change(scene.events.count - 1) { $0.flags.insert(.persistent) }
   }
 
-  /// What is found where the node writes on until `end`.
+  /// The grades of the findings if the node keeps logging until `end`.
   private func grades(_ scene: Scene, to end: Double = 400) -> [String] {
     var scene = scene
     for second in stride(from: 100, through: end, by: 10) {
@@ -27,14 +27,14 @@ struct HealthCheckRuleTests {
     return scene.judged(to: end).findings(.healthCheckFailing).map(\.grade)
   }
 
-  @Test("It is a warning once it lasts; missed heartbeats are another matter")
+  @Test("A lasting failure is a warning, and missed heartbeats do not count")
   func lasting() {
     #expect(grades(failing()) == ["warning proved"])
     #expect(grades(failing(), to: 130) == ["notice proved"])
     #expect(grades(failing(isProbed: false)).isEmpty)
   }
 
-  @Test("It ends when the instance answers or is removed")
+  @Test("The failure ends when the instance answers or is removed")
   func ends() {
     var (answered, removed, removedByClient, registered) = (
       failing(), failing(), failing(), failing()
@@ -46,7 +46,7 @@ struct HealthCheckRuleTests {
     for scene in [answered, removed, removedByClient, registered] { #expect(grades(scene).isEmpty) }
   }
 
-  @Test("It does not end with the stored result, another service, or an ephemeral namesake")
+  @Test("The stored result, another service or an ephemeral twin does not end the failure")
   func goesOn() {
     var scene = failing()
     scene.change(1, "orders", Self.a + "#false", at: 101)
@@ -55,7 +55,7 @@ struct HealthCheckRuleTests {
     #expect(grades(scene) == ["warning proved"])
   }
 
-  @Test("Behind a restart it counts only where the stored list still has it as unhealthy")
+  @Test("After a restart the failure counts only if the stored list still shows it")
   func restart() {
     var scene = failing()
     scene.life(1, .nodeStarted, at: 1_000)

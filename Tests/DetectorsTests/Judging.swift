@@ -2,22 +2,22 @@ import Analysis
 import Scenes
 import Testing
 
-/// What the rules concluded of a scene.
+/// The results of running all rules on a scenario.
 struct Verdicts {
   var world: World
   var judgements: [Judgement]
-  /// Findings that are about no operation.
+  /// The findings that do not belong to an operation.
   var standing: [Finding]
 
   private var all: [Finding] { judgements.flatMap(\.findings) + standing }
 
-  /// Every finding, but that a service has no instance: most scenes have one instance, and take it away.
+  /// All findings except `service-empty`, since most scenarios remove their only instance.
   var findings: [Finding] { all.filter { $0.rule != .serviceEmpty } }
 
   /// The findings of a rule.
   func findings(_ rule: Rule) -> [Finding] { all.filter { $0.rule == rule } }
 
-  /// The verdict on a cause of an operation, "" where there is no differential.
+  /// The verdict and reason of a candidate cause as text; empty if the operation has no cause analysis.
   func verdict(_ name: Cause.Name, of number: Int = 0) -> String {
     guard let cause = cause(name, of: number) else { return "" }
     return "\(cause.verdict.rawValue) \(cause.because.rawValue)"
@@ -31,7 +31,7 @@ struct Verdicts {
 }
 
 extension Scene {
-  /// Plays the scene by all rules, as a batch run does.
+  /// Runs all rules on the scenario, as a batch run does.
   func judged(to end: Double? = nil) -> Verdicts {
     var detectors = Detectors(nodeCount: nodeCount)
     let world = play(
@@ -51,7 +51,7 @@ extension Scene {
 }
 
 extension Finding {
-  /// Its severity and verdict, with its variant where it has one.
+  /// The finding's severity, verdict and variant as text.
   var grade: String {
     "\(severity.name) \(verdict.rawValue)" + (variant == .main ? "" : " \(variant.rawValue)")
   }

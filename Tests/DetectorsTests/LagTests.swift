@@ -35,14 +35,15 @@ struct LagTests {
     }
   }
 
-  @Test("Without a raft leader it is certain", arguments: [true, false], [39.0, 90, 900])
+  @Test(
+    "The lag is certain if the node has no raft leader", arguments: [true, false], [39.0, 90, 900])
   func withoutLeader(hasSubscriber: Bool, end: Double) {
     var scene = offline(hasSubscriberOnThird: hasSubscriber)
     loseLeader(&scene, from: 24, to: end)
     #expect(tasks(scene, at: end) == ["never-arrived [3] certain"])
   }
 
-  @Test("A missing push alone is to check, unless the subscriber may have left")
+  @Test("A missing push alone is a possible lag, unless the subscriber may have left")
   func missingPush() {
     var scene = offline()
     #expect(tasks(scene, at: 33).isEmpty)
@@ -90,7 +91,9 @@ struct LagTests {
     }
   }
 
-  @Test("A registration in the second of an offline is no return", arguments: [true, false])
+  @Test(
+    "A registration in the same second as an offline is not a reappearance",
+    arguments: [true, false])
   func rollingDeploy(hasBothSizes: Bool) {
     for offset in [-0.6, -0.2, 0.1, 0.53, 0.57, 0.9] {
       for lineDelay in [-0.05, 0, 0.05, 0.6] {

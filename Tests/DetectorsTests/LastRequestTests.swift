@@ -8,7 +8,7 @@ struct LastRequestTests {
   private static let addresses = (21...25).map { "10.0.1.\($0):8080" }
   private static let a = addresses[0]
 
-  /// `orders` with so many instances, all online.
+  /// A scenario with `count` online instances of `orders`.
   private func registered(_ count: Int = 1) -> Scene {
     var scene = Scene()
     for (place, address) in Self.addresses.prefix(count).enumerated() {
@@ -31,7 +31,7 @@ struct LastRequestTests {
     return scene
   }
 
-  @Test("A failed click is to check, for each of up to three instances", arguments: [2, 3])
+  @Test("A failed click gives one issue for each of up to three instances", arguments: [2, 3])
   func oneOf(count: Int) {
     let found = open(clicked(among: count))
     #expect(found.count == count && Set(found.map(\.subject.instance)).count == count)
@@ -39,7 +39,8 @@ struct LastRequestTests {
     #expect(found.allSatisfy { $0.candidates.count == count })
   }
 
-  @Test("Of more instances only the service is named, and without a page nothing")
+  @Test(
+    "A failed click names only the service if it has many instances, and nothing without a page")
   func tooMany() throws {
     let many = try #require(open(clicked(among: 5)).first)
     #expect(!many.subject.service.isNone && many.subject.instance.isNone)
@@ -73,7 +74,7 @@ struct LastRequestTests {
     #expect(open(scene).isEmpty)
   }
 
-  @Test("A failed request is to check where no line shows the instance")
+  @Test("A failed request has an unknown outcome if no line shows the instance")
   func failedUnseen() {
     var scene = Scene()
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3, status: 500)
@@ -81,7 +82,7 @@ struct LastRequestTests {
     #expect(found.map(\.reason) == [.unknown] && !found.contains(where: \.isCertain))
   }
 
-  @Test("What came back is to check when a later list hides one of several")
+  @Test("A reappeared instance has an unknown state once a list hides one of several")
   func unknownAfterClick() {
     var scene = registered(3)
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
@@ -93,7 +94,7 @@ struct LastRequestTests {
     #expect(open(scene).map(\.reason) == [.unknown])
   }
 
-  @Test("What somebody repaired is over")
+  @Test("Repeating an offline successfully heals the earlier findings")
   func repaired() throws {
     var scene = registered()
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
@@ -137,7 +138,7 @@ struct LastRequestTests {
     #expect(awake.judged(to: 120).judgements.count == 2)
   }
 
-  @Test("A click that is recognised late ends with the request that came meanwhile")
+  @Test("A click that is identified late is closed by a request that came in between")
   func learnedLate() throws {
     var scene = registered()
     scene.hiddenPut(2, at: 30.3, api: 3)

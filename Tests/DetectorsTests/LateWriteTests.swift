@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What came late, or after all, is told as that")
+@Suite("Writes that take effect late or despite an error")
 struct LateWriteTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
@@ -30,7 +30,7 @@ struct LateWriteTests {
       OpenEnds.of(LastRequests(verdicts.judgements, verdicts.world), [], verdicts.world).isEmpty)
   }
 
-  @Test("One that was answered 500 and not done is to be repeated")
+  @Test("A request that was answered 500 and had no effect must be repeated")
   func notDone() throws {
     var scene = Self.scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 35.1, took: 5_000, status: 500)
@@ -40,7 +40,7 @@ struct LateWriteTests {
     #expect(open.map(\.reason) == [.failed])
   }
 
-  @Test("A node that pushed the list before and not with the others may be behind")
+  @Test("A node that pushed earlier but not with the others may be lagging")
   func noList() {
     var scene = Self.scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
@@ -52,7 +52,7 @@ struct LateWriteTests {
     #expect(verdicts.verdict(.sync) == "possible noListInTime")
   }
 
-  @Test("Whom a node's list showed up to its removal was never offline there")
+  @Test("An instance listed until its removal was never offline on that node")
   func leftShown() {
     var scene = Self.scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("raft-no-leader, told by nodes that look for one in vain")
+@Suite("raft-no-leader: nodes cannot find a leader")
 struct LeaderRuleTests {
   static let metadata = "naming_instance_metadata"
 
@@ -18,7 +18,7 @@ struct LeaderRuleTests {
     }
   }
 
-  @Test("One node alone tells it, with how long; without a word for a minute it is over")
+  @Test("One node's log is enough, and the finding heals after a minute of silence")
   func alone() throws {
     var scene = Scene(nodes: 1)
     Self.seek(&scene, 1, Self.metadata, from: 100, to: 300)
@@ -30,7 +30,7 @@ struct LeaderRuleTests {
     #expect(over.first?.measured["leaderlessMs"] == 200_000)
   }
 
-  @Test("One line that comes behind the new leader says nothing of a loss")
+  @Test("A single failed look-up after an election is not reported")
   func foundIt() {
     var scene = Scene(nodes: 1)
     scene.raft(1, .raftLeader, Self.metadata, at: 99, peer: 1)
@@ -38,7 +38,7 @@ struct LeaderRuleTests {
     #expect(scene.judged(to: 150).findings(.raftNoLeader).isEmpty)
   }
 
-  @Test("Of several nodes that are read one that looks for a leader was left behind by its group")
+  @Test("A majority of the nodes must fail to find a leader")
   func leftBehind() {
     var scene = Scene()
     for node in [1, 2] { scene.raft(node, .raftLeader, Self.metadata, at: 90, peer: 1) }
@@ -48,7 +48,7 @@ struct LeaderRuleTests {
     #expect(scene.judged(to: 302).findings(.raftNoLeader).count == 1)
   }
 
-  @Test("What a start says until the first leader is no news")
+  @Test("Look-ups before the first election of a start are ignored")
   func starting() {
     var scene = Scene(nodes: 1)
     scene.isTicking = false
@@ -85,7 +85,7 @@ struct LeaderRuleTests {
     #expect(found.first?.measured["status"] == 500)
   }
 
-  @Test("A node that cannot join, in whose lines no group is named")
+  @Test("Failed look-ups without a group name mean that the node cannot join")
   func joining() {
     var scene = Scene(nodes: 1)
     Self.seek(&scene, 1, "", from: 100, to: 300)

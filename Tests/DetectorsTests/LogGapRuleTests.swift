@@ -13,12 +13,12 @@ struct LogGapRuleTests {
     }
   }
 
-  /// What a server notes of its connections every 3 s.
+  /// Adds a connection check every 3 s.
   private static func checks(_ scene: inout Scene, _ node: Int, from: Double, to: Double) {
     for second in stride(from: from, through: to, by: 3) { scene.check(node, at: second) }
   }
 
-  /// Three nodes that are asked from the beginning to 700, node 2 but in `parts`.
+  /// Three nodes that get requests until second 700, node 2 only during `parts`.
   private static func scene(_ parts: [(Double, Double)], every: Double = 4) -> Scene {
     var scene = Scene()
     requests(&scene, 1, from: -170, to: 700)
@@ -27,7 +27,7 @@ struct LogGapRuleTests {
     return scene
   }
 
-  @Test("It ends a while before the node's others: no line follows")
+  @Test("A log that ends before the node's other logs is reported")
   func end() throws {
     let found = Self.scene([(-170, 200)]).judged(to: 700).findings(.logGap)
     let one = try #require(found.first)
@@ -37,7 +37,7 @@ struct LogGapRuleTests {
     #expect(one.evidence.map { Scene.seconds($0.at) } == [198] && one.opener == one.evidence.first)
   }
 
-  @Test("It pauses: the lines around are cited, and the table of logs has the gap")
+  @Test("A gap cites its surrounding lines and appears in the table of logs")
   func pause() throws {
     var detectors = Detectors(nodeCount: 3)
     let scene = Self.scene([(-170, 200), (400, 700)])
@@ -53,7 +53,7 @@ struct LogGapRuleTests {
     #expect(detectors.gaps.gaps(of: NodeID(1), .access, at: world.now).isEmpty)
   }
 
-  @Test("It begins later than the node's others, whose first lines are not those of its start")
+  @Test("A log that begins after the node's other logs is reported")
   func late() throws {
     var scene = Self.scene([(200, 700)])
     scene.isTicking = false
@@ -64,7 +64,7 @@ struct LogGapRuleTests {
     #expect(found.first?.evidence.map { Scene.seconds($0.at) } == [200])
   }
 
-  @Test("The log of connections is written by the server itself: its pause is likely one")
+  @Test("A gap in the connection check log is likely, not just possible")
   func connections() {
     var scene = Scene()
     scene.isTicking = false
@@ -79,7 +79,7 @@ struct LogGapRuleTests {
     #expect(found.first?.detail == "plugin-control-connection")
   }
 
-  @Test("Connections that come one after the other for a minute are no rhythm of the server's")
+  @Test("A minute of new connections does not make a log continuous")
   func burst() {
     var scene = Scene()
     scene.isTicking = false
@@ -94,21 +94,21 @@ struct LogGapRuleTests {
     #expect(scene.judged(to: 700).findings(.logGap).isEmpty)
   }
 
-  @Test("A log without a rhythm, or a pause as long as others before it, is none")
+  @Test("Gaps in sparse or short logs, and short gaps, are not reported")
   func unsteady() {
     #expect(Self.scene([(-170, 200)], every: 15).judged(to: 700).findings(.logGap).isEmpty)
     #expect(Self.scene([(100, 200)]).judged(to: 700).findings(.logGap).isEmpty)
     #expect(Self.scene([(-170, 200), (250, 700)]).judged(to: 700).findings(.logGap).isEmpty)
   }
 
-  @Test("Nobody is asked any more: traffic ended, no log")
+  @Test("Traffic that ends on all nodes is not a gap")
   func quiet() {
     var scene = Scene()
     for node in 1...3 { Self.requests(&scene, node, from: -170, to: 200) }
     #expect(scene.judged(to: 700).findings(.logGap).isEmpty)
   }
 
-  @Test("A node that stands still, stops or starts has no gap in a log of its own")
+  @Test("A pause, stop or start of the node is not a gap")
   func stopped() {
     var still = Self.scene([(-170, 200), (420, 700)])
     still.pauses = [(node: 2, from: 200, to: 420)]
@@ -117,12 +117,12 @@ struct LogGapRuleTests {
     stopped.life(2, .nodeStopping, at: 201)
     stopped.life(2, .nodeStarted, at: 390)
     #expect(stopped.judged(to: 700).findings(.logGap).isEmpty)
-    // Its start is read, and nobody had asked it before.
+    // The node's start was logged, and it simply got no requests at first.
     #expect(Self.scene([(200, 700)]).judged(to: 700).findings(.logGap).isEmpty)
   }
 
   @Test(
-    "A machine that slept lost no lines, whichever log goes on first", arguments: [true, false])
+    "A machine's sleep is not a gap, whichever log resumes first", arguments: [true, false])
   func slept(_ isAsleep: Bool) {
     var scene = Scene(nodes: 1)
     if isAsleep { scene.pauses = [(node: 1, from: 200, to: 500)] }
@@ -132,7 +132,7 @@ struct LogGapRuleTests {
     #expect(scene.judged(to: 700).findings(.logGap).isEmpty == isAsleep)
   }
 
-  @Test("A log keeps its rhythm over a sleep, so a later gap is told")
+  @Test("A gap after a sleep is still reported")
   func gapBehindSleep() {
     var scene = Scene(nodes: 1)
     scene.pauses = [(node: 1, from: 200, to: 500)]

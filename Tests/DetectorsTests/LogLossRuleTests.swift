@@ -3,14 +3,14 @@ import Testing
 
 @testable import Analysis
 
-@Suite("log-loss: records are not there that must have been written")
+@Suite("log-loss: records that must have been written are missing")
 struct LogLossRuleTests {
-  /// A connection made at so many seconds of the scene.
+  /// The id of a connection made at the given second.
   private static func connection(_ seconds: Double, _ port: Int) -> String {
     "\(Scene.at(seconds).milliseconds)_10.0.5.\(port % 200)_\(port)"
   }
 
-  @Test("Connections that publish and were never told: each once, the first and the last cited")
+  @Test("Each unlogged connection counts once, and the first and last are cited")
   func lost() throws {
     var scene = Scene()
     for (at, port) in [(100.0, 41_001), (110, 41_002), (120, 41_003)] {
@@ -25,18 +25,18 @@ struct LogLossRuleTests {
     #expect(one.detail == Self.connection(100, 41_001))
   }
 
-  @Test("Told by a connect or by a copy, older than the log, or of HTTP: nothing is missing")
+  @Test("Logged, synced, old and HTTP clients do not indicate a loss")
   func whole() {
     var scene = Scene()
     scene.publish("orders", Self.connection(100, 41_001), owner: 1, at: 101)
     scene.change(1, "orders", Self.connection(100, 41_001), at: 120)
-    // The log begins 180 s before the scene; this one may be older, by a clock that is a minute off.
+    // The log begins 180 s before the scenario; with a clock a minute off, this connection may be older.
     scene.change(2, "orders", Self.connection(-61, 41_002), at: 102)
     scene.change(2, "orders", "10.0.1.21:8080#true", at: 103)
     #expect(scene.judged(to: 200).findings(.logLoss).isEmpty)
   }
 
-  @Test("What was old is not, once a late line says that the log begins earlier; nor elsewhere")
+  @Test("The cache of old connections is per node and resets if the log's start moves")
   func remembered() throws {
     var scene = Scene(nodes: 2)
     let connection = Self.connection(210, 41_001)
@@ -47,7 +47,7 @@ struct LogLossRuleTests {
     scene.add(2, .alive, .namingServer, at: 80) { event, _ in event.flags.insert(.late) }
     let world = scene.begin()
     var rules = LogLossRules()
-    // As they come, the late one behind the others.
+    // In arrival order, with the late event near the end.
     var found: [[NodeID]] = []
     for index in [0, 1, 2, 3, 5, 6, 4] {
       var event = scene.events[index]
@@ -60,7 +60,7 @@ struct LogLossRuleTests {
     #expect(found == [[], [], [], [], [one], [one], [one, two]])
   }
 
-  @Test("What is longer than is kept is counted by log")
+  @Test("Truncated records are counted per log")
   func cut() {
     var node = EvidenceRules.NodeEvidence(
       node: NodeID(2), clock: nil, zones: [], logs: Set(LogKind.allCases), cut: [:])

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("member-flapping: a node loses sight of a member and finds it again")
 struct MemberRuleTests {
-  @Test("A list that loses a member and gets it back is proved")
+  @Test("A member that leaves the list and returns is a proved loss")
   func list() throws {
     var scene = Scene()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
@@ -27,7 +27,7 @@ struct MemberRuleTests {
     #expect(scene.judged().findings(.memberFlapping).isEmpty)
   }
 
-  @Test("While a node comes up nobody misses it, however long that takes")
+  @Test("Failed reports during a slow start are ignored")
   func comingUp() {
     var scene = Scene()
     scene.life(1, .nodeStarting, at: 100)
@@ -49,7 +49,7 @@ struct MemberRuleTests {
     #expect(found.first?.healed == false && found.first?.ended == Scene.at(300))
   }
 
-  @Test("A list that is as long as before has all its members, one under a new address")
+  @Test("A list that regains its length heals the loss, even with a new address")
   func newAddress() {
     var scene = Scene()
     scene.list(1, [1, 2], from: [1, 2, 3], at: 108)
@@ -59,7 +59,7 @@ struct MemberRuleTests {
     #expect(found.first?.ended == Scene.at(160))
   }
 
-  @Test("What changed without a line is no loss: the line itself says what the list was")
+  @Test("Losses are computed from the old list in the line itself")
   func overnight() {
     var scene = Scene()
     scene.list(1, [1, 2, 3], from: [1], at: 50)
@@ -78,7 +78,7 @@ struct MemberRuleTests {
     #expect(scene.judged(to: 15).findings(.memberFlapping).isEmpty)
   }
 
-  @Test("Failed reports without a list change are likely, and over 20 s after the last")
+  @Test("Failed reports without a list change are a likely loss that heals after 20 s")
   func reports() {
     var scene = Scene()
     for second in [100.0, 104, 108, 112] {
@@ -107,7 +107,7 @@ struct MemberRuleTests {
     #expect(scene.judged(to: 400).findings(.memberFlapping).isEmpty)
   }
 
-  @Test("A node that starts again and again is told of")
+  @Test("The loss of a node that keeps restarting is reported")
   func restarting() {
     var scene = Scene()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)

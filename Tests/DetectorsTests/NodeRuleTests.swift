@@ -18,7 +18,7 @@ struct NodeRuleTests {
     #expect(one.measured["silentMs"] == 42_000 && one.evidence.count == 2)
   }
 
-  @Test("A record that comes too late ends no silence that was seen")
+  @Test("A late record does not end a detected silence")
   func late() {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 100, to: 141)]
@@ -43,11 +43,11 @@ struct NodeRuleTests {
     #expect(found.first?.ended == Scene.at(141))
   }
 
-  @Test("A node of which only logs were read that rest when nothing changes is quiet, not silent")
+  @Test("A node without a continuously written log is not reported as silent")
   func restingLogs() {
     var scene = Scene()
     scene.isTicking = false
-    // A few lines do not make remote.log one that never rests.
+    // A few lines do not make remote.log continuous.
     scene.add(2, .alive, .remote, at: 85)
     for second in stride(from: 0.0, through: 200, by: 3) {
       scene.add(1, .alive, .access, at: second)
@@ -57,7 +57,7 @@ struct NodeRuleTests {
       }
     }
     #expect(scene.judged(to: 200).findings(.nodeSilent).map(\.affected) == [[NodeID(3)]])
-    // That a peer missed it makes the silence one of the node.
+    // A failed report from a peer shows that the node itself was silent.
     scene.peer(1, .memberReportFailed, 2, at: 95)
     let missed = scene.judged(to: 200).findings(.nodeSilent)
     #expect(missed.map(\.affected) == [[NodeID(2)], [NodeID(3)]])
@@ -65,7 +65,7 @@ struct NodeRuleTests {
   }
 
   @Test(
-    "Where no log was read that would tell if it was missed, one that pauses and goes on stood still"
+    "Without peer logs to check, a pause in the logs counts as a pause of the node"
   )
   func withoutWitness() {
     var scene = Scene()
@@ -102,7 +102,7 @@ struct NodeRuleTests {
     }
   }
 
-  @Test("Peers that fail to reach it minutes later tell of another end: its log was cut before")
+  @Test("Peer failures long after a log ends do not confirm the silence")
   func missedLater() {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 100, to: 9_999)]
@@ -114,7 +114,7 @@ struct NodeRuleTests {
     #expect(gone.map(\.grade) == ["warning likely"])
   }
 
-  @Test("What rests while nothing happens is no silence where the log with a rhythm was cut before")
+  @Test("Gaps in quiet logs do not count after the continuous log was truncated")
   func cutBefore() {
     var scene = Scene()
     scene.pauses = [(node: 2, from: 50, to: 9_999)]
@@ -126,7 +126,7 @@ struct NodeRuleTests {
     #expect(found.allSatisfy { $0.grade == "notice likely unnoticed" && $0.began <= Scene.at(75) })
   }
 
-  @Test("When all stop nobody can tell")
+  @Test("A silence of all nodes at once is not reported")
   func all() {
     var scene = Scene()
     scene.pauses = (1...3).map { (node: $0, from: 100, to: 141) }
@@ -140,13 +140,13 @@ struct NodeRuleTests {
     for second in stride(from: 0.0, through: 91, by: 7) { scene.life(2, .alive, at: second) }
     for second in stride(from: 104.0, through: 200, by: 7) { scene.life(2, .alive, at: second) }
     #expect(scene.judged(to: 200).findings(.nodeSilent).isEmpty)
-    // The same pause of a node that writes every 3 s is one.
+    // The same pause counts for a node that logs every 3 s.
     var busy = Scene()
     busy.pauses = [(node: 2, from: 92, to: 104)]
     #expect(busy.judged(to: 200).findings(.nodeSilent).count == 1)
   }
 
-  @Test("A node that said it stops is not silent but stopped; its start is told")
+  @Test("A clean stop is not a silence, and the restart is reported")
   func stopped() {
     var scene = Scene()
     scene.life(2, .nodeStopping, at: 100)

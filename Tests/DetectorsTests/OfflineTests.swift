@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("An offline that came undone is put down to what undid it, on 2.x and 3.x")
+@Suite("Cause analysis of an offline on 2.x and 3.x")
 struct OfflineTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
@@ -19,7 +19,7 @@ struct OfflineTests {
     return scene
   }
 
-  @Test("An offline that stays: every cause has a verdict, all ruled out")
+  @Test("All causes are ruled out for an offline that stays in force")
   func stays() {
     let verdicts = Self.offline().judged(to: 100)
     let causes = verdicts.judgements[0].differential
@@ -42,7 +42,7 @@ struct OfflineTests {
     #expect(verdicts.findings.isEmpty)
   }
 
-  @Test("Beats after it are normal: said once, as information, blamed for nothing")
+  @Test("Heartbeats after an offline are reported once, as normal")
   func beats() throws {
     var scene = Self.offline()
     scene.beats(1, "orders", Self.a, from: 35, to: 90)
@@ -56,7 +56,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "Back as a new client after the record was removed: forgotten, proved, and normal for the version"
+    "A new client after the record's expiry proves that the offline was forgotten"
   )
   func forgotten() throws {
     var scene = Self.offline(Self.connection)
@@ -73,7 +73,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "Back as a new client and no record's end in the logs: likely when it was away for longer than the record is kept",
+    "An offline was likely forgotten if the instance was away longer than its record is kept",
     arguments: [(100.0, "possible versionRemembers"), (150, "likely awayLongerThanKept")])
   func perhapsForgotten(_ at: Double, _ verdict: String) {
     var scene = Self.offline(Self.connection)
@@ -83,7 +83,7 @@ struct OfflineTests {
     #expect(scene.judged(to: 250).verdict(.offlineForgotten) == verdict)
   }
 
-  @Test("What another node held all the while was not away, however long one was without it")
+  @Test("An instance that any node still holds does not count as away")
   func heldElsewhere() {
     var scene = Self.offline()
     scene.remove(3, "orders", Self.client, at: 60)
@@ -95,7 +95,7 @@ struct OfflineTests {
     #expect(verdicts.verdict(.undoneByPeer) == "likely shownBeforeRaftCaughtUp")
   }
 
-  @Test("With a member of which nothing was read nobody knows who was asked")
+  @Test("An unread member makes the causes uncertain")
   func unreadMember() {
     var scene = Self.offline()
     scene.members.append("10.77.0.4:8848")
@@ -109,9 +109,9 @@ struct OfflineTests {
     #expect(verdicts.verdict(.offlineRecordExpired) == "not-evaluable memberUnread")
   }
 
-  @Test("Offline, removed and published again, and missing in its first list: it was born hidden")
+  @Test("An offline instance that registers again and is not listed inherited the offline")
   func bornHidden() {
-    // The log begins behind the first registration.
+    // The log begins after the first registration.
     var scene = Scene()
     scene.hasAccessLogs = true
     scene.pushAll("orders", 2, of: 2, at: 20)
@@ -129,7 +129,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "The record was removed while its instance lives: a time bomb, whether or not it went off",
+    "A record that expires under a live instance is critical, even without a reappearance",
     arguments: [true, false])
   func timeBomb(_ back: Bool) throws {
     var scene = Self.offline()
@@ -144,7 +144,7 @@ struct OfflineTests {
     #expect(found.first?.affected == verdicts.world.allNodes && found.first?.healed == false)
   }
 
-  @Test("The record's end after its instance had left is the ordinary clean-up")
+  @Test("A record that expires after its instance left is normal clean-up")
   func cleanUp() {
     var scene = Self.offline()
     scene.withdraw("orders", Self.client, owner: 2, at: 50)
@@ -154,7 +154,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "A connection's port is not known: with two instances at the address the record may be another's"
+    "With two instances on a gRPC client's host, an expired record is only possible"
   )
   func neighbours() {
     var scene = Self.offline(Self.connection)
@@ -205,7 +205,7 @@ struct OfflineTests {
       scene.judged(to: 250).findings(.offlineInherited).map(\.grade) == ["notice proved reconnect"])
   }
 
-  @Test("Shown again by one node that prevoted all the while: its raft replica had not caught up")
+  @Test("A reappearance on a node that sends pre-votes is blamed on its raft replica")
   func stuckReplica() throws {
     var scene = Self.offline()
     for at in stride(from: 60.0, to: 100, by: 5) {
@@ -220,10 +220,10 @@ struct OfflineTests {
     #expect(found.first?.affected == [NodeID(3)])
   }
 
-  @Test("A hidden write before it was shown again may have been its online: possible at most")
+  @Test("An unidentified write before a reappearance makes the cause only possible")
   func hiddenOnline() {
     var scene = Self.offline()
-    // Two at a time are rivals: neither is put down to a list.
+    // With two simultaneous writes, the list is attributed to neither.
     scene.hiddenPut(1, at: 69.2, took: 40, api: 3)
     scene.hiddenPut(1, at: 69.4, took: 40, api: 3)
     scene.pushAll("orders", 1, of: 1, at: 70)
@@ -232,7 +232,7 @@ struct OfflineTests {
     #expect(verdicts.findings.allSatisfy { $0.severity <= .notice })
   }
 
-  @Test("What a connection publishes anew over itself no peer brought; its port is not known")
+  @Test("A connection's own new registration is not blamed on a peer")
   func publishedAgain() {
     var scene = Scene()
     scene.hasAccessLogs = true
@@ -253,7 +253,7 @@ struct OfflineTests {
     #expect(verdicts.findings.map(\.grade) == ["notice possible address"])
   }
 
-  @Test("An online on purpose is no return")
+  @Test("A requested online is not a reappearance")
   func online() {
     var scene = Self.offline()
     scene.put(2, "orders", Self.a, enabled: true, at: 60.1)
@@ -262,7 +262,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "A node seen late by more than 3 s: sync-delay, from 10 s on critical and a split view",
+    "A delay over 3 s is sync-delay; from 10 s it is critical and a split view",
     arguments: [(37.0, "warning"), (45, "critical")])
   func late(_ at: Double, _ severity: String) throws {
     var scene = Scene()
@@ -278,7 +278,7 @@ struct OfflineTests {
     #expect(verdicts.findings(.splitView).isEmpty == (severity == "warning"))
   }
 
-  @Test("Within the protocol's delay nothing is late; a wide bracket leaves it possible")
+  @Test("Large clock uncertainty makes a delay only possible")
   func wide() {
     var scene = Scene()
     scene.clocks[3] = ClockBound(low: -4_000, high: 4_000, applied: 0, pairs: 2)
@@ -292,7 +292,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "A node whose lists keep showing it: sync-missing and a split view; without a list it is not evaluable"
+    "A node that keeps listing the instance gives sync-missing and split-view"
   )
   func missing() throws {
     var scene = Scene()
@@ -311,7 +311,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "A failed one: operation-failed by its status, whatever else",
+    "A failed offline gives only operation-failed, with a variant per status",
     arguments: [(UInt16(410), "410"), (500, "5xx"), (403, "")])
   func failed(_ status: UInt16, _ variant: String) {
     var scene = Scene()
@@ -326,7 +326,7 @@ struct OfflineTests {
     #expect(verdicts.findings.first?.variant.rawValue == variant)
   }
 
-  @Test("One that changed nothing anywhere may have been meant for another key")
+  @Test("An offline that changed nothing may have named the wrong instance")
   func missedTarget() {
     var scene = Scene()
     scene.pushAll("orders", 0, of: 0, at: 1)
@@ -335,7 +335,7 @@ struct OfflineTests {
     #expect(scene.judged(to: 100).verdict(.operationMissedTarget) == "possible targetMayDiffer")
   }
 
-  @Test("Named in a group where it is not, while its twin is registered in another: missed, likely")
+  @Test("An offline in the wrong group is reported as a missed target")
   func missedTwin() {
     var scene = Scene()
     scene.publish("billing@@orders", Self.client, owner: 2, at: 1)
@@ -343,21 +343,21 @@ struct OfflineTests {
     let silent = scene.judged(to: 100)
     #expect(silent.verdict(.operationMissedTarget) == "possible twinHeld")
     #expect(silent.findings(.operationMissedTarget).map(\.grade) == ["notice possible"])
-    // Lists show that it is not where it was named.
+    // Lists show that the instance is not in the requested group.
     for at in [20.0, 40] { scene.pushAll("orders", 0, of: 0, at: at) }
     let verdicts = scene.judged(to: 100)
     #expect(verdicts.verdict(.operationMissedTarget) == "likely twinHeld")
     let found = verdicts.findings(.operationMissedTarget)
     #expect(found.map(\.grade) == ["warning likely"])
     #expect(found.first?.detail == "public / billing")
-    // A twin that is gone is none.
+    // An instance that has left the other group does not count.
     var gone = scene
     gone.withdraw("billing@@orders", Self.client, owner: 2, at: 10)
     #expect(gone.judged(to: 100).findings(.operationMissedTarget).isEmpty)
   }
 
   @Test(
-    "A v3 answer 200 that is not as long as a success may hold an error, where no node changed",
+    "A v3 response with an unusual size may hold an error if no node changed",
     arguments: [(Int64(97), true), (53, false), (42, false)])
   func oddAnswer(_ size: Int64, _ isOdd: Bool) {
     var scene = Scene()
@@ -372,19 +372,19 @@ struct OfflineTests {
     #expect(
       verdicts.verdict(.operationFailed)
         == (isOdd ? "possible businessErrorPossible" : "ruled-out requestOk"))
-    // It worked: whatever else the answer held.
+    // Once an effect is seen, the response size is irrelevant.
     scene.pushAll("orders", 0, of: 1, at: 31)
     #expect(scene.judged(to: 100).findings(.operationFailed).isEmpty)
   }
 
-  @Test("A return is not ruled out by logs that end before it could be in them")
+  @Test("A reappearance is not ruled out by logs that end too early")
   func endsEarly() {
     var scene = Scene()
     scene.publish("orders", Self.a + "#true", owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     scene.pushAll("orders", 0, of: 1, at: 31)
     #expect(scene.judged(to: 100).verdict(.offlineForgotten) == "ruled-out notReturned")
-    // Gone and published once more, and no list tells whether that one is shown.
+    // Removed and registered again, with no list to show whether it is visible.
     scene.withdraw("orders", Self.a + "#true", owner: 2, at: 50)
     for node in 1...3 {
       scene.connect(node, "10.0.1.21:8080#true", at: 70)
@@ -396,7 +396,7 @@ struct OfflineTests {
     }
   }
 
-  @Test("Nothing is ruled out by lines of nodes that tell nothing")
+  @Test("No cause is ruled out without evidence from any node")
   func blind() {
     var scene = Scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
@@ -411,7 +411,7 @@ struct OfflineTests {
   }
 
   @Test(
-    "A page read on a node before it showed the change: stale, surer when its size is the old one")
+    "A page read before the change is stale, more certainly if it has the old size")
   func staleRead() throws {
     var scene = Self.offline()
     scene.page(3, "orders", size: 411, at: 20)
@@ -429,7 +429,7 @@ struct OfflineTests {
     #expect(late.judged(to: 100).findings.isEmpty)
   }
 
-  @Test("A member list that changed around it leaves two owners possible")
+  @Test("A membership change near the offline makes an owner conflict possible")
   func owners() {
     var scene = Self.offline()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 10)
@@ -440,7 +440,7 @@ struct OfflineTests {
     #expect(later.judged(to: 100).verdict(.ownerConflict) == "ruled-out membersStable")
   }
 
-  @Test("Clocks: bounded, corrected, or not known")
+  @Test("Clock skew is ruled out if corrected, and not evaluable if unknown")
   func clocks() {
     var scene = Self.offline()
     scene.clocks[3] = ClockBound(low: 3_995, high: 4_005, applied: 4_000, pairs: 9)
@@ -449,7 +449,7 @@ struct OfflineTests {
     #expect(scene.judged(to: 100).verdict(.clockSkew) == "not-evaluable clockUnknown")
   }
 
-  @Test("What was forwarded was forwarded; a v2 or v3 PUT is spread by raft, whoever executes it")
+  @Test("write-not-forwarded is ruled out for forwarded requests and for v3 offlines")
   func forwarding() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -464,7 +464,7 @@ struct OfflineTests {
     #expect(verdicts.findings(.writeNotForwarded).isEmpty)
   }
 
-  @Test("Nothing is surer than whom it is about: an offline put down to a list is likely at most")
+  @Test("Findings about an offline identified from a list are at most likely")
   func identified() {
     var scene = Scene()
     scene.publish("orders", "10.88.0.2:8080#true", owner: 1, at: 1)

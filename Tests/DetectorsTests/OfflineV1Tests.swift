@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("An offline on 1.x has no memory: what undid it is in the data and the requests")
+@Suite("Cause analysis of an offline on 1.x, which keeps no offline record")
 struct OfflineV1Tests {
   static let a = "10.0.1.21:8080"
   static let b = "10.0.1.22:8080"
@@ -17,7 +17,7 @@ struct OfflineV1Tests {
     return scene
   }
 
-  @Test("One that stays is quiet; no version memory, no burst, the owner is the service's")
+  @Test("An offline that stays in force gives no finding")
   func stays() {
     let verdicts = Self.offline().judged(to: 100)
     #expect(verdicts.findings.isEmpty)
@@ -27,7 +27,7 @@ struct OfflineV1Tests {
     #expect(verdicts.verdict(.offlineLostInBurst) == "ruled-out noBurst")
   }
 
-  @Test("Beats stop, it expires, it registers: forgotten, proved")
+  @Test("An expiry followed by a registration proves that the offline was forgotten")
   func forgotten() throws {
     var scene = Self.offline()
     scene.expire(1, "orders", Self.a, at: 65)
@@ -41,7 +41,7 @@ struct OfflineV1Tests {
     #expect(found.first?.owner == NodeID(1) && found.first?.affected.count == 3)
   }
 
-  @Test("Gone and back without an expiry in the logs: likely")
+  @Test("Without a logged expiry, a forgotten offline is only likely")
   func likelyForgotten() {
     var scene = Self.offline()
     scene.datumAll(.datumRemoved, "orders", Self.a, owner: 1, at: 65)
@@ -61,7 +61,7 @@ struct OfflineV1Tests {
   }
 
   @Test(
-    "Another offline of the same service ran beside it, and it is shown again: likely overwritten")
+    "A concurrent offline in the same service likely overwrote the change")
   func burst() {
     var scene = Self.offline()
     scene.put(1, "orders", Self.b, enabled: false, at: 30.3)
@@ -88,7 +88,7 @@ struct OfflineV1Tests {
         == "ruled-out \(isBefore ? "beatCannotEnableV1" : "beatCannotEnableV2")")
   }
 
-  @Test("Another node without the change, its lines covering the time: sync-missing over distro")
+  @Test("A node whose log continues without the change gives sync-missing")
   func missing() {
     var scene = Scene()
     for node in 1...3 { scene.datum(node, .datumAdded, "orders", Self.a, at: 1) }
@@ -101,7 +101,7 @@ struct OfflineV1Tests {
   }
 
   @Test(
-    "1.x may take 5 s, 12 s are critical",
+    "A delay on 1.x is normal up to 5 s and critical from 12 s",
     arguments: [(33.0, ""), (38, "warning"), (46, "critical")])
   func delay(_ at: Double, _ severity: String) {
     var scene = Scene()
@@ -113,7 +113,7 @@ struct OfflineV1Tests {
     #expect(found.map(\.severity.name) == (severity.isEmpty ? [] : [severity]))
   }
 
-  @Test("The operator's own node is late by 2 s on 1.x, and his page shows the old state")
+  @Test("The receiving node lags by 2 s on 1.x and serves a stale page")
   func ownPage() {
     var scene = Scene()
     for node in 1...3 { scene.datum(node, .datumAdded, "orders", Self.a, at: 1) }

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("What is left to do is said while it is true")
+@Suite("Unresolved issues at the end of the logs")
 struct OpenEndTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
@@ -18,7 +18,7 @@ struct OpenEndTests {
     return scene
   }
 
-  @Test("A service that was emptied on purpose several times has lost nobody")
+  @Test("A service that was deliberately emptied several times is not an issue")
   func emptiedAgain() {
     var scene = Scene(nodes: 1)
     for second in [1.0, 200] {
@@ -42,7 +42,7 @@ struct OpenEndTests {
     #expect(one.isCertain && one.nodes == [NodeID(1), NodeID(2), NodeID(3)] && one.status == 500)
   }
 
-  @Test("Once it is repeated and done, nothing is left")
+  @Test("A successful retry resolves a failed offline")
   func repeated() {
     var scene = registered()
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3, status: 500)
@@ -61,7 +61,7 @@ struct OpenEndTests {
     #expect(open(scene.judged(to: 100)).isEmpty)
   }
 
-  @Test("One node that goes on showing it is named")
+  @Test("The node that still lists the instance is named")
   func behind() throws {
     var scene = registered()
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
@@ -71,7 +71,7 @@ struct OpenEndTests {
     #expect(one.reason == .neverArrived && one.nodes == [NodeID(3)] && one.isCertain)
   }
 
-  @Test("A service of several that are all offline is told, one that was emptied on purpose is not")
+  @Test("A service with all instances offline is an issue, a deliberately emptied one is not")
   func empty() throws {
     var scene = Scene()
     let b = "10.0.1.22:8080"
@@ -90,7 +90,7 @@ struct OpenEndTests {
     #expect(open(alone.judged(to: 100)).isEmpty)
   }
 
-  @Test("An instance that is deployed anew deregisters and registers: nothing is left to do")
+  @Test("A redeployment that deregisters and registers is not an issue")
   func deployed() {
     var scene = registered()
     scene.delete(2, "orders", Self.a, by: .client("10.0.1.21"), at: 30.3)
@@ -99,7 +99,7 @@ struct OpenEndTests {
     #expect(open(scene.judged(to: 100)).isEmpty)
   }
 
-  @Test("What clients take with them when the whole cluster is shut down is no news")
+  @Test("Services emptied by a cluster shutdown are not an issue")
   func shutdown() {
     var scene = registered()
     for node in 1...3 {
@@ -111,7 +111,7 @@ struct OpenEndTests {
     #expect(open(scene.judged(to: 102)).isEmpty)
   }
 
-  @Test("A client that registers again wants to be there, however long the logs go on")
+  @Test("A new registration supersedes a failed deregistration")
   func registeredAgain() {
     for isBack in [true, false] {
       var scene = registered()

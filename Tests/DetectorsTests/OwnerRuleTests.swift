@@ -4,7 +4,7 @@ import Testing
 
 @Suite("redirect-refused and owner-conflict: two nodes disagree about who is responsible")
 struct OwnerRuleTests {
-  /// What node 2 says of a node by its address, or of a key that node 1 claims.
+  /// Adds a line in which `node` refuses a request forwarded by node 1.
   static func refused(_ scene: inout Scene, by node: Int = 2, at second: Double) {
     scene.add(node, .redirectRefused, .namingServer, at: second) { $0.peer = $1.name("10.77.0.1") }
   }
@@ -20,7 +20,7 @@ struct OwnerRuleTests {
     #expect(found.first?.detail == "10.77.0.1")
   }
 
-  @Test("Nodes that work with one list again agree after 10 s; while the lists differ after 30 s")
+  @Test("The finding heals after 10 s only if both member lists are equal")
   func agreed() {
     var scene = Scene()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
@@ -36,7 +36,7 @@ struct OwnerRuleTests {
     #expect(agree.first?.healed == true && agree.first?.evidence.last?.at == Scene.at(107))
   }
 
-  @Test("While a node starts or stops its peers' lists lag: nothing is told")
+  @Test("Refusals while a node is stopping are ignored")
   func starting() {
     var scene = Scene()
     scene.life(2, .nodeStopping, at: 100)
@@ -44,7 +44,7 @@ struct OwnerRuleTests {
     #expect(scene.judged(to: 300).findings(.redirectRefused).isEmpty)
   }
 
-  @Test("A peer's checksum of what this node owns: both claim it, by service where it is one")
+  @Test("A peer's checksum for an owned service is a conflict, naming the service if unique")
   func claimed() throws {
     var scene = Scene()
     for (at, name) in [(100.0, "orders"), (105, "orders"), (200, "orders"), (201, "other")] {
@@ -76,7 +76,7 @@ struct OwnerMovedTests {
     } ?? ""
   }
 
-  /// 1.x: an offline, and node 1 loses node 3 so many seconds after it.
+  /// A 1.x scenario in which node 1 loses node 3 the given number of seconds after an offline.
   private static func scene(_ service: String, after: Double) -> Scene {
     var scene = Scene()
     scene.datumAll(.datumAdded, service, Self.a, owner: 1, at: 10)
@@ -87,7 +87,7 @@ struct OwnerMovedTests {
     return scene
   }
 
-  @Test("The list of members changes 8 s later, and with it the owner of the service")
+  @Test("An owner change 8 s after the operation is reported")
   func moved() throws {
     let name = Self.service(moves: true)
     let found = Self.scene(name, after: 8).judged(to: 900).findings(.ownerMoved)
@@ -97,7 +97,7 @@ struct OwnerMovedTests {
     #expect(one.detail == Membership.owner(of: "DEFAULT_GROUP@@\(name)", among: Self.two))
   }
 
-  @Test("Another service's owner changes, or all of it long after: nothing to tell")
+  @Test("An unchanged owner or a much later change is not reported")
   func stays() {
     let stays = Self.scene(Self.service(moves: false), after: 12)
     #expect(stays.judged(to: 900).findings(.ownerMoved).isEmpty)
@@ -105,7 +105,7 @@ struct OwnerMovedTests {
     #expect(later.judged(to: 900).findings(.ownerMoved).isEmpty)
   }
 
-  @Test("Long after it only where a node was late with it")
+  @Test("An owner change after 20 s is reported only if the operation went wrong")
   func late() {
     let name = Self.service(moves: true)
     #expect(Self.scene(name, after: 20).judged(to: 900).findings(.ownerMoved).isEmpty)

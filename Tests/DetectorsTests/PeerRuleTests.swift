@@ -4,7 +4,7 @@ import Testing
 
 @Suite("peers-refuse: nodes do not trust each other")
 struct PeerRuleTests {
-  /// A request of `node` to node 2: a datum (1), a checksum (2), a report (6).
+  /// Adds a request from `node` to node 2; `what` is 1 for a datum, 2 for a checksum, 6 for a member report.
   private static func asked(
     _ scene: inout Scene, by node: Int, _ what: Int64, status: UInt16, at second: Double,
     address: String? = nil
@@ -16,7 +16,7 @@ struct PeerRuleTests {
     }
   }
 
-  @Test("Data that is answered 403 is refused for ever")
+  @Test("Sync data answered with 403 is a critical, ongoing finding")
   func refused() throws {
     var scene = Scene()
     for second in [60.0, 65, 70] { Self.asked(&scene, by: 1, 1, status: 403, at: second) }
@@ -27,14 +27,14 @@ struct PeerRuleTests {
     #expect(one.measured["status"] == 403)
   }
 
-  @Test("Of reports only the first is told: likely")
+  @Test("A single refused member report is only likely")
   func report() {
     var scene = Scene()
     Self.asked(&scene, by: 1, 6, status: 403, at: 60)
     #expect(scene.judged(to: 200).findings(.peersRefuse).map(\.grade) == ["critical likely"])
   }
 
-  @Test("Answered 200 again, it is over")
+  @Test("A later 200 response heals the finding")
   func healed() {
     var scene = Scene()
     for second in [60.0, 65] { Self.asked(&scene, by: 1, 1, status: 403, at: second) }
@@ -44,7 +44,7 @@ struct PeerRuleTests {
     #expect(found.first?.healed == true)
   }
 
-  @Test("A stranger who is refused is none of the nodes; a node that starts answers 503")
+  @Test("Refusals of non-members and 503 responses are ignored")
   func quiet() {
     var scene = Scene()
     Self.asked(&scene, by: 1, 1, status: 403, at: 60, address: "10.0.9.9")
@@ -53,7 +53,7 @@ struct PeerRuleTests {
     #expect(scene.judged(to: 200).findings(.peersRefuse).isEmpty)
   }
 
-  @Test("A node that says itself that a peer's identity is wrong proves it")
+  @Test("A logged identity mismatch proves the refusal")
   func identity() {
     var scene = Scene()
     for (second, peer) in [(60.0, "10.77.0.3"), (70, "10.0.9.9")] {
@@ -79,7 +79,7 @@ struct SwitchRuleTests {
     }
   }
 
-  @Test("Off until it is on again; what is not switched on again goes on")
+  @Test("The finding lasts until the switch is turned on again")
   func off() throws {
     var scene = Scene()
     Self.put(&scene, "distro", "false", at: 60)
@@ -92,7 +92,7 @@ struct SwitchRuleTests {
     #expect(found.first?.affected == [NodeID(2)] && found.first?.evidence.count == 2)
   }
 
-  @Test("Whatever is not true is false; with debug=true it holds for one node")
+  @Test("Any value but true means off, and debug=true limits it to one node")
   func parsed() {
     var scene = Scene()
     Self.put(&scene, "check", "0", at: 60)
@@ -103,7 +103,7 @@ struct SwitchRuleTests {
         == ["warning proved check", "warning proved debug"])
   }
 
-  @Test("Refused, switched on, unknown, or an entry that only tunes something: nothing")
+  @Test("Refused, enabling, unknown and tuning changes are ignored")
   func quiet() {
     var scene = Scene()
     Self.put(&scene, "distro", "false", at: 60, status: 403)

@@ -2,9 +2,9 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("push-failed and push-slow: subscribers are not told, or late")
+@Suite("push-failed and push-slow: subscribers are notified late or not at all")
 struct PushRuleTests {
-  /// A push of `orders` on node 1 that failed, or that took so long.
+  /// Adds a push of `orders` on node 1 that took `late` ms, or failed if that is nil.
   private static func pushed(
     _ scene: inout Scene, at second: Double, to target: String, late: Int64? = nil
   ) {
@@ -20,7 +20,7 @@ struct PushRuleTests {
   }
 
   @Test(
-    "What a process could not push is over when its node starts again", arguments: [false, true])
+    "A restart of the node heals its push failures", arguments: [false, true])
   func restarted(_ isRestarted: Bool) {
     var scene = Scene()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
@@ -30,7 +30,7 @@ struct PushRuleTests {
       verdicts.findings(.pushFailed).map { $0.rested(verdicts.world).healed } == [isRestarted])
   }
 
-  @Test("Three failures in a row of one subscriber; a list that reaches it ends them")
+  @Test("Three consecutive failures are reported, and a successful push heals them")
   func failing() throws {
     var scene = Scene()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
@@ -43,7 +43,7 @@ struct PushRuleTests {
     #expect(one.began == Scene.at(100) && one.ended == Scene.at(118))
   }
 
-  @Test("A subscriber that stays unreachable is not well for the silence behind it")
+  @Test("Silence after the failures does not heal them")
   func unhealed() {
     var scene = Scene()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "127.0.0.1") }
@@ -52,7 +52,7 @@ struct PushRuleTests {
     #expect(found.first?.healed == false)
   }
 
-  @Test("Failures are over that ceased while other lists reach the host", arguments: [130.0, 250])
+  @Test("A much later push of another service heals the failures", arguments: [130.0, 250])
   func ceased(_ later: Double) {
     var scene = Scene()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
@@ -64,7 +64,7 @@ struct PushRuleTests {
   }
 
   @Test(
-    "A subscriber that died gives one or two; failures with lists between them are none in a row")
+    "Two failures, or failures that are not consecutive, are not reported")
   func quiet() {
     var scene = Scene()
     for second in [100.0, 106] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
@@ -77,7 +77,7 @@ struct PushRuleTests {
   }
 
   @Test(
-    "Over UDP a process that is started anew has another port: what the old one missed says nothing"
+    "UDP failures to changing ports come from restarts and are not reported"
   )
   func restarted() {
     func scene(_ port: (Int) -> Int) -> Scene {
@@ -94,7 +94,7 @@ struct PushRuleTests {
     #expect(found.map(\.grade) == ["warning likely udp"] && found.first?.detail == "10.0.9.1")
   }
 
-  @Test("Lists told 10 s late and more: three are a warning, one is a notice")
+  @Test("Three pushes delayed by 10 s or more are a warning, one is a notice")
   func slow() throws {
     var scene = Scene()
     for second in [100.0, 101, 102] {
@@ -107,14 +107,14 @@ struct PushRuleTests {
     #expect(one.measured["longestMs"] == 12_000 && one.began == Scene.at(88))
   }
 
-  @Test("A loaded host's 4.6 s are not slow")
+  @Test("A delay of 4.6 s under load is not slow")
   func loaded() {
     var scene = Scene()
     for second in 100..<120 { Self.pushed(&scene, at: Double(second), to: "10.0.9.1", late: 4_639) }
     #expect(scene.judged(to: 200).findings(.pushSlow).isEmpty)
   }
 
-  /// A push over UDP that was given up, whose service no line names.
+  /// Adds a failed UDP push, whose line names no service.
   private static func givenUp(_ scene: inout Scene, at second: Double, to target: String) {
     scene.add(1, .pushFailed, .namingPush, at: second) { $0.name = $1.name(target) }
   }
@@ -145,14 +145,14 @@ struct PushRuleTests {
     #expect(scene.judged(to: 900).findings(.pushFailed).map(\.grade) == ["warning likely udp"])
   }
 
-  @Test("Over UDP a subscriber that answers nothing for a minute and more")
+  @Test("A UDP subscriber that does not answer for over a minute is reported")
   func udp() {
     var scene = Scene()
     for second in [100.0, 220, 400] {
       Self.givenUp(&scene, at: second, to: "127.0.0.1")
       Self.givenUp(&scene, at: second, to: "10.0.9.4")
     }
-    // It died with three lists on their way to it.
+    // This subscriber died with three lists in transit.
     for second in [100.0, 101, 102] { Self.givenUp(&scene, at: second, to: "10.0.9.5") }
     let found = scene.judged(to: 9_000).findings(.pushFailed)
     #expect(found.map(\.grade) == ["warning proved udp", "warning proved loopback"])
@@ -185,7 +185,7 @@ struct PushRuleTests {
     }
     #expect(healed(answeredAt: nil) == [false])
     #expect(healed(answeredAt: 2_900) == [true])
-    // The way to it is open: a debugger may have held the subscriber.
+    // The host is reachable; a debugger may have paused the subscriber.
     #expect(healed(answeredAt: 50) == [nil])
     #expect(healed(answeredAt: 1_500).isEmpty)
   }

@@ -2,12 +2,12 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("raft-no-leader and raft-group-stuck: a group does not get on")
+@Suite("raft-no-leader and raft-group-stuck: a raft group makes no progress")
 struct RaftRuleTests {
   static let metadata = "naming_instance_metadata"
 
   @Test(
-    "A node that prevotes again and again while others refuse is stuck, in the metadata group critically"
+    "Repeatedly ignored pre-votes in the metadata group are critical"
   )
   func stuck() throws {
     var scene = Scene()
@@ -25,7 +25,7 @@ struct RaftRuleTests {
     #expect(one.evidence.count == 3)
   }
 
-  @Test("Without a refusal it is likely; in another group a warning; while it goes on not healed")
+  @Test("Ongoing pre-votes in another group without a refusal are a likely warning")
   func grades() {
     var scene = Scene()
     for round in 0..<4 {
@@ -36,7 +36,7 @@ struct RaftRuleTests {
     #expect(found.first?.healed == false)
   }
 
-  @Test("Two prevotes are a hiccup, and so are those of a node that starts")
+  @Test("Two pre-votes, or pre-votes during a start, are not reported")
   func hiccup() {
     var scene = Scene()
     for at in [100.0, 105] { scene.raft(3, .raftPreVote, Self.metadata, at: at, peer: 3) }
@@ -48,7 +48,7 @@ struct RaftRuleTests {
     #expect(scene.judged(to: 300).findings(.raftGroupStuck).isEmpty)
   }
 
-  @Test("A group without leader for a while is told with its length")
+  @Test("A period without a leader is reported with its duration")
   func leaderless() throws {
     var scene = Scene()
     scene.raft(1, .raftNoLeader, Self.metadata, at: 100)
@@ -59,7 +59,7 @@ struct RaftRuleTests {
     #expect(one.healed == true && one.measured["leaderlessMs"] == 40_000)
   }
 
-  @Test("With less than half of the members read, it is said of the nodes that were")
+  @Test("With a minority of the members read, the finding is limited to those nodes")
   func alone() {
     var scene = Scene()
     scene.members += ["10.77.0.4:8848", "10.77.0.5:8848"]
@@ -69,21 +69,21 @@ struct RaftRuleTests {
     #expect(found.map(\.grade) == ["critical likely alone"])
   }
 
-  @Test("A node that names a leader follows again: its prevotes are over, not open at the end")
+  @Test("Logging a leader heals a node's pre-vote episode")
   func followsAgain() {
     var scene = Scene()
     for round in 0..<4 {
       scene.raft(3, .raftPreVote, Self.metadata, at: 100 + Double(round) * 5, peer: 3)
     }
     scene.raft(3, .raftLeader, Self.metadata, at: 116, peer: 2)
-    // What its requests met arrives when the link is back.
+    // The pre-votes are delivered and refused once the link is back.
     scene.raft(1, .raftPreVoteIgnored, Self.metadata, at: 119, peer: 3)
     let found = scene.judged(to: 122).findings(.raftGroupStuck)
     #expect(found.map(\.grade) == ["critical proved metadata"])
     #expect(found.first?.healed == true && found.first?.ended == Scene.at(116))
   }
 
-  @Test("One that never gets a leader is not healed")
+  @Test("A group that never gets a leader is not healed")
   func unhealed() {
     var scene = Scene()
     scene.raft(1, .raftNoLeader, Self.metadata, at: 100)
@@ -92,7 +92,7 @@ struct RaftRuleTests {
     #expect(found.first?.healed == false && found.first?.measured["leaderlessMs"] == 100_000)
   }
 
-  @Test("A hand-over within 15 s is none, nor what another group lost")
+  @Test("A hand-over within 15 s is not reported")
   func handOver() {
     var scene = Scene()
     scene.raft(1, .raftStepDown, Self.metadata, at: 100)

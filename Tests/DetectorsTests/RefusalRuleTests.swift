@@ -17,7 +17,8 @@ struct RefusalRuleTests {
     return scene
   }
 
-  @Test("Each heartbeat refused: who, how often, since when", arguments: [UInt16(401), 403])
+  @Test(
+    "Refused heartbeats are reported with caller, count and period", arguments: [UInt16(401), 403])
   func beats(_ status: UInt16) throws {
     let found = refused(6, status: status).judged(to: 130).findings(.requestsRefused)
     #expect(found.map(\.grade) == ["warning proved"])
@@ -27,7 +28,7 @@ struct RefusalRuleTests {
     #expect(one.began <= Scene.at(100) && one.ended == Scene.at(125))
   }
 
-  @Test("A heartbeat that is accepted again ends it; two refusals are a token that ran out")
+  @Test("An accepted heartbeat heals the finding, and two refusals are not reported")
   func healed() {
     var scene = refused(4)
     scene.beat(2, "orders", Self.a, at: 120)
@@ -35,7 +36,7 @@ struct RefusalRuleTests {
     #expect(refused(2).judged(to: 200).findings.isEmpty)
   }
 
-  @Test("Registrations that the node fails at are told, unless a later one works")
+  @Test("Registrations that fail with 500 are reported unless a later one succeeds")
   func failed() {
     var scene = Scene()
     scene.add(1, .alive, .nacos, at: 1)
@@ -49,7 +50,7 @@ struct RefusalRuleTests {
     #expect(scene.judged(to: 430).findings(.requestsRefused).isEmpty)
   }
 
-  @Test("A registration whose instance is in the body is told by who sent it")
+  @Test("A refused registration without a logged instance is reported by caller")
   func unnamed() {
     var scene = Scene()
     for second in [100.0, 110, 120] {

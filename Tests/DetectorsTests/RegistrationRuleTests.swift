@@ -4,10 +4,10 @@ import Testing
 
 @Suite("write-not-forwarded: a v2 or v3 registration stays on a node that does not own it")
 struct RegistrationRuleTests {
-  /// Owner: node 2 (captured).
+  /// An instance that node 2 owns, according to captured logs.
   static let a = "10.0.1.21:8080"
 
-  @Test("Executed by a node that is not the owner, counted once per node", arguments: [2, 3])
+  @Test("Registrations on a non-owner form one finding per node", arguments: [2, 3])
   func fires(_ api: Int) throws {
     var scene = Scene()
     for at in [100.0, 160] {
@@ -20,7 +20,7 @@ struct RegistrationRuleTests {
     #expect(one.affected == [NodeID(2), NodeID(3)] && one.measured["count"] == 2)
   }
 
-  @Test("On its owner, by v1, as a copy, refused, or without a known owner: quiet")
+  @Test("Owned, v1, forwarded, refused and persistent registrations are not reported")
   func quiet() {
     var scene = Scene()
     scene.post(2, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
@@ -37,7 +37,7 @@ struct RegistrationRuleTests {
     #expect(blind.judged().findings.isEmpty)
   }
 
-  @Test("A release that forwards it, as it says or as the copy at the owner shows: quiet")
+  @Test("Nothing is reported if the version or a copy shows that the node forwards")
   func forwarded() {
     var scene = Scene()
     scene.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)

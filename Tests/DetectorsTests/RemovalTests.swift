@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("A removal that came undone, or did nothing, is put down to its cause")
+@Suite("Cause analysis of a removal that was undone or had no effect")
 struct RemovalTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
@@ -16,7 +16,7 @@ struct RemovalTests {
     return scene
   }
 
-  /// Deleted at second 30 by somebody else.
+  /// A scenario in which `caller` deletes the instance at second 30.
   static func deleted(by caller: Caller = .curl("10.0.9.8")) -> Scene {
     var scene = registered()
     scene.delete(2, "orders", a, by: caller, at: 30.3)
@@ -24,7 +24,7 @@ struct RemovalTests {
     return scene
   }
 
-  @Test("Gone and not back: nothing to find, beats that stopped rule the heartbeat out")
+  @Test("A removal that stays in force gives no finding")
   func gone() {
     let verdicts = Self.deleted().judged(to: 100)
     #expect(verdicts.findings.isEmpty)
@@ -34,7 +34,7 @@ struct RemovalTests {
     #expect(verdicts.verdict(.deleteHadNoEffect) == "ruled-out deleteWorked")
   }
 
-  @Test("With one node's access log missing, beats that are nowhere are not ruled out")
+  @Test("Heartbeats are not ruled out if an access log is missing")
   func partialAccess() {
     var scene = Scene()
     scene.publish("orders", Self.client, owner: 2, at: 1)
@@ -44,7 +44,7 @@ struct RemovalTests {
   }
 
   @Test(
-    "A beat answered unknown, a registration, and it is back: proved, critical while it beats on")
+    "A refused heartbeat followed by a registration is a proved, critical cause")
   func beatAndPost() throws {
     var scene = Self.deleted()
     scene.beats(1, "orders", Self.a, from: 12, to: 30)
@@ -62,7 +62,7 @@ struct RemovalTests {
     #expect(verdicts.findings.first?.affected == verdicts.world.allNodes)
   }
 
-  @Test("The same by the publisher itself, and no beat after: one beat in flight, a warning")
+  @Test("A single in-flight heartbeat after a deregistration is a warning")
   func inFlight() {
     var scene = Self.deleted(by: .client("10.0.1.21"))
     scene.beat(2, "orders", Self.a, at: 31.5, unknown: true)
@@ -73,7 +73,7 @@ struct RemovalTests {
     #expect(found.first?.healed == true)
   }
 
-  @Test("A beat that created it again without a registration is likely the cause")
+  @Test("A heartbeat that recreates the instance without a registration is the likely cause")
   func created() {
     var scene = Self.deleted()
     scene.beat(2, "orders", Self.a, at: 36.2)
@@ -83,7 +83,7 @@ struct RemovalTests {
     #expect(verdicts.findings.map(\.grade) == ["critical likely"])
   }
 
-  @Test("Beats that go on and bring nothing back: a notice")
+  @Test("Heartbeats that do not bring the instance back are a notice")
   func noReturn() {
     var scene = Self.deleted()
     scene.beats(1, "orders", Self.a, from: 36, to: 90)
@@ -100,14 +100,14 @@ struct RemovalTests {
     let verdicts = scene.judged(to: 100)
     #expect(verdicts.verdict(.heartbeatAfterOffline) == "ruled-out requestFailed")
     #expect(verdicts.findings.map(\.rule) == [.operationFailed])
-    // Nobody executed it, so far as a line says.
+    // No line shows that any node executed the request.
     #expect(verdicts.verdict(.writeNotForwarded) == "ruled-out requestFailed")
     #expect(verdicts.verdict(.deleteHadNoEffect) == "ruled-out requestFailed")
     #expect(verdicts.findings.first?.executed == NodeID.none)
   }
 
   @Test(
-    "A registration that no refused beat asked for, after somebody else's DELETE, is possible at most"
+    "An unprompted registration after a DELETE is only a possible cause"
   )
   func ownWill() {
     var scene = Self.deleted()
@@ -118,7 +118,7 @@ struct RemovalTests {
     #expect(verdicts.findings.map(\.grade) == ["notice possible"])
   }
 
-  @Test("Back on a node that fetched a peer's copy: undone by the peer, proved")
+  @Test("A reappearance after fetching a peer's copy proves undone-by-peer")
   func peer() throws {
     var scene = Self.deleted()
     scene.install(1, Self.client, from: 3, at: 40.17)
@@ -131,7 +131,7 @@ struct RemovalTests {
   }
 
   @Test(
-    "Back without anything that explains it: likely a peer where all access logs are read, else possible"
+    "An unexplained reappearance is likely a peer's doing only if all access logs were read"
   )
   func unexplained() {
     var scene = Self.deleted()
@@ -147,7 +147,7 @@ struct RemovalTests {
     #expect(partial.judged(to: 100).verdict(.undoneByPeer) == "possible backWithoutRequest")
   }
 
-  @Test("A gRPC client's own removal that a peer brings back: no beats to blame")
+  @Test("Heartbeats are ruled out when a peer undoes a gRPC deregistration")
   func grpc() {
     var scene = Self.registered(Self.connection)
     scene.withdraw("orders", Self.connection, owner: 2, at: 30)
@@ -161,7 +161,7 @@ struct RemovalTests {
     #expect(verdicts.verdict(.writeNotForwarded) == "ruled-out executedByOwner")
   }
 
-  @Test("A gRPC client that publishes again by its own connection took nothing back by accident")
+  @Test("A gRPC client that registers again on its own connection gives no finding")
   func grpcAgain() {
     var scene = Self.registered(Self.connection)
     scene.withdraw("orders", Self.connection, owner: 2, at: 30)
@@ -173,7 +173,7 @@ struct RemovalTests {
   }
 
   @Test(
-    "A DELETE of what a live gRPC client publishes has no effect: likely by the line, possible without"
+    "A DELETE of a live gRPC instance has no effect, more certainly if the node logs that"
   )
   func noEffect() throws {
     var scene = Self.registered(Self.connection)
@@ -201,7 +201,7 @@ struct RemovalTests {
   }
 
   @Test(
-    "A v3 DELETE on a node that does not own the instance is not forwarded; on its owner it is right"
+    "A v3 DELETE is reported as not forwarded only on a non-owner"
   )
   func notForwarded() {
     var scene = Self.registered()
@@ -221,7 +221,7 @@ struct RemovalTests {
     #expect(blind.judged(to: 100).verdict(.writeNotForwarded) == "not-evaluable ownerUnknown")
   }
 
-  @Test("A node that never got a removal: sync-missing; one that ends before it is due: nothing")
+  @Test("A missed removal is sync-missing, unless the logs end before it is due")
   func missing() {
     var scene = Self.registered()
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)

@@ -3,12 +3,12 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Everything that is known of a rule stands on its card")
+@Suite("Rule descriptors are complete and consistent")
 struct RuleCardTests {
   static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
 
-  @Test("tools/list-rules.py was run after the last card")
+  @Test("The schema lists all rules (run tools/list-rules.py)")
   func listed() throws {
     let schema = try String(
       contentsOf: Self.root.appending(path: "schema/nacoscope.report-1.schema.json"),
@@ -17,7 +17,7 @@ struct RuleCardTests {
     #expect(schema.contains("\"enum\": [\n" + list + "\n      ]"))
   }
 
-  @Test("Each of its variants has a title and a text in both languages", arguments: Rule.allCases)
+  @Test("Each variant has a title and a text in both languages", arguments: Rule.allCases)
   func words(_ rule: Rule) {
     #expect(Set(rule.card.variants).count == rule.card.variants.count)
     for variant in rule.card.variants {
@@ -29,7 +29,7 @@ struct RuleCardTests {
   }
 
   @Test(
-    "It says when it is wrong, what its limits are, and cites what users can open",
+    "Each rule documents its false positives, limits and public references",
     arguments: Rule.allCases)
   func facts(_ rule: Rule) {
     let card = rule.card
@@ -47,7 +47,7 @@ struct RuleCardTests {
     }
   }
 
-  @Test("A limit that is changed is changed in its detector only")
+  @Test("Setting a limit changes exactly one detector")
   func limits() throws {
     for rule in Rule.allCases {
       for limit in rule.card.limits {
@@ -68,7 +68,7 @@ struct RuleCardTests {
     }
   }
 
-  @Test("A set of kinds of events has room for each of them")
+  @Test("EventKindSet has a bit for every event kind")
   func kinds() {
     var set = EventKindSet()
     for kind in EventKind.allCases {

@@ -2,12 +2,12 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("service-empty, service-flapping, host-gone: what becomes of lists as instances leave them")
+@Suite("service-empty, service-flapping, host-gone: instances leave their services")
 struct ServiceRuleTests {
   static let a = "10.0.1.21:8080"
   static let b = "10.0.1.22:8080"
 
-  /// Two instances of a 1.x service, told by the datum lines of node 1.
+  /// Two instances of a 1.x service, from the datum lines of node 1.
   private func two() -> Scene {
     var scene = Scene(nodes: 1)
     scene.datum(1, .datumAdded, "orders", Self.a, at: 1)
@@ -15,7 +15,7 @@ struct ServiceRuleTests {
     return scene
   }
 
-  @Test("A service of several that has none for longer than a restart takes is told, and is open")
+  @Test("A service that loses all its instances for long is a warning and an open issue")
   func empty() throws {
     var scene = two()
     scene.datum(1, .datumRemoved, "orders", Self.b, at: 50)
@@ -30,7 +30,7 @@ struct ServiceRuleTests {
     #expect(open.map(\.reason) == [.vanished] && open.first?.since == Scene.at(100))
   }
 
-  @Test("One that has an instance again within half a minute, or had one all along, is not empty")
+  @Test("A service that gets an instance again within half a minute is not reported")
   func redeployed() {
     var scene = two()
     scene.datum(1, .datumRemoved, "orders", Self.b, at: 50)
@@ -41,7 +41,7 @@ struct ServiceRuleTests {
     #expect(scene.judged(to: 900).findings(.serviceEmpty).isEmpty)
   }
 
-  @Test("A single instance is a notice; who took it away is named; an end is seen")
+  @Test("Losing a single instance is a notice that names the caller and heals")
   func single() throws {
     var scene = Scene(nodes: 1)
     scene.publish("orders", Self.a + "#true", owner: 1, at: 1)
@@ -55,7 +55,7 @@ struct ServiceRuleTests {
     #expect(one.ended >= Scene.at(200) && one.ended <= Scene.at(210))
   }
 
-  @Test("An instance that leaves five times within minutes comes and goes")
+  @Test("An instance that leaves five times within minutes is flapping")
   func flapping() throws {
     var scene = Scene(nodes: 1)
     for second in stride(from: 10.0, to: 60, by: 10) {
@@ -67,7 +67,7 @@ struct ServiceRuleTests {
     #expect(found.first?.measured["count"] == 5 && found.first?.key == Self.a)
   }
 
-  @Test("Several of a service that come and go are told as one, under the id of the first")
+  @Test("Flapping instances of a service share one finding, with the id of the first")
   func flappingTogether() throws {
     func judged(_ addresses: [String]) -> [Finding] {
       var scene = Scene(nodes: 1)
@@ -87,7 +87,7 @@ struct ServiceRuleTests {
     #expect(one.key == alone.key && one.opener?.at == alone.opener?.at)
   }
 
-  @Test("Twice an hour, or because somebody asks for it each time: no flapping")
+  @Test("Rare or requested departures are not flapping")
   func steady() {
     var scene = Scene(nodes: 1)
     for number in 0..<6 {
@@ -102,7 +102,7 @@ struct ServiceRuleTests {
     #expect(scene.judged(to: 9_500).findings(.serviceFlapping).isEmpty)
   }
 
-  @Test("Instances of one host that are gone at one moment without a word are one thing about it")
+  @Test("Unexplained simultaneous departures from one host form one finding")
   func host() throws {
     var scene = Scene(nodes: 1)
     // Only naming-event.log was read, from the middle on.
@@ -120,7 +120,7 @@ struct ServiceRuleTests {
     #expect(found.first?.detail == "10.0.1.30" && found.first?.measured["count"] == 2)
   }
 
-  @Test("What expired or was asked for has its reason")
+  @Test("Expired or deregistered instances do not give host-gone")
   func explained() {
     var scene = Scene(nodes: 1)
     for service in ["common", "jobs"] {

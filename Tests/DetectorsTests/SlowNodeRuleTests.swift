@@ -2,9 +2,9 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("node-slow: what a node does every 3 s comes late again and again")
+@Suite("node-slow: a node's timer tasks repeatedly run late")
 struct SlowNodeRuleTests {
-  /// Runs of both tasks on a node, every 3 s and so many ms late, as `late` says of each.
+  /// Adds runs of both timer tasks every 3 s, each delayed by the milliseconds that `late` returns.
   private static func run(
     _ scene: inout Scene, _ node: Int, from: Double, to: Double, hasCount: Bool = true,
     late: (Int) -> Double
@@ -29,7 +29,7 @@ struct SlowNodeRuleTests {
     scene.judged(to: 300).findings(.nodeSlow)
   }
 
-  @Test("A node that gets no CPU for a minute is slow that long, and a disturbance of its own kind")
+  @Test("A minute of CPU starvation gives a finding and a node problem")
   func starved() throws {
     var scene = Scene()
     Self.run(&scene, 1, from: 0, to: 290) { _ in 1 }
@@ -44,7 +44,7 @@ struct SlowNodeRuleTests {
     #expect(told.map(\.kind) == [.slow] && told.first?.nodes == [NodeID(2)])
   }
 
-  @Test("The request that waited longest for it is told and cited")
+  @Test("The slowest request of the period is reported and cited")
   func felt() throws {
     var scene = Scene()
     Self.run(&scene, 2, from: 0, to: 290) { 20...45 ~= $0 ? 40 : 1 }
@@ -67,7 +67,7 @@ struct SlowNodeRuleTests {
     #expect(Self.found(scene).count == (hasWaited ? 1 : 0))
   }
 
-  @Test("A busy host, a pause, a clock that drifts and a start are nothing of that kind")
+  @Test("A busy host, a pause, a drifting clock and a start are not reported")
   func quiet() {
     var scene = Scene()
     Self.run(&scene, 1, from: 0, to: 290) { $0 % 2 == 0 ? 60 : 1 }
@@ -81,7 +81,7 @@ struct SlowNodeRuleTests {
     #expect(Self.found(start).isEmpty)
   }
 
-  @Test("The coarse clock of Windows is no lack of CPU")
+  @Test("The coarse timers of Windows are not reported")
   func coarse() {
     var scene = Scene()
     Self.run(&scene, 1, from: 0, to: 290) { Double(10 + $0 % 5) }
@@ -99,7 +99,7 @@ struct SlowNodeRuleTests {
     #expect(found.count == 2 && found.allSatisfy { $0.healed == true && $0.ended < Scene.at(125) })
   }
 
-  @Test("One that is slow to the end is not over")
+  @Test("A node that is slow until the end is not healed")
   func lasting() {
     var scene = Scene()
     Self.run(&scene, 2, from: 0, to: 300) { $0 > 40 ? 90 : 1 }
@@ -113,7 +113,7 @@ struct SlowNodeRuleTests {
     #expect(Self.found(scene).isEmpty)
   }
 
-  @Test("Where every task is up to a tick late, only what is later counts", arguments: [12.0, 90])
+  @Test("With coarse timers, only delays beyond one tick count", arguments: [12.0, 90])
   func coarseClock(_ usual: Double) {
     var scene = Scene()
     Self.run(&scene, 1, from: 0, to: 290, hasCount: false) {

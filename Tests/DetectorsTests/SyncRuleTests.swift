@@ -19,7 +19,7 @@ struct SyncRuleTests {
     #expect(one.evidence.count == 3 && one.key == Scene.address(3))
   }
 
-  @Test("What never heals is critical and goes on to the end")
+  @Test("Failures that never heal are critical and last until the end")
   func unhealed() {
     var scene = Scene()
     scene.peer(1, .distroSyncCancelled, 3, at: 100, log: .protocolDistro)
@@ -29,7 +29,7 @@ struct SyncRuleTests {
     #expect(found.first?.healed == false && found.first?.ended == Scene.at(130))
   }
 
-  @Test("A node that gets no data at its start, until any peer gives them")
+  @Test("Failed snapshot loads are reported until any peer supplies the data")
   func copies() throws {
     var scene = Scene()
     func copy(_ peer: Int, ok: Bool, at seconds: Double) {
@@ -74,7 +74,7 @@ struct SyncRuleTests {
     #expect(scene.judged().findings(.syncFailed).isEmpty)
   }
 
-  @Test("A failure without a target says nothing")
+  @Test("A failure without a peer address is ignored")
   func nameless() {
     var scene = Scene()
     scene.add(1, .distroEnd, .protocolDistro, at: 100)

@@ -2,7 +2,7 @@ import Analysis
 import Scenes
 import Testing
 
-@Suite("upgrade-unfinished: nodes of different releases, or a mode of 1.x that never ends")
+@Suite("upgrade-unfinished: mixed releases, or nodes stuck in 1.x mode")
 struct UpgradeRuleTests {
   private static func runs(
     _ scene: inout Scene, _ node: Int, _ version: String, at seconds: Double, says peer: String = ""
@@ -29,7 +29,7 @@ struct UpgradeRuleTests {
     }
   }
 
-  @Test("Nodes of both releases when the logs end, each named with what it runs")
+  @Test("Mixed releases at the end of the logs are reported with their nodes")
   func mixed() {
     var scene = Scene()
     for node in 1...3 { Self.runs(&scene, node, "2.2.3", at: 1) }
@@ -42,7 +42,7 @@ struct UpgradeRuleTests {
     #expect(Self.found(scene).isEmpty)
   }
 
-  @Test("One node's logs tell of its peers, also of those that no log was read of")
+  @Test("One node's logs reveal the versions of peers whose logs were not read")
   func peers() {
     var scene = Scene(nodes: 1)
     scene.members = (1...3).map { "10.77.0.\($0):8848" }
@@ -59,7 +59,7 @@ struct UpgradeRuleTests {
       Self.told(found.first) == ["1.4.7 [] [\"10.77.0.3:8848\"]", "2.0.4 [1] [\"10.77.0.2:8848\"]"])
   }
 
-  @Test("All are of 2.0 and still work as 1.x does; one that left that mode is well")
+  @Test("2.0 nodes are reported until they leave 1.x mode")
   func oldMode() {
     var scene = Scene()
     for node in 1...3 {
@@ -74,7 +74,7 @@ struct UpgradeRuleTests {
     #expect(Self.found(scene).isEmpty)
   }
 
-  @Test("A node that was shut down runs nothing, and a cluster that has just started may wait")
+  @Test("Stopped nodes and a cluster that has just started are ignored")
   func quiet() {
     var scene = Scene()
     for node in 1...3 {

@@ -16,17 +16,17 @@ struct VerifyRuleTests {
     return scene
   }
 
-  @Test("Six rounds in a row are told, with the lines of the first and the last")
+  @Test("Six failed rounds in a row are reported, citing the first and the last")
   func loop() throws {
     let found = Self.failing(6).judged(to: 200).findings(.verifyLoop)
     #expect(found.map(\.grade) == ["notice proved"])
     #expect(found.first?.measured["count"] == 6 && found.first?.healed == true)
     #expect(found.first?.evidence.count == 2 && found.first?.key == "10.0.1.21:8080#true")
-    // The logs end within it.
+    // The logs end during the loop.
     #expect(Self.failing(20).judged(to: 200).findings(.verifyLoop).first?.healed == false)
   }
 
-  @Test("Fewer, or not in a row, is the ordinary repair of a healthy cluster")
+  @Test("Fewer or non-consecutive failures are not reported")
   func repair() {
     #expect(Self.failing(5).judged(to: 200).findings(.verifyLoop).isEmpty)
     #expect(Self.failing(12, every: 20).judged(to: 400).findings(.verifyLoop).isEmpty)

@@ -1,7 +1,7 @@
 package import Analysis
 
 extension Scene {
-  /// `healthy server list changed`: the new and the old list by node numbers.
+  /// Adds a `healthy server list changed` line, with the new and old members as node numbers.
   package mutating func list(_ node: Int, _ new: [Int], from old: [Int], at seconds: Double) {
     add(node, .healthyListChanged, .namingServer, at: seconds) {
       $0.name = $1.name("[" + new.map(Scene.address).joined(separator: ", ") + "]")
@@ -12,14 +12,14 @@ extension Scene {
     }
   }
 
-  /// Something `node` says of a peer in a log of its own: a failed report, a cancelled verify.
+  /// Adds an event of `node` about a peer, such as a failed member report or a cancelled verification.
   package mutating func peer(
     _ node: Int, _ kind: EventKind, _ peer: Int, at seconds: Double, log: LogKind = .nacosCluster
   ) {
     add(node, kind, log, at: seconds) { $0.peer = $1.name(Scene.address(peer)) }
   }
 
-  /// `[DISTRO-END]` of a send.
+  /// Adds the `[DISTRO-END]` line of a sync to a peer.
   package mutating func sent(_ node: Int, to peer: Int, ok: Bool, at seconds: Double) {
     add(node, .distroEnd, .protocolDistro, at: seconds) {
       $0.peer = $1.name(Scene.address(peer))
@@ -27,7 +27,7 @@ extension Scene {
     }
   }
 
-  /// A raft line of a group.
+  /// Adds an event of a raft group.
   package mutating func raft(
     _ node: Int, _ kind: EventKind, _ group: String, at seconds: Double, peer: Int? = nil
   ) {
@@ -37,7 +37,7 @@ extension Scene {
     }
   }
 
-  /// A line of the node's own life.
+  /// Adds a lifecycle event, such as a start or stop, to nacos.log.
   package mutating func life(_ node: Int, _ kind: EventKind, at seconds: Double) {
     add(node, kind, .nacos, at: seconds)
   }

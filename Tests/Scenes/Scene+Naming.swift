@@ -3,22 +3,22 @@ package import Analysis
 extension Scene {
   // MARK: 2.x and 3.x
 
-  /// `Client connection … connect`.
+  /// Adds a `Client connection … connect` line.
   package mutating func connect(_ node: Int, _ client: String, at seconds: Double) {
     add(node, .clientConnect, .namingServer, at: seconds) { $0.client = $1.client(client) }
   }
 
-  /// `Client connection … disconnect`.
+  /// Adds a `Client connection … disconnect` line.
   package mutating func disconnect(_ node: Int, _ client: String, at seconds: Double) {
     add(node, .clientDisconnect, .namingServer, at: seconds) { $0.client = $1.client(client) }
   }
 
-  /// `[Client-Add] Received distro client sync data`.
+  /// Adds a `[Client-Add] Received distro client sync data` line.
   package mutating func synced(_ node: Int, _ client: String, at seconds: Double) {
     add(node, .clientAdd, .namingDistro, at: seconds) { $0.client = $1.client(client) }
   }
 
-  /// `Client change for service`.
+  /// Adds a `Client change for service` line.
   package mutating func change(
     _ node: Int, _ service: String, _ client: String, at seconds: Double
   ) {
@@ -29,7 +29,7 @@ extension Scene {
     }
   }
 
-  /// `Client remove for service`.
+  /// Adds a `Client remove for service` line.
   package mutating func remove(
     _ node: Int, _ service: String, _ client: String, at seconds: Double
   ) {
@@ -40,8 +40,9 @@ extension Scene {
     }
   }
 
-  /// A list rebuilt at `seconds` and pushed 20 ms later: `shown` of `published` instances; nil where the version does not
-  /// say how many are published.
+  /// Adds a list with `shown` of `published` instances, rebuilt at `seconds` and pushed 20 ms later.
+  ///
+  /// `published` is nil for versions that do not log it.
   package mutating func push(
     _ node: Int, _ service: String, _ shown: Int32, of published: Int32?, at seconds: Double
   ) {
@@ -55,7 +56,7 @@ extension Scene {
     }
   }
 
-  /// The same list on every node.
+  /// Adds the same pushed list on every node.
   package mutating func pushAll(
     _ service: String, _ shown: Int32, of published: Int32?, at seconds: Double
   ) {
@@ -85,12 +86,12 @@ extension Scene {
     }
   }
 
-  /// `remove instance from non-exist client`.
+  /// Adds a `remove instance from non-exist client` line.
   package mutating func removeUnknown(_ node: Int, _ client: String, at seconds: Double) {
     add(node, .removeUnknownClient, .namingServer, at: seconds) { $0.client = $1.client(client) }
   }
 
-  /// `client … is invalid, get new client from …`.
+  /// Adds a `client … is invalid, get new client from …` line.
   package mutating func install(_ node: Int, _ client: String, from peer: Int, at seconds: Double) {
     add(node, .verifyInvalid, .namingDistro, at: seconds) {
       $0.client = $1.client(client)
@@ -98,7 +99,7 @@ extension Scene {
     }
   }
 
-  /// `[AUTO-DELETE-IP]`.
+  /// Adds the `[AUTO-DELETE-IP]` line of an expired instance.
   package mutating func expire(
     _ node: Int, _ service: String, _ address: String, at seconds: Double
   ) {
@@ -109,7 +110,7 @@ extension Scene {
     }
   }
 
-  /// `Remove expired metadata`.
+  /// Adds a `Remove expired metadata` line.
   package mutating func forget(
     _ node: Int, _ service: String, _ address: String, at seconds: Double
   ) {
@@ -122,7 +123,7 @@ extension Scene {
 
   // MARK: 1.x
 
-  /// What a `datum is changed` line says of one instance.
+  /// Adds the change of one instance from a `datum is changed` line.
   package mutating func datum(
     _ node: Int, _ kind: EventKind, _ service: String, _ address: String, at seconds: Double
   ) {
@@ -133,7 +134,7 @@ extension Scene {
     }
   }
 
-  /// The same on `owner` at once and on the others 2.1 s later.
+  /// Adds a datum change on `owner` at once and on the other nodes 2.1 s later.
   package mutating func datumAll(
     _ kind: EventKind, _ service: String, _ address: String, owner: Int, at seconds: Double
   ) {

@@ -1,13 +1,13 @@
 package import Analysis
 
 extension Scene {
-  /// Plays the scene to its last event or to `end`: what `Pipeline` does with the steps of a `Timeline`.
+  /// Feeds the events to a new cluster state, as `Pipeline` does with the steps of a `Timeline`.
   ///
   /// - Parameters:
-  ///   - end: the second at which it is over; nil for the last event.
-  ///   - second: called at every whole second, before the world advances to it.
-  ///   - observe: called after the world has taken an event.
-  /// - Returns: the world at the end.
+  ///   - end: the second at which to stop; nil for the last event.
+  ///   - second: called at every whole second, before the cluster state advances to it.
+  ///   - observe: called after the cluster state has applied an event.
+  /// - Returns: the cluster state at the end.
   package func play(
     to end: Double? = nil,
     second: (Instant, World) -> Void = { _, _ in },
@@ -21,7 +21,7 @@ extension Scene {
     let last = end.map(Scene.at) ?? all.last?.at ?? first
     var now = Instant((first.milliseconds / 1_000 + 1) * 1_000)
     func step() {
-      // Sources are read ahead of the order by the wait.
+      // Sources are read ahead of the merged timeline by the reordering wait.
       for node in 1...nodeCount {
         while nextRow[node] < rows[node].count,
           rows[node][nextRow[node]].written <= now + 12_000
@@ -43,7 +43,7 @@ extension Scene {
     return world
   }
 
-  /// The world before the first event.
+  /// The cluster state before the first event.
   package func begin() -> World {
     let world = World(nodeCount: nodeCount, nodeNames: nodeNames(), names: names)
     for node in world.allNodes {
@@ -55,7 +55,7 @@ extension Scene {
     return world
   }
 
-  /// All events in order, the ticks that keep nodes alive among them.
+  /// All events in time order, including the periodic lines that keep nodes alive.
   package func ordered(to end: Double? = nil) -> [Event] {
     var all = events
     if isTicking {
@@ -67,7 +67,7 @@ extension Scene {
       .map(\.element)
   }
 
-  /// A node that starts three minutes before the scene and writes something every 3 s.
+  /// The background events of a node that starts three minutes before the scenario and logs every 3 s.
   private func ticks(_ node: Int, to last: Instant) -> [Event] {
     let times = stride(from: -180.0, through: Scene.seconds(last), by: 3).filter { seconds in
       !pauses.contains { $0.node == node && $0.from <= seconds && seconds < $0.to }
@@ -76,7 +76,7 @@ extension Scene {
     if hasAccessLogs { logs.append(.access) }
     var all: [Event] = []
     for seconds in times {
-      // Copies are told in a log that rests while nothing is copied.
+      // naming-distro.log is silent while nothing is synced, so it gets only one line.
       for log in seconds == -180 ? logs + [.namingDistro] : logs {
         var tick = Event(
           written: Scene.at(seconds), node: NodeID(UInt16(node)), log: log,
@@ -90,7 +90,7 @@ extension Scene {
     return all
   }
 
-  /// Every node is known by its address.
+  /// Builds the mapping from addresses to nodes.
   private func nodeNames() -> NodeNames {
     var timeline = Timeline(
       nodes: (1...nodeCount).map { NodeFacts(id: NodeID(UInt16($0)), name: "node\($0)") })

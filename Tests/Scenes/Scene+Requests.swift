@@ -1,6 +1,6 @@
 package import Analysis
 
-/// Who asks for something.
+/// The sender of an HTTP request.
 package enum Caller: Sendable {
   /// A browser at an operator's desk.
   case console
@@ -29,7 +29,7 @@ package enum Caller: Sendable {
 }
 
 extension Scene {
-  /// A request that ended at `end` and took so long; its stamp is the whole second.
+  /// Adds an access log line for a request that ended at `end`, truncated to whole seconds.
   @discardableResult
   package mutating func request(
     _ node: Int, _ kind: EventKind, _ target: InstanceID, by caller: Caller, at end: Double,
@@ -59,7 +59,7 @@ extension Scene {
     }
   }
 
-  /// `PUT …/instance?enabled=…`, all of it in the query.
+  /// Adds a `PUT …/instance?enabled=…` request with all parameters in the query.
   package mutating func put(
     _ node: Int, _ service: String, _ address: String, enabled: Bool, by caller: Caller = .console,
     at end: Double, took: UInt32 = 20, status: UInt16 = 200, api: Int = 1
@@ -69,7 +69,7 @@ extension Scene {
       api: api, flags: enabled ? .enabled : .disabled)
   }
 
-  /// A console PUT whose form body is not in the log.
+  /// Adds a console PUT whose form body is not logged.
   package mutating func hiddenPut(
     _ node: Int, at end: Double, took: UInt32 = 20, status: UInt16 = 200, api: Int = 1
   ) {
@@ -78,7 +78,7 @@ extension Scene {
       flags: .bodyHidden)
   }
 
-  /// `DELETE …/instance`.
+  /// Adds a `DELETE …/instance` request.
   package mutating func delete(
     _ node: Int, _ service: String, _ address: String, by caller: Caller, at end: Double,
     took: UInt32 = 20, status: UInt16 = 200, api: Int = 1
@@ -88,7 +88,7 @@ extension Scene {
       status: status, api: api)
   }
 
-  /// `POST …/instance`.
+  /// Adds a `POST …/instance` request.
   package mutating func post(
     _ node: Int, _ service: String, _ address: String, by caller: Caller, at end: Double,
     took: UInt32 = 20, status: UInt16 = 200, api: Int = 1
@@ -98,7 +98,7 @@ extension Scene {
       status: status, api: api, flags: .enabled)
   }
 
-  /// A console page of a service.
+  /// Adds a request for the console page of a service.
   package mutating func page(
     _ node: Int, _ service: String, size: Int64, at end: Double, took: UInt32 = 5,
     status: UInt16 = 200

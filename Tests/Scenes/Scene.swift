@@ -1,36 +1,36 @@
 package import Analysis
 
-/// Hand-made events of one cluster, written in any order, played in the order of their times.
+/// Synthetic events of one cluster, added in any order and replayed in time order.
 ///
-/// Times are seconds since the scene began, on the reference clock; nodes are numbered from 1 and have the addresses
-/// `10.77.0.1:8848`, `10.77.0.2:8848`, …
+/// Times are seconds since the start of the scenario, on the reference clock. Nodes are numbered from 1 and have the
+/// addresses `10.77.0.1:8848`, `10.77.0.2:8848`, …
 package struct Scene {
   /// The moment of second 0.
   package static let start = Instant(1_795_384_800_000)
 
-  /// What the ids of the events stand for.
+  /// The symbol table for the ids in the events.
   package let names = Names()
   /// Events as written so far; `play` puts them in order.
   package private(set) var events: [Event] = []
-  /// Heartbeats by node, each node's first is row 0.
+  /// The heartbeats of each node, indexed by node number.
   package private(set) var beats: [[Beat]]
   /// How many nodes there are.
   package let nodeCount: Int
-  /// The bound of each node's clock, by node id; nil where nothing bounds it.
+  /// The clock skew of each node, indexed by node id; nil if unknown.
   package var clocks: [ClockBound?]
   /// The members that every node's `cluster.conf` names; empty where none was found.
   package var members: [String]
-  /// Whether every node started three minutes before the scene and writes something every 3 s.
+  /// Whether every node started three minutes before the scenario and logs something every 3 s.
   package var isTicking = true
-  /// Whether the ticks are requests too, so that every node's access log goes on.
+  /// Whether the periodic lines also go to every node's access log.
   package var hasAccessLogs = false
-  /// Minutes east of UTC, by the numbers of nodes whose zone a line says.
+  /// Known time zones in minutes east of UTC, by node number.
   package var zones: [Int: Int] = [:]
-  /// Nodes that write nothing of their own in these seconds.
+  /// The periods in which a node writes no periodic lines.
   package var pauses: [(node: Int, from: Double, to: Double)] = []
   private var line: UInt32 = 0
 
-  /// A cluster of so many nodes whose clocks agree within 5 ms.
+  /// Creates a cluster whose clocks agree within 5 ms.
   package init(nodes: Int = 3) {
     nodeCount = nodes
     beats = Array(repeating: [], count: nodes + 1)
@@ -39,17 +39,17 @@ package struct Scene {
     members = (1...nodes).map { "10.77.0.\($0):8848" }
   }
 
-  // MARK: words
+  // MARK: times and names
 
-  /// The moment so many seconds after the scene's beginning.
+  /// Converts seconds since the start of the scenario to an instant.
   package static func at(_ seconds: Double) -> Instant {
     start + Int64((seconds * 1_000).rounded())
   }
 
-  /// The seconds from the scene's beginning to `moment`.
+  /// Converts an instant to seconds since the start of the scenario.
   package static func seconds(_ moment: Instant) -> Double { Double(moment - start) / 1_000 }
 
-  /// A service, of the public namespace unless it says another: `dev/orders`.
+  /// The id of a service, in the public namespace unless the name has a prefix as in `dev/orders`.
   package mutating func service(_ name: String, group: String = "DEFAULT_GROUP") -> ServiceID {
     let parts = name.split(separator: "/").map(String.init)
     return names.service(
@@ -61,7 +61,7 @@ package struct Scene {
     names.instance(self.service(service), names.address(address))
   }
 
-  /// A client by its id as written.
+  /// Interns a client id as it appears in the logs.
   package mutating func client(_ id: String) -> ClientID { names.client(id) }
 
   /// The address of a node.
@@ -69,13 +69,13 @@ package struct Scene {
 
   // MARK: events
 
-  /// What a server notes of its connections every 3 s.
+  /// Adds the connection check that a server logs every 3 s.
   package mutating func check(_ node: Int, at seconds: Double) {
     add(node, .alive, .pluginControlConnection, at: seconds)
     add(node, .timerRan, .pluginControlConnection, at: seconds)
   }
 
-  /// Appends one event of `node`, and gives its place among the events.
+  /// Appends an event of `node` and returns its index.
   @discardableResult
   package mutating func add(
     _ node: Int, _ kind: EventKind, _ log: LogKind, at seconds: Double,
