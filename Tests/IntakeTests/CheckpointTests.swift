@@ -3,11 +3,11 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A state file is whole or refused")
+@Suite("State files")
 struct CheckpointTests {
   let sample = Checkpoint(sections: ["reading": [1, 2, 3], "": [], "detectors": Array("状态".utf8)])
 
-  @Test("what is written is read")
+  @Test("a state file survives a round trip")
   func roundTrip() throws {
     let scratch = Scratch()
     let path = Path(scratch.path("state"))
@@ -19,7 +19,7 @@ struct CheckpointTests {
     #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.root) == ["state"])
   }
 
-  @Test("every cut and every changed byte is refused")
+  @Test("every truncation and every changed byte is rejected")
   func damaged() {
     let whole = sample.encoded
     let path = Path("/s")
@@ -42,7 +42,7 @@ struct CheckpointTests {
     }
   }
 
-  @Test("a later version is refused as such")
+  @Test("a newer format is rejected with a version error")
   func future() {
     var bytes = sample.encoded
     bytes[16] = 2
@@ -51,7 +51,7 @@ struct CheckpointTests {
     }
   }
 
-  @Test("a failed write says at which step and leaves the old file")
+  @Test("a failed write names the failing step and preserves the old file")
   func failedWrite() throws {
     let scratch = Scratch()
     let nowhere = scratch.path("missing/state")
@@ -69,13 +69,13 @@ struct CheckpointTests {
     #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.root) == ["taken"])
     let path = Path(scratch.path("state"))
     try sample.write(to: path)
-    // A leftover of a killed run does not matter, nor does one that cannot be opened hurt the old file.
+    // A temporary file left by a killed run is harmless, and failing to open one leaves the old file intact.
     scratch.makeDirectory("state.new")
     #expect(throws: CheckpointError.self) { try Checkpoint().write(to: path) }
     #expect(try Checkpoint.read(path) == sample)
   }
 
-  @Test("a directory in its place is unreadable")
+  @Test("a directory at the state path is reported as unreadable")
   func directory() {
     let scratch = Scratch()
     #expect(
@@ -86,7 +86,7 @@ struct CheckpointTests {
     }
   }
 
-  @Test("numbers, texts and lists come back")
+  @Test("numbers, strings and lists survive a round trip")
   func coding() throws {
     var writer = StateWriter()
     writer.write(UInt8(200))

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A gzip file with Huffman codes and a file name in its header, made by Python's gzip at level 9, and what is in it.
+/// A Huffman-coded gzip file with a name in its header, made by Python's gzip at level 9, and its content.
 enum CompressedSample {
   static let text: [UInt8] = Array(
     (0..<300).map {

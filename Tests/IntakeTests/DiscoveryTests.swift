@@ -3,12 +3,12 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Sources become nodes and streams by what is in the files")
+@Suite("Discovery of nodes and streams")
 struct DiscoveryTests {
   let access =
     "10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] \"PUT /nacos/v1/ns/instance/beat HTTP/1.1\" 200 75 3 Nacos-Java-Client:v1.4.2 -\n"
 
-  /// "node: stream[file …] …", one a line; client streams in parentheses.
+  /// Summarises each node as "node: stream[file …] …", with client streams in parentheses.
   func outline(_ discovery: Discovery, _ scratch: Scratch) -> [String] {
     discovery.nodes.map { node in
       let streams = node.streams.map { stream in
@@ -27,7 +27,7 @@ struct DiscoveryTests {
       uniquingKeysWith: { a, _ in a })
   }
 
-  @Test("the logs of a server are a node though applications write below them")
+  @Test("a server's log directory is one node even with application logs in subdirectories")
   func applicationsBelow() {
     let scratch = Scratch()
     for log in ["naming-server", "naming-push", "remote", "protocol-raft", "nacos-cluster"] {
@@ -37,7 +37,7 @@ struct DiscoveryTests {
     #expect(Discovery([SourceArgument(path: scratch.path("one"))]).nodes.map(\.name) == ["one"])
   }
 
-  @Test("a directory of nodes, with clients and other things beside them")
+  @Test("node directories are found among client logs and unrelated files")
   func parent() {
     let scratch = Scratch()
     for node in ["node1", "node2"] {
@@ -83,7 +83,7 @@ struct DiscoveryTests {
       outline(named, scratch) == ["n9: naming-server[naming-server.log] nacos[nacos.log]"])
   }
 
-  @Test("Directories around those of the nodes are no node, however many there are")
+  @Test("wrapper directories at any depth are not nodes")
   func around() {
     let scratch = Scratch()
     for node in ["n1", "n2", "n3"] {
@@ -100,7 +100,7 @@ struct DiscoveryTests {
     #expect(all.nodes.map(\.name) == ["prod-n1", "prod-n2", "test-n1", "test-n2"])
   }
 
-  @Test("a renamed file is known by its content; a log alone is named after its directory")
+  @Test("a renamed log is recognised by content, and a single log is named after its directory")
   func renamed() {
     let scratch = Scratch()
     scratch.write("web/whatever.txt", serverLine(0, "a"))
@@ -124,7 +124,7 @@ struct DiscoveryTests {
     }
   }
 
-  @Test("a rotated set is ordered by its stamps, ties by age or number, the plain name last")
+  @Test("rotated files sort by timestamp, then by suffix, with the active file last")
   func order() {
     let scratch = Scratch()
     scratch.write("n/naming-server.log", serverLine(1, "plain, though its first stamp is early"))
@@ -178,7 +178,7 @@ struct DiscoveryTests {
     #expect(twice.duplicates.count > 4)
   }
 
-  @Test("what cannot be read is one trouble each, and the rest goes on")
+  @Test("each unreadable input gives one error, and the others are still read")
   func troubles() {
     let scratch = Scratch()
     scratch.write("n/naming-server.log", serverLine(0, "a"))
@@ -204,7 +204,7 @@ struct DiscoveryTests {
       ])
   }
 
-  @Test("an unreadable directory is a trouble", .disabled(if: getuid() == 0, "root reads all"))
+  @Test("an unreadable directory is an error", .disabled(if: getuid() == 0, "root reads all"))
   func unreadable() {
     let scratch = Scratch()
     scratch.makeDirectory("shut")
@@ -246,7 +246,7 @@ struct DiscoveryTests {
     #expect(SourceArgument("a=b=c") == SourceArgument(node: "a", path: "b=c"))
   }
 
-  @Test("every trouble has words in both languages")
+  @Test("every input error has a message in both languages")
   func words() {
     let kinds: [Trouble.Kind] = [
       .notFound, .unreadable(errno: EACCES), .brokenLink, .linkLoop, .special(.fifo),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Analysis
 
-/// What a toy logger wrote into one rotated set, what of it was delivered, and the operations of a log rotation.
+/// A model of one rotating log, with the bytes written to it and the bytes delivered.
 struct ToySet {
   let directory: String
   let name: String
@@ -13,13 +13,13 @@ struct ToySet {
   var next: [Int: Int64] = [:]
   var ended: Set<Int> = []
   var turn = 0
-  /// Bytes that lie in no named file any more and were not read yet.
+  /// Tracks unread bytes whose file has been deleted.
   var hasHidden = false
 
   var path: String { "\(directory)/\(name)" }
 }
 
-/// Drives `Follow` over a directory in which everything happens that happens to logs, and compares with what was written.
+/// Runs `Follow` against random writes, rotations and deletions, and compares its output with the data written.
 struct ToyRun: ~Copyable {
   let scratch = Scratch()
   var sets: [ToySet]
@@ -139,7 +139,7 @@ struct ToyRun: ~Copyable {
     maybeLook()
   }
 
-  /// A file is only deleted once it was seen with something in it: what nobody ever saw is lost to anybody.
+  /// Deletes a file only after a poll has seen its content, since no follower could recover an unseen file.
   mutating func delete(_ i: Int) {
     guard exists(sets[i].path), !scratch.read(sets[i].path).isEmpty else { return }
     poll()
@@ -186,7 +186,7 @@ struct ToyRun: ~Copyable {
     }
   }
 
-  /// False when there is nothing.
+  /// Reads one chunk, and returns false if there is none.
   mutating func read(_ source: SourceID, chunk size: Int) -> Bool {
     var buffer = [UInt8](repeating: 0, count: size)
     switch unsafe buffer.withUnsafeMutableBytes({ unsafe follow.read(source, into: $0) }) {

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Following knows a file by its content")
+@Suite("Following identifies files by content")
 struct FollowTests {
   struct Reading {
     var text = ""
@@ -33,7 +33,7 @@ struct FollowTests {
   let scratch = Scratch()
   var argument: SourceArgument { SourceArgument("n=\(scratch.path("n"))") }
 
-  @Test("packed files of two nodes that begin alike and go on otherwise are unpacked for that once")
+  @Test("compressed files of two nodes that share only a prefix are compared once")
   func apart() {
     let start = (0..<200).map { serverLine($0, "same") }.joined()
     let (one, other) = (
@@ -45,14 +45,14 @@ struct FollowTests {
     let arguments = ["a", "b"].map { SourceArgument("\($0)=\(scratch.path($0))") }
     var builder = SourceTreeBuilder()
     #expect(builder.build(arguments).duplicates.isEmpty)
-    // Who compared them again would find a copy.
+    // A second comparison would now find a copy.
     scratch.write("b/naming-server.log.1.gz", one)
     #expect(builder.build(arguments).duplicates.isEmpty)
     var fresh = SourceTreeBuilder()
     #expect(fresh.build(arguments).duplicates.count == 1)
   }
 
-  @Test("streams are announced once, keep their numbers after a restart, and say what grew")
+  @Test("streams are announced once, keep their numbers after a restart, and report growth")
   func events() {
     scratch.write("n/nacos.log", "")
     scratch.write("n/naming-server.log", serverLine(1, "a"))
@@ -79,7 +79,7 @@ struct FollowTests {
     #expect(unrecognised == [])
   }
 
-  @Test("bytes that a writer still adds to a renamed file are read, and it ends again")
+  @Test("bytes appended to a renamed file are read, and the file ends again")
   func lateWriter() {
     scratch.write("n/x.log", serverLine(1, "a"))
     var follow = Follow([argument])
@@ -95,7 +95,7 @@ struct FollowTests {
     #expect(late.troubles == [])
   }
 
-  @Test("a file replaced by a longer version of itself is read on")
+  @Test("reading resumes in a file replaced by a longer version of itself")
   func mirrored() {
     let first = (0..<20).map { serverLine($0, "line \($0)") }.joined()
     scratch.write("n/x.log", first)
@@ -111,7 +111,7 @@ struct FollowTests {
     #expect(reading.chunks.map(\.file) == [0])
   }
 
-  @Test("logs that are moved into a subdirectory, and packed there, are not read again")
+  @Test("logs moved to a subdirectory and compressed are not read again")
   func movedInside() {
     let first = (0..<20).map { serverLine($0, "line \($0)") }.joined()
     scratch.write("n/x.log", first)
@@ -131,7 +131,7 @@ struct FollowTests {
     #expect(streams == ["y"])
   }
 
-  @Test("what is only known to be written to is read without a look at the rest, unless it shrank")
+  @Test("a modified file is read without a full poll, unless it shrank")
   func written() {
     scratch.write("n/x.log", serverLine(1, "a"))
     scratch.write("n/y.log", serverLine(1, "b"))
@@ -148,7 +148,7 @@ struct FollowTests {
     #expect(unknown?.count == nil && shrunk?.count == nil)
   }
 
-  @Test("a source that appears, or becomes another directory, is noticed without its own word")
+  @Test("a new or replaced source directory is detected without a notification")
   func otherSources() {
     var follow = Follow([argument])
     _ = follow.poll()
@@ -160,7 +160,7 @@ struct FollowTests {
     #expect([before, then, after] == [false, true, false])
   }
 
-  @Test("file systems that others write to are known by their type")
+  @Test("network file systems are recognised by type")
   func remoteMounts() {
     let mounts = RemoteMounts(
       """
@@ -170,7 +170,7 @@ struct FollowTests {
     #expect(mounts.holds(device: 52) && !mounts.holds(device: 0x801))
   }
 
-  @Test("a lock is held against others until it is given back")
+  @Test("a lock is exclusive until released")
   func lock() throws {
     let path = Path(scratch.path("x.lock"))
     do {
@@ -196,13 +196,13 @@ struct FollowTests {
     #expect(drain(&follow).text == banner + "third, which is longer than what was read before\n")
   }
 
-  @Test("what happened between two looks: copied, truncated, renamed, deleted")
+  @Test("copying, truncating, renaming and deleting between two polls loses nothing")
   func whileAway() {
     let lines = (0..<9).map { serverLine($0 * 1000, "line \($0)") }
     scratch.write("n/x.log", lines[0] + lines[1])
     var follow = Follow([argument])
     _ = drain(&follow)
-    // Copied with an unread line and truncated; a whole file nobody saw; the new one.
+    // Between polls: a copytruncate with an unread line, a file that was never polled, and a new active file.
     scratch.append("n/x.log", lines[2])
     scratch.write("n/x.log.2", scratch.read("n/x.log"))
     scratch.write("n/x.log.1", lines[3] + lines[4])
@@ -218,12 +218,12 @@ struct FollowTests {
     #expect(drain(&follow).text == lines[7])
   }
 
-  @Test("bytes known to be there that went away unread are a trouble")
+  @Test("bytes that vanish before being read are reported")
   func lost() {
     scratch.write("n/x.log", (0..<40).map { serverLine($0, "a") }.joined())
     var follow = Follow([argument])
     _ = follow.poll()
-    // In place, with no copy beside it: a file that is only deleted stays open.
+    // Truncate without a copy: a deleted file would still be readable through its descriptor.
     scratch.truncate("n/x.log")
     scratch.append("n/x.log", serverLine(500, "b"))
     let reading = drain(&follow)
@@ -231,7 +231,7 @@ struct FollowTests {
     #expect(reading.troubles == [.lostTail(offset: 0, size: 1280)])
   }
 
-  @Test("records are read back from where their bytes went")
+  @Test("records can be reread after their file has moved")
   func readBack() {
     let line = serverLine(1, "to be quoted")
     scratch.write("n/x.log", line)
@@ -260,7 +260,7 @@ struct FollowTests {
     #expect(count == 2)
   }
 
-  @Test("a compressed file that is still being written is read as it grows, a cut one is told")
+  @Test("a growing gzip file is read incrementally, and a truncated one is reported")
   func growingGzip() {
     let text = (0..<4000).map { serverLine($0, "line \($0)") }.joined()
     let packed = gzipStored(Array(text.utf8))
@@ -280,7 +280,7 @@ struct FollowTests {
     #expect(cut.text.hasSuffix(serverLine(90_000, "next")))
   }
 
-  @Test("a change in a watched directory wakes")
+  @Test("a change in a watched directory ends the wait")
   func watch() {
     scratch.write("n/x.log", serverLine(1, "a"))
     var follow = Follow([argument])

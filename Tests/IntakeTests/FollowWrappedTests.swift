@@ -11,7 +11,7 @@ struct FollowWrappedTests {
       .map { #"{"log":"\#($0)\n","stream":"stdout","time":"x"}"# + "\n" }.joined()
   }
 
-  @Test("appended, with a line cut in two, rotated by renaming, and begun anew")
+  @Test("a wrapped file is followed through a partial line, rotation and recreation")
   func rotated() {
     let scratch = tests.scratch
     scratch.write("n/naming-server.log", docker(1, "a"))
@@ -34,7 +34,7 @@ struct FollowWrappedTests {
     #expect(reading.chunks.last?.offset == 0)
   }
 
-  /// What each stream gives now, by node, without the line ends that stand for lines of others; and the sum of one's own bytes.
+  /// Reads all streams and returns each node's text without placeholder newlines, and the total byte count.
   private func drainAll(
     _ follow: inout Follow, _ nodes: inout [String], isLast: Bool = false
   ) -> (texts: [String: String], own: Int, troubles: [Trouble.Kind]) {
@@ -71,7 +71,7 @@ struct FollowWrappedTests {
   private let log = "2026-11-23 07:30:48,931 INFO"
 
   @Test(
-    "lines of several are several streams: those who speak later as well, with lines cut in two")
+    "each writer gets a stream, including late writers and partial lines")
   func parted() {
     let scratch = tests.scratch
     scratch.write("n/all.log", "head\nn1 | \(log) a\nn2 | \(log) b\nn2 | \tat c\n")
@@ -96,7 +96,8 @@ struct FollowWrappedTests {
   }
 
   @Test(
-    "rotated by renaming and by copying: nothing twice, nothing lost", arguments: [false, true])
+    "rotating a shared file by renaming or copying neither repeats nor loses lines",
+    arguments: [false, true])
   func rotatedParts(copies: Bool) {
     let scratch = tests.scratch
     let first = "n1 | \(log) a\nn2 | \(log) b\n"
@@ -124,7 +125,7 @@ struct FollowWrappedTests {
     #expect(got.own == next.utf8.count - 5)
   }
 
-  @Test("a file of one is one stream until another speaks, which is told")
+  @Test("a file is one stream until a second writer appears, which is reported")
   func partedLater() {
     let scratch = tests.scratch
     scratch.write("n/all.log", "n1 | \(log) a\n")
@@ -139,7 +140,7 @@ struct FollowWrappedTests {
     #expect([before, after] == [false, true] && parted == ["east"])
   }
 
-  @Test("of more writers than are read the last are left out and counted")
+  @Test("writers beyond the limit are skipped and their lines counted")
   func tooMany() {
     let scratch = tests.scratch
     let text = (0..<300).map { "p\($0) | \(log) a\n" }.joined()

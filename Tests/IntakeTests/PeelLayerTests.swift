@@ -3,7 +3,7 @@ import Testing
 @testable import Analysis
 
 @Suite(
-  "Lines of an odd layout are written anew, those of several writers parted, wherever reads end")
+  "Layout conversion and demultiplexing while reading files")
 struct PeelLayerTests {
   private static func format(_ pattern: String) -> LineFormat {
     do { return try LineFormat(logback: pattern) } catch { fatalError("\(error.reason)") }
@@ -15,12 +15,12 @@ struct PeelLayerTests {
   private static let own =
     "2026-05-20 21:24:05,931 INFO a \u{4E2D}\r\n\njava.lang.X: y\n\tat a.b(C.java:1)\n"
     + "2026-05-20 21:24:06,001 WARN b\n20/05/2026\n2026-05-20 21:24:07,000 ERROR no end"
-  /// `odd`, line by line; a carriage return and a line feed would be one character of a `String`.
+  /// The lines of `odd`; splitting needs care because CRLF is a single `Character`.
   private static let lines = odd.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
     .map { String(decoding: Array($0), as: UTF8.self) }
   private static let pattern = "%-5level [%thread] %d{dd/MM/yyyy HH:mm:ss.SSS} %msg%n"
 
-  /// What comes out of a stage that gets the bytes in two pieces.
+  /// Returns the output of a stage that receives the bytes in two chunks.
   private static func output(
     _ layer: PeelLayer, _ lines: Reading.Lines, _ bytes: [UInt8], cut: Int
   ) -> (bytes: [UInt8], fillers: [Int]) {
@@ -34,7 +34,7 @@ struct PeelLayerTests {
     return (out, fillers)
   }
 
-  @Test("a cut anywhere changes nothing, whatever the bytes", arguments: UInt64(1)...4)
+  @Test("output does not depend on chunk boundaries", arguments: UInt64(1)...4)
   func anyCut(seed: UInt64) {
     var random = SeededGenerator(seed)
     let format = PeelLayer.format(PeelLayerTests.format(PeelLayerTests.pattern))
@@ -63,13 +63,16 @@ struct PeelLayerTests {
     }
   }
 
-  @Test("told from the first lines or said, plain, gzip and wrapped", arguments: [1, 7, 65_536])
+  @Test(
+    "inferred and configured layouts work in plain, gzip and wrapped files",
+    arguments: [1, 7, 65_536])
   func read(chunk: Int) {
     for gzip in [false, true] {
       let plain = WrapperTests.read(PeelLayerTests.odd, chunk: chunk, gzip: gzip)
       #expect(plain.text == PeelLayerTests.own && plain.isPacked && plain.troubles.isEmpty)
     }
-    // A bare stamp before a level is a layout of its own, and what compose and stern write is certain before a stamp only.
+    // A bare timestamp before a level is itself a layout, and compose and stern prefixes are detected only before a
+    // timestamp.
     let marked: [Wrapper] = [.kubectl, .cri, .journal]
     for (kind, wrap) in WrapperTests.wrappers where marked.contains(kind) {
       let wrapped = PeelLayerTests.lines.map(wrap).joined(separator: "\n")
@@ -77,7 +80,7 @@ struct PeelLayerTests {
     }
   }
 
-  @Test("a file with one known line before the odd ones stays as it is")
+  @Test("a file that starts with a line in the Nacos layout is not converted")
   func known() {
     for first in [
       "2026-11-23 07:30:48,931 INFO x", "06:56:46,438 |-INFO in ch.qos.logback",
@@ -89,7 +92,7 @@ struct PeelLayerTests {
     }
   }
 
-  @Test("of a line longer than is kept the head is written anew and the rest passes")
+  @Test("an overlong line has its start converted and the rest passed through")
   func long() {
     let text = String(repeating: "x", count: PeelStage.longest + 5000)
     let head = "INFO [m] 20/05/2026 21:24:05.931 "
@@ -101,7 +104,7 @@ struct PeelLayerTests {
     }
   }
 
-  @Test("every line of a file of several is somebody's, and only once")
+  @Test("each line of a shared file goes to exactly one writer")
   func parted() {
     let scratch = Scratch()
     let log = "2026-11-23 07:30:48,931 INFO"
@@ -135,7 +138,7 @@ struct PeelLayerTests {
     #expect(sum == text.utf8.count - 5 * 5)
   }
 
-  @Test("an odd layout is followed while it grows, a line cut in two and rotated away")
+  @Test("a custom layout is followed through a partial line and rotation")
   func follow() {
     let tests = FollowTests()
     tests.scratch.write("n/naming-server.log", PeelLayerTests.lines[0] + "\n")

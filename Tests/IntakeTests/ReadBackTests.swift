@@ -2,9 +2,9 @@ import Testing
 
 @testable import Analysis
 
-@Suite("What was read can be read once more, by its reference")
+@Suite("Rereading records by reference")
 struct ReadBackTests {
-  @Test("plain and gzip files, in any order, as many as asked")
+  @Test("records are reread from plain and gzip files in any order")
   func both() {
     let scratch = Scratch()
     let text = CompressedSample.text
@@ -36,7 +36,7 @@ struct ReadBackTests {
     #expect(back.read(unknown) == nil)
   }
 
-  @Test("a deleted file is read through the descriptor that was kept")
+  @Test("a deleted file is read through its open descriptor")
   func deleted() {
     let scratch = Scratch()
     let file = StreamReaderTests.file(scratch.write("a.log", "some text\n"))

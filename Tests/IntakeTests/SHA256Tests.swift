@@ -21,7 +21,7 @@ struct SHA256Tests {
       state.update(bytes.span.extracting(..<cut))
       state.update(bytes.span.extracting(cut...))
       #expect(SHA256.hexadecimal(digest: state.finish()) == digest)
-      // It stands at the beginning again.
+      // Finishing resets the hasher.
       state.update(bytes.span)
       #expect(SHA256.hexadecimal(digest: state.finish()) == digest)
     }

@@ -2,7 +2,7 @@ import Foundation
 
 @testable import Analysis
 
-/// A directory of its own for one test, removed with it.
+/// A temporary directory for one test, deleted on deinit.
 final class Scratch {
   let root: String
 
@@ -15,7 +15,7 @@ final class Scratch {
 
   func path(_ relative: String) -> String { relative.isEmpty ? root : root + "/" + relative }
 
-  /// Writes a file whole, with the directories above it.
+  /// Writes a file, creating its parent directories.
   @discardableResult
   func write(_ relative: String, _ bytes: [UInt8]) -> String {
     let path = path(relative)
@@ -68,12 +68,12 @@ final class Scratch {
   }
 }
 
-/// The value, or the end of the test run: for what only fails when the machine does.
+/// Returns the value or aborts the test run, for operations that fail only if the machine is broken.
 func must<T>(_ value: @autoclosure () throws -> T) -> T {
   do { return try value() } catch { preconditionFailure("\(error)") }
 }
 
-/// A stamped line of a server, `%date %level %msg%n%n`; `at` in ms after 07:00.
+/// Returns a server log line (`%date %level %msg%n%n`) timestamped `at` ms after 07:00.
 func serverLine(_ at: Int, _ message: String) -> String {
   let (h, m, s, ms) = (7 + at / 3_600_000, at / 60_000 % 60, at / 1000 % 60, at % 1000)
   func two(_ n: Int) -> String { (n < 10 ? "0" : "") + String(n) }
@@ -81,7 +81,7 @@ func serverLine(_ at: Int, _ message: String) -> String {
   return "2026-11-23 \(two(h)):\(two(m)):\(two(s)),\(fraction) INFO \(message)\n\n"
 }
 
-/// A stamped line of a client.
+/// Returns a timestamped client log line.
 func clientLine(_ message: String) -> String {
   "2026-11-22 22:17:35.359 INFO [main :c.a.n.c.naming] \(message)\n"
 }

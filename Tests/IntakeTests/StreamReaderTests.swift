@@ -7,7 +7,7 @@ import Testing
 struct StreamReaderTests {
   static let chunkSizes = [1, 2, 3, 7, 64, 1000, 4096, 65_536, 1 << 20]
 
-  /// Everything a stream gives: bytes by file, which files were ended, troubles.
+  /// Reads a whole stream and returns the bytes of each file, the files that ended, and the errors.
   static func drain(
     _ files: [DiscoveredFile], chunk: Int, limits: ReadLimits = ReadLimits()
   ) -> (bytes: [[UInt8]], ended: [Int], troubles: [Trouble]) {
@@ -41,7 +41,7 @@ struct StreamReaderTests {
       path: Path(path), shown: path, name: LogName(Path(path)), status: status, peek: peek)
   }
 
-  @Test("plain, gzip, gzip of several members with padding, empty", arguments: chunkSizes)
+  @Test("plain, gzip, padded multi-member and empty files are read", arguments: chunkSizes)
   func anyChunk(size: Int) {
     let scratch = Scratch()
     let text = Array((0..<900).map { serverLine($0, "message \($0)") }.joined().utf8)
@@ -65,7 +65,7 @@ struct StreamReaderTests {
   }
 
   @Test(
-    "a gzip file cut anywhere gives what stands before the cut, then one trouble",
+    "a truncated gzip file yields the data before the cut, then one error",
     arguments: [1, 64, 65_536])
   func truncated(size: Int) {
     let scratch = Scratch()
@@ -84,7 +84,7 @@ struct StreamReaderTests {
       size == 1 || longest == CompressedSample.text.count, "the last cuts miss the trailer only")
   }
 
-  @Test("a damaged gzip file gives a trouble and the next file is read")
+  @Test("a corrupt gzip file gives an error and the next file is read")
   func corrupt() {
     let scratch = Scratch()
     var broken = CompressedSample.gzip
@@ -110,7 +110,7 @@ struct StreamReaderTests {
     #expect(result.bytes[3] == Array("still here\n".utf8))
   }
 
-  @Test("what a damaged file gives does not depend on the chunks", arguments: 0..<20)
+  @Test("the output of a corrupt file does not depend on the chunk size", arguments: 0..<20)
   func corruptAnywhere(seed: UInt64) {
     let scratch = Scratch()
     var generator = SeededGenerator(seed + 1)
@@ -142,7 +142,7 @@ struct StreamReaderTests {
     #expect(thin.bytes[0].count < CompressedSample.text.count)
   }
 
-  @Test("a file renamed since it was found is read, one that is gone is a trouble")
+  @Test("a file renamed after discovery is read, and a deleted one is an error")
   func moved() {
     let scratch = Scratch()
     let a = StreamReaderTests.file(scratch.write("a.log", "first\n"))
@@ -154,7 +154,7 @@ struct StreamReaderTests {
     #expect(result.troubles == [Trouble(b.path.text, .notFound)])
   }
 
-  @Test("a directory in a file's place is a trouble")
+  @Test("a file replaced by a directory is an error")
   func directory() {
     let scratch = Scratch()
     var file = StreamReaderTests.file(scratch.write("a.log", "x"))

@@ -3,17 +3,17 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Texts in other encodings are read as UTF-8, wherever reads end")
+@Suite("Conversion of other encodings to UTF-8")
 struct TextFormTests {
   private static let text = "a 订单 1\nb\n订 2\n"
-  /// The same in GBK.
+  /// The sample text in GBK.
   private static let chinese: [UInt8] =
     [
       0x61, 0x20, 0xB6, 0xA9, 0xB5, 0xA5, 0x20, 0x31, 0x0A, 0x62, 0x0A, 0xB6, 0xA9, 0x20, 0x32,
       0x0A,
     ]
 
-  @Test("each is told by its first bytes")
+  @Test("each encoding is detected from the first bytes")
   func forms() {
     let little = TextFormTests.text.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
     let big = TextFormTests.text.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
@@ -37,7 +37,7 @@ struct TextFormTests {
     }
   }
 
-  @Test("half a pair of surrogates and odd bytes do no harm to what follows")
+  @Test("a lone surrogate or odd byte does not corrupt the following text")
   func spoiltWide() {
     let decoder = TextDecoder(.wide(isLittle: true))
     let bytes: [UInt8] = [0x3D, 0xD8, 0x61, 0x00, 0x62]
@@ -45,7 +45,7 @@ struct TextFormTests {
   }
 
   @Test(
-    "every character of GB18030 is the one that the system's iconv knows",
+    "every GB18030 character matches the system's iconv",
     .enabled(if: SystemConverter() != nil, "this system's iconv has no GB18030"))
   func characters() throws {
     let system = try #require(SystemConverter())
@@ -53,13 +53,13 @@ struct TextFormTests {
     for first in UInt8(0x81)...0xFE {
       codes += (UInt8(0x40)...0xFE).filter { $0 != 0x7F }.map { [first, $0] }
       for second in UInt8(0x30)...0x39 {
-        // Of the last digits one is enough: characters count along there.
+        // One final digit is enough, because these characters are consecutive.
         codes += (UInt8(0x81)...0xFE).map { [first, second, $0, 0x35] }
       }
     }
     var compared = 0
     for code in codes {
-      // What users define themselves is left as it is.
+      // User-defined characters are left unchanged.
       guard let known = system.character(code), known.properties.generalCategory != .privateUse
       else { continue }
       compared += 1
@@ -84,7 +84,7 @@ private final class SystemConverter {
 
   deinit { unsafe iconv_close(converter) }
 
-  /// The one character of a code; nil where the system knows none.
+  /// Decodes one character, or returns nil if iconv rejects the code.
   func character(_ code: [UInt8]) -> Unicode.Scalar? {
     var input = code.map { CChar(bitPattern: $0) }
     var output = [CChar](repeating: 0, count: 8)

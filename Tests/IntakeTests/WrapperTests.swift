@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("What collectors put around lines is taken away")
+@Suite("Removal of collector wrappers")
 struct WrapperTests {
   /// Each wrapper as its collector writes it, line by line.
   static let wrappers: [(Wrapper, @Sendable (String) -> String)] = [
@@ -47,7 +47,7 @@ struct WrapperTests {
     }.joined()
   }
 
-  /// What comes out of a file with these bytes, read in pieces of that size; `troubles` are those of its end.
+  /// Reads a file with these bytes in chunks of the given size, and returns its text and errors.
   static func read(
     _ text: String, chunk: Int = 4096, gzip: Bool = false
   ) -> (text: String, troubles: [Trouble.Kind], isPacked: Bool) {
@@ -74,14 +74,14 @@ struct WrapperTests {
     }
   }
 
-  @Test("two layers, and a last line without an end")
+  @Test("nested wrappers are removed, also from an unterminated last line")
   func layers() {
     for (outer, wrapOuter) in WrapperTests.wrappers where outer != .stern {
       for (inner, wrapInner) in WrapperTests.wrappers
       where inner != outer && inner != .stern && inner != .compose {
         let text = WrapperTests.lines.map { wrapOuter(wrapInner($0)) }.joined(separator: "\n")
         let layers = Wrapper.layers(of: Array(text.utf8), isWhole: true)
-        // A bare stamp before a journal's is one prefix.
+        // A bare timestamp followed by a journal prefix counts as one prefix.
         guard layers == [outer, inner] else { continue }
         let got = WrapperTests.read(text).text
         let end = outer == .docker || inner == .docker ? "\n" : ""
@@ -98,7 +98,7 @@ struct WrapperTests {
     }
   }
 
-  @Test("a cut anywhere changes nothing, whatever the bytes", arguments: UInt64(1)...4)
+  @Test("output does not depend on chunk boundaries", arguments: UInt64(1)...4)
   func anyCut(seed: UInt64) {
     var random = SeededGenerator(seed)
     for (kind, wrap) in WrapperTests.wrappers + [(.logstash, WrapperTests.logstash)] {
@@ -122,7 +122,7 @@ struct WrapperTests {
     }
   }
 
-  @Test("lines in parts are joined, by stream")
+  @Test("partial lines are joined per output stream")
   func parts() {
     func docker(_ text: String, _ stream: String = "stdout") -> String {
       #"{"log":"\#(text)","stream":"\#(stream)","time":"x"}"# + "\n"
@@ -139,14 +139,14 @@ struct WrapperTests {
         "\(stamp) P 2026-11-23 07:30:48,931 INFO one \n\(stamp) P two \n\(stamp) F three\n"
           + "\(stamp) F next\n"
       ).text == whole)
-    // What another stream or an unwrapped line interrupts ends there.
+    // Another stream or an unwrapped line ends a partial line.
     #expect(
       WrapperTests.read(
         docker("a ") + docker("err\\n", "stderr") + docker("b") + "bare\n" + docker("c")
       ).text == "a \nerr\nb\nbare\nc")
   }
 
-  @Test("what is not wrapped inside a wrapped file passes as it is")
+  @Test("unwrapped lines in a wrapped file pass through unchanged")
   func damaged() {
     let good = #"{"log":"2026-11-23 07:30:48,931 INFO x\n","stream":"stdout","time":"x"}"# + "\n"
     for line in [
@@ -165,7 +165,7 @@ struct WrapperTests {
         == "2026-11-23 07:30:48,931 INFO x\n[pod/a x\n\n")
   }
 
-  @Test("lines of others are left out, told, and leave the numbers of the lines as they are")
+  @Test("other writers' lines are skipped and reported, preserving line numbers")
   func mixed() {
     let log = "2026-11-23 07:30:48,931 INFO"
     for (a, b, names) in [
@@ -190,7 +190,7 @@ struct WrapperTests {
     #expect(unrecognised.en.contains("--layout") && unrecognised.zh.contains("--layout"))
   }
 
-  @Test("what is plain stays plain, byte by byte")
+  @Test("plain logs are unchanged")
   func unwrapped() {
     for text in [
       WrapperTests.plain, "", "x", "{", "[", "no log at all\n", "2026-11-23T07:30:48.931Z text\n",
@@ -227,7 +227,7 @@ struct WrapperTests {
     }
   }
 
-  @Test("of a line longer than is kept the prefix goes and the rest passes")
+  @Test("an overlong line loses its prefix and the rest passes through")
   func long() {
     let text = String(repeating: "x", count: PeelStage.longest + 5000)
     let head = "2026-11-23 07:30:48,931 INFO "
@@ -243,7 +243,7 @@ struct WrapperTests {
     }
   }
 
-  @Test("what was read of a wrapped file is read back by its peeled offset")
+  @Test("records of a wrapped file are reread by decoded offset")
   func readBack() {
     let scratch = Scratch()
     for (kind, wrap) in WrapperTests.wrappers {

@@ -1,9 +1,9 @@
 import CArchive
 import Glibc
 
-/// Goes through the members of an archive, or of one compressed file, from its beginning to its end.
+/// Reads the members of an archive, or a single compressed file, sequentially.
 ///
-/// Source: archive_read(3), libarchive 3.6; of what libarchive reads only formats that it needs no other program for.
+/// Source: archive_read(3), libarchive 3.6. Only formats that need no external program are enabled.
 @safe
 final class ArchiveReader {
   enum Step {
@@ -27,7 +27,7 @@ final class ArchiveReader {
 
   private static let readSize = 256 * 1024
 
-  /// Opens what `descriptor` holds, from its beginning; nil when libarchive knows no such format.
+  /// Opens the archive at `path`, or returns nil if it is unreadable or its format is unknown.
   init?(_ path: Path) {
     guard let descriptor = try? Descriptor(path), let archive = unsafe archive_read_new() else {
       return nil
@@ -75,7 +75,7 @@ final class ArchiveReader {
     return .file(String(decoding: ChineseText.asUTF8(name[...]), as: UTF8.self))
   }
 
-  /// The next bytes of the member, at most 256 KiB, none at its end; nil when they are damaged.
+  /// Reads up to 256 KiB of the current member; returns an empty array at its end and nil if it is corrupt.
   func read() -> [UInt8]? {
     if let bytes = firstBytes.take() { return bytes }
     var bytes = [UInt8](repeating: 0, count: ArchiveReader.readSize)
@@ -90,22 +90,22 @@ final class ArchiveReader {
 
 /// Archives are read in place, as if they were the directory that was packed.
 ///
-///     logs.tar.gz ── node1/logs/naming-server.log ──▶ a file without a name, listed as logs.tar.gz/node1/logs/naming-server.log
+///     logs.tar.gz ── node1/logs/naming-server.log ──▶ a temporary file, listed as logs.tar.gz/node1/logs/naming-server.log
 ///
 /// A member's name is a label only: nothing is ever written under it.
 extension Mender {
-  /// The most members that are kept of one archive; each costs a descriptor.
+  /// The maximum number of members extracted per archive, since each needs a descriptor.
   static let mostMembers = 2_000
-  /// Archives within archives that are gone into.
+  /// The maximum nesting depth of archives.
   static let mostDepth = 3
-  /// Bytes of a member's name that are used.
+  /// The maximum length of a member name in bytes; longer names are truncated.
   private static let longestName = 1_024
 
-  /// The formats that are read, as `Peek.form` names them; the others need a program of their own.
+  /// The supported archive formats, as `Peek.form` names them; others need an external program.
   static let archives: Set<String> = ["tar", "zip"]
   static let compressions: Set<String> = ["zstd", "xz", "bzip2", "lz4"]
 
-  /// The files in an archive that is called `name`, by names below that; what keeps some from being read is told.
+  /// Extracts an archive's members to temporary files with paths under `name`, recording any errors.
   /// - Complexity: O(bytes)
   func members(of path: Path, named name: Path) -> [DirectoryWalk.Entry] {
     Mender.raiseDescriptors()
@@ -113,7 +113,7 @@ extension Mender {
     return members(of: path, below: name, prefix: "", archive: name, depth: 1, &budget)
   }
 
-  /// What a file holds that is compressed and no archive; nil when it is damaged from its beginning.
+  /// Decompresses a single file to a temporary file, or returns nil if its start is corrupt.
   func unpacked(_ path: Path) -> Path? {
     guard let reader = ArchiveReader(path), case .file = reader.next() else {
       troubles.append(Trouble(path.text, .corruptArchive(members: 0)))
@@ -123,7 +123,7 @@ extension Mender {
     return keep(reader, as: path, told: path, member: nil, &budget)
   }
 
-  /// What may still be kept of an archive.
+  /// The remaining bytes and members that may be extracted from an archive.
   struct Budget {
     var bytes: Int64
     var members = Mender.mostMembers
@@ -178,7 +178,7 @@ extension Mender {
     }
   }
 
-  /// A member as it is read: itself, or the files in it.
+  /// Returns the entry for a member, or the entries inside it if it is a nested archive.
   private func entries(
     _ own: Path, _ name: String, _ archive: Path, _ depth: Int, _ budget: inout Budget
   ) -> [DirectoryWalk.Entry] {
@@ -198,7 +198,7 @@ extension Mender {
     return [DirectoryWalk.Entry(path: own, status: status)]
   }
 
-  /// Keeps what the reader stands at; nil when no more may be kept, which is told.
+  /// Extracts the current member to a temporary file; records an error and returns nil if a limit is reached.
   private func keep(
     _ reader: ArchiveReader, as path: Path, told: Path, member: (archive: Path, name: String)?,
     _ budget: inout Budget
@@ -222,7 +222,7 @@ extension Mender {
     }
   }
 
-  /// A member's name below its archive, whatever it tries to be; nil for what systems add that is nobody's file.
+  /// Sanitises a member name into a safe relative path, or returns nil for hidden files and macOS metadata.
   static func tidy(_ name: String) -> String? {
     let parts = name.utf8.prefix(longestName).split {
       $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "\\")
@@ -232,7 +232,7 @@ extension Mender {
     return parts.joined(separator: "/")
   }
 
-  /// Lets this process have as many descriptors as the system allows it: each member needs one.
+  /// Raises the open file limit, because each extracted member needs a descriptor.
   private static func raiseDescriptors() {
     var limit = rlimit()
     guard unsafe getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return }

@@ -1,4 +1,4 @@
-/// Everything below one directory that may be a log: what is found is sorted by path, what cannot be read is told.
+/// A recursive listing of a directory's candidate log files, sorted by path, with any errors.
 struct DirectoryWalk: Sendable {
   struct Entry: Sendable {
     var path: Path
@@ -10,7 +10,7 @@ struct DirectoryWalk: Sendable {
   private(set) var confFiles: [Path] = []
   /// Every directory that was listed.
   private(set) var directories: [Path] = []
-  /// Where the files lie that links lead to: what happens to them is told there.
+  /// The directories that contain symbolic link targets, which must be watched to see those files change.
   private(set) var linked: Set<Path> = []
   private(set) var troubles: [Trouble] = []
   /// Whether a directory's names changed while it was listed: a renamed file may have been seen twice or not at all.
@@ -18,7 +18,7 @@ struct DirectoryWalk: Sendable {
   private var followsLinks = true
   private var visited: Set<FileIdentity> = []
 
-  /// Directories below directories that are gone into; real installations have four.
+  /// The maximum recursion depth; real installations have four levels.
   private static let maximumDepth = 32
 
   /// - Complexity: O(entries below `root`); each directory is listed once, however many links lead to it.
@@ -37,7 +37,7 @@ struct DirectoryWalk: Sendable {
     confFiles.sort()
   }
 
-  /// What lies below one of its directories, of which these are the files.
+  /// Returns the part of the listing under `directory`, with `files` as its files.
   func below(_ directory: Path, _ files: [DiscoveredFile]) -> DirectoryWalk {
     var inside = self
     inside.files = files.map { Entry(path: $0.path, status: $0.status) }
@@ -47,7 +47,7 @@ struct DirectoryWalk: Sendable {
     return inside
   }
 
-  /// Sorts a regular file in: a configuration, a log, or what lies beside a configuration.
+  /// Adds a regular file as a `cluster.conf` or a candidate log, ignoring other configuration files.
   private mutating func take(_ file: Entry) {
     let name = file.path.lastComponent.text
     if name == "cluster.conf" {
@@ -57,7 +57,7 @@ struct DirectoryWalk: Sendable {
     }
   }
 
-  /// The directories that hold `root`: a link to one of them leads out of the source and back.
+  /// Returns the ancestor directories of `root`, used to detect symbolic link loops.
   private static func ancestors(_ root: Path) -> Set<FileIdentity> {
     guard var path = System.resolved(root) else { return [] }
     var identities: Set<FileIdentity> = []
@@ -90,7 +90,7 @@ struct DirectoryWalk: Sendable {
       var links: [Path] = []
       for name in names where !name.isHidden && name != Path("lost+found") {
         let path = directory.appending(name)
-        // What is gone between listing and looking was not there.
+        // Ignore entries deleted since the listing.
         guard let status = try? System.status(of: path, followLinks: false) else { continue }
         if status.kind == .link, DirectoryWalk.leadsToConsole(path) { continue }
         if status.kind == .link, followsLinks {
@@ -129,15 +129,15 @@ struct DirectoryWalk: Sendable {
   }
 }
 
-/// Finds the directories and archives again in which the files of a report lay.
+/// Locates the directories and archives that contain the files cited in a report.
 ///
 ///     node1/logs/naming-server.log, looked for in /backup:
 ///     /backup/node1 ── else /backup/*/node1 ── else /backup itself, where it is called node1
 package enum LogPlaces {
-  /// Entries of a directory that are looked into.
+  /// The maximum number of entries searched per directory.
   private static let mostEntries = 1_000
 
-  /// The sources that hold files which reports show by these names, as far as they are found in one of `roots`.
+  /// Searches `roots` for the sources that contain `files`, given by their names in a report.
   /// - Complexity: O(entries of `roots`)
   package static func sources(of files: Set<String>, in roots: [String]) -> [SourceArgument] {
     let tops = Set(files.map { top(of: Path($0)) }).sorted()
@@ -151,7 +151,7 @@ package enum LogPlaces {
     }
   }
 
-  /// What names the source: the first part of a name, the directory of a whole path.
+  /// Returns the source part of a file name: the first component if relative, the parent directory if absolute.
   private static func top(of file: Path) -> Path {
     guard file.bytes.first != UInt8(ascii: "/") else { return file.parent }
     return Path(Array(file.bytes.prefix { $0 != UInt8(ascii: "/") }))
@@ -173,7 +173,7 @@ package enum LogPlaces {
 }
 
 extension DiscoveredStream {
-  /// The common name of the rotated set that a file belongs to by its own name.
+  /// Returns the log name of `file`, without `.log` and rotation suffixes.
   package static func name(of file: String) -> String { LogName(Path(file)).set }
 }
 
@@ -183,7 +183,7 @@ package struct SourceArgument: Hashable, Sendable {
   package var node: String?
   /// A directory, a file, or "-" for standard input.
   package var path: String
-  /// Of an address: the archive that came from there, and what kept it from coming whole.
+  /// For a remote source, the fetched archive; `failure` holds the reason if it is incomplete.
   package var copy: Path?
   package var failure: String?
   /// Whether nothing outside of `path` may be read: no link is followed.

@@ -1,55 +1,53 @@
 import Glibc
 
-/// One file as it was found, and what its beginning says.
+/// A file found in the sources, with the result of probing its first bytes.
 package struct DiscoveredFile: Hashable, Sendable {
-  /// To open it; "-" for standard input.
+  /// The path to open, or "-" for standard input.
   package var path: Path
-  /// For reports: below the name of the source it was found in (`node1/logs/naming-server.log`), whatever stands before
-  /// that; the whole path where two files would be shown alike.
+  /// The name in reports, such as `node1/logs/naming-server.log`, or the full path if that would be ambiguous.
   package var shown: String
   var name: LogName
   var status: FileStatus
   var peek: Peek
   package var reading = Reading()
-  /// Whether somebody gave this file by name, or pasted it.
+  /// Whether the user named this file explicitly or pasted it.
   var isGiven = false
-  /// Whether somebody asks what these very lines mean: they are given, and few.
+  /// Whether the user named or pasted this file and it is small enough to treat as a question about its lines.
   var isAsked: Bool { isGiven && size <= 64 * 1024 }
 
   package var identity: FileIdentity { status.identity }
-  /// Midnight, as if in UTC, of the day of lines without a date; nil where neither its name nor other files tell.
+  /// The date for undated lines, as midnight UTC in ms, if the file name or other files provide one.
   package var day: Int64? { reading.day ?? LogName.day(of: Path(shown)) }
   /// Bytes on disk when it was found.
   package var size: Int64 { status.size }
-  /// Whether the log's bytes are others than those on disk: compressed, wrapped by a collector, in another layout, or some of its
-  /// lines.
+  /// Whether the bytes on disk need decoding: decompressing, unwrapping, layout conversion or line filtering.
   package var isPacked: Bool { peek.isPacked || reading.share != nil }
-  /// Of its first stamped line within 64 KiB, in ms since the epoch as if written in UTC.
+  /// The first timestamp within the first 64 KiB, read as UTC, in epoch ms.
   package var firstStamp: Int64? { peek.firstStamp }
-  /// Whether each of its first records stands twice.
+  /// Whether each of the file's first records appears twice.
   package var isDoubled: Bool { peek.order == .doubled }
 
   package static let standardInput = DiscoveredFile(
     path: Path("-"), shown: "-", name: LogName(Path("-")), status: FileStatus(stat()),
     peek: Peek(bytes: []))
 
-  /// Whether it is standard input, read as it comes.
+  /// Whether this is standard input that is streamed rather than spooled.
   package var isStandardInput: Bool { path == Path("-") }
 
-  /// How a trouble names it: by its path; what was kept of standard input has none.
+  /// The name in error messages: the path, or "-" for standard input.
   package var told: String { shown == KeptInput.shown ? shown : path.text }
 
   private static let endCount = 64 * 1024
 
-  /// Its last 64 KiB; nil for a packed file, which would have to be read whole.
+  /// Returns the last 64 KiB, or nil for an encoded file, which would have to be read in full.
   package func lastBytes() -> [UInt8]? {
     guard !isPacked, let descriptor = try? Descriptor(path) else { return nil }
     return descriptor.bytes(
       at: max(0, size - Int64(DiscoveredFile.endCount)), count: DiscoveredFile.endCount)
   }
 
-  /// Of the last stamped line within its last 64 KiB, as `firstStamp`.
-  /// - Complexity: O(1); O(size) of a packed file
+  /// Returns the last timestamp within the last 64 KiB, read as UTC, in epoch ms.
+  /// - Complexity: O(1), or O(size) for an encoded file
   package func lastStamp() -> Int64? {
     guard let descriptor = try? Descriptor(path) else { return nil }
     let start = isPacked ? 0 : max(0, size - Int64(DiscoveredFile.endCount))
@@ -68,9 +66,9 @@ package struct DiscoveredFile: Hashable, Sendable {
 }
 
 extension DiscoveredFile {
-  /// One file that a person named, whatever is in it.
+  /// Probes a file that the user named, accepting any content.
   ///
-  /// `layouts` says how the lines of some files are written.
+  /// `layouts` holds custom line layouts.
   /// - Throws: `Trouble` when it cannot be opened.
   package init(named path: Path, layouts: LayoutFile? = nil) throws(Trouble) {
     var reading = SourceTreeBuilder.reading(of: path, layouts)
@@ -87,19 +85,19 @@ extension DiscoveredFile {
   }
 }
 
-/// One rotated set of one log in one directory: files to be read one after the other.
+/// One log and its rotated files in one directory, read in sequence.
 package struct DiscoveredStream: Sendable {
-  /// Where it lies; "-" for standard input.
+  /// The directory of the files, or "-" for standard input.
   package var directory: Path
   /// The files' common name without `.log`, dates and numbers: `naming-server`, `access_log`, `start.out`.
   ///
-  /// It is a hint only: which log it is, its content says.
+  /// This is only a hint; the content determines the kind of log.
   package var name: String
-  /// Oldest first.
+  /// The log's files, oldest first.
   package var files: [DiscoveredFile]
   /// Written by a client, not by a server: to be skipped.
   package var isClientLog: Bool
-  /// Whether somebody asks what these very lines mean, whoever wrote them.
+  /// Whether all files are short excerpts that the user named or pasted.
   package var isAsked: Bool { files.allSatisfy(\.isAsked) }
 
   package init(directory: Path, name: String, files: [DiscoveredFile], isClientLog: Bool = false) {
@@ -109,38 +107,38 @@ package struct DiscoveredStream: Sendable {
     self.isClientLog = isClientLog
   }
 
-  /// Its name apart from the number that a browser adds to a second download: `nacos` and ` (1)`.
+  /// The name split from the number that a browser adds to a second download: `nacos` and ` (1)`.
   package var nameAndNumber: (name: String, number: String) {
     let (rest, number) = LogName.splitNumber(Array(name.utf8))
     return (String(decoding: rest, as: UTF8.self), number)
   }
 
-  /// Whether it is what one of several wrote into its files.
+  /// Whether the stream reads only one writer's or one log's lines from shared files.
   package var isParted: Bool { files.contains(where: \.reading.isParted) }
 
-  /// Bytes of all files as they lie on disk.
+  /// The total size of the files on disk.
   package var byteCount: Int64 { files.reduce(0) { $0 + $1.size } }
 }
 
 /// One node and where its logs are.
 package struct DiscoveredNode: Sendable {
-  /// As given, or taken from the directory's name; unique.
+  /// The unique node name, given by the user or derived from the directory.
   package var name: String
-  /// Sorted by directory and name.
+  /// The node's logs, sorted by directory and name.
   package var streams: [DiscoveredStream] = []
   /// Every `cluster.conf` found, sorted.
   package var confFiles: [Path] = []
-  /// The zone of its stamps in minutes east of UTC, as a collector's stamps beside them tell it; nil where none does.
+  /// The node's offset in minutes east of UTC, if it can be inferred from a collector's timestamps.
   package var zone: Int16?
-  /// The directory that holds it and its peers, where several such lie side by side.
+  /// The directory of the node's cluster, if the source contains several clusters.
   package var cluster: Path?
 
-  /// What a server is called of which only pasted lines are there, and an application.
+  /// The default name of a server known only from pasted lines.
   package static let nameless = "nacos"
   package static let namelessApplication = "application"
 }
 
-/// A file whose bytes are read elsewhere already: counted, not read.
+/// A file that is counted but not read, because it duplicates another.
 package struct DuplicateFile: Hashable, Sendable {
   package var node: String
   package var path: Path
@@ -151,41 +149,41 @@ package struct DuplicateFile: Hashable, Sendable {
 }
 
 extension DuplicateFile {
-  /// A file whose bytes another one holds; the bytes of a file that is listed for several writers count for the first.
+  /// Describes `file` as a duplicate; a file with several writers counts its size only for the first.
   init(_ file: DiscoveredFile, node: String, original: Path) {
     let counts = file.reading.label?.isFirst ?? true
     self.init(node: node, path: file.path, size: counts ? file.status.size : 0, original: original)
   }
 }
 
-/// A file that was found and is not read as a log: named, so that nothing is left out silently.
+/// A file that was found but not read, recorded so that nothing is skipped silently.
 package struct SkippedFile: Hashable, Sendable {
   package enum Reason: Hashable, Sendable {
     /// Text in a file named like a log, without a line that looks like one of Nacos.
     case unrecognised
     case clientLog
-    /// Its name is no log's and no line in it is: a README, a truth file, a configuration.
+    /// Neither the name nor the content looks like a log, as with a README or a configuration file.
     case noLog
-    /// Zero bytes among its first.
+    /// The start of the file contains NUL bytes.
     case binary
     case otherCompression(String)
     case otherEncoding(String)
-    /// Lines of a log beside the directories of the nodes: a note, an excerpt, a copy.
+    /// A note, excerpt or copy with log lines, outside the node directories.
     case besideNodes
     /// A log that ends long before the others begin.
     case older
-    /// Lines that stand in another place, too.
+    /// The lines also appear elsewhere in the input.
     case repeated
-    /// What this tool wrote is output, not input.
+    /// The file is output of this tool.
     case ownOutput
   }
 
-  /// The node it was found at; "" for none.
+  /// The node that the file belongs to, or "" for none.
   package var node: String
   package var file: DiscoveredFile
   package var reason: Reason
 
-  /// Without a `reason` it is what a look into the file and its name come to, which is no log of a server.
+  /// Creates an entry, deriving the reason from the file's content and name if none is given.
   package init(node: String, file: DiscoveredFile, reason: Reason? = nil) {
     self.node = node
     self.file = file
@@ -210,7 +208,7 @@ extension DiscoveredFile {
     SourceTree.Group.Key(directory: path.parent, name: name.set, label: reading.label?.text ?? "")
   }
 
-  /// The same file, as reports show it; what lies in an archive is shown by that and its name in it.
+  /// Returns a copy with the display name `text`; archive members are shown as `archive/member` instead.
   func shown(as text: String) -> DiscoveredFile {
     var file = self
     file.shown = path.kept?.member.map { "\($0.archive.lastComponent.text)/\($0.name)" } ?? text
@@ -219,7 +217,7 @@ extension DiscoveredFile {
 
   var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
 
-  /// Whether the name of that path is one that a log has.
+  /// Whether `path` is named like a log file.
   static func isNamedLog(_ path: Path) -> Bool {
     let name = path.lastComponent.text
     return name.contains(".log") || name.hasPrefix("start.out") || name.hasPrefix("catalina.out")

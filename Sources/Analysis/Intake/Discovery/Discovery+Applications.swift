@@ -1,14 +1,15 @@
-/// Logs of applications: what a Nacos client writes tells of its registrations, which no server logs.
+/// Discovery of application logs, in which the Nacos client records registration details that servers do not log.
 extension Discovery {
-  /// Who wrote a log.
+  /// The kind of program that wrote a log.
   package enum Writer: Sendable {
     case server, application
   }
 
-  /// Makes a node of each application where no server wrote a log: files and directories were sorted as those of servers.
+  /// Regroups the files into one node per application if none of the logs is from a server.
   ///
-  /// A log that says nothing of Nacos is read with the others of its application, or where those of others have its name.
-  /// - Complexity: O(files); `writer` is asked up to the first log of a server
+  /// A log that does not mention Nacos is read if its application has one that does, or if such a log elsewhere has the
+  /// same name.
+  /// - Complexity: O(files); `writer` is called until the first server log is found
   package mutating func sortApplications(_ writer: (DiscoveredStream) -> Writer?) {
     let streams = nodes.flatMap(\.streams)
     guard !streams.allSatisfy(\.isAsked),
@@ -39,7 +40,7 @@ extension Discovery {
     }
   }
 
-  /// Makes a node of each application whose client's logs are all there is.
+  /// Creates one node per application from the skipped client logs, for input without server logs.
   mutating func takeClients() {
     let logs = skipped.filter { $0.reason == .clientLog }.map(\.file)
     guard !logs.isEmpty else { return }
@@ -48,10 +49,10 @@ extension Discovery {
     troubles.removeAll { $0.kind == .clientLogsOnly }
   }
 
-  /// Leaves nothing but the applications whose logs were skipped beside those of nodes, each as a node.
+  /// Replaces the server nodes with one node per application whose client logs were skipped.
   ///
-  /// Where their own lines do not tell the zone, it is the first of `zones`, in minutes east of UTC, in which the logs begin within
-  /// `span`, in ms since the epoch: logs that are given together tell of one time.
+  /// Logs given together are assumed to cover the same period. An application without a known zone therefore gets the
+  /// first of `zones` (minutes east of UTC) that puts its first line within `span` (epoch ms).
   package mutating func readClientsAlone(in zones: [Int16], during span: ClosedRange<Int64>) {
     nodes = []
     troubles = []
@@ -66,10 +67,10 @@ extension Discovery {
     }
   }
 
-  /// These files by their applications, sorted by name; `areKnown` says that all are logs of clients.
+  /// Groups files into application nodes, sorted by name; `areKnown` marks all of them as client logs.
   ///
-  /// An application is named after its file; after its directory where the file is called as any program calls it, or as one in
-  /// another directory.
+  /// An application is named after its file, or after its directory if the file name is generic or occurs in several
+  /// directories.
   private static func applications(
     _ files: [DiscoveredFile], areKnown: Bool = false
   ) -> [DiscoveredNode] {
@@ -95,7 +96,7 @@ extension Discovery {
     }
   }
 
-  /// The group is a name without the level at its end; it takes no part in a name that any program gives its log.
+  /// Captures the application name in a log's name, without a level suffix; captures nothing for generic names.
   private static let fileName: LineExpression = {
     let levels = "all|trace|debug|info|warn|error|err"
     let common =
@@ -105,19 +106,19 @@ extension Discovery {
         + #"|(.+?)(?:[._-](?:\#(levels)))?$)"#)
   }()
 
-  /// What the name of a file says of whose it is.
+  /// Returns the application name in the file's name, or nil if the name is generic.
   private static func ownName(_ file: DiscoveredFile) -> String? {
     let name = Array(file.name.set.utf8)
     return fileName.match(name[...])?[1].map { String(decoding: name[$0], as: UTF8.self) }
   }
 
-  /// Directories that say nothing of whose logs lie in them: a client writes to `~/logs/nacos`, and old logs are put aside.
+  /// Matches generic directory names, such as `logs` or `backup`, that do not identify an application.
   private static let commonFolder = LineExpression(
     known:
       #"(?is)(?:logs?|nacos|tmp|history|archived?|backup|info|warn|error|debug|\.|20\d\d[-\d]*|.*\.log\b.*)$"#
   )
 
-  /// The nearest directory above a file whose name says something.
+  /// Returns the name of the nearest ancestor directory that is not generic.
   private static func folder(_ path: Path) -> String? {
     var directory = System.resolved(path.parent) ?? path.parent
     while commonFolder.match(directory.lastComponent.bytes[...]) != nil {

@@ -1,23 +1,23 @@
-/// What the sources hold: nodes, their streams, what could not be read, what was there twice.
+/// The nodes, log streams, duplicates and read errors found in the sources.
 ///
 /// Independent of the order of the arguments.
 package struct Discovery: Sendable {
-  /// Sorted by name.
+  /// The discovered nodes, sorted by name.
   package var nodes: [DiscoveredNode] = []
-  /// Sorted by source.
+  /// The input errors, sorted by source.
   package var troubles: [Trouble] = []
-  /// Sorted by node and path.
+  /// The duplicate files, sorted by node and path.
   package var duplicates: [DuplicateFile] = []
-  /// What is there and is not read, sorted by path.
+  /// The files found but not read, sorted by path.
   package var skipped: [SkippedFile] = []
-  /// Where the logs of each cluster lie where there are several; the first is read.
+  /// The log locations of each cluster, if there are several; only the first cluster is read.
   package var clusters: [[String]] = []
 
-  /// Looks at every source: lists directories, reads up to 64 KiB of every file.
+  /// Lists every source and probes up to 64 KiB of each file.
   ///
-  /// `layouts` says how the lines of some files are written, `zones` the zones of nodes, "" that of all, as far as given;
-  /// `input` is standard input, of which the first bytes are read, or everything where it has to be kept; `mender` opens archives and
-  /// mends what is no plain log, which without one are troubles.
+  /// `layouts` holds custom line layouts and `zones` the UTC offsets by node ("" for all nodes). `input` is probed, and
+  /// spooled if necessary. Without a normaliser, archives and other input that is not a plain log are reported as
+  /// errors.
   /// - Complexity: O(files found); files that may be the same are compared at both ends.
   package init(
     _ arguments: [SourceArgument], layouts: LayoutFile? = nil,
@@ -48,7 +48,7 @@ package struct Discovery: Sendable {
     duplicates.sort { $0.node != $1.node ? $0.node < $1.node : $0.path < $1.path }
   }
 
-  /// Leaves out of a file of several writers those in whose lines nothing is known: what else runs beside Nacos is no node.
+  /// Drops the demultiplexed streams that match the predicate, so that other programs in a shared file are not nodes.
   package mutating func leaveOut(where isStrange: (DiscoveredStream) -> Bool) {
     let strange = nodes.flatMap { node in
       let own = node.streams.filter { $0.isParted && !$0.isClientLog && isStrange($0) }
@@ -60,7 +60,7 @@ package struct Discovery: Sendable {
     skip(strange) { $0.files.allSatisfy(files.contains) }
   }
 
-  /// Takes the streams of these files away, and the nodes that had no others.
+  /// Records `files` as skipped, and removes their streams and any nodes left empty.
   private mutating func skip(_ files: [SkippedFile], whichAreOf isGone: (DiscoveredStream) -> Bool)
   {
     guard !files.isEmpty else { return }
@@ -73,7 +73,7 @@ package struct Discovery: Sendable {
     skipped.sort { ($0.file.path, $0.node) < ($1.file.path, $1.node) }
   }
 
-  /// Lines without a date have no place among those that have one: there they are only counted.
+  /// Disables undated reading if any log has dates: undated lines cannot be ordered then, and are only counted.
   private mutating func settleUndated() {
     let isDated = nodes.contains { node in
       node.streams.contains { $0.files.contains { $0.firstStamp != nil || $0.isStandardInput } }
@@ -88,7 +88,7 @@ package struct Discovery: Sendable {
     }
   }
 
-  /// Leaves logs of applications without a date to be read by themselves, where they lie beside dated logs of servers.
+  /// Sets undated application logs aside for a separate run if there are also dated server logs.
   package mutating func setAsideUndated(_ kind: (DiscoveredStream) -> LogKind) {
     func undated(_ stream: DiscoveredStream) -> DiscoveredStream? {
       guard stream.files.allSatisfy({ $0.peek.isUndated && !$0.reading.isUndated }) else {
@@ -125,10 +125,10 @@ package struct Discovery: Sendable {
       files: group.files.sorted(by: isOlder), isClientLog: group.isClientLog)
   }
 
-  /// The order within a rotated set: by the first stamp; of equal ones rotated names first, then by
-  /// name with numbers by value, the greater `.N` first.
+  /// Whether `a` comes before `b` among the rotated files of one log.
   ///
-  /// The plain name is last, since it is the one being written.
+  /// The active file is last. Others sort by first timestamp, then rotated names first, then by natural name order,
+  /// with the greater `.N` first.
   static func isOlder(_ a: DiscoveredFile, _ b: DiscoveredFile) -> Bool {
     if a.name.isPlain != b.name.isPlain { return b.name.isPlain }
     let (x, y) = (a.peek.firstStamp ?? .min, b.peek.firstStamp ?? .min)
@@ -140,13 +140,13 @@ package struct Discovery: Sendable {
 }
 
 extension Discovery {
-  /// What is so far apart is of two stretches, in ms: longer than anybody's servers stand still over a holiday.
+  /// The gap that separates unrelated periods of logs, in ms; longer than a holiday shutdown.
   private static let pause = 14 * Civil.day
 
-  /// Leaves out files that end long before the others begin: last year's among today's, which would be taken for one story.
+  /// Skips files that end long before the others begin, such as last year's logs among today's.
   ///
-  /// Only where most logs go on in the latest stretch: a single file with a wrong date is no stretch.
-  /// - Complexity: O(files); files that may lie before a pause are read at their ends, packed ones whole
+  /// This applies only if most logs continue in the latest period, so one file with a wrong date cannot trigger it.
+  /// - Complexity: O(files); reads the end of each file that may precede a gap, or all of it if encoded
   package mutating func leaveOutOlder() {
     let files = nodes.flatMap(\.streams).filter { !$0.isClientLog && !$0.isParted }
       .flatMap(\.files).filter { $0.firstStamp != nil }
@@ -182,16 +182,15 @@ extension Discovery {
   }
 }
 
-/// Finds files of one node whose bytes another of its files holds too: a rotated file beside its compressed form, a copy
-/// beside the log that went on growing.
+/// Finds duplicate files within a node, such as a compressed version or an earlier copy of a log.
 enum DuplicateSearch {
   /// How many bytes at the beginning and at the end are compared.
   private static let frontCount = 64 * 1024
   private static let backCount = 4 * 1024
-  /// A shorter file is only taken for another's beginning when it has at least this many bytes.
+  /// The minimum size in bytes for a file to count as a prefix of another.
   private static let leastPrefix = 256
 
-  /// The node's sets without the files whose bytes another file of it holds, and those files.
+  /// Returns the node's file groups with duplicates removed, and the duplicates.
   /// - Complexity: O(files), and some 70 KiB read of each file that begins like another one; packed files among these are
   ///   unpacked whole.
   static func remove(_ node: SourceTree.Node) -> ([SourceTree.Group], [DuplicateFile]) {
@@ -208,7 +207,7 @@ enum DuplicateSearch {
     return (node.groups, doubled)
   }
 
-  /// Which of two files is the other one or its beginning, the second where they are the same; nil when neither is.
+  /// Returns the file that is a prefix of the other, `b` if they are equal, or nil if they differ.
   static func copy(_ a: DiscoveredFile, _ b: DiscoveredFile) -> DiscoveredFile? {
     guard let first = length(a), let second = length(b) else { return nil }
     let count = min(first, second)
@@ -244,7 +243,7 @@ enum DuplicateSearch {
     return doubled
   }
 
-  /// Length, uncompressed and peeled; nil when the file cannot be read to its end, and so is no copy.
+  /// Returns the decoded length, or nil if the file cannot be read to its end.
   private static func length(_ file: DiscoveredFile) -> Int64? {
     guard file.peek.isPacked else { return file.status.size }
     guard let descriptor = try? Descriptor(file.path) else { return nil }

@@ -1,28 +1,28 @@
-/// What this tool writes, told by how it begins.
+/// A kind of file that this tool writes, recognised by its first bytes.
 ///
-/// Results lie where they were asked for, often among the logs, whose lines they quote: such a file is no log, and a result
-/// takes the place of none but a former one of its kind.
+/// Results are often saved among the logs that they quote and must not be read as logs. A result may overwrite only an
+/// earlier result of the same kind.
 package enum OwnOutput: CaseIterable, Sendable {
-  /// For people: markdown, whole or brief, plain text.
+  /// A full or brief report in Markdown or plain text.
   case report
-  /// `nacoscope.report/1`.
+  /// JSON with the schema `nacoscope.report/1`.
   case reportData
   case trace
-  /// `nacoscope.event/1`.
+  /// JSON lines with the schema `nacoscope.event/1`.
   case events
   case eventTable
   case eventDatabase
   case explanation
-  /// `nacoscope.explain/1`.
+  /// JSON with the schema `nacoscope.explain/1`.
   case explanationData
-  /// What `verify`, `diff` and `fleet` say, for people.
+  /// The text output of `verify`, `diff` and `fleet`.
   case review
-  /// `nacoscope.verify/1`, `nacoscope.diff/1`, `nacoscope.fleet/1`.
+  /// JSON with the schema `nacoscope.verify/1`, `nacoscope.diff/1` or `nacoscope.fleet/1`.
   case reviewData
-  /// What `collect` writes, which is not known by its beginning, and `nacoscope.collection/1` in it.
+  /// The archive from `collect`, which has no recognisable prefix, and its `nacoscope.collection/1` manifest.
   case archive, manifest
 
-  /// So many first bytes tell each of them.
+  /// The number of leading bytes needed to recognise any kind of output.
   package static let headCount = 4096
 
   /// The output that begins with these bytes; nil when none does.
@@ -43,7 +43,7 @@ package enum OwnOutput: CaseIterable, Sendable {
     } else if OwnOutput.isAnswer(lines) {
       self = .report
     } else if lines.prefix(2).contains(where: { $0.holds("nacoscope.report/") }) {
-      // A format with a place for remarks names the schema in one.
+      // Formats that support comments name the schema in one.
       self = .report
     } else if lines.dropFirst().prefix(7).contains(where: OwnOutput.saysLayout) {
       self = .explanation
@@ -52,13 +52,15 @@ package enum OwnOutput: CaseIterable, Sendable {
     }
   }
 
-  /// Source: "Database File Format", sqlite.org/fileformat.html, 1.3; bytes 68 to 71 are the application's id.
+  /// The magic string of an SQLite file, whose application id is in bytes 68 to 71.
+  ///
+  /// Source: "Database File Format", sqlite.org/fileformat.html, 1.3.
   private static let database = "SQLite format 3\0"
 
-  /// How the first line begins, and the second where the first alone could begin anybody's notes.
+  /// The possible prefixes of an output's first line, and of its second if the first is not distinctive.
   private typealias Beginning = (output: OwnOutput, first: [String], second: [String])
 
-  /// The words of `Reports` in both languages, the schemas of JSON, the columns of `Export`.
+  /// The prefixes of all outputs: report texts in both languages, JSON schemas and CSV headers.
   private static let beginnings: [Beginning] = [
     (.report, ["# Nacos cluster report\n", "# Nacos 集群诊断报告\n"], []),
     (.report, ["Nacos cluster report\n", "Nacos 集群诊断报告\n"], ["====="]),
@@ -84,7 +86,7 @@ package enum OwnOutput: CaseIterable, Sendable {
       [
         "Times are UTC, corrected; “written” ", "时间为修正后的 UTC；“原始时间”", "What each node showed",
         "各节点显示的状态",
-        // The verdict; the times above the picture, or all of it indented as markdown.
+        // The verdict, the time axis of the chart, or a Markdown code block.
         "● ", "✓ ", "    ", "Log lines. ", "相关日志。",
       ]
     ),
@@ -102,9 +104,9 @@ package enum OwnOutput: CaseIterable, Sendable {
     (.explanationData, ["{\"schema\":\"nacoscope.explain/"], []),
   ]
 
-  /// The short answer begins with its verdict and says what was read: `● 1 thing to check.  3 nodes of Nacos 2.3.2 · …`.
+  /// Whether the lines start like the short answer: `● 1 thing to check.  3 nodes of Nacos 2.3.2 · …`.
   ///
-  /// `systemctl status` begins with the same sign. Earlier releases began with the number of nodes.
+  /// `systemctl status` starts with the same symbol. Earlier releases started with the number of nodes.
   private static func isAnswer(_ lines: [ArraySlice<UInt8>]) -> Bool {
     guard let first = lines.first else { return false }
     let nodes = [" node of Nacos", " nodes of Nacos", " 个节点，Nacos"]
@@ -120,21 +122,21 @@ package enum OwnOutput: CaseIterable, Sendable {
       }
   }
 
-  /// An explanation begins with the line that is explained; how it is laid out follows within a few lines.
+  /// Whether `line` is the "layout" row that appears near the top of `explain` output.
   private static func saysLayout(_ line: ArraySlice<UInt8>) -> Bool {
     line.starts(with: "  layout    ".utf8) || line.starts(with: "  格式      ".utf8)
   }
 }
 
 extension OwnOutput {
-  /// What lies where a result is to go.
+  /// The kind of file that already exists at an output path.
   package enum Occupant: Equatable, Sendable {
     case output(OwnOutput)
     /// A log of a Nacos server or client.
     case log
     case other
 
-    /// By a file's first bytes; there has to be one.
+    /// Classifies a file by its first bytes, which must not be empty.
     package init(head: [UInt8]) {
       if let output = OwnOutput(head: head[...]) {
         self = .output(output)

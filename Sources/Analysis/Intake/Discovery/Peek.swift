@@ -1,58 +1,59 @@
-/// What the beginning of a file says about it.
+/// The properties of a file detected from its first bytes.
 struct Peek: Hashable, Sendable {
   enum Content: Hashable, Sendable {
-    /// No byte yet.
+    /// The file is empty so far.
     case empty
     case server
     case client
     /// Text without a known line.
     case text
-    /// What this tool wrote: it quotes log lines, and is no log.
+    /// Output of this tool, which quotes log lines but is not a log.
     case report
     case binary
     case otherCompression(String)
     case otherEncoding(String)
-    /// A picture or a document, by what people call it.
+    /// An image or document of the named format.
     case noText(String)
-    /// A gzip file that does not give a byte yet: being written, or broken.
+    /// A gzip file that yields no data yet, because it is incomplete or corrupt.
     case undecided
   }
 
   var content: Content
-  /// Whether the bytes looked at are others than those on disk: compressed, wrapped by a collector, in another layout.
+  /// Whether the file needs decoding: it is compressed, wrapped by a collector or in another layout.
   var isPacked: Bool
-  /// How many of its lines were written anew, as their layout has them.
+  /// The number of probed lines that were converted from another layout.
   var rewritten = 0
-  /// Who writes into it, as far as was looked.
+  /// The pods, containers or hosts named in the probed lines.
   var labels: [Reading.Label] = []
-  /// Whether its stamps are counted since the epoch, which says no zone.
+  /// Whether the file uses epoch timestamps, which have no zone.
   var needsZone = false
-  /// The zone of its stamps by those of a collector; nil where none told it.
+  /// The log's UTC offset in minutes, if it can be inferred from a collector's timestamps.
   var zone: Int16?
-  /// Whether its lines bear no date, and some of them a time of day.
+  /// Whether the lines have no date, though some have a time of day.
   var isUndated = false
-  /// Whether an editor, a terminal or people may have changed its lines.
+  /// Whether an editor, a terminal or a person may have altered the lines.
   var isOdd = false
   var order = LineOrder.asWritten
-  /// Of the first stamped line, in ms as if written in UTC.
+  /// The first timestamp, read as UTC, in epoch ms.
   var firstStamp: Int64?
-  /// Its first bytes, at most `headCount`, uncompressed and peeled: what it is recognised by wherever it goes.
+  /// The first `headCount` decoded bytes, which identify the file after a rename or copy.
   var head: [UInt8]
 
-  /// How many first bytes tell one log file from another: start.out prints the process id some 700 bytes behind a banner
-  /// that never changes.
+  /// The number of leading bytes that identify a log file.
+  ///
+  /// In start.out, the process id follows some 700 bytes of constant banner.
   static let headCount = 1024
-  /// How much of a file is looked at, uncompressed and peeled.
+  /// The number of decoded bytes to probe.
   static let byteCount = 64 * 1024
-  /// Lines of one kind beyond those of the other that are enough.
+  /// The margin between server and client line counts at which classification stops early.
   private static let lead = 64
 
-  /// Looks at the first 64 KiB.
+  /// Probes the first 64 KiB of a file.
   /// - Throws: the error of reading; a broken gzip file is no error here.
   init(_ descriptor: Descriptor, _ reading: Reading = Reading()) throws(SystemError) {
     let reader = FileReader(descriptor, reading: reading)
     var (bytes, outcome) = reader.read(Peek.byteCount)
-    // Who speaks late in a file of several comes behind many lines of others, which are blank here.
+    // A writer that starts late in a shared file is preceded by many blank placeholder lines.
     while reading.label != nil, outcome == .more, bytes.allSatisfy({ $0 == 0x0A }) {
       (bytes, outcome) = reader.read(Peek.byteCount)
     }
@@ -72,7 +73,7 @@ struct Peek: Hashable, Sendable {
     }
     if isPacked, bytes.isEmpty, outcome != .end { content = .undecided }
     if isPacked, reading.label == nil {
-      // What stands around the lines may tell more.
+      // The still wrapped bytes may reveal another format.
       let whole = FileReader(descriptor, isPlain: true).read(Peek.formCount).bytes
       content = Peek.form(of: whole[...]) ?? content
     }
@@ -85,7 +86,7 @@ struct Peek: Hashable, Sendable {
       content = .empty
       return
     }
-    // What this tool wrote lies where it was asked for, often beside the logs, and is full of their lines.
+    // This tool's output is often saved next to the logs and is full of their lines.
     if let form = Peek.form(of: bytes) {
       content = form
       return
@@ -94,7 +95,7 @@ struct Peek: Hashable, Sendable {
     var clients = 0
     var timed = 0
     var start = bytes.startIndex
-    // One kind leads by so much that the rest of the bytes could not turn it, or nearly not.
+    // Stop once one kind leads by so much that the rest is unlikely to change the result.
     while start < bytes.endIndex, firstStamp == nil || abs(servers - clients) < Peek.lead {
       let end = bytes[start...].firstIndex(of: 0x0A) ?? bytes.endIndex
       let line = bytes[start..<end]
@@ -122,10 +123,9 @@ struct Peek: Hashable, Sendable {
     isOdd = content != .binary && (order == .newestFirst || Peek.isOdd(bytes, isPacked: isPacked))
   }
 
-  /// Whether the text is in another form, or its first lines hold what a log does not write: colours, blanks behind most of them, names
-  /// of files between them.
+  /// Whether the text needs decoding or shows signs of editing, such as colours, trailing spaces or file headers.
   ///
-  /// What a collector took over has the blanks that Nacos wrote.
+  /// Trailing spaces in collector output do not count, because Nacos wrote them.
   private static func isOdd(_ bytes: ArraySlice<UInt8>, isPacked: Bool) -> Bool {
     if TextForm(bytes) != nil { return true }
     var (stamped, trailing) = (0, 0)
@@ -136,13 +136,13 @@ struct Peek: Hashable, Sendable {
         return true
       }
       if LineShape.isStamped(line) {
-        // A log begins its lines with a stamp or a host.
+        // Log lines start with a timestamp or a host, never a space.
         if line.first == 0x20 { return true }
         stamped += 1
         let last = line.last == 0x0D ? line.dropLast().last : line.last
         if last == 0x20 || last == 0x09 { trailing += 1 }
       } else if LineShape.access(line) != nil {
-        // Something stands in front of the host: somebody quoted it.
+        // Text before the host means that the line was quoted.
         return true
       }
       return nil
@@ -150,7 +150,7 @@ struct Peek: Hashable, Sendable {
     return isStrange == true || !isPacked && trailing > 0 && 2 * trailing >= stamped
   }
 
-  /// First bytes by which packed files are known.
+  /// The magic numbers of archive and compression formats.
   ///
   /// Sources: RFC 8878 (zstd), the formats' own documentation, file(1)'s magic(5).
   private static let packed: [([UInt8], String)] = [
@@ -161,7 +161,9 @@ struct Peek: Hashable, Sendable {
     ([0x89, 0x4C, 0x5A, 0x4F, 0x00], "lzop"), ([0x1F, 0x9D], "compress"),
   ]
 
-  /// The same of what people send instead of a log; files of Office are zip archives that begin with a member of these names.
+  /// Signatures of images and documents that users send instead of logs.
+  ///
+  /// Office files are ZIP archives, recognised by the name of their first member.
   private static let documents: [(expression: LineExpression, name: String)] = [
     (#"(?s)\s*<!DOCTYPE html.{0,200}<title>Logback Log Messages"#, "Logback HTML"),
     (#"\x89PNG"#, "PNG"), (#"\xFF\xD8\xFF"#, "JPEG"), ("GIF8[79]a", "GIF"),
@@ -173,10 +175,10 @@ struct Peek: Hashable, Sendable {
     ),
   ].map { (LineExpression(known: $0), $1) }
 
-  /// Uncompressed bytes that tell a form; the magic of a tar archive stands behind 257 others.
+  /// The number of uncompressed bytes needed to detect a format; the tar magic is at offset 257.
   static let formCount = OwnOutput.headCount
 
-  /// What the first bytes say of a file that is no text in lines, or is this tool's own output, which quotes lines; nil for all else.
+  /// Detects documents, archives, other encodings and this tool's own output; returns nil for anything else.
   static func form(of bytes: ArraySlice<UInt8>) -> Content? {
     let head = bytes.prefix(formCount)
     if head.first?.isDigit == false,
@@ -188,7 +190,7 @@ struct Peek: Hashable, Sendable {
       return .otherCompression(format.1)
     }
     if head.dropFirst(257).starts(with: "ustar".utf8) { return .otherCompression("tar") }
-    // Behind what packs it: the first file of an archive may be a report, which says nothing of the others.
+    // Check this after archives: a report as the first member says nothing about the other members.
     if OwnOutput(head: head) != nil { return .report }
     if JournalEntries.form(of: head) != nil { return .otherEncoding("journald") }
     if TableRows.form(of: head) != nil { return .otherEncoding("CSV") }
@@ -196,35 +198,37 @@ struct Peek: Hashable, Sendable {
   }
 }
 
-/// What a log file's name says about its rotated set.
+/// A log file name, parsed into its base name and rotation suffix.
 ///
 ///     naming-server.log.2026-11-22.0      access_log.2026-11-23-06.log      naming-server.log.7.r
 ///     └── set ────┘    └ suffix ────┘     └─ set ──┘└─ date ─────┘          └── set ────┘    └ suffix
 ///
-/// Sources: logback's `%d{yyyy-MM-dd}.%i` behind the name, as Nacos configures it, Tomcat's
-/// AccessLogValve (`prefix.date.suffix`), logrotate's `.N` and `-yyyymmdd` with `.gz`.
+/// Sources: logback's `%d{yyyy-MM-dd}.%i` after the name, as Nacos configures it, Tomcat's AccessLogValve
+/// (`prefix.date.suffix`), logrotate's `.N` and `-yyyymmdd` with `.gz`.
 struct LogName: Hashable, Sendable {
   /// The name without `.log`, date, number and compression.
   var set: String
-  /// Whether this is the set's one undated name: the file being written, except where every file bears a date.
+  /// Whether the name has no date or suffix, which usually marks the active file.
   var isPlain: Bool
-  /// Whether something stands behind `.log`, as only rotation or a person puts it there.
+  /// Whether anything follows `.log`, as in a rotated or copied file.
   var hasSuffix: Bool
-  /// Whether only a count stands behind `.log`, as logrotate and log4j's fixed window put it there: the greater, the older;
-  /// logback's count behind a date goes the other way.
+  /// Whether the suffix is a bare counter where higher means older, as with logrotate and log4j's fixed window.
+  ///
+  /// Logback's counter after a date runs the other way.
   var isAged: Bool
 
-  /// The groups are the set with its date and number, a count behind `.log` (of more than five digits it would be a date or a
-  /// process), and what else stands there.
+  /// Captures a name's stem, the counter after `.log`, and any remaining suffix.
+  ///
+  /// A counter has at most five digits; a longer number is a date or a process id.
   private static let parts = LineExpression(
     known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}(?:\.gz)?$)?|(start\.out|catalina\.out)"#
       + #"|(.*)(?=\.(?:gz|r|old|bak)$)|(.*))(.*)"#)
-  /// Year, month and day, with or without a sign between them.
+  /// Matches year, month and day with optional separators.
   private static let day = #"(20\d\d)[._-]?([01]\d)[._-]? ?([0-3]\d)(?:\d\d){0,3}(?!\d)"#
-  /// The set in front of its date or of its number.
+  /// Captures the base name before a date or number.
   private static let dated = LineExpression(known: #"(?s)(?|(.+?)[._-]\#(day)|(.+)\.\d+$)"#)
 
-  /// What browsers and Windows add to the name of a second file: it is of another node, or a copy.
+  /// Captures the ` (1)` that browsers and Windows add to a repeated file name.
   private static let counted = LineExpression(known: #"(?s).+?( ?\(\d+\))(?=\.|$)"#)
 
   /// Splits `nacos (1).log` into `nacos.log` and ` (1)`; the number is empty where there is none.
@@ -237,7 +241,7 @@ struct LogName: Hashable, Sendable {
 
   private static let date = LineExpression(known: #"(?s)(?:.*?[._-])??\#(day)"#)
 
-  /// Midnight of the day that rotation wrote into the name of a file, as if in UTC; nil where it has none.
+  /// Returns the date in a rotated file's name as midnight UTC in ms, or nil if there is none.
   static func day(of path: Path) -> Int64? {
     let bytes = path.lastComponent.bytes[...]
     let numbers = (date.match(bytes) ?? []).dropFirst().compactMap { place in
@@ -248,7 +252,7 @@ struct LogName: Hashable, Sendable {
       year: numbers[0], month: numbers[1], day: numbers[2], hour: 0, minute: 0, second: 0)
   }
 
-  /// What the last component of a path says.
+  /// Parses the last component of `path`.
   init(_ path: Path) {
     let (name, number) = LogName.splitNumber(path.lastComponent.bytes)
     let bytes = name[...]
@@ -261,7 +265,7 @@ struct LogName: Hashable, Sendable {
     set = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number
   }
 
-  /// Whether `a` stands before `b` when runs of digits count by their value.
+  /// Whether `a` sorts before `b` when runs of digits are compared numerically.
   static func naturallyPrecedes(_ a: Path, _ b: Path) -> Bool {
     let (x, y) = (a.bytes, b.bytes)
     var (i, j) = (0, 0)

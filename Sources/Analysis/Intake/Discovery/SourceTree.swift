@@ -1,5 +1,4 @@
-/// Which files belong to which set of which node, before their order and their content are compared: what `Discovery` and
-/// `Follow` both start from.
+/// The source files grouped by node and log, before ordering and deduplication by `Discovery` or `Follow`.
 struct SourceTree: Sendable {
   struct Group: Sendable {
     var key: Key
@@ -8,14 +7,14 @@ struct SourceTree: Sendable {
     struct Key: Hashable, Comparable, Sendable {
       var directory: Path
       var name: String
-      /// Whose lines of the files; "" where they are not parted.
+      /// The writer whose lines are read, or "" if the files are not demultiplexed.
       var label = ""
       static func < (a: Key, b: Key) -> Bool {
         (a.directory, a.name, a.label) < (b.directory, b.name, b.label)
       }
     }
 
-    /// Whether clients wrote it: no line of a server, and one of a client.
+    /// Whether the group has a client log file and no server log file.
     var isClientLog: Bool {
       !files.contains { $0.peek.content == .server }
         && files.contains { $0.peek.content == .client }
@@ -29,24 +28,24 @@ struct SourceTree: Sendable {
     var cluster: Path?
   }
 
-  /// Sorted by name.
+  /// The nodes, sorted by name.
   var nodes: [Node] = []
-  /// The node of standard input that is read as it comes; nil without one.
+  /// The node name for streamed standard input, or nil if there is none.
   var readsStandardInput: String?
-  /// Nodes whose files were parted among those who write into them, as they would be named otherwise.
+  /// The original names of the nodes that were split into one node per pod, container or host.
   var parted: Set<String> = []
-  /// The files of these.
+  /// The files that are demultiplexed by writer.
   var partedFiles: Set<FileIdentity> = []
-  /// Everything that was listed, for whoever waits for changes.
+  /// All listed directories, to be watched for changes.
   var directories: Set<Path> = []
   var duplicates: [DuplicateFile] = []
-  /// What is there and is not read, by path.
+  /// The files found but not read, sorted by path.
   var skipped: [SkippedFile] = []
-  /// Sorted by source.
+  /// The input errors, sorted by source.
   var troubles: [Trouble] = []
 }
 
-/// Which directories below one are nodes, by what lies in them: each holds the logs of a server.
+/// Determines which subdirectories are nodes, based on the server logs they contain.
 ///
 ///     incident/node1/naming-server.log     a node
 ///     incident/node2/naming-server.log.xz  a node of which nothing can be read
@@ -56,13 +55,13 @@ struct SourceTree: Sendable {
 /// An installation is one node, with `logs/`, `bin/`, `access/` below it, and so is a directory that holds the logs itself and
 /// older ones below.
 struct NodeDirectories {
-  /// Directories of one installation, which are no nodes of their own.
+  /// Standard subdirectories of an installation, which are never separate nodes.
   private static let installation: Set<String> = ["logs", "log", "bin", "access", "conf"]
 
   let root: Path
   /// The nodes' names in the directory; none when the directory itself is the node.
   private(set) var names: Set<String> = []
-  /// Rotated sets of logs by the directory they lie in, immediately below the root.
+  /// The log names found in each immediate subdirectory of the root.
   private var sets: [String: Set<String>] = [:]
 
   /// Looks for nodes immediately below `root`.
@@ -85,32 +84,32 @@ struct NodeDirectories {
     names.isEmpty ? nil : names.map { root.appending(Path($0)) }.sorted()
   }
 
-  /// The only directory below the root that holds logs, with those of the files that lie in it; nil where there are others.
+  /// Returns the only subdirectory with logs and its files, or nil unless there is exactly one.
   func only(_ files: [DiscoveredFile]) -> (directory: Path, files: [DiscoveredFile])? {
     names.count == 1 ? parted(files).first : nil
   }
 
-  /// Directories that each hold the nodes of a cluster, or a single server; none where fewer than two hold several nodes.
+  /// Returns each subdirectory as a cluster if at least two contain several nodes, and none otherwise.
   func clusters(_ files: [DiscoveredFile]) -> [(directory: Path, files: [DiscoveredFile])] {
     let all = parted(files)
     let clusters = all.count { NodeDirectories($0.directory, $0.files).holdsNodes($0.files) }
     return clusters > 1 ? all : []
   }
 
-  /// The nodes' directories, sorted, each with those of the files that lie in it.
+  /// Groups `files` by node directory, sorted by path.
   private func parted(_ files: [DiscoveredFile]) -> [(directory: Path, files: [DiscoveredFile])] {
     let inside = Dictionary(grouping: files) { name(above: $0.path) }
     return (paths ?? []).map { ($0, inside[$0.lastComponent.text] ?? []) }
   }
 
-  /// Whether several nodes lie in it, however many directories stand around them.
+  /// Whether the root contains several nodes, possibly inside wrapper directories.
   func holdsNodes(_ files: [DiscoveredFile]) -> Bool {
     if names.count > 1 { return true }
     guard let (only, inner) = only(files) else { return false }
     return NodeDirectories(only, inner).holdsNodes(inner)
   }
 
-  /// The directory immediately below the root that a path lies in; nil for what lies in the root itself.
+  /// Returns the immediate subdirectory that contains `path`, or nil for a file directly in the root.
   private func name(above path: Path) -> String? {
     guard let relative = path.relative(to: root),
       let slash = relative.bytes.firstIndex(of: UInt8(ascii: "/"))
@@ -118,7 +117,7 @@ struct NodeDirectories {
     return Path(Array(relative.bytes[..<slash])).text
   }
 
-  /// Rotated sets that several directories hold, as nodes of one cluster do.
+  /// The log names that occur in more than one subdirectory.
   private var shared: Set<String> {
     var counts: [String: Int] = [:]
     for set in sets.values.joined() { counts[set, default: 0] += 1 }
@@ -127,17 +126,17 @@ struct NodeDirectories {
 
   /// Whether logs that lie in the root itself make it a node.
   ///
-  /// A note, an excerpt or a copy beside the nodes does not: a node has the logs that the directories below it share, or most.
+  /// A stray note or copy does not count: the root must have most of the logs that its subdirectories share.
   private func isNode(_ loose: [DiscoveredFile], _ files: [DiscoveredFile]) -> Bool {
     let logs = loose.filter(\.isNamedLog)
     guard !logs.isEmpty else { return sets.isEmpty }
     let shared = shared
-    // Beside the many logs of a server, directories with a few are those of applications.
+    // If the root has many logs, subdirectories with only a few belong to applications.
     let most = sets.values.map(\.count).max() ?? 0
     guard !shared.isEmpty, Set(logs.map(\.name.set)).count <= 2 * most + 2 else { return true }
     let own = logs.filter { shared.contains($0.name.set) }
     if own.count == 1, shared.count == 1 {
-      // One log each tells nothing but by its bytes.
+      // With one log per directory, only the content can identify a copy.
       return !files.contains { $0.path != own[0].path && $0.peek.head == own[0].peek.head }
     }
     return 2 * Set(own.map(\.name.set)).count >= shared.count
@@ -147,7 +146,7 @@ struct NodeDirectories {
 // MARK: nodes of which nothing can be read
 
 extension NodeDirectories {
-  /// What lies beside the nodes and must be one, by its name or by those of its files, with what keeps it from being read.
+  /// Returns an error for each directory or archive that looks like another node but has no readable logs.
   func unread(_ files: [DiscoveredFile], directories: [Path], _ troubles: [Trouble]) -> [Trouble] {
     guard !names.isEmpty else { return [] }
     var found: [Trouble] = []
@@ -162,7 +161,7 @@ extension NodeDirectories {
         }
       }
     }
-    // What is empty, or cannot be listed or opened, is known by its name alone.
+    // Empty or unreadable directories can be judged only by name.
     let named = directories.filter { $0.parent == root } + troubles.map { Path($0.source) }
     for path in named {
       let name = name(above: path) ?? path.lastComponent.text
@@ -189,12 +188,12 @@ extension NodeDirectories {
     }
   }
 
-  /// What keeps most of its files from being read.
+  /// Returns the most common reason why the files cannot be read.
   static func reason(_ files: [DiscoveredFile], _ troubles: [Trouble]) -> Trouble.Kind? {
     var counts: [Trouble.Kind: Int] = [:]
     for trouble in troubles { counts[trouble.kind, default: 0] += 1 }
     for case let reason? in files.map(\.peek.content.trouble) { counts[reason, default: 0] += 1 }
-    // What this tool wrote makes no node.
+    // A directory with only this tool's output is not a node.
     if counts.isEmpty { return files.isEmpty ? .emptyLogs : nil }
     return counts.max { ($0.value, "\($1.key)") < ($1.value, "\($0.key)") }?.key
   }
@@ -218,7 +217,7 @@ extension NodeDirectories {
     return !agreeing.isEmpty && agreeing.allSatisfy { bytes[$0] == others[0][$0] }
   }
 
-  /// The name of a packed file without what packing put behind it.
+  /// Returns `name` without archive and compression extensions.
   static func unpacked(_ name: String) -> String {
     let endings = [
       ".gz", ".tgz", ".tar", ".zip", ".xz", ".txz", ".zst", ".tzst", ".bz2", ".tbz2", ".tbz", ".7z",
@@ -231,10 +230,10 @@ extension NodeDirectories {
 }
 
 extension Trouble {
-  /// Whether it says that nothing was read of a node.
+  /// Whether the error means that a whole node is missing.
   var isOfNode: Bool { if case .wholeNode = kind { true } else { false } }
 
-  /// Whether it is that of a path, or of something below it.
+  /// Whether the error concerns `path` or a file under it.
   func isAt(_ path: Path) -> Bool {
     let source = Path(source)
     return source == path || source.relative(to: path) != nil
@@ -242,7 +241,7 @@ extension Trouble {
 }
 
 extension Peek.Content {
-  /// Why a file of that content is not read; nil for what is read, and for what this tool wrote.
+  /// The error to report for this content, or nil for readable logs and this tool's own output.
   var trouble: Trouble.Kind? {
     switch self {
     case .server, .client, .report: nil

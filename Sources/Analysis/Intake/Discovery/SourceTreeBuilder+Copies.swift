@@ -1,12 +1,11 @@
 extension SourceTreeBuilder {
-  /// Pairs remembered; then all are forgotten.
+  /// The number of cached file comparisons at which the cache is cleared.
   private static let mostCompared = 10_000
 
-  /// Counts bytes once that lie in the directories of two nodes, and makes one node of two that share most of their logs: a
-  /// copied directory is no node of its own.
+  /// Removes files duplicated across nodes, and merges nodes that share most of their logs.
   ///
-  /// The node with the shorter name stays: copies are called `node1-copy`, `node1.bak`, `copy-of-node1`. Of an archive and the
-  /// directories that were unpacked from it these stay.
+  /// The node with the shorter name wins, since copies have names like `node1-copy` or `node1.bak`. An unpacked
+  /// directory wins over its archive.
   /// - Complexity: O(files), and some 70 KiB read of each file that begins like one of another node, once
   mutating func joinCopies() {
     let order = tree.nodes.indices.sorted {
@@ -38,7 +37,7 @@ extension SourceTreeBuilder {
       for file in files { byHead[file.peek.head, default: []].append((index, file)) }
       let little = node.groups.flatMap(\.files).filter(\.isShort)
       if files.isEmpty { shared = sharedByShort(little, with: short) }
-      // Beside a copy that is none by chance a short one is none either.
+      // Once two nodes share a real copy, identical short files are copies too.
       for file in little {
         if let first = short[file.peek.head]?.first(where: { shared[$0.node] != nil }) {
           doubled.insert(file.path)
@@ -61,7 +60,7 @@ extension SourceTreeBuilder {
     tree.nodes.removeAll(where: \.groups.isEmpty)
   }
 
-  /// How many short files of a node others have as well, by node: one alone may be chance, several logs at a time are not.
+  /// Counts the short files shared with each other node, ignoring single matches as coincidence.
   private func sharedByShort(
     _ files: [DiscoveredFile], with others: [[UInt8]: [(node: Int, file: DiscoveredFile)]]
   ) -> [Int: Int] {
@@ -76,10 +75,10 @@ extension SourceTreeBuilder {
     return shared.filter { $0.value > 1 && 2 * $0.value >= files.count && precise.contains($0.key) }
   }
 
-  /// Which of two files is the other or its beginning, nil when neither is.
+  /// Returns the file that equals or is a prefix of the other, or nil if they differ.
   ///
-  /// To compare packed files they are unpacked whole, so what was found out is remembered: a copy is one while it keeps its size, and
-  /// what went on otherwise once does so for good.
+  /// Results are cached because encoded files must be decoded in full. A copy stays a copy while its size is unchanged,
+  /// and files that differ once always differ.
   private mutating func copy(_ original: DiscoveredFile, _ file: DiscoveredFile) -> DiscoveredFile?
   {
     let both = [file, original]
@@ -93,7 +92,7 @@ extension SourceTreeBuilder {
     }
     let copy = DuplicateSearch.copy(original, file)
     if compared.count >= SourceTreeBuilder.mostCompared { compared.removeAll() }
-    // The number of a file that is deleted while files are listed may be that of the next one.
+    // The inode of a file deleted during listing may be reused by the next file.
     let sizes = Dictionary(both.map { ($0.identity, $0.size) }) { first, _ in first }
     compared[pair] = (copy?.identity, sizes)
     return copy
@@ -101,32 +100,32 @@ extension SourceTreeBuilder {
 }
 
 extension DiscoveredFile {
-  /// Whether it holds what it held when it had its size among these, and perhaps more behind it; of a packed one that is only so while
-  /// it keeps its size.
+  /// Whether the file has not shrunk since `sizes` was recorded; an encoded file must have the same size.
   fileprivate func isLater(than sizes: [FileIdentity: Int64]) -> Bool {
     guard let size = sizes[status.identity] else { return false }
     return peek.isPacked ? status.size == size : status.size >= size
   }
 
-  /// Whether another with the same beginning is no chance: two nodes may be asked the same in one second, or write the same line in one
-  /// millisecond, but not two.
+  /// Whether the file is long enough that an identical start cannot be a coincidence.
+  ///
+  /// Two nodes may log the same request in one second, or one identical line in the same millisecond, but not two.
   fileprivate var isLongEnough: Bool {
     guard peek.content == .server, reading.label == nil else { return false }
     return peek.head.count == Peek.headCount
       || isPrecise && peek.head.split(separator: 0x0A).count { LineShape.isStamped($0) } > 1
   }
 
-  /// Whether its stamps have milliseconds: access logs have none.
+  /// Whether the file's timestamps have milliseconds, which access logs lack.
   fileprivate var isPrecise: Bool { (peek.firstStamp ?? 0) % 1_000 != 0 }
 
-  /// Whether it is another log of a server, whole in its first bytes.
+  /// Whether this is a server log too short to prove by itself that it is a copy.
   fileprivate var isShort: Bool {
     peek.content == .server && reading.label == nil && !isLongEnough && !peek.head.isEmpty
   }
 }
 
 extension SourceTree.Node {
-  /// Whether all of it lies in an archive.
+  /// Whether all the node's files are archive members.
   fileprivate var isPacked: Bool {
     groups.allSatisfy { $0.files.allSatisfy { $0.path.kept?.member != nil } }
   }
@@ -139,12 +138,12 @@ extension SourceTree.Node {
 }
 
 extension SourceTreeBuilder {
-  /// How often a directory is listed until its names stay as they are meanwhile.
+  /// The maximum number of attempts to list a directory that keeps changing.
   private static let attempts = 5
-  /// Directories in one that are read as nodes: far more than a cluster has, and each pair of nodes costs memory.
+  /// The maximum number of nodes per directory: far more than a real cluster, limited because each pair costs memory.
   private static let mostNodes = 256
 
-  /// What lies below a directory, once it stands still.
+  /// Lists a directory recursively, retrying if it changes during the listing.
   private static func settled(_ root: Path, followsLinks: Bool) -> DirectoryWalk {
     var walk = DirectoryWalk(root, followsLinks: followsLinks)
     for _ in 1..<attempts where walk.isUnsettled {
@@ -153,9 +152,9 @@ extension SourceTreeBuilder {
     return walk
   }
 
-  /// Takes what lies below a directory: a node by that name, or a node, or several.
+  /// Adds a directory as the named node, or as the nodes detected in it.
   ///
-  /// `given` is what lies there where that is known; the name of `cluster` stands in front of those of its nodes.
+  /// `given` is an existing listing, if any. The name of `cluster` prefixes the node names.
   mutating func takeDirectory(
     _ root: Path, _ node: String?, _ given: DirectoryWalk? = nil, cluster: Path? = nil
   ) {
@@ -175,7 +174,7 @@ extension SourceTreeBuilder {
     if node == nil {
       let found = NodeDirectories(root, files)
       parts = found.paths
-      // Directories around those of the nodes, as an archive is unpacked.
+      // Descend through wrapper directories, such as those from unpacking an archive.
       if let (only, inner) = found.only(files), NodeDirectories(only, inner).holdsNodes(inner) {
         takeDirectory(only, nil, walk.below(only, inner), cluster: cluster)
         skip(files, outside: [only], of: root)
@@ -215,7 +214,7 @@ extension SourceTreeBuilder {
     if parts == nil { judge(root, node, files) }
   }
 
-  /// Notes what lies beside the nodes' directories.
+  /// Records the files outside the node directories as skipped.
   private mutating func skip(_ files: [DiscoveredFile], outside nodes: [Path], of root: Path) {
     let base = directoryName(root)
     for file in files where file.peek.content != .empty {
@@ -228,7 +227,9 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// Says so when a whole directory holds nothing to read; it is a node where it was named one, or holds what is named like logs.
+  /// Records an error if a directory has no readable server log.
+  ///
+  /// The error is a missing node if the user named the node or the directory has files named like logs.
   private mutating func judge(_ root: Path, _ node: String?, _ files: [DiscoveredFile]) {
     let contents = files.map(\.peek.content)
     if contents.contains(.server) || contents.contains(.undecided) { return }
@@ -256,25 +257,25 @@ extension SourceTreeBuilder {
   }
 }
 
-/// What is no plain log: archives, other compressions and encodings, lines that people changed.
+/// Handling of archives, other compression formats, other encodings and edited text.
 extension SourceTreeBuilder {
-  /// Whether it is an archive that can be gone into.
+  /// Whether the probed file is an archive that can be unpacked.
   func isArchive(_ peek: Peek) -> Bool {
     guard mender != nil, case .otherCompression(let format) = peek.content else { return false }
     return Mender.archives.contains(format)
   }
 
-  /// Takes an archive as if it were the directory that was packed; `name` is what it is called.
+  /// Adds an archive as if it were a directory called `name`.
   mutating func takeArchive(_ path: Path, named name: Path, _ node: String?) {
     guard let mender else { return }
     archives.insert(name)
     let members = mender.members(of: path, named: name)
     tree.troubles += members.flatMap { LogCollection.troubles(inManifest: $0.path) }
-    // What kept it from being read was told.
+    // Any read errors have already been recorded.
     if !members.isEmpty { takeDirectory(name, node, DirectoryWalk(members: members)) }
   }
 
-  /// Puts what archives and compressed files hold in their place.
+  /// Replaces archives and compressed files in `files` with their contents.
   mutating func open(_ files: inout [DiscoveredFile]) {
     guard let mender else { return }
     var all: [DiscoveredFile] = []
@@ -287,13 +288,13 @@ extension SourceTreeBuilder {
       } else if let unpacked = unpacked(file) {
         found = [unpacked]
       }
-      // What cannot be opened stays what it is.
+      // Keep the original if it cannot be unpacked.
       all += found.isEmpty ? [file] : found
     }
     files = all
   }
 
-  /// What a compressed file holds; nil for any other, and where that cannot be told.
+  /// Returns a decompressed copy of `file`, or nil if it is not compressed or cannot be read.
   private mutating func unpacked(_ file: DiscoveredFile) -> DiscoveredFile? {
     guard let mender, case .otherCompression(let format) = file.peek.content,
       Mender.compressions.contains(format), let path = mender.unpacked(file.path),
@@ -302,14 +303,14 @@ extension SourceTreeBuilder {
     return self.file(path, status)
   }
 
-  /// Puts what is read in place of a file there, where it is no plain log.
+  /// Replaces `file` with a normalised copy if it is not a plain log.
   ///
-  /// `isWanted` says that it is looked at closely though nothing in it looks like a log: it was given by name, or is called like one.
+  /// `isWanted` forces the attempt even if no line looks like a log, for files given explicitly or named like logs.
   mutating func mend(_ file: inout DiscoveredFile, isWanted: Bool) {
     let path = file.path
     guard let mender, layouts?.entry(for: [path.lastComponent.text]) == nil else { return }
     switch file.peek.content {
-    // A collector that names who wrote each line changed nothing else of it.
+    // Lines labelled by a collector are otherwise unchanged.
     case .server, .client:
       guard file.peek.isOdd, file.peek.labels.isEmpty || file.peek.order == .newestFirst else {
         return
@@ -345,7 +346,7 @@ extension SourceTreeBuilder {
     file = self.file(path, status) ?? file
   }
 
-  /// What a node is called that lies in this directory, or was packed as this archive.
+  /// Returns the node name derived from a directory or archive path.
   func nodeName(_ directory: Path) -> String {
     if directory == Path(KeptInput.shown) { return DiscoveredNode.nameless }
     let name = directoryName(directory)

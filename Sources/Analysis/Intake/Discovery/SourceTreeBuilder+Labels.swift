@@ -1,17 +1,16 @@
 extension SourceTreeBuilder {
-  /// Makes of each node into whose files collectors wrote the lines of several one node each: a file is listed once for
-  /// everybody who writes into it.
+  /// Splits nodes whose files mix several writers into one node per pod, container or host.
   ///
-  /// A node is named as its pod, container or host is; behind a name that was given, where one was. Files of one source whose
-  /// lines bear a label follow, also where all are of one.
-  /// - Complexity: O(bytes) of each file whose lines bear labels
+  /// A shared file is listed once per writer. Each node is named after its writer, prefixed with the user's node name
+  /// if there is one. Other labelled files of the same source are reassigned too, even with a single writer.
+  /// - Complexity: O(bytes) of each file with labelled lines
   mutating func splitByLabel() {
     var present: Set<FileIdentity> = []
     var labels: [NodeKey: [Path: [Reading.Label]]] = [:]
     let ordered = drafts.sorted { $0.value.name < $1.value.name }
     for (key, draft) in ordered {
       for file in draft.files where labels[key]?[file.path] == nil {
-        // One that is empty may have been truncated: who spoke in it once stays.
+        // An empty file may have been truncated, so remember its writers.
         if file.peek.content == .empty { present.insert(file.status.identity) }
         guard !file.peek.labels.isEmpty else { continue }
         labels[key, default: [:]][file.path] = self.labels(of: file)
@@ -23,7 +22,7 @@ extension SourceTreeBuilder {
     for (key, draft) in ordered where parted.contains(key) {
       let labels = labels[key] ?? [:]
       tree.parted.insert(draft.name)
-      // Whose an empty file is shows when it is written to.
+      // The writer of an empty file is unknown until it has lines.
       drafts[key]?.files.removeAll {
         labels[$0.path]?.isEmpty == false || $0.peek.content == .empty
       }
@@ -41,7 +40,7 @@ extension SourceTreeBuilder {
     seenLabels = seenLabels.filter { present.contains($0.key) }
   }
 
-  /// Notes which files are parted; a file that several nodes list is parted for all of them, or it would be read twice.
+  /// Marks the demultiplexed files, and every node that lists one, so that no file is read twice.
   private mutating func notePartedFiles(
     _ ordered: [(key: NodeKey, value: Draft)], _ labels: [NodeKey: [Path: [Reading.Label]]]
   ) {
@@ -57,7 +56,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// Everybody who writes into a file; those who speak late as well.
+  /// Scans the whole file and returns all its writers.
   private mutating func labels(of file: DiscoveredFile) -> [Reading.Label] {
     let identity = file.status.identity
     let scout = scouts[identity] ?? LabelScout(file.reading)
@@ -66,7 +65,7 @@ extension SourceTreeBuilder {
     return scout.labels
   }
 
-  /// Lists a file for one who writes into it; what is no log of a server there is skipped.
+  /// Adds `file` to the node of one of its writers, or skips it if that writer's lines are not a Nacos log.
   private mutating func add(
     _ file: DiscoveredFile, _ label: Reading.Label, named name: String, of draft: Draft
   ) {
@@ -87,9 +86,9 @@ extension SourceTreeBuilder {
     drafts[key] = listed
   }
 
-  /// How one's lines in a file of several begin.
+  /// Probes the first lines of one writer in a shared file.
   ///
-  /// What is not recognised is looked at again when there is twice as much of it: its first line may stand far behind.
+  /// Unrecognised output is probed again when its size has doubled, because the first log line may come much later.
   private mutating func peek(_ file: DiscoveredFile, _ label: Reading.Label) -> Peek? {
     let identity = file.status.identity
     let written = written(by: label.name, in: identity)
@@ -108,19 +107,19 @@ extension SourceTreeBuilder {
     return peek
   }
 
-  /// Bytes of the lines that one of several wrote into a file, as far as it was looked at.
+  /// Returns the number of bytes scanned so far that writer `name` contributed to `file`.
   func written(by name: [UInt8], in file: FileIdentity) -> Int64 {
     scouts[file]?.written[name] ?? 0
   }
 }
 
-/// Reads a file into which several may write ahead of who reads it in earnest, to know who they are.
+/// Scans a file ahead of the main reader to find the pods, containers or hosts that write to it.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner, and the reader inside is never handed out.
 final class LabelScout: @unchecked Sendable {
-  /// Who writes into the file as far as it was read, in the order in which they spoke first.
+  /// The writers found so far, in order of first appearance.
   private(set) var labels: [Reading.Label] = []
-  /// Bytes of each one's lines, by name.
+  /// The number of bytes from each writer, by name.
   private(set) var written: [[UInt8]: Int64] = [:]
   private let reading: Reading
   private var reader: FileReader?
@@ -128,17 +127,17 @@ final class LabelScout: @unchecked Sendable {
 
   private static let readSize = 256 * 1024
 
-  /// Nothing is read before the first look; `reading` is how the file's bytes are to be taken, whose lines it may say.
+  /// Creates a scanner that uses the given read options but includes the lines of all writers.
   init(_ reading: Reading) {
     var all = reading
     all.lines = .ofAll
     self.reading = all
   }
 
-  /// Reads on to the present end of the file, which is `status`; from its beginning where it was truncated.
+  /// Scans to the current end of the file, restarting if it was truncated.
   ///
-  /// Who spoke once stays. `isLast` says that a line without an end gets none any more.
-  /// - Complexity: O(bytes that came since the last look)
+  /// Writers are never forgotten. `isLast` flushes an unterminated last line.
+  /// - Complexity: O(bytes added since the last scan)
   func look(_ path: Path, _ status: FileStatus, isLast: Bool) {
     guard status.size != size || isLast else { return }
     if status.size < size { reader = nil }
@@ -150,13 +149,13 @@ final class LabelScout: @unchecked Sendable {
     if isLast { reader.grows = false }
     while reader.read(LabelScout.readSize).outcome == .more {}
     note(reader.peeler?.writers ?? [])
-    // Whoever has many files open reads those that grow once more instead.
+    // When descriptors are scarce, close the file and rescan it if it grows.
     if Descriptor.areScarce { self.reader = nil }
   }
 
   private func note(_ found: [(label: Reading.Label, bytes: Int64)]) {
     guard let layer = found.first?.label.layer else { return }
-    // The layer that tells several apart is known when several have spoken.
+    // The layer that distinguishes writers is known only after a second writer appears.
     if labels.first.map({ $0.layer != layer }) ?? true { labels = found.map(\.label) }
     for (label, bytes) in found {
       written[label.name] = bytes

@@ -1,5 +1,5 @@
 extension SourceTreeBuilder {
-  /// Names the nodes and sorts their files into sets.
+  /// Names the nodes and groups their files by log.
   mutating func finish() {
     var ordered = drafts.map { (key: $0.key, draft: $0.value) }
     ordered.sort {
@@ -43,9 +43,9 @@ extension SourceTreeBuilder {
     distinguish()
   }
 
-  /// Names for nodes that were given no name and would be called alike: `a/logs`, `b/logs` and `c/logs` are a, b and c.
+  /// Returns distinct names for unnamed nodes that would collide: `a/logs` and `b/logs` become a and b.
   ///
-  /// The nearest directory that is another one for each names them.
+  /// The names come from the nearest directory level at which all paths differ.
   private func clearNames() -> [NodeKey: String] {
     var alike: [String: [(key: NodeKey, path: [Path])]] = [:]
     for case (.root(let path), let draft) in drafts where !draft.isNamed {
@@ -73,7 +73,7 @@ extension SourceTreeBuilder {
     return all
   }
 
-  /// Says so of each entry of the layout file that fits no line of its files: it is a mistake, and nothing else would show it.
+  /// Reports each layout entry that matches no line of its files, a mistake that would otherwise go unnoticed.
   private mutating func tellLayouts() {
     guard let layouts else { return }
     for (index, entry) in layouts.entries.enumerated() where !fitting.contains(index) {
@@ -85,7 +85,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// A file on disk, or what one of several writers wrote into it.
+  /// Identifies a file on disk, or one writer's lines within it.
   struct Owned: Hashable {
     private let identity: FileIdentity
     private let label: Reading.Label?
@@ -100,7 +100,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// The node's sets, each file once, without what is no log.
+  /// Groups a node's files by log, dropping repeated files and files that are not logs.
   private mutating func group(_ draft: Draft, _ owners: inout [Owned: Path]) -> [SourceTree.Group] {
     let files = draft.files.sorted { $0.path < $1.path }
     let groups = Dictionary(grouping: files, by: \.groupKey)
@@ -150,7 +150,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// Shows whole paths where two files would be shown alike.
+  /// Uses full paths for files whose display names collide.
   private mutating func distinguish() {
     var paths: [String: Set<Path>] = [:]
     forEachFile { paths[$0.shown, default: []].insert($0.path) }

@@ -1,15 +1,15 @@
-/// Makes a `SourceTree` of the sources.
+/// Builds a `SourceTree` from the source arguments.
 ///
-/// It remembers what it saw in files, so that looking again costs a stat(2) a file.
+/// File probes are cached, so a rebuild costs one stat(2) per file.
 struct SourceTreeBuilder: Sendable {
   struct SeenLabel {
     var size: Int64
-    /// Bytes of one's own lines.
+    /// The number of bytes from this writer when it was probed.
     var written: Int64
     var peek: Peek
   }
 
-  /// What is known of one node while it is put together.
+  /// A node under construction.
   struct Draft {
     var name: String
     var isNamed: Bool
@@ -25,33 +25,32 @@ struct SourceTreeBuilder: Sendable {
   }
 
   let layouts: LayoutFile?
-  /// Files with a byte that an entry of the layout file means, by its number, and the entries that fit a line of one.
+  /// The non-empty files covered by each layout entry, by index; `fitting` holds the entries that matched a line.
   var meant: [Int: [Path]] = [:]
   var fitting: Set<Int> = []
-  /// Zones that are given, by node; "" is every node.
+  /// The user's UTC offsets by node name; "" applies to all nodes.
   let zones: [String: Int16]
-  /// Standard input, where it is kept; nil where it is read as it comes.
+  /// The spooled standard input, or nil if it is streamed.
   let input: KeptInput?
-  /// Opens archives and mends what is no plain log; nil where files are followed.
+  /// Unpacks archives and normalises other input; nil in live mode.
   let mender: Mender?
-  /// Who writes into the files of several, and how each one's lines begin.
+  /// The writer scanner for each file with labelled lines.
   var scouts: [FileIdentity: LabelScout] = [:]
   var seenLabels: [FileIdentity: [[UInt8]: SeenLabel]] = [:]
-  /// What was parted once stays so, also when one alone writes for a while.
+  /// The nodes that were split by writer, which stay split even while only one writer is active.
   var parted: Set<NodeKey> = []
-  /// Whether this is the last look: what was put off is looked at now.
+  /// Whether this is the final build, in which deferred probes must run.
   var isLast = false
   /// Whether only one source was given.
   private var isAlone = false
-  /// Whether nothing may be read outside of the source at hand.
+  /// Whether reading outside the current source is forbidden.
   private(set) var isConfined = false
-  /// Whether that source came from an address, which names a machine: several nodes may lie there.
+  /// Whether the current source was fetched from a remote machine, which may host several nodes.
   private(set) var isFetched = false
-  /// What was decided for stamps counted since the epoch.
+  /// The UTC offset chosen for each node's epoch timestamps.
   var epochZones: [NodeKey: Int16] = [:]
   private var seen: [FileIdentity: (status: FileStatus, peek: Peek)] = [:]
-  /// What comparing files of different nodes came to, by the two of them: the one that is the other or its beginning, nil when
-  /// neither is, and their sizes then.
+  /// Cached comparisons of file pairs from different nodes: which file is the copy, if any, and their sizes then.
   var compared: [Set<FileIdentity>: (copy: FileIdentity?, sizes: [FileIdentity: Int64])] = [:]
   var drafts: [NodeKey: Draft] = [:]
   /// Archives that are taken as directories.
@@ -59,7 +58,7 @@ struct SourceTreeBuilder: Sendable {
   var known: Set<SourceTree.Group.Key> = []
   var tree = SourceTree()
 
-  /// `layouts` says how the lines of some files are written, `zones` the zones of nodes, as far as they are given.
+  /// Creates a builder with optional custom line layouts and UTC offsets by node.
   init(
     _ layouts: LayoutFile? = nil, zones: [String: Int16] = [:], input: KeptInput? = nil,
     mender: Mender? = nil
@@ -70,9 +69,9 @@ struct SourceTreeBuilder: Sendable {
     self.zones = zones
   }
 
-  /// How the bytes of a file of that name are to be taken.
+  /// Returns the read options for `path`, with its custom layout if one applies.
   ///
-  /// A rotated file is meant by the name of its log as well.
+  /// A rotated file also matches entries for its log's base name.
   static func reading(of path: Path, _ layouts: LayoutFile?) -> Reading {
     guard let layouts, let index = entry(of: path, layouts) else { return Reading() }
     return Reading(format: layouts.entries[index].format)
@@ -83,7 +82,7 @@ struct SourceTreeBuilder: Sendable {
     return layouts.entry(for: [path.lastComponent.text, set, "\(set).log"])
   }
 
-  /// Lists the sources, whose order does not matter, and sorts their files into sets; those of `known` sets whatever is in them.
+  /// Lists the sources, in any order, and groups their files by log; files of `known` logs are always included.
   /// - Complexity: O(files found), and 64 KiB read of each that is new or was not recognised before.
   mutating func build(
     _ arguments: [SourceArgument], known: Set<SourceTree.Group.Key> = []
@@ -109,7 +108,7 @@ struct SourceTreeBuilder: Sendable {
     return tree
   }
 
-  /// Says of what was given as a node and could not be read that the node is missing.
+  /// Converts the errors of named sources that yielded no logs into missing-node errors.
   private mutating func nameUnread(_ arguments: [SourceArgument]) {
     let read = tree.parted.union(tree.nodes.map(\.name))
     for argument in arguments {
@@ -120,7 +119,7 @@ struct SourceTreeBuilder: Sendable {
         tree.troubles[i].kind = .wholeNode(node, tree.troubles[i].kind)
       }
     }
-    // One word for a node, not one for each of its files.
+    // Report one error per node instead of one per file.
     let nodes = tree.troubles.filter(\.isOfNode)
     tree.troubles.removeAll { trouble in
       !trouble.isOfNode && nodes.contains { trouble.isAt(Path($0.source)) }
@@ -131,7 +130,7 @@ struct SourceTreeBuilder: Sendable {
     argument.node ?? DiscoveredNode.nameless
   }
 
-  /// Lists what was kept of standard input as a file like any other.
+  /// Adds the spooled standard input as an ordinary file.
   private mutating func take(_ input: KeptInput, _ argument: SourceArgument) {
     guard let path = input.path, let status = try? System.status(of: path),
       var file = file(path, status, named: Path("-"))
@@ -187,7 +186,7 @@ struct SourceTreeBuilder: Sendable {
     isFetched = false
     let isEmpty = count() == before
     guard isEmpty || argument.failure != nil else { return }
-    // That the archive is damaged or empty follows from this.
+    // A damaged or empty archive is only a consequence of the failed fetch.
     tree.troubles.removeSubrange(known...)
     mender?.troubles.removeAll { $0.source == argument.path || $0.isAt(Path(node)) }
     let source = Path(argument.path).tidy.text
@@ -204,7 +203,7 @@ struct SourceTreeBuilder: Sendable {
     file.isGiven = true
     let root = path.parent.tidy
     let base = directoryName(root)
-    // A single `error.log` lies in a folder like "Downloads", which is no name of a node.
+    // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
     let isSaved = isAlone && mender != nil && LogKindVote.kind(named: path.text) == .unknown
     let name = file.isNamedLog && !isSaved ? base : DiscoveredNode.nameless
     let isTaken = take(
@@ -216,7 +215,7 @@ struct SourceTreeBuilder: Sendable {
 
   /// Adds a file that was given by name to a node, and says whether it was added.
   ///
-  /// A new node is `draft`; a file that is none to be read is a trouble, by the name in `told`.
+  /// `draft` is used if the node is new. A rejected file is reported as an error under the given source name.
   private mutating func take(
     _ file: DiscoveredFile, told: String, _ key: NodeKey, _ draft: Draft
   ) -> Bool {
@@ -234,16 +233,16 @@ struct SourceTreeBuilder: Sendable {
     return false
   }
 
-  /// The last component; of "." and "..", that of what they stand for.
+  /// Returns the last path component, resolving "." and ".." first.
   func directoryName(_ path: Path) -> String {
     let last = path.lastComponent
     guard last == Path(".") || last == Path("..") else { return last.text }
     return (System.resolved(path) ?? path).lastComponent.text
   }
 
-  /// What is found of a file by a look at its beginning; nil where it is gone or cannot be opened, which is told.
+  /// Probes a file, or returns nil if it is gone or unreadable; the latter is recorded as an error.
   ///
-  /// `name` is by what entries of the layout file mean it, where that is not its path.
+  /// `name` replaces `path` when looking up a custom layout.
   mutating func file(
     _ path: Path, _ status: FileStatus, named name: Path? = nil
   ) -> DiscoveredFile? {
@@ -279,16 +278,15 @@ struct SourceTreeBuilder: Sendable {
       seen[status.identity] = (status, peek)
       return peek
     } catch {
-      // Gone since it was listed: as if it had not been there.
+      // Ignore a file deleted since the listing.
       if error.number != 2 { tree.troubles.append(Trouble(opening: path, error)) }
       return nil
     }
   }
 
-  /// Says of the files of a node in which zone stamps are to be written that say none and are counted since the epoch: that of
-  /// its other logs, since what is read later is all of one zone.
+  /// Assigns the zone of a node's other logs to its epoch timestamps, since later stages assume one zone per node.
   ///
-  /// What was decided once stays: a log that is being read cannot get other bytes.
+  /// The choice is final, because the decoded bytes of a log must not change while it is read.
   mutating func giveZone(_ key: NodeKey, _ draft: inout Draft) {
     guard draft.files.contains(where: \.peek.needsZone) else { return }
     if epochZones[key] == nil {
@@ -299,7 +297,7 @@ struct SourceTreeBuilder: Sendable {
     for i in draft.files.indices { draft.files[i].reading.zone = epochZones[key] }
   }
 
-  /// The zone that the first line of an access log says.
+  /// Returns the UTC offset in the first line of an access log.
   private static func accessZone(_ head: [UInt8]) -> Int16? {
     let line = head.prefix { $0 != 0x0A }
     return LineShape.isStamped(line) ? LineShape.access(line)?.zone : nil

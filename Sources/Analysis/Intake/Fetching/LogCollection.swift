@@ -5,7 +5,7 @@ import CArchive
 /// Source: archive_write(3), libarchive 3.6.
 @safe
 package final class LogCollection {
-  /// Name, length and SHA-256 of each log in it.
+  /// The name, size and SHA-256 of each log in the archive.
   package private(set) var members: [(name: String, bytes: Int64, sha256: String)] = []
   /// Files that are not logs, or not text: the archive is meant to be sent to other people.
   package private(set) var leftOut: [String] = []
@@ -51,7 +51,7 @@ package final class LogCollection {
 
   deinit { unsafe archive_write_free(archive) }
 
-  /// Adds the manifest, and gives the whole archive.
+  /// Adds the manifest and returns the finished archive.
   package func finish(manifest: [UInt8]) throws(SystemError) -> KeptFile {
     let file = try KeptFile(in: place.directories)
     try file.write(manifest)
@@ -108,7 +108,7 @@ package final class LogCollection {
     if code < 0 { throw SystemError(unsafe archive_errno(archive)) }
   }
 
-  /// What could not be collected, where that member of an archive is its manifest: whoever reads the archive has to know.
+  /// Returns the collection errors recorded in the file at `path`, if it is a manifest.
   static func troubles(inManifest path: Path) -> [Trouble] {
     guard path.lastComponent.text == manifest, let bytes = SmallFile.bytes(of: path),
       OwnOutput(head: bytes[...]) == .manifest,

@@ -4,11 +4,11 @@
 ///     k8s://NAMESPACE/POD[/PATH]          POD may end in *, or be a label: app=nacos
 ///     docker://CONTAINER[/PATH]
 package struct RemoteSource: Sendable {
-  /// The address; of one among several pods as if that had been typed.
+  /// The address as given; for one of several matching pods, the address of that pod.
   package let address: String
   /// The user of a host, or the namespace of a pod; may be empty.
   package let scope: String
-  /// The host, pod or container; it begins with no dash, so no program takes it for an option.
+  /// The host, pod or container name, which never starts with a dash and so cannot be mistaken for an option.
   package let name: String
   private let port, path: String
   /// Whether to override a `RemoteCommand` in the configuration of `ssh`; OpenSSH before 7.6 rejects that option.
@@ -20,12 +20,12 @@ package struct RemoteSource: Sendable {
       + #"|k8s://(\w[\w-]*)/((?:(?:\w[\w.-]*\.\w+/)?\w[\w.-]*[!=]?=[\w.-]*,?)+|\w[\w.-]*\*?|\*)"#
       + #"|docker://()(\w[\w.-]*))(/.*)?\z"#)
 
-  /// Whether a location is meant as an address, right or wrong.
+  /// Whether `location` starts with a remote scheme, even if the rest is invalid.
   package static func isAddress(_ location: String) -> Bool {
     ["ssh://", "k8s://", "docker://"].contains(where: location.hasPrefix)
   }
 
-  /// Nil for an address of none of the three forms.
+  /// Parses an `ssh://`, `k8s://` or `docker://` address, or returns nil if it is invalid.
   package init?(_ address: String) {
     let bytes = Array(address.utf8)
     guard let groups = RemoteSource.form.match(bytes[...]) else { return nil }
@@ -40,16 +40,16 @@ package struct RemoteSource: Sendable {
   /// The directory of the logs, as far as the address shows it.
   package var logDirectory: String { path == RemoteSource.home ? path + "/logs" : path }
 
-  /// The installation in the official image.
+  /// The Nacos installation directory in the official image.
   private static let home = "/home/nacos"
 
-  /// The command that lists the pods which it may mean; nil where it means one.
+  /// The command that lists candidate pods for a wildcard or label, or nil if the address names one target.
   package var listing: [String]? {
     let all = ["kubectl", "get", "pods", "-n", scope, "-o", "name"]
     return name.contains("=") ? all + ["-l", name] : name.hasSuffix("*") ? all : nil
   }
 
-  /// The pods that it means, of those that `listing` printed.
+  /// Returns a source for each matching pod in the output of `listing`.
   package func pods(in listed: String) -> [RemoteSource] {
     let prefix = "pod/" + (name.contains("=") ? "" : name.dropLast())
     return listed.split(separator: "\n").filter { $0.hasPrefix(prefix) }.compactMap {
@@ -57,13 +57,13 @@ package struct RemoteSource: Sendable {
     }
   }
 
-  /// Packs the logs in `$1` that were written in the last `$2` minutes, and `cluster.conf` beside them; it writes nothing.
+  /// A read-only shell script that archives `cluster.conf` and the logs in `$1` modified in the last `$2` minutes.
   ///
   /// Tomcat writes access logs below the directory in which Nacos was started, which is often `bin`. `data` holds the stored
   /// configurations, hidden directories hold keys, and only root can read `lost+found`.
   ///
-  /// It needs no more than BusyBox has. A name with a line end could pass for an option of `tar`. GNU tar exits with 1 where a file
-  /// grew while it was read.
+  /// The script needs only BusyBox. Names with a newline are skipped because they could inject a `tar` option. GNU tar
+  /// exits with 1 if a file grew while it was read.
   private static let script =
     #"export TAR_OPTIONS=--no-unquote; p=$1; case $p in /~/*) p=$HOME${p#/?};; esac; "#
     + #"[ -d "$p/logs" ] && p=$p/logs; ls -d "$p" >/dev/null && cd "$(dirname "$p")" || exit 2; "#
@@ -83,12 +83,12 @@ package struct RemoteSource: Sendable {
     var options = ["-T"] + (mayAsk ? [] : ["-o", "BatchMode=yes"])
     if overridesRemoteCommand { options += ["-o", "RemoteCommand=none"] }
     if !port.isEmpty { options += ["-p", port] }
-    // The shell of the other side reads these words.
+    // The remote shell parses these arguments, so quote them.
     let line = words.map { "'\($0.replacing("'", with: #"'\''"#))'" }.joined(separator: " ")
     return ["ssh"] + options + [scope.isEmpty ? name : "\(scope)@\(name)", line]
   }
 
-  /// Its name among others: where they share it, the last part of its address that none of them has is added.
+  /// Returns the node name, adding the last distinctive part of the address if other sources have the same name.
   package func node(among all: [RemoteSource]) -> String {
     func parts(_ one: RemoteSource) -> [Substring] { one.address.split { "/:@".contains($0) } }
     let others = all.filter { $0.name == name && $0.address != address }.flatMap(parts)

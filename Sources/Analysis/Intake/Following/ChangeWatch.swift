@@ -1,22 +1,22 @@
 import Glibc
 
-/// Waits until something happens in directories: inotify(7).
+/// Waits for changes in directories, using inotify(7).
 ///
-/// It wakes the caller, who looks for himself, and says where nothing happened but that files were written to. Where it does not
-/// work (network file systems, too many watches) the caller looks every second.
+/// If files were only written to, it names them; after any other change the caller must rescan. Where inotify does not
+/// work (network file systems, too many watches), the caller polls every second.
 ///
 /// - Note: `@unchecked Sendable`: a value has one owner.
 package struct ChangeWatch: ~Copyable, @unchecked Sendable {
   package enum Outcome: Equatable, Sendable {
-    /// Nothing, as far as it can tell.
+    /// No change was detected.
     case nothing
     /// These files were written to, and nothing else happened.
     case written(Set<Path>)
-    /// Names came or went, the other descriptor can be read, or it is not known what happened.
+    /// Files were added or removed, the extra descriptor is readable, or the change is unknown.
     case other
   }
 
-  /// To be waited on together with others; -1 when the system has no inotify to give.
+  /// The inotify descriptor, or -1 if inotify is unavailable.
   package let descriptor: Int32
   private var watches: [Path: Int32] = [:]
 
@@ -28,7 +28,7 @@ package struct ChangeWatch: ~Copyable, @unchecked Sendable {
 
   deinit { if descriptor >= 0 { close(descriptor) } }
 
-  /// Whether every directory given is watched, and tells all that happens in it; else the caller has to look by himself.
+  /// Whether all directories are watched reliably; if not, the caller must poll.
   package private(set) var isComplete = false
 
   /// Watches exactly these directories from now on.
@@ -41,7 +41,7 @@ package struct ChangeWatch: ~Copyable, @unchecked Sendable {
     }
     isComplete = true
     let mounts = RemoteMounts()
-    // Also those watched already: a directory replaced under the same name is another one.
+    // Renew existing watches too: a directory may have been replaced under the same name.
     for path in directories {
       let number = unsafe System.withCString(path) {
         unsafe inotify_add_watch(descriptor, $0, ChangeWatch.mask)
@@ -51,9 +51,9 @@ package struct ChangeWatch: ~Copyable, @unchecked Sendable {
     }
   }
 
-  /// Waits until something happened, or `other`, a descriptor, can be read, at most so long.
+  /// Waits until a directory changes, the descriptor `other` is readable, or the timeout expires.
   package func wait(milliseconds: Int32, or other: Int32? = nil) -> Outcome {
-    // poll(2) passes over negative descriptors.
+    // poll(2) ignores negative descriptors.
     var entries = [descriptor, other ?? -1].map {
       pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
     }
@@ -70,9 +70,9 @@ package struct ChangeWatch: ~Copyable, @unchecked Sendable {
     return isOther ? .other : .written(written)
   }
 
-  /// Takes the events apart; false when one is more than that a file was written to.
+  /// Parses inotify events into `written`, and returns false if any event is not a plain write.
   ///
-  ///     watch:i32 mask:u32 cookie:u32 length:u32 name:length (NULs behind it)
+  ///     watch:i32 mask:u32 cookie:u32 length:u32 name:length (NUL-padded)
   private func note(_ bytes: [UInt8], into written: inout Set<Path>) -> Bool {
     var position = 0
     func number(_ offset: Int) -> UInt32 {

@@ -1,12 +1,12 @@
 import Glibc
 
-/// Reads sources while they grow: what `StreamReader` is for files at rest.
+/// Reads growing log files; the live counterpart of `StreamReader`.
 ///
-/// Nothing is read twice or left out when files are renamed, truncated after being copied, deleted,
-/// made anew or compressed, as long as a file is seen once before it goes away; what cannot be read is a trouble.
+/// No data is repeated or lost when files are renamed, copied and truncated, deleted, recreated or compressed, provided
+/// each file is seen once before it disappears. Unreadable data is reported as an error.
 ///
-/// A look (`poll`) lists the sources; reading goes by stream. Time, waiting and threads are the caller's, `ChangeWatch`
-/// helps with waiting.
+/// `poll` lists the sources, and each stream is then read separately. The caller handles time, threads and waiting,
+/// with the help of `ChangeWatch`.
 ///
 /// - Note: `@unchecked Sendable`: a value has one owner, and the readers inside are never handed out.
 package struct Follow: ~Copyable, @unchecked Sendable {
@@ -16,33 +16,33 @@ package struct Follow: ~Copyable, @unchecked Sendable {
   private let shared = SharedDescriptors()
   private var told: Set<Trouble> = []
   private var announced = 0
-  /// By `SourceID`.
+  /// The followed logs, indexed by `SourceID`.
   var sets: [TailedSet] = []
-  /// Sets of clients are not followed.
+  /// Maps each followed log to its index in `sets`; client logs are not followed.
   private(set) var index: [SourceTree.Group.Key: Int] = [:]
 
-  /// Every directory of the sources at the last look, for `ChangeWatch`.
+  /// All source directories as of the last poll, for `ChangeWatch`.
   package var directories: Set<Path> { builder.tree.directories }
-  /// Configuration files by node at the last look.
+  /// Configuration files by node, as of the last poll.
   package var confFiles: [String: [Path]] {
     Dictionary(uniqueKeysWithValues: builder.tree.nodes.map { ($0.name, $0.confFiles) })
   }
-  /// Sources in which nothing is recognised up to now; told by the caller at the end, since logs may still appear.
+  /// Errors for sources with no recognised log yet, which the caller reports at exit because logs may still appear.
   package private(set) var unrecognised: [Trouble] = []
-  /// What is there and is not read, at the last look.
+  /// The files that the last poll found but skipped.
   package var skipped: [SkippedFile] { builder.tree.skipped }
-  /// Nodes whose files were parted among those who write into them at the last look, as they would be named otherwise.
+  /// The original names of the nodes that the last poll split into one node per pod, container or host.
   package var parted: Set<String> { builder.tree.parted }
-  /// Whether at the last look several were found to write into a file that was read as one's until then.
+  /// Whether the last poll found several writers in a file that had been read as a single node's log.
   package private(set) var hasPartedStream = false
   private let input: KeptInput?
-  /// What the paths of the sources lead to, as of the last look.
+  /// The file identity of each source path at the last poll.
   private var identities: [FileIdentity?] = []
 
-  /// Nothing is looked at before the first poll.
+  /// Creates a follower that does no I/O until the first poll.
   ///
-  /// `layouts` says how the lines of some files are written, `zones` the zones of nodes, "" that of all, as far as given;
-  /// `input` is standard input, for the source "-".
+  /// `layouts` holds custom line layouts, `zones` the UTC offsets by node ("" for all nodes), and `input` serves the
+  /// source "-".
   package init(
     _ arguments: [SourceArgument], limits: ReadLimits = ReadLimits(), layouts: LayoutFile? = nil,
     zones: [String: Int16] = [:], input: KeptInput? = nil
@@ -53,11 +53,11 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     self.limits = limits
   }
 
-  /// Looks at the sources, and keeps what has come on standard input.
+  /// Checks all sources for changes and spools the available standard input.
   ///
-  /// Events are in the order of stream numbers, new streams first. `isLast` says that no look follows.
-  /// - Complexity: O(files): a stat(2) each, two short reads of each being read; O(bytes that came) of files in which several
-  ///   write, and of standard input
+  /// Events are ordered by stream number, new streams first. `isLast` marks the final poll.
+  /// - Complexity: One stat(2) per file and two short reads per active file; O(new bytes) for standard input and files
+  /// with several writers.
   package mutating func poll(isLast: Bool = false) -> [FollowEvent] {
     input?.keepWhatCame()
     builder.isLast = isLast
@@ -90,11 +90,10 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     return events
   }
 
-  /// Looks at files of which is known that they were written to, and nothing else.
+  /// Checks only the given modified files.
   ///
-  /// - Returns: nil where that is not enough, and all sources have to be looked at: a file that nobody reads yet, or one that
-  ///   was truncated.
-  /// - Complexity: O(streams) a file
+  /// - Returns: Nil if a full poll is needed, because a file is not being read yet or was truncated.
+  /// - Complexity: O(streams) per file
   package mutating func poll(written: Set<Path>) -> [FollowEvent]? {
     var grown: Set<Int> = []
     for path in written {
@@ -106,7 +105,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     return grown.sorted().map { .grew(sets[$0].source) }
   }
 
-  /// Whether a source itself came, went or is another one since the last look: its own directory tells nothing of that.
+  /// Whether a source path appeared, vanished or was replaced since the last poll, which directory watches miss.
   /// - Complexity: O(sources)
   package var hasOtherSources: Bool { present() != identities }
 
@@ -125,7 +124,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     unsafe sets[Int(source.rawValue)].read(into: buffer)
   }
 
-  /// Bytes of a stream's files at the last look; of files in which several write, those of its own lines.
+  /// Returns the stream's size at the last poll, counting only its own lines in files with several writers.
   package func byteCount(_ source: SourceID) -> Int64 {
     let set = sets[Int(source.rawValue)]
     if set.key.label.isEmpty { return set.stream.byteCount }
@@ -133,7 +132,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     return set.attached.keys.reduce(0) { $0 + builder.written(by: name, in: $1) }
   }
 
-  /// When a stream's files were written to last, in ms since the epoch, as of the last look; nil where it has none.
+  /// Returns the stream's latest modification time at the last poll, in epoch ms, or nil if it has no files.
   package func lastWrite(_ source: SourceID) -> Int64? {
     sets[Int(source.rawValue)].files.flatMap(\.carriers)
       .map { $0.file.status.modified / 1_000_000 }.max()
@@ -141,7 +140,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
 
   package func stream(_ source: SourceID) -> DiscoveredStream { sets[Int(source.rawValue)].stream }
 
-  /// What `ReadBack` needs to quote records of these streams, as the files lie at the last look.
+  /// A reader for quoting records from these streams, using the file locations of the last poll.
   /// - Complexity: O(files)
   package var readBack: ReadBack {
     var back = ReadBack()
@@ -154,7 +153,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     return back
   }
 
-  /// Files that hold nothing but what is read elsewhere, at the last look: copies, compressed forms.
+  /// The copies and compressed versions of other files, as of the last poll.
   package var duplicates: [DuplicateFile] {
     sets.flatMap { set in
       set.files.flatMap { file in
@@ -168,7 +167,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
 
   // MARK: older logs
 
-  /// The newest line of each node's rotated logs, in ms as written.
+  /// The latest timestamp in each node's rotating logs, in local log time (ms).
   /// - Complexity: O(rotated logs): the end of one file each
   package var ends: [String: Int64] {
     var ends: [String: Int64] = [:]
@@ -179,9 +178,9 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     return ends
   }
 
-  /// Leaves out rotated files that end before the time from which a node's logs are read, in ms as written.
+  /// Skips rotated files that end before their node's time in `begins`, in local log time (ms).
   ///
-  /// Call it after the first look, before anything is read. `withinFiles` also passes over the older part of long files.
+  /// Call this after the first poll and before reading. `withinFiles` also skips the older part of long files.
   package mutating func leaveOutOlder(than begins: [String: Int64], withinFiles: Bool) {
     for i in sets.indices {
       guard let begin = begins[sets[i].node] else { continue }
@@ -190,7 +189,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     }
   }
 
-  /// What `leaveOutOlder` left out, where it still lies.
+  /// The files and file prefixes that `leaveOutOlder` skipped and that still exist.
   package var older: [SkippedFile] {
     sets.flatMap { set in
       set.files.compactMap { file in
@@ -221,7 +220,7 @@ package struct Follow: ~Copyable, @unchecked Sendable {
     }
   }
 
-  /// False when some set wants the sources listed again first.
+  /// Updates every followed log from `tree`, and returns false if the sources must be listed again.
   private mutating func update(_ tree: SourceTree, isFinal: Bool) -> Bool {
     var found: [SourceTree.Group.Key: [DiscoveredFile]] = [:]
     for group in tree.nodes.flatMap(\.groups) { found[group.key] = group.files }
@@ -233,22 +232,22 @@ package struct Follow: ~Copyable, @unchecked Sendable {
   }
 }
 
-/// What a look at the sources showed.
+/// A change found by polling the sources.
 package enum FollowEvent: Sendable {
-  /// A stream that was not there before, also one with empty files only; its number stays for the run and in the checkpoint.
+  /// A new stream, possibly of empty files, whose id is stable for the run and in the checkpoint.
   case newStream(SourceID, node: String, DiscoveredStream)
   /// The stream has bytes, or ends of files, to be read.
   case grew(SourceID)
-  /// Told once a run.
+  /// An input error, reported once per run.
   case trouble(Trouble)
 }
 
 extension Follow {
-  /// Counts a file to the set that it was read with when it lies in another directory now.
+  /// Reassigns files that were moved to another directory to the log they came from.
   ///
-  /// Who clears logs away into `logs/old/` moves what was read already; its name is another's there. Only files that are
-  /// known by their content go back: what is new in that directory is a set of its own.
-  /// - Complexity: O(files), and two short reads of each that is of a name that is followed elsewhere
+  /// Otherwise files moved to `logs/old/` would be read again. Only files with known content are reassigned; new files
+  /// there form a separate log.
+  /// - Complexity: O(files), and two short reads of each file named like a log that is followed elsewhere
   mutating func bringHome(_ tree: inout SourceTree) {
     for node in tree.nodes.indices {
       var moved: [SourceTree.Group.Key: [DiscoveredFile]] = [:]
@@ -279,13 +278,13 @@ extension Follow {
 }
 
 extension SourceTree.Group.Key {
-  /// Whether files of it that were moved to another directory would be of the other set.
+  /// Whether `other` is the same log name in a different directory.
   fileprivate func isMoved(_ other: SourceTree.Group.Key) -> Bool {
     label.isEmpty && other.label.isEmpty && name == other.name && directory != other.directory
   }
 }
 
-/// File systems that other machines write to, of which inotify(7) tells nothing.
+/// The mounted network file systems, on which inotify(7) misses writes from other machines.
 ///
 /// Source: proc(5), `/proc/self/mountinfo`:
 ///
@@ -299,13 +298,13 @@ struct RemoteMounts {
     "vboxsf", "virtiofs", "glusterfs", "beegfs",
   ]
 
-  /// Those of this process now.
+  /// Reads the current mounts of this process.
   init() {
     let bytes = (try? System.head(of: Path("/proc/self/mountinfo"), .max)) ?? []
     self.init(String(decoding: bytes, as: UTF8.self))
   }
 
-  /// Those of a text like that of the kernel.
+  /// Parses text in the format of `/proc/self/mountinfo`.
   init(_ text: String) {
     for line in text.split(separator: "\n") {
       let words = line.split(separator: " ")
@@ -318,7 +317,7 @@ struct RemoteMounts {
     }
   }
 
-  /// Whether a path lies on one of them.
+  /// Whether `path` is on a network file system.
   func hold(_ path: Path) -> Bool {
     guard !devices.isEmpty, let device = try? System.status(of: path).identity.device else {
       return false
@@ -326,7 +325,9 @@ struct RemoteMounts {
     return holds(device: device)
   }
 
-  /// Source: makedev(3), as glibc packs the two numbers of a device.
+  /// Whether `device` belongs to a network file system.
+  ///
+  /// Source: makedev(3), for glibc's packing of the major and minor numbers.
   func holds(device: UInt64) -> Bool {
     let major = (device >> 8) & 0xFFF | (device >> 32) & ~0xFFF
     let minor = device & 0xFF | (device >> 12) & ~0xFF

@@ -1,36 +1,36 @@
-/// One file's content, wherever it lies: it may be renamed, copied, compressed, its name given to another.
+/// The content of one log file, tracked across renaming, copying and compression.
 ///
-/// It is known by its first bytes and by those before the place where reading stands.
+/// The content is identified by its first bytes and the bytes before the read offset.
 struct TailedFile {
-  /// The `file` of chunks and references; never changes once its place in the order of reading is known.
+  /// The file number used in chunks and record references, fixed once the reading order is known.
   var number: Int
   /// The first bytes, at most `Peek.headCount`; grows with the file.
   private(set) var head: [UInt8]
-  /// The first stamp in it, as if written in UTC; every report asks for that of every file.
+  /// The first timestamp, read as UTC; cached because every report needs it for every file.
   private(set) var firstStamp: Int64?
   /// The bytes before `offset`, at most `markerCount`.
   var marker: [UInt8] = []
-  /// Offset of the next byte to hand over, uncompressed and peeled.
+  /// The offset of the next byte to read, in the decoded content.
   var offset: Int64 = 0
   /// The largest uncompressed size seen, of plain files.
   var size: Int64 = 0
-  /// Whether it was rotated away and read to its end.
+  /// Whether the file was rotated and read to its end.
   var isFinished = false
-  /// Whether it ends before the time from which logs are read.
+  /// Whether the file was skipped because it ends before the start time.
   private(set) var isOlder = false
-  /// The bytes and lines at its beginning that are older than that time, and were passed over.
+  /// The size of the prefix that was skipped because it is older than the start time.
   private(set) var passed: (bytes: Int64, lines: UInt32) = (0, 0)
   var carriers: [Carrier] = []
-  /// Open while it is read.
+  /// The open reader, while the file is being read.
   var reader: FileReader?
-  /// Whether a plain file that carries it was read to its end: a compressed form cannot hold more.
+  /// Whether a plain version was read to its end, so a compressed version cannot hold more.
   var plainEnded = false
-  /// A file that cannot be read on: told once, not opened again.
+  /// Files that failed to read, which are reported once and not reopened.
   var broken: Set<FileIdentity> = []
-  /// Whether it was told that others' lines are left out of it.
+  /// Whether the skipped lines of other writers in this file were already reported.
   var toldUnread = false
 
-  /// How many bytes before `offset` are kept to recognise the place.
+  /// How many bytes before `offset` are stored to verify the read position.
   static let markerCount = 64
 
   init(number: Int, head: [UInt8]) {
@@ -39,9 +39,9 @@ struct TailedFile {
     firstStamp = Peek(bytes: head[...]).firstStamp
   }
 
-  /// Notes that `bytes` were handed over.
+  /// Advances the read offset past `bytes`.
   ///
-  /// `growsHead` says whether the head is that of all bytes: of a file of several it is that of one's own lines.
+  /// Pass false for `growsHead` if the file has several writers, because `head` then covers only one writer's lines.
   mutating func advance(_ bytes: UnsafeRawBufferPointer, growsHead: Bool) {
     if growsHead, offset <= Int64(head.count), head.count < Peek.headCount {
       let known = head.count - Int(offset)
@@ -56,22 +56,22 @@ struct TailedFile {
     size = max(size, offset)
   }
 
-  /// Takes the file for read to its end, as it is older than what is read.
+  /// Marks the file as finished without reading it, because it ends before the start time.
   mutating func leaveOut(_ carrier: Carrier) {
     isOlder = true
     isFinished = true
     plainEnded = true
     reader = nil
-    // How long a packed one is unpacked nobody needs to know.
+    // The decoded size of an encoded file is never needed.
     guard !carrier.isPacked, let descriptor = try? Descriptor(carrier.path) else { return }
     move(to: carrier.size, in: descriptor)
   }
 
-  /// Less than this is read sooner than it is passed over, in bytes.
+  /// The smallest prefix worth skipping, in bytes; shorter ones are faster to read.
   private static let leastPassed: Int64 = 4 << 20
 
-  /// Passes over the records at the beginning of a plain file that are older than `begin`, in ms as written.
-  /// - Complexity: O(bytes passed over): their lines are counted, so that those behind them keep their numbers
+  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms).
+  /// - Complexity: O(bytes skipped), because lines are counted to keep later line numbers correct
   mutating func pass(before begin: Int64) {
     guard offset == 0, let carrier = longest, let descriptor = try? Descriptor(carrier.path)
     else { return }
@@ -111,12 +111,12 @@ struct TailedFile {
   /// Which file `reader` has open.
   var readerIdentity: FileIdentity? { reader?.descriptor.identity }
 
-  /// The files from which it can be read on.
+  /// The files on disk from which reading can continue.
   var sources: [Carrier] {
     carriers.filter { $0.role == .source && !broken.contains($0.identity) }
   }
 
-  /// The plain file with most bytes, of equal ones that under the log's own name: it is the one that may grow.
+  /// The largest plain source file; ties go to the unrotated name, since that file may grow.
   var longest: Carrier? {
     sources.filter { !$0.isPacked }
       .max {
@@ -125,19 +125,19 @@ struct TailedFile {
       }
   }
 
-  /// Whether some file, another than that one, holds more of it, as far as is known.
+  /// Whether a source file other than `identity` may hold unread bytes.
   func hasMore(than identity: FileIdentity? = nil) -> Bool {
     sources.contains { $0.identity != identity && ($0.isPacked ? !plainEnded : $0.size > offset) }
   }
 }
 
-/// A file on disk that holds the bytes of a `TailedFile`, as it was at the last look.
+/// A file on disk that holds the bytes of a `TailedFile`, as of the last poll.
 struct Carrier: Sendable {
-  /// Whether the content can be read on from here.
+  /// Whether reading can continue from this file.
   enum Role: Sendable {
-    /// It holds all that was read, and perhaps more.
+    /// The file holds everything read so far, and possibly more.
     case source
-    /// It begins alike and has fewer bytes than were read: an earlier copy, or one being made.
+    /// The file holds only a prefix of the bytes read: an earlier or unfinished copy.
     case copy
   }
 

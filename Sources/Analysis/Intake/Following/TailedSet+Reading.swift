@@ -1,8 +1,8 @@
 extension TailedSet {
-  /// The next bytes of the set, in the order of its files.
+  /// Reads the next bytes of the log, in file order.
   ///
-  /// A file ends once a later one has bytes; its last chunk is empty. Bytes that reach a file after
-  /// that come in chunks of their own, with its number, and it ends once more.
+  /// A file ends, with an empty chunk, once a later file has data. Bytes appended after that arrive in separate chunks
+  /// with the same file number, and the file ends again.
   /// - Complexity: O(bytes read)
   mutating func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     if !troubles.isEmpty { return .failed(troubles.removeFirst()) }
@@ -24,7 +24,9 @@ extension TailedSet {
       linesBefore: offset == files[i].passed.bytes ? files[i].passed.lines : 0)
   }
 
-  /// Nil when there is nothing more where it stands; `.end` when the file changed under the reader, as the next look will tell.
+  /// Reads the next chunk of file `i`, or returns nil if it has no more data.
+  ///
+  /// Returns `.end` if the file was replaced during reading; the next poll handles that.
   private mutating func step(_ i: Int, _ buffer: UnsafeMutableRawBufferPointer) -> ReadResult? {
     var hasTurned = false
     while true {
@@ -37,7 +39,7 @@ extension TailedSet {
         troubles.append(Trouble(name(i), .unread(unread)))
       }
       if count > 0 {
-        // Truncated and written anew since the last look: what was read is not the continuation.
+        // If the file was truncated and rewritten since the last poll, these bytes do not continue it.
         if reader.isPacked != true, !files[i].holdsPlace(reader.descriptor) {
           files[i].reader = nil
           return .end
@@ -53,7 +55,7 @@ extension TailedSet {
           if endsHere(i, reader) { continue }
           return nil
         }
-        // Truncated since the last look: its end is not that of the content.
+        // If the file was truncated since the last poll, this is not the real end of the content.
         guard files[i].holdsPlace(reader.descriptor) else {
           files[i].reader = nil
           return .end
@@ -68,7 +70,9 @@ extension TailedSet {
     }
   }
 
-  /// Whether a wrapped line that waited for its end is to be handed over without one: a later file has bytes, or nothing comes.
+  /// Makes the reader flush an unterminated line if a later file has data or this is the last poll.
+  ///
+  /// Returns whether the reader should be read again.
   private mutating func endsHere(_ i: Int, _ reader: FileReader) -> Bool {
     guard i < files.count - 1 || isLast, reader.grows else { return false }
     reader.grows = false
@@ -79,7 +83,7 @@ extension TailedSet {
     files[i].carriers.first?.file.told ?? key.directory.appending(Path(key.name)).text
   }
 
-  /// Tells a trouble once and does not open that file again.
+  /// Reports a read error once and marks the file so that it is not reopened.
   private mutating func giveUp(_ i: Int, _ identity: FileIdentity, _ outcome: FileReader.Outcome) {
     files[i].broken.insert(identity)
     files[i].reader = nil
@@ -99,7 +103,7 @@ extension TailedSet {
     files[i].reader = nil
   }
 
-  /// Opens the best file to read content `i` on, when there is one: the longest plain one with more bytes, else a packed one.
+  /// Opens a reader for content `i`, preferring the longest plain file with unread bytes to an encoded one.
   mutating func openReader(_ i: Int, plainOnly: Bool) {
     let file = files[i]
     var candidates = plainOnly || file.plainEnded ? [] : file.sources.filter(\.isPacked)

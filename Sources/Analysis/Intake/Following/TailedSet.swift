@@ -1,43 +1,40 @@
-/// One rotated set while it grows: a state machine that is shown what lies in its directory and
-/// decides what is new, what went on under another name, what is a copy.
+/// Tracks one growing log and its rotated files, distinguishing new content from renamed files and copies.
 ///
-/// It lists nothing itself.
+/// The caller supplies the directory listings.
 ///
-/// Every file is one of three: a carrier of content that is known (`TailedFile`), new content, or not to be judged yet
-/// (empty, or a gzip file that gives no byte). Content is known by its first bytes and those before the place where reading
-/// stands, so that
-/// - a renamed file is read on where it stood;
-/// - a file truncated in place (logrotate's copytruncate) is new content, and what was not read of the old one is read from
-///   the copy;
-/// - a copy or a compressed form of what was read is not read again.
+/// Each file holds known content (`TailedFile`), holds new content, or cannot be classified yet (it is empty, or a gzip
+/// file without output). Content is identified by its first bytes and the bytes before the read offset, so that
+/// - a renamed file is resumed at the same offset;
+/// - a truncated file (logrotate's copytruncate) is new content, and the unread old content comes from the copy;
+/// - a copy or a compressed version of content already read is not read again.
 struct TailedSet {
   var source: SourceID
   let node: String
   let key: SourceTree.Group.Key
   let limits: ReadLimits
-  /// The files that other sets read as well.
+  /// Open files shared with other followed logs.
   let shared: SharedDescriptors
-  /// In the order of reading.
+  /// The tracked file contents, in reading order.
   var files: [TailedFile] = []
-  /// Which content a file on disk carries, as an index into `files`.
+  /// Maps each file on disk to the index of its content in `files`.
   var attached: [FileIdentity: Int] = [:]
   var nextNumber = 0
-  /// Whether no look follows: a line that waited for its end gets none any more.
+  /// Whether the final poll has happened, so unterminated lines must be flushed.
   var isLast = false
-  /// To be told before the next bytes.
+  /// Errors to report before the next chunk.
   var troubles: [Trouble] = []
 
-  /// Contents without any file are remembered for their compressed forms to come; so many of them.
+  /// How many deleted files are remembered, in case their compressed versions appear later.
   static let rememberedCount = 16
 
-  /// The set as it lies now, in the order of reading.
+  /// The log's current files on disk, in reading order.
   var stream: DiscoveredStream {
     DiscoveredStream(
       directory: key.directory, name: key.name,
       files: files.compactMap { location(of: $0) })
   }
 
-  /// The best file to read some content from again; nil when it is nowhere.
+  /// Returns the best file on disk for rereading `file`, or nil if none is left.
   func location(of file: TailedFile) -> DiscoveredFile? {
     let sources = file.carriers.filter { $0.role == .source }
     guard var found = (sources.first { !$0.isPacked } ?? sources.first)?.file else { return nil }
@@ -45,7 +42,7 @@ struct TailedSet {
     return found
   }
 
-  /// Whether a read would give something.
+  /// Whether a read would return a chunk or an error.
   var hasWork: Bool {
     if !troubles.isEmpty { return true }
     guard let i = files.firstIndex(where: { !$0.isFinished }) else { return false }
@@ -62,9 +59,10 @@ struct TailedSet {
     return file.hasMore()
   }
 
-  /// Leaves out rotated files that end before a time, in ms as written.
+  /// Skips rotated files that end before `begin`, in local log time (ms).
   ///
-  /// A file ends before the next one begins; only where that is too late its own end is looked at, unless it is packed.
+  /// A file ends before the next one starts. Its last timestamp is read only if that bound is too late and the file is
+  /// plain.
   mutating func leaveOutOlder(than begin: Int64) {
     for i in files.indices.dropLast() where files[i].offset == 0 {
       guard let next = files[i + 1].firstStamp else { return }
@@ -77,15 +75,15 @@ struct TailedSet {
     }
   }
 
-  /// Passes over what is older than a time in the first file that is read.
+  /// Skips the records older than `begin` in the first unfinished file.
   mutating func pass(before begin: Int64) {
     guard key.label.isEmpty, let first = files.firstIndex(where: { !$0.isFinished }) else { return }
     files[first].pass(before: begin)
   }
 
-  /// Takes note that a file was written to, without a look at the others.
+  /// Updates the size of a modified file without checking the other files.
   ///
-  /// - Returns: false where that does not tell what became of the set: the file is not the one being read, or has shrunk.
+  /// - Returns: False if a full poll is needed, because the file is not the one being read or has shrunk.
   mutating func noteGrowth(of path: Path) -> Bool {
     guard key.label.isEmpty, let i = files.firstIndex(where: { !$0.isFinished }),
       let reader = files[i].reader, reader.isPacked == false,
@@ -98,13 +96,13 @@ struct TailedSet {
     return true
   }
 
-  /// A file on disk, and which content of `files` it was found to carry.
+  /// A file on disk and the index of its content in `files`.
   struct Match {
     var index: Int
     var carrier: Carrier
   }
 
-  /// Takes in what lies in the directory now.
+  /// Updates the tracked files from a new directory listing.
   ///
   /// Returns true, with nothing changed, when content that is still being read lost its file and
   /// `isFinal` is false: a rotation may be under way, and listing again will show where it went.
@@ -121,7 +119,7 @@ struct TailedSet {
     {
       return true
     }
-    // Files under a log's own name first: then rotated ones are seen to be copies of them.
+    // Handle unrotated names first, so that rotated files are recognised as their copies.
     unknown.sort {
       $0.name.hasSuffix != $1.name.hasSuffix ? $1.name.hasSuffix : $0.path < $1.path
     }
@@ -153,7 +151,7 @@ struct TailedSet {
     return Descriptor(file.path, file.status.identity)
   }
 
-  /// A file with what its beginning says now, and open; nil where it has no byte, or is gone.
+  /// Opens `file` and refreshes its probe, or returns nil if it is empty or gone.
   private func look(_ file: DiscoveredFile) -> (DiscoveredFile, Descriptor)? {
     guard let descriptor = open(file), let peek = try? Peek(descriptor, file.reading),
       !peek.head.isEmpty
@@ -163,7 +161,7 @@ struct TailedSet {
     return (file, descriptor)
   }
 
-  /// The content that a file carried at the last look, when it still does.
+  /// Returns the match from the last poll if `file` still holds the same content.
   private func stillCarries(_ file: DiscoveredFile) -> Match? {
     let identity = file.status.identity
     guard let i = attached[identity],
@@ -183,7 +181,7 @@ struct TailedSet {
     return match
   }
 
-  /// Whether a file of another directory holds what was read here.
+  /// Whether a file in another directory holds content that this log already tracks.
   func knows(_ file: DiscoveredFile) -> Bool {
     if attached[file.status.identity] != nil { return stillCarries(file) != nil }
     guard files.contains(where: { $0.head.starts(with: file.peek.head.prefix($0.head.count)) }),
@@ -211,9 +209,9 @@ struct TailedSet {
     }
   }
 
-  // MARK: carriers
+  // MARK: files on disk
 
-  /// Writes down which file carries what, drops readers of files that were replaced, opens those that may go away.
+  /// Records each file's content, closes readers of replaced files, and opens unread files before they can vanish.
   private mutating func attach(_ matches: [Match], present: Set<FileIdentity>) {
     attached = [:]
     for i in files.indices { files[i].carriers = [] }
@@ -229,13 +227,13 @@ struct TailedSet {
       }
       for carrier in files[i].carriers where carrier.role == .source && !carrier.isPacked {
         files[i].size = max(files[i].size, carrier.size)
-        // Whoever still writes to a rotated file is heard.
+        // A process may still be writing to a rotated file.
         if carrier.size > files[i].offset {
           files[i].isFinished = false
           files[i].plainEnded = false
         }
       }
-      // A copy that stopped growing is left for the file that goes on.
+      // Switch from a copy that stopped growing to the active file.
       if let next = files[i].longest, next.identity != files[i].readerIdentity,
         let present = files[i].carriers.first(where: { $0.identity == files[i].readerIdentity }),
         present.size < next.size
@@ -249,7 +247,7 @@ struct TailedSet {
     }
   }
 
-  /// Forgets the oldest finished content that lies nowhere any more.
+  /// Forgets the oldest finished contents that no longer exist on disk.
   private mutating func forget() {
     let gone = files.indices.filter { files[$0].isFinished && files[$0].carriers.isEmpty }
     guard gone.count > 2 * TailedSet.rememberedCount else { return }
@@ -259,11 +257,12 @@ struct TailedSet {
     attached = attached.compactMapValues { kept.firstIndex(of: $0) }
   }
 
-  /// Heads at least this long are taken for the same file even under a log's own name; two logs that begin anew differ in
-  /// their first stamps.
+  /// The common prefix length, in bytes, that proves two files hold the same content even under an unrotated name.
+  ///
+  /// Two different logs differ in their first timestamps.
   private static let decisiveCount = 256
 
-  /// The known content that a new or changed file carries; nil when its content is new.
+  /// Matches a new or changed file to known content, or returns nil if its content is new.
   func match(_ file: DiscoveredFile, _ descriptor: Descriptor, _ matches: [Match]) -> Match? {
     var copy: Match?
     for i in files.indices.reversed() {
@@ -284,13 +283,13 @@ struct TailedSet {
     return count > 0 && head[..<count] == known[..<count] ? count : nil
   }
 
-  /// What a plain file is to content `i`: nil when it is other content.
+  /// Classifies a plain file as a source or partial copy of content `i`, or returns nil if it is unrelated.
   private func role(
     _ file: DiscoveredFile, _ descriptor: Descriptor, _ i: Int, _ matches: [Match]
   ) -> Carrier.Role? {
     guard let common = beginsAlike(file, i) else { return nil }
     let content = files[i]
-    // Under a log's own name a file is new unless all speaks for it: copies are made under other names.
+    // Copies get other names, so a file with the unrotated name is new unless the evidence is strong.
     let hasOwnName = !file.name.hasSuffix
     if hasOwnName, common < TailedSet.decisiveCount, matches.contains(where: { $0.index == i }) {
       return nil
@@ -302,7 +301,9 @@ struct TailedSet {
     return content.holdsPlace(descriptor) ? .source : nil
   }
 
-  /// Whether a plain file and one that carries content `i` now are alike where the shorter one ends; nil when nothing carries it.
+  /// Whether a plain file and the file holding content `i` agree at the end of the shorter one.
+  ///
+  /// Returns nil if no plain file holds that content.
   private func overlaps(
     _ descriptor: Descriptor, _ size: Int64, _ i: Int, _ matches: [Match]
   ) -> Bool? {
@@ -312,7 +313,7 @@ struct TailedSet {
       == other.bytes(before: end, most: TailedSet.decisiveCount)
   }
 
-  /// A plain file that carries content `i`, open, and its size.
+  /// Opens a plain file that holds content `i` and returns it with its size.
   private func plainCarrier(_ i: Int, _ matches: [Match]) -> (Descriptor, Int64)? {
     let own = matches.first {
       $0.index == i && !$0.carrier.isPacked && $0.carrier.role == .source
@@ -322,15 +323,15 @@ struct TailedSet {
     {
       return (descriptor, status.size)
     }
-    // A deleted file is still there for who has it open, unless it was truncated first.
+    // A deleted file stays readable through an open descriptor, unless it was truncated first.
     guard let reader = files[i].reader, reader.isPacked != true,
       files[i].holdsPlace(reader.descriptor), let status = reader.descriptor.status
     else { return nil }
     return (reader.descriptor, status.size)
   }
 
-  /// What a compressed or wrapped file is to content `i`: nil when it is other content.
-  /// - Complexity: unpacks it up to the place where reading stands
+  /// Classifies an encoded file as a source or partial copy of content `i`, or returns nil if it is unrelated.
+  /// - Complexity: Decodes the file up to the read offset.
   private func roleOfPacked(
     _ file: DiscoveredFile, _ descriptor: Descriptor, _ i: Int, _ matches: [Match]
   ) -> Carrier.Role? {

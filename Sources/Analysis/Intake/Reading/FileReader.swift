@@ -1,14 +1,12 @@
-/// Reads one file from its beginning or from an offset, plain or gzip (by its first two bytes, not
-/// by its name), without what collectors put around its lines and in Nacos' own layout (both by its first lines), in order.
+/// Reads one file sequentially, decompressing gzip, stripping collector wrappers and converting to the Nacos layout.
 ///
-///     bytes on disk ──inflate──▶ unpacked bytes ──peel, rewrite──▶ the log's own bytes: these have the offsets
-///
-/// At the end of a file that may grow it may simply be asked again.
+/// Gzip is detected from the first two bytes, wrappers and layouts from the first lines. Offsets refer to the decoded
+/// bytes. A growing file can be read again after its end was reached.
 final class FileReader {
   enum Outcome: Equatable, Sendable {
-    /// There may be more.
+    /// More data may follow.
     case more
-    /// Nothing more for now.
+    /// The current end of the file was reached.
     case end
     /// A gzip file that ends inside a member; more may come when it grows.
     case starved
@@ -20,11 +18,11 @@ final class FileReader {
 
   let descriptor: Descriptor
   let limits: ReadLimits
-  /// Offset of the next byte, uncompressed and peeled.
+  /// The offset of the next byte in the decoded content.
   private(set) var offset: Int64
-  /// Whether its bytes are others than those on disk: compressed, or wrapped; nil before that was seen.
+  /// Whether the file is compressed or wrapped, or nil until its format is detected.
   var isPacked: Bool? { isCompressed == true ? true : isBegun ? peeler != nil : nil }
-  /// Line ends among what was handed over that stand for lines of others, which are read elsewhere.
+  /// The number of placeholder newlines returned so far for lines that belong to other streams.
   private(set) var fillers = 0
   /// Whether the first two bytes say gzip; nil before two bytes were seen.
   private var isCompressed: Bool?
@@ -34,28 +32,29 @@ final class FileReader {
   /// Offset on disk of the next byte to be read from there.
   private(set) var rawOffset: Int64 = 0
   private var unpackedCount: Int64 = 0
-  /// Bytes to go past before the first one is handed over.
+  /// The number of decoded bytes to discard to reach the start offset.
   private var toSkip: Int64 = 0
-  /// What was read to see what the file is, and is still to be handed over.
+  /// Bytes read ahead and not yet returned.
   private var ahead: [UInt8] = []
   private var aheadAt = 0
   private var isBegun = false
-  /// Whether a stream has ended: a terminal says so once, and would wait again.
+  /// Whether a stream reached EOF; a terminal signals EOF once and would block on another read.
   private var hasEnded = false
   private let isPlain: Bool
   private let reading: Reading
-  /// Whether a wrapped line without an end waits for it.
+  /// Whether the file may grow, so an unterminated wrapped line is held until its newline arrives.
   var grows: Bool
-  /// Takes away what stands around lines; nil before that was seen, and where nothing does.
+  /// The decoder for collector wrappers, or nil if none has been detected.
   private(set) var peeler: Peeler?
-  /// How a wrapped file ended.
+  /// The final outcome of reading a wrapped file.
   private var verdict: Outcome?
 
-  /// How many first bytes are asked whether lines are wrapped; docker's lines have 16 KiB.
+  /// The number of leading bytes examined to detect wrappers; a Docker line can be 16 KiB.
   private static let probeCount = 64 * 1024
 
-  /// `offset` is that of the first byte wanted, uncompressed and peeled; `isPlain` says that no line is wrapped, `grows` that a
-  /// wrapped one without an end may still be written on, and so waits.
+  /// Creates a reader that starts at `offset` in the decoded content.
+  ///
+  /// `isPlain` disables wrapper detection. With `grows`, an unterminated wrapped line waits for its newline.
   init(
     _ descriptor: Descriptor, at offset: Int64 = 0, limits: ReadLimits = ReadLimits(),
     isPlain: Bool = false, grows: Bool = false, reading: Reading = Reading()
@@ -90,13 +89,13 @@ final class FileReader {
     return (filled, .more)
   }
 
-  /// The next bytes, at most `count`; as many as that where more may follow.
+  /// Reads `count` bytes, or fewer if the file ends or fails.
   /// - Complexity: O(`count`)
   func read(_ count: Int) -> (bytes: [UInt8], outcome: Outcome) {
     unsafe FileReader.array(count) { unsafe read(into: $0) }
   }
 
-  /// The next bytes as they are under what collectors put around lines, uncompressed: for who keeps them, instead of `read`.
+  /// Reads decompressed bytes with their collector wrappers intact, for copying; use instead of `read`.
   /// - Complexity: O(`count`)
   func readUnpeeled(_ count: Int) -> (bytes: [UInt8], outcome: Outcome) {
     if !isBegun, let outcome = begin() { return ([], outcome) }
@@ -114,25 +113,24 @@ final class FileReader {
     return (bytes, outcome)
   }
 
-  // MARK: seeing what it is
+  // MARK: format detection
 
-  /// The first bytes of a stream as they are under what collectors put around lines, uncompressed, at most 64 KiB; they are still to
-  /// be read.
+  /// Up to 64 KiB from the start of a stream, decompressed but still wrapped, without consuming them.
   ///
-  /// Waits for them: a terminal gives one line at a time.
+  /// Blocks until they arrive: a terminal delivers one line at a time.
   var firstBytes: (bytes: [UInt8], isWhole: Bool) {
     if !isBegun, begin() != nil { return (ahead, true) }
     while ahead.count < FileReader.probeCount, lookFurther() == .more {}
     return (ahead, ahead.count < FileReader.probeCount)
   }
 
-  /// Whether names of who wrote them stand around its lines, as the first lines tell; waits for these.
+  /// Whether the file's wrappers name the writer of each line; blocks until the first lines arrive.
   var bearsLabels: Bool {
     if !isBegun { _ = begin() }
     return peeler?.bearsLabels ?? false
   }
 
-  /// Sees whether the file is compressed and whether its lines are wrapped; an outcome when it cannot be said yet.
+  /// Detects compression and wrappers, returning nil on success or the outcome that prevented detection.
   private func begin() -> Outcome? {
     if isCompressed == nil, let outcome = seeCompression() { return outcome }
     var isWhole = false
@@ -154,7 +152,7 @@ final class FileReader {
     }
   }
 
-  /// Adds the next bytes to those that are looked at first.
+  /// Reads more bytes into the lookahead buffer.
   private func lookFurther() -> Outcome {
     let (more, outcome) = unsafe FileReader.array(FileReader.probeCount - ahead.count) {
       unsafe unpack($0)
@@ -163,7 +161,7 @@ final class FileReader {
     return outcome
   }
 
-  /// Sees whether the file is compressed; an outcome when it cannot be said yet.
+  /// Detects gzip, returning nil on success or the outcome that prevented detection.
   private func seeCompression() -> Outcome? {
     while ahead.count < 2 {
       do throws(SystemError) {
@@ -178,7 +176,7 @@ final class FileReader {
     if ahead.count < 2, descriptor.isSeekable {
       let single = ahead
       ahead = []
-      // One byte that is not the first of gzip's two is text; else more may still be written.
+      // A single byte is text, unless it could be the start of the gzip magic number.
       if single.isEmpty || single[0] == 0x1F { return .end }
     }
     isCompressed = ahead == [0x1F, 0x8B]
@@ -194,7 +192,7 @@ final class FileReader {
 
   // MARK: the steps, innermost last
 
-  /// The log's own bytes.
+  /// Reads the next fully decoded bytes into `out`.
   private func next(_ out: UnsafeMutableRawBufferPointer) -> (Int, Outcome) {
     if peeler != nil { return unsafe peel(out) }
     return unsafe aheadAt == ahead.count ? unpack(out) : takeAhead(out)

@@ -1,20 +1,20 @@
-/// Joins the lines that a terminal or `fold` broke at one column; blank lines keep the others where they stood.
+/// Joins lines that a terminal or `fold` wrapped at a fixed column, adding blank lines to preserve line numbers.
 struct FoldedRows {
   private let width: Int
   private var line: [UInt8] = []
-  /// Parts of `line` so far, and whether the last one fills its row.
+  /// The number of rows joined into `line`, and whether the last row had the full width.
   private var (parts, isFull) = (0, false)
 
   init(width: Int) { self.width = width }
 
-  /// What a log writes on a line of its own after a record's first.
+  /// Matches the start of a stack trace line, which is never a wrapped continuation.
   private static let trace = LineExpression(known: #"\tat |(?:\w+\.){2,}[\w$]+(?:Exception|Error)"#)
 
   private static func goesOn(_ row: ArraySlice<UInt8>) -> Bool {
     !row.isEmpty && !LineShape.begins(row) && trace.match(row) == nil
   }
 
-  /// The column at which lines are broken: no row is longer, and records that reach it go on in the next row.
+  /// Detects the column at which lines were wrapped, or returns nil if they were not.
   static func width(of head: ArraySlice<UInt8>) -> Int? {
     var rows: [ArraySlice<UInt8>] = []
     var rest = head
@@ -35,7 +35,7 @@ struct FoldedRows {
     row.last == 0x0D ? row.dropLast() : row
   }
 
-  /// Takes the next row, without its line feed, and adds the line before it if that is whole.
+  /// Consumes a row without its newline, and outputs the previous line if it is complete.
   mutating func take(_ row: ArraySlice<UInt8>, into out: inout [UInt8]) {
     let row = FoldedRows.bare(row)
     if !isFull || !FoldedRows.goesOn(row) { finish(into: &out) }

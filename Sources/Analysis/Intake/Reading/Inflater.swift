@@ -2,13 +2,12 @@ import CIsal
 
 /// Unpacks gzip members (RFC 1952), one after the other, from a descriptor.
 ///
-/// Zero bytes behind the last member are padding.
+/// Zero bytes after the last member are padding.
 ///
 /// Source: igzip_lib.h of ISA-L 2.30; the loop over members is that of its `igzip` command.
 @safe
 final class Inflater {
-  /// `end` where the input ended behind a whole member, `starved` inside of one, `corrupt` where what follows is not gzip or its
-  /// checksum is wrong.
+  /// The read status: `end` after a complete member, `starved` inside one, `corrupt` for bad data or a bad checksum.
   typealias Outcome = FileReader.Outcome
 
   private let state: UnsafeMutablePointer<inflate_state>
@@ -16,7 +15,7 @@ final class Inflater {
   private(set) var insideMember = false
   private var members = 0
   private var verdict: Outcome?
-  /// What was unpacked before an error and does not fit into the caller's buffer, last byte first.
+  /// Bytes decompressed before an error that did not fit in the caller's buffer, in reverse order.
   private var held: [UInt8] = []
 
   private static let inputSize = 64 * 1024
@@ -35,13 +34,15 @@ final class Inflater {
     unsafe input.deallocate()
   }
 
-  /// Takes bytes that were read ahead to see what the input is; before the first `read` only, at most the buffer's size.
+  /// Supplies the input bytes that format detection already consumed.
+  ///
+  /// Call this only before the first `read`, with at most one buffer of input.
   func prime(_ bytes: [UInt8]) {
     for (i, byte) in bytes.enumerated() { unsafe input[i] = byte }
     setInput(count: bytes.count)
   }
 
-  /// Fills `out` as far as it goes; `rawOffset` is where the descriptor is read next.
+  /// Decompresses into `out`, reading the descriptor at `rawOffset` and advancing that offset.
   /// - Complexity: O(bytes produced and consumed)
   func read(
     _ out: UnsafeMutableRawBufferPointer, from descriptor: Descriptor, at rawOffset: inout Int64
@@ -80,7 +81,7 @@ final class Inflater {
     return (produced, .more)
   }
 
-  /// What was unpacked before the error, then the error.
+  /// Outputs the bytes decompressed before an error, and returns the error once none are left.
   private func handOverHeld(
     _ out: Slice<UnsafeMutableRawBufferPointer>, _ verdict: Outcome
   ) -> (count: Int, outcome: Outcome) {
@@ -92,7 +93,7 @@ final class Inflater {
     return (count, held.isEmpty ? verdict : .more)
   }
 
-  /// Skips padding and stands at the first byte of the next member; an outcome when there is none.
+  /// Skips padding and starts the next gzip member, or returns an outcome if there is none.
   private func startMember(_ descriptor: Descriptor, _ rawOffset: inout Int64) throws(SystemError)
     -> Outcome?
   {
@@ -121,7 +122,7 @@ final class Inflater {
     return nil
   }
 
-  /// Moves what is left to the front and reads behind it; the number of bytes that came.
+  /// Compacts and refills the input buffer, and returns the number of bytes read.
   private func refill(_ descriptor: Descriptor, _ rawOffset: inout Int64) throws(SystemError) -> Int
   {
     let left = unsafe Int(state.pointee.avail_in)
@@ -136,13 +137,13 @@ final class Inflater {
     return got
   }
 
-  /// Says that so many bytes of the buffer are to be unpacked.
+  /// Points the decompressor at the first `count` bytes of the input buffer.
   private func setInput(count: Int) {
     unsafe state.pointee.next_in = input.baseAddress?.assumingMemoryBound(to: UInt8.self)
     unsafe state.pointee.avail_in = UInt32(count)
   }
 
-  /// Remembers an outcome after which there is nothing more.
+  /// Stores a final outcome, which all later reads return.
   private func conclude(_ outcome: Outcome) -> Outcome {
     verdict = outcome
     return outcome

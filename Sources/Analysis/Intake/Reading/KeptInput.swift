@@ -1,65 +1,66 @@
 import Glibc
 
-/// Standard input, kept where its bytes are needed more than once: where several write into it, and where it is followed.
+/// Spools standard input to a temporary file when it is followed or must be read more than once.
 ///
-///     pipe ──keep──▶ a file without a name ──▶ listed, parted, read and quoted like any other file
+/// The file is listed, demultiplexed, read and quoted like any other. It is anonymous, so nothing remains however the
+/// run ends.
 ///
-/// Each who writes into a stream is read as a node, and the order of nodes begins with the nodes: so a stream of several is
-/// read when it is known who is in it. The file has no name, so that nothing is left behind however the run ends. A long stream
-/// whose lines bear no names and that is analysed once is not kept: `begun` reads it as it comes. One whose lines bear a name is,
-/// also where it is always the same: another may come at any time (`kubectl logs` gives one pod after the other).
+/// Each writer in a stream becomes a node, and all nodes must be known before merging starts. A stream with writer
+/// labels is therefore always spooled: a new label may appear at any time (`kubectl logs` prints one pod after
+/// another). A long unlabelled stream that is analysed once is read directly through `begun`.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner at a time.
 package final class KeptInput: @unchecked Sendable {
-  /// Where it comes from and where it may be kept.
+  /// The input descriptor, temporary directories and size limit for spooling.
   package struct Place: Sendable {
     /// The descriptor that is read; it stays open.
     package var descriptor: Int32 = 0
-    /// The first of these directories that takes a file holds it.
+    /// Directories for the temporary file; the first writable one is used.
     ///
     /// Temporary files that may be large belong in `/var/tmp` (file-hierarchy(7)).
     package var directories = ["/var/tmp", "/tmp"]
-    /// Bytes that are kept at most: 16 GiB.
+    /// The maximum number of bytes to spool, 16 GiB by default.
     package var most: Int64 = 16 << 30
-    /// Gets the number of bytes kept so far, each time it grows.
+    /// Called with the total bytes spooled after each write.
     package var progress: @Sendable (Int64) -> Void = { _ in }
 
     package init() {}
 
-    /// Goes back to the beginning of what was kept.
+    /// Seeks to the start of the spooled input.
     package func rewind() { lseek(descriptor, 0, SEEK_SET) }
   }
 
-  /// How reports name what is kept of standard input.
+  /// The name of standard input in reports.
   package static let shown = "-"
 
-  /// What kept it from being read or kept whole.
+  /// Errors from reading or spooling standard input.
   package private(set) var troubles: [Trouble] = []
   package private(set) var isOver = false
-  /// The reader that has seen the first bytes of a stream that is not kept; nil before, and of one that is.
+  /// The reader that probed standard input, set only if the input is not spooled.
   private(set) var begun: FileReader?
   private let place: Place
-  /// Where bytes are written; nil before the file was made.
+  /// The spool file, or nil until it is created.
   private var file: KeptFile?
   private var kept: Int64 = 0
 
   private static let readSize = 256 * 1024
-  /// Bytes that one look takes: a writer that never pauses does not keep what came from being read.
+  /// The maximum bytes spooled per poll, so that a writer that never pauses cannot block reading.
   private static let mostAtOnce = 64 << 20
 
-  /// Nothing is read before it is asked for.
+  /// Creates the spool without reading any input.
   package init(_ place: Place = Place()) { self.place = place }
 
-  /// To open what was kept, which lasts as long as anybody has this path; nil while nothing is kept.
+  /// The path of the spool file, or nil if there is none; holding the path keeps the file alive.
   var path: Path? { file.map { Path($0.path, kept: $0) } }
 
   // MARK: all at once
 
-  /// Sees whether the stream is to be read more than once, and then keeps it all, uncompressed; waits for its bytes.
+  /// Spools the whole stream, uncompressed, if it must be read more than once, and returns whether it did.
   ///
-  /// So it is where lines bear labels, where they are of several logs, and where it has to be unpacked or mended. A few lines are
-  /// kept too where there is a place, to be read as a paste is. Else it is to be read through `begun`.
-  /// - Complexity: O(bytes) where it is kept
+  /// That applies to labelled lines, mixed logs, and input that needs unpacking or normalising. Short input is also
+  /// spooled if possible, to be read as a paste. Anything else must be read through `begun`. Blocks while waiting for
+  /// input.
+  /// - Complexity: O(bytes) if the stream is spooled
   func keeps(_ layouts: LayoutFile?, _ mender: Mender?) -> Bool {
     let reader = FileReader(
       Descriptor(borrowing: place.descriptor),
@@ -83,8 +84,8 @@ package final class KeptInput: @unchecked Sendable {
     return true
   }
 
-  /// Keeps all that comes, for who reads it more than once, and gives where it can be read instead, from its beginning.
-  /// - Throws: what kept it from being kept whole.
+  /// Spools all input and returns options whose descriptor reads the copy from its start.
+  /// - Throws: The first error that prevented a complete copy.
   /// - Complexity: O(bytes)
   package static func whole(_ place: Place) throws(Trouble) -> Place {
     let input = KeptInput(place)
@@ -94,16 +95,16 @@ package final class KeptInput: @unchecked Sendable {
     }
     if let trouble = input.troubles.first { throw trouble }
     var kept = place
-    // It outlives `input`.
+    // Duplicate the descriptor so that it outlives `input`.
     kept.descriptor = dup(input.file?.number ?? -1)
     kept.rewind()
     return kept
   }
 
-  // MARK: as it comes
+  // MARK: incremental spooling
 
-  /// Keeps what can be read without waiting.
-  /// - Complexity: O(bytes that came), at most 64 MiB of them
+  /// Spools the input that is available without blocking.
+  /// - Complexity: O(new bytes), at most 64 MiB
   func keepWhatCame() {
     guard !isOver, makeFile() else { return }
     var count = 0
@@ -121,12 +122,12 @@ package final class KeptInput: @unchecked Sendable {
     }
   }
 
-  /// What is to be waited on for more; nil when nothing more comes.
+  /// The descriptor to wait on for more input, or nil after the input has ended.
   package var descriptor: Int32? { isOver ? nil : place.descriptor }
 
   // MARK: the file
 
-  /// Makes the file where there is none yet; false when there is no place for it, which is told.
+  /// Creates the spool file if needed; on failure, records an error and returns false.
   private func makeFile() -> Bool {
     if file != nil { return true }
     do throws(SystemError) {
@@ -143,7 +144,7 @@ package final class KeptInput: @unchecked Sendable {
     troubles.append(Trouble(KeptInput.shown, reason))
   }
 
-  /// False when there is no room for it, which is told.
+  /// Appends `bytes` to the spool file; if they do not fit, records an error and returns false.
   private func keep(_ bytes: [UInt8]) -> Bool {
     guard kept + Int64(bytes.count) <= place.most else {
       stop(.inputTooLong(most: place.most, offset: kept))

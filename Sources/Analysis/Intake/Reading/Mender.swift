@@ -1,13 +1,11 @@
-/// Reads files that are no plain logs once, and keeps what they hold as logs are written: texts in other encodings, lines that people
-/// and terminals changed, the members of archives.
+/// Converts archives, other encodings and pasted or edited text into plain log files.
 ///
-///     file ──unpack, decode, mend──▶ a file without a name ──▶ listed, read and quoted like any other, by the first one's name
-///
-/// What that costs is a copy on disk of each such file, uncompressed, as long as the run lasts. Plain logs are not touched.
+/// Each result goes to an anonymous temporary file, which is listed, read and quoted under the original name. That
+/// costs an uncompressed copy on disk for the duration of the run. Plain logs are not copied.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner at a time.
 package final class Mender: @unchecked Sendable {
-  /// What kept files from being read.
+  /// Errors that prevented files from being read.
   var troubles: [Trouble] = []
   let place: KeptInput.Place
   let limits: ReadLimits
@@ -15,7 +13,7 @@ package final class Mender: @unchecked Sendable {
 
   private static let readSize = 256 * 1024
 
-  /// `place` says where files may be kept, `knowledge` which lines are a log's.
+  /// Creates a normaliser that stores temporary files as `place` specifies and recognises lines with `knowledge`.
   package init(
     _ place: KeptInput.Place, _ knowledge: any LineKnowledge, limits: ReadLimits = ReadLimits()
   ) {
@@ -24,14 +22,14 @@ package final class Mender: @unchecked Sendable {
     self.limits = limits
   }
 
-  /// What is to be read in place of a file; nil where that is the file itself.
-  /// - Complexity: O(lines asked); O(bytes) where something has to be mended
+  /// Returns a normalised temporary copy of the file, or nil if the original should be read.
+  /// - Complexity: O(lines sampled); O(bytes) if the file needs normalising
   func mended(_ path: Path, _ reading: Reading) -> (path: Path, isUndated: Bool)? {
     guard let descriptor = try? Descriptor(path) else { return nil }
     let (head, outcome) = reader(descriptor, reading).read(Peek.byteCount)
     let isWhole = outcome != .more
     let end = descriptor.status.flatMap { descriptor.bytes(at: max(0, $0.size - 32), count: 32) }
-    // One form may hide another: a table in UTF-16.
+    // Formats can be nested, such as CSV in UTF-16.
     var forms: [TextForm] = []
     var text = head
     var next = TextForm.endsWide(end?[...] ?? []) ? .wide(isLittle: true) : TextForm(head[...])
@@ -56,7 +54,7 @@ package final class Mender: @unchecked Sendable {
     }
   }
 
-  /// A file that has its newest record first, with the oldest first; nil where it is too large to be turned round in memory.
+  /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.
   func turned(_ path: Path, _ reading: Reading) -> Path? {
     guard let descriptor = try? Descriptor(path) else { return nil }
     let reader = reader(descriptor, reading)
@@ -81,7 +79,7 @@ package final class Mender: @unchecked Sendable {
     }
   }
 
-  /// All that comes through a pipe that was given by name; nil when nothing does.
+  /// Copies a named pipe into a temporary file, or returns nil if the pipe is empty.
   /// - Complexity: O(bytes)
   func kept(pipe path: Path) -> Path? {
     guard let descriptor = try? Descriptor(path) else { return nil }
@@ -102,7 +100,7 @@ package final class Mender: @unchecked Sendable {
     }
   }
 
-  /// Whether the first bytes of a stream say that it has to be read more than once: an archive, or no plain log.
+  /// Whether a stream that starts with `head` must be spooled to disk, because it is not a single plain log.
   func needsKeeping(_ head: [UInt8], isWhole: Bool) -> Bool {
     if TextForm(head[...]) != nil { return true }
     if let form = Peek.form(of: head[...]), form != .report { return true }
@@ -111,7 +109,7 @@ package final class Mender: @unchecked Sendable {
     return Mending.need(of: head, isWhole: isWhole, knowledge) != .none
   }
 
-  /// How many first lines are asked which log they are of.
+  /// The number of leading lines sampled to detect a mix of several logs.
   private static let askedLines = 200
 
   private func holdsSeveralLogs(_ head: [UInt8]) -> Bool {
@@ -120,13 +118,13 @@ package final class Mender: @unchecked Sendable {
     return logs.first.map { first in logs.contains { $0 != first } } ?? false
   }
 
-  /// Reads a file without what collectors put around lines, but with the names of who wrote them.
+  /// Returns a reader that strips collector wrappers, unless they name the writer of each line.
   private func reader(_ descriptor: Descriptor, _ reading: Reading) -> FileReader {
     let reader = FileReader(descriptor, limits: limits, reading: reading)
     return reader.bearsLabels ? FileReader(descriptor, limits: limits, isPlain: true) : reader
   }
 
-  /// Keeps a text as logs are written; whether it holds only lines that grep found.
+  /// Writes the normalised text to a temporary file, and returns whether the input was grep output.
   private func keep(
     _ reader: FileReader, _ forms: [TextForm], _ need: Mending.Need, in kept: KeptFile
   ) throws(SystemError) -> Bool {

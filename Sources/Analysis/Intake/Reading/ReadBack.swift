@@ -1,13 +1,13 @@
-/// Opens what was read once more, to quote it: records by their references.
+/// Rereads records from their files so that reports can quote them.
 ///
-/// A record whose file is gone, or is another one now, gives nil.
+/// A record whose file was deleted or replaced yields nil.
 package struct ReadBack: Sendable {
   private var files: [SourceID: [Int: DiscoveredFile]] = [:]
   private var descriptors: [SourceID: [Int: Descriptor]] = [:]
 
   package init() {}
 
-  /// Says which files a source's references count, and hands over descriptors that are still open.
+  /// Registers a source's files, in file number order, and any descriptors that are still open.
   package mutating func add(
     _ source: SourceID, files: [DiscoveredFile], descriptors: [Int: Descriptor] = [:]
   ) {
@@ -15,12 +15,12 @@ package struct ReadBack: Sendable {
     self.descriptors[source] = descriptors
   }
 
-  /// Says where file number `file` of a source is.
+  /// Registers one file of a source under its file number.
   package mutating func add(_ source: SourceID, file number: Int, _ file: DiscoveredFile) {
     files[source, default: [:]][number] = file
   }
 
-  /// How reports name the file a record stands in; nil when it is not known.
+  /// Returns the display name of the file that contains the record, or nil if unknown.
   package func shown(_ ref: RecordRef) -> String? { files[ref.source]?[Int(ref.file)]?.shown }
 
   /// The files of a source, oldest first.
@@ -29,7 +29,7 @@ package struct ReadBack: Sendable {
   }
 
   /// The texts of records, in the order of `refs`, at most `cap` bytes each.
-  /// - Complexity: one pass over each packed file, one read a record of plain ones, in file order.
+  /// - Complexity: One pass over each encoded file, and one read per record in plain files.
   package func read(_ refs: [RecordRef], cap: Int = 64 * 1024) -> [[UInt8]?] {
     var texts = [[UInt8]?](repeating: nil, count: refs.count)
     let order = refs.indices.sorted { refs[$0].offset < refs[$1].offset }
@@ -38,7 +38,7 @@ package struct ReadBack: Sendable {
     return texts
   }
 
-  /// Reads what `order` asks of one file, at rising offsets.
+  /// Reads the records at the indices in `order`, which are in one file and sorted by offset.
   private func readFile(
     _ refs: [RecordRef], _ order: [Int], _ cap: Int, _ texts: inout [[UInt8]?]
   ) {
@@ -58,7 +58,7 @@ package struct ReadBack: Sendable {
     var reader = FileReader(descriptor, reading: file.reading)
     for i in order {
       let count = min(Int(refs[i].length), cap)
-      // Overlapping references begin anew; they do not occur among records.
+      // An overlapping reference needs a new reader; records never overlap.
       if refs[i].offset < reader.offset {
         reader = FileReader(descriptor, at: refs[i].offset, reading: file.reading)
       }

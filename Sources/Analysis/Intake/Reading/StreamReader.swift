@@ -1,16 +1,17 @@
-/// Reads the files of one stream in order, once, to their ends as they are when reached.
+/// Reads the files of one stream once, in order, each to its current end.
 ///
-/// The batch side of this room; `Follow` is the live one.
+/// This is the batch counterpart of `Follow`.
 ///
 /// - Note: `@unchecked Sendable`: a value has one owner, and the readers inside are never handed out.
 package struct StreamReader: ~Copyable, @unchecked Sendable {
   package let source: SourceID
-  /// Oldest first; a chunk's `file` is an index into this.
+  /// The stream's files, oldest first, indexed by a chunk's `file`.
   package let files: [DiscoveredFile]
-  /// Bytes handed over, uncompressed and peeled, by file.
+  /// The number of decoded bytes read from each file.
   package private(set) var byteCounts: [Int64]
-  /// The open files by index, for `ReadBack`; standard input, compressed and wrapped files are never kept, others as long as
-  /// descriptors are not scarce.
+  /// Files left open for `ReadBack`, by index.
+  ///
+  /// Only plain files stay open, and only while descriptors are not scarce.
   package private(set) var descriptors: [Int: Descriptor] = [:]
   /// Bytes on disk of the files that were read to their ends.
   private var left: Int64 = 0
@@ -21,16 +22,15 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
   private var current: FileReader?
   private var pending: [Trouble] = []
 
-  /// How far the files were read, in bytes on disk: what they are unpacked to nobody knows before.
+  /// Reading progress in bytes on disk, since decoded sizes are not known in advance.
   package var fromDisk: Int64 {
     guard let current, index < files.count else { return left }
     return left + min(current.rawOffset, files[index].size)
   }
 
-  /// Nothing is opened before the first read.
+  /// Creates a reader that opens no file until the first read.
   ///
-  /// `peels` says whether what collectors put around lines is taken away; `input` is standard input, where its first bytes were
-  /// read already.
+  /// `peels` enables stripping collector wrappers. Pass `input` if standard input has already been probed.
   package init(
     _ stream: DiscoveredStream, source: SourceID, limits: ReadLimits = ReadLimits(),
     peels: Bool = true, input: KeptInput? = nil
@@ -43,10 +43,9 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     byteCounts = [Int64](repeating: 0, count: stream.files.count)
   }
 
-  /// Fills the buffer from the present file and says what is in it.
+  /// Fills the buffer from the current file and describes the chunk that was read.
   ///
-  /// After a trouble the reading goes on with the next file. A file's last chunk says so; where its
-  /// end was not known it is an empty one.
+  /// After an error, reading continues with the next file. A file's last chunk has `endsFile` set and may be empty.
   /// - Complexity: O(bytes read)
   package mutating func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     if !pending.isEmpty { return .failed(pending.removeFirst()) }
@@ -93,7 +92,7 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     index += 1
   }
 
-  /// Opens a file found before; where it has another name by now, under that one.
+  /// Opens a discovered file, even if it has since been renamed within its directory.
   static func open(_ file: DiscoveredFile) throws(Trouble) -> Descriptor {
     if file.isStandardInput { return Descriptor(borrowing: 0) }
     if let descriptor = Descriptor(file.path, file.identity) { return descriptor }
@@ -111,7 +110,7 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
 }
 
 extension FileReader.Outcome {
-  /// What it means to the reader of a report that a file ended so at `offset`; nil when it ended as it should.
+  /// Returns the error to report for a read that ended at `offset`, or nil for a normal outcome.
   func trouble(at offset: Int64) -> Trouble.Kind? {
     switch self {
     case .more, .end: nil
@@ -123,7 +122,7 @@ extension FileReader.Outcome {
   }
 }
 
-/// What `Intake` hands over: the next bytes of one file of a source.
+/// Describes a block of bytes read from one file of a source.
 ///
 /// The buffer is the reader's and reused; it is valid until the reader is asked again.
 package struct Chunk: Sendable {
@@ -135,43 +134,45 @@ package struct Chunk: Sendable {
   package var count: Int
   /// Whether the file ends with this chunk (another file of the source may follow).
   package var endsFile: Bool
-  /// How many line ends of this chunk stand for lines that are read as another source's: they keep the numbers of lines, and
-  /// are nobody's bytes.
+  /// The number of placeholder newlines that replace other sources' lines in this chunk.
+  ///
+  /// They preserve line numbers and are not counted as input bytes.
   package var fillers = 0
   package var isUndated = false
-  /// Midnight of the day that the name of such a file tells, with its first chunk.
+  /// Midnight of the date in an undated log's file name; set only on the file's first chunk.
   package var day: Int64?
-  /// How many lines of its file were passed over before it, where it is the first chunk that is read.
+  /// The number of lines skipped at the start of the file; set only on the first chunk read.
   package var linesBefore: UInt32 = 0
 }
 
-/// What a compressed file may expand to before its reading stops.
+/// Limits on how far a compressed file may expand.
 package struct ReadLimits: Sendable {
-  /// Uncompressed bytes a file; 64 GiB, sixty times the largest file Nacos' logback configuration lets grow.
+  /// The maximum uncompressed bytes per file: 64 GiB, sixty times the largest file that Nacos' logback settings allow.
   package var expandedBytes: Int64 = 64 << 30
-  /// Uncompressed bytes a byte of input; DEFLATE cannot exceed 1032 (zlib, "Maximum Compression Factor"), so the default
-  /// of 1100 never stops an honest file.
+  /// The maximum compression ratio.
+  ///
+  /// DEFLATE cannot exceed 1032 (zlib, "Maximum Compression Factor"), so the default never rejects a valid gzip file.
   package var ratio: Int64 = 1100
 
   package init() {}
 
-  /// What so many packed bytes may expand to.
+  /// Returns the maximum uncompressed size for `packed` bytes of input.
   func allowed(for packed: Int64) -> Int64 {
     min(expandedBytes, (packed + 4096).multipliedReportingOverflow(by: ratio).partialValue)
   }
 }
 
-/// What one read of a stream gave.
+/// The result of one read from a stream.
 package enum ReadResult: Sendable {
   /// The next bytes, at the front of the caller's buffer. The count is 0 only in a chunk that does nothing but end its file.
   case chunk(Chunk)
-  /// Nothing more: for good from `StreamReader`, for now from `Follow`.
+  /// No more data: permanently for `StreamReader`, temporarily for `Follow`.
   case end
-  /// Something could not be read; ask again for what follows it.
+  /// A read failed; read again to continue after the error.
   case failed(Trouble)
 }
 
-/// The open files that several streams read, each file open once: a file of many pods is read for each of them.
+/// A cache that opens each file once when several streams read it, such as a file with the lines of many pods.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner, `Follow`, and the sets in it.
 final class SharedDescriptors: @unchecked Sendable {
@@ -179,7 +180,7 @@ final class SharedDescriptors: @unchecked Sendable {
 
   private var entries: [FileIdentity: Entry] = [:]
 
-  /// The file of that name, open, when it is the one that was listed.
+  /// Returns a shared descriptor for `path`, or nil if the file no longer has `identity`.
   func open(_ path: Path, _ identity: FileIdentity) -> Descriptor? {
     if let known = entries[identity]?.descriptor { return known }
     guard let descriptor = Descriptor(path, identity) else { return nil }

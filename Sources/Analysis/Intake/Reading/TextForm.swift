@@ -1,22 +1,21 @@
-/// How the characters and line ends of a text are written, where it is not the way that logs are: UTF-8, lines that end in a
-/// line feed.
+/// A text encoding or structure that must be converted to plain UTF-8 lines.
 enum TextForm: Equatable, Sendable {
-  /// Two bytes a character, the lesser first, as PowerShell's `>` writes it; or the greater first.
+  /// UTF-16, either little-endian (as PowerShell's `>` writes it) or big-endian.
   case wide(isLittle: Bool)
-  /// GBK and what includes it: the encoding of Chinese Windows.
+  /// GBK or GB18030, the encoding of Chinese Windows.
   case chinese
   /// Lines end in a carriage return alone.
   case returns
-  /// Zeros in front, where a log was emptied while it was open; or two carriage returns at each line's end, from a terminal on Windows.
+  /// Leading NUL bytes from truncating an open log, or doubled carriage returns from a Windows terminal.
   case littered
-  /// Each line is an entry of journald, written over several.
+  /// Multi-line journald entries.
   case journal(JournalEntries.Form)
   /// Rows of a spreadsheet or of a search engine's export.
   case table(TableRows.Form)
   /// Lines are broken at this column.
   case folded(Int)
 
-  /// What the first bytes of a file tell; nil for a text as logs are.
+  /// Detects the format from a file's first bytes, or returns nil for plain log text.
   /// - Complexity: O(`head.count`)
   init?(_ head: ArraySlice<UInt8>) {
     if let isLittle = TextForm.isWide(head) {
@@ -40,7 +39,7 @@ enum TextForm: Equatable, Sendable {
     }
   }
 
-  /// Whether its lines say who wrote them, as those of collectors do.
+  /// Whether the format can name the host or pod that wrote each line.
   var namesWriters: Bool {
     switch self {
     case .journal: true
@@ -49,7 +48,7 @@ enum TextForm: Equatable, Sendable {
     }
   }
 
-  /// Whether it is text of two bytes a character, and which of them comes first: a mark says so, or every other byte is zero.
+  /// Returns true for UTF-16LE, false for UTF-16BE and nil otherwise, judging by a BOM or alternating zero bytes.
   static func isWide(_ head: ArraySlice<UInt8>) -> Bool? {
     if head.starts(with: [0xFF, 0xFE]) { return true }
     if head.starts(with: [0xFE, 0xFF]) { return false }
@@ -59,12 +58,12 @@ enum TextForm: Equatable, Sendable {
     return zeros == [0, 32] ? true : zeros == [32, 0] ? false : nil
   }
 
-  /// Whether a text that begins in UTF-8 ends in these bytes of UTF-16, as PowerShell's `>>` leaves it.
+  /// Whether a file's last bytes are UTF-16, as when PowerShell's `>>` appends to a UTF-8 file.
   static func endsWide(_ end: ArraySlice<UInt8>) -> Bool {
     end.suffix(2) == [0x0A, 0] && end.suffix(32).count { $0 == 0 } >= 8
   }
 
-  /// Whether some line is no UTF-8, and each of these has Chinese characters in the two bytes that nearly all of them have.
+  /// Whether some lines are invalid UTF-8 and all of those use the common two-byte range of GBK.
   private static func isChinese(_ head: ArraySlice<UInt8>) -> Bool {
     var isThere = false
     // The last line may be cut in a character.
@@ -89,15 +88,15 @@ enum TextForm: Equatable, Sendable {
   }
 }
 
-/// Writes a text in another form as logs are written, wherever its reads end.
+/// Incrementally converts text in a `TextForm` to plain UTF-8 lines.
 final class TextDecoder {
   private let form: TextForm
-  /// Bytes of a character or a line that is not whole.
+  /// The buffered bytes of an incomplete character or line.
   private var open: [UInt8] = []
   private var entries: JournalEntries?
   private var table: TableRows?
   private var folded: FoldedRows?
-  /// Whether the text is in two bytes a character where it stands, and whether a line begins there.
+  /// Whether the current position is in UTF-16 text, and whether it is at the start of a line.
   private var (isWide, beginsLine) = (true, true)
 
   init(_ form: TextForm) {
@@ -107,7 +106,7 @@ final class TextDecoder {
     if case .folded(let width) = form { folded = FoldedRows(width: width) }
   }
 
-  /// The next bytes as logs have them; `isLast` says that none follow.
+  /// Decodes the next chunk; `isLast` marks the end of the input.
   /// - Complexity: O(`bytes.count`)
   func decode(_ bytes: ArraySlice<UInt8>, isLast: Bool) -> [UInt8] {
     switch form {
@@ -135,7 +134,7 @@ final class TextDecoder {
     }
   }
 
-  /// The lines of `open` that are whole; each may be in UTF-8 instead, since programs append in their own encoding.
+  /// Decodes buffered UTF-16, passing UTF-8 lines through because programs append in their own encoding.
   private func decodeWide(_ isLittle: Bool, isLast: Bool) -> [UInt8] {
     var text: [UInt8] = []
     var rest = open[...]
@@ -171,9 +170,9 @@ final class TextDecoder {
   }
 }
 
-/// A whole text as editors, PowerShell and gzip save it.
+/// Reads text files that may be gzipped, in UTF-16 or start with a byte order mark.
 package enum SavedText {
-  /// Its first bytes, at most so many, in UTF-8 without a mark.
+  /// Returns the start of the file, up to the given size, as UTF-8 without a byte order mark.
   package static func bytes(of path: Path, _ most: Int) throws(SystemError) -> [UInt8] {
     var bytes = try System.head(of: path, most)
     if bytes.starts(with: [0x1F, 0x8B]) {
@@ -202,15 +201,15 @@ package enum SavedText {
 enum ChineseText {
   private static let characters: [Unicode.Scalar] = Array(
     pairs.unicodeScalars.filter { $0 != "\n" })
-  /// The place of the first character outside the first plane.
+  /// The index of the four-byte code for U+10000.
   private static let supplementary = 189_000
 
-  /// A text in UTF-8, whichever of the two it is written in.
+  /// Converts GB18030 to UTF-8, leaving valid UTF-8 unchanged.
   static func asUTF8(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
     TextForm.isUTF8(bytes) ? Array(bytes) : decoded(bytes)
   }
 
-  /// The bytes in UTF-8; what stands for no character stays as it is.
+  /// Converts GB18030 to UTF-8, copying invalid bytes unchanged.
   /// - Complexity: O(`bytes.count`)
   static func decoded(_ bytes: ArraySlice<UInt8>) -> [UInt8] {
     var text: [UInt8] = []
@@ -228,7 +227,7 @@ enum ChineseText {
     return text
   }
 
-  /// The character at the beginning and its bytes; nil where there is none.
+  /// Decodes the first character and its length in bytes, or returns nil if it is invalid.
   private static func character(_ bytes: ArraySlice<UInt8>) -> (Unicode.Scalar, length: Int)? {
     let code = bytes.prefix(4).map(Int.init)
     guard code.count >= 2, 0x81...0xFE ~= code[0] else { return nil }
@@ -245,7 +244,7 @@ enum ChineseText {
     }
   }
 
-  /// The character of a code of four bytes, counted from the first.
+  /// Returns the character for the zero-based index of a four-byte code.
   private static func scalar(at place: Int) -> Unicode.Scalar? {
     if place >= supplementary { return Unicode.Scalar(UInt32(place - supplementary + 0x10000)) }
     guard place < 39_420, let span = spans.last(where: { $0.place <= place }) else { return nil }

@@ -1,12 +1,12 @@
-/// One input that could not be read, or not whole.
+/// An input that could not be read, or was read only in part.
 package struct Trouble: Error, Hashable, Sendable {
   /// The path as given or found; "-" for standard input.
   package var source: String
   package var kind: Kind
 
-  /// What is wrong; `words` says it.
+  /// The cause of an input error.
   ///
-  /// Numbers of system errors are errno values. Offsets count uncompressed bytes: what lies before them was read.
+  /// System errors are errno values. Offsets count the uncompressed bytes read before the error.
   package enum Kind: Hashable, Sendable {
     case notFound
     case emptyName
@@ -19,7 +19,7 @@ package struct Trouble: Error, Hashable, Sendable {
     case truncatedGzip(offset: Int64)
     case corruptGzip(offset: Int64)
     case expandsTooFar(offset: Int64)
-    /// An archive or a compressed file, of which so many members were read.
+    /// An archive or compressed file is corrupt after `members` readable members.
     case corruptArchive(members: Int)
     case unnamedMembers(Int)
     case unsupportedMethod(members: Int)
@@ -28,42 +28,42 @@ package struct Trouble: Error, Hashable, Sendable {
     case archiveExpandsTooFar
     case otherCompression(String)
     case otherEncoding(String)
-    /// Logs without a byte, or a node's directory without a file.
+    /// All logs are empty, or a node's directory has no files.
     case emptyLogs
     case emptyDirectory
     indirect case wholeNode(String, Kind)
     case nothingRecognised
     case clientLogsOnly
-    /// Nodes of another cluster than these, and where its logs lie.
+    /// The logs at `places` belong to a different cluster from the nodes in `than`.
     case otherCluster(than: [String], places: [String])
-    /// So many directories with logs.
+    /// The number of node directories exceeds the limit.
     case tooManyNodes(Int, most: Int)
     /// One file with the logs of several nodes, one after the other.
     case severalNodes
-    /// The newest record stands first in a file of more than so many bytes.
+    /// A newest-first file exceeds the byte limit for reversing it.
     case newestFirst(most: Int)
     /// Lines that grep picked from logs.
     case selection
     case encrypted
-    /// An address, and why not all came from there.
+    /// Fetching a remote source failed for the given reason.
     case notFetched(String)
-    /// An address from which no file came.
+    /// A remote source returned no files.
     case nothingNew
-    /// What a manifest says was wrong when the logs were collected.
+    /// A collection error recorded in an archive's manifest.
     case notCollected(String)
-    /// A picture or a document, by what people call it.
+    /// The file is an image or document of the named format.
     case noText(String)
     case vanished
     case lostTail(offset: Int64, size: Int64)
-    /// Lines of several writers are in one file, of whom some were left out.
+    /// A file mixes the lines of several writers, and some were skipped.
     case unread(UnreadLines)
-    /// Standard input cannot be kept while it is read; errno of making the place for it.
+    /// No temporary file could be created for standard input.
     case noPlace(errno: Int32)
-    /// Standard input was kept and read up to this byte; errno of keeping more.
+    /// Writing a temporary file failed after `offset` bytes.
     case placeIsFull(errno: Int32, offset: Int64)
-    /// Standard input is longer than what is kept of it at most; it was read up to this byte.
+    /// Standard input exceeds the spool limit and was read only up to `offset`.
     case inputTooLong(most: Int64, offset: Int64)
-    /// A layout that fits no line at the beginning of the files it is for: this one, and so many others.
+    /// A custom layout matches no leading line of `file`, nor of `others` more files.
     case layoutFitsNothing(file: String, others: Int)
     case noSuchLine(Int)
   }
@@ -73,7 +73,7 @@ package struct Trouble: Error, Hashable, Sendable {
     self.kind = kind
   }
 
-  /// A trouble from the errno that opening or listing `path` gave.
+  /// Creates the error for a failure to open or list `path`.
   init(opening path: Path, _ error: SystemError) {
     switch error.number {
     case 2 where path.text.isEmpty: self.init("''", .emptyName)
@@ -83,7 +83,7 @@ package struct Trouble: Error, Hashable, Sendable {
     }
   }
 
-  /// What is wrong and what it means for the result; one line, behind the source.
+  /// A one-line description of the error and its effect, shown after the source name.
   package var words: Bilingual {
     switch kind {
     case .notFound: TroubleWords.notFound

@@ -1,13 +1,13 @@
 import Glibc
 
-/// One state file: named sections of bytes, each room's own, written as one snapshot.
+/// A state file made of named sections, one per component.
 ///
-/// It is either the old one or the new one, whole, whenever the machine stops.
+/// Writes are atomic: after a crash the file is either the complete old or the complete new version.
 ///
 ///     "nacoscope state\n" version:u32 count:u32 (name:bytes content:bytes)* sha256:32
 ///     └── 16 bytes ─────┘ └ 1 ──────┘           └ u32 length before each ─┘ └ of all before it
 package struct Checkpoint: Equatable, Sendable {
-  /// What each room keeps, by its name; a room writes its own version number into its bytes.
+  /// Each component's serialised state by name, including that component's own version number.
   package var sections: [String: [UInt8]]
 
   /// The format this code writes, and the latest it reads.
@@ -16,7 +16,7 @@ package struct Checkpoint: Equatable, Sendable {
 
   package init(sections: [String: [UInt8]] = [:]) { self.sections = sections }
 
-  /// The bytes of the file, equal for equal sections.
+  /// The deterministic file encoding of the sections.
   package var encoded: [UInt8] {
     var writer = StateWriter()
     writer.write(Checkpoint.version)
@@ -28,8 +28,8 @@ package struct Checkpoint: Equatable, Sendable {
     return body + SHA256.hash(body.span)
   }
 
-  /// Takes the bytes of a file apart.
-  /// - Throws: that it is no state file, a later one or a damaged one; the path is for the message.
+  /// Decodes a state file; `path` is used only in error messages.
+  /// - Throws: `CheckpointError` if the bytes are not a state file, have a newer version or are damaged.
   package init(decoding bytes: [UInt8], path: Path) throws(CheckpointError) {
     let magic = Checkpoint.magic
     guard bytes.starts(with: magic) else {
@@ -39,7 +39,7 @@ package struct Checkpoint: Equatable, Sendable {
     let broken = CheckpointError(words: StateWords.broken(path: path.text))
     guard bodyCount >= magic.count + 8 else { throw broken }
     var reader = StateReader(Array(bytes[magic.count..<bodyCount]))
-    // Before the checksum, whose place a later version may have changed.
+    // Check the version first: a newer format may store the checksum elsewhere.
     let version: UInt32 = try reader.read()
     guard version <= Checkpoint.version else {
       throw CheckpointError(words: StateWords.futureVersion(path: path.text, version: version))
@@ -56,7 +56,7 @@ package struct Checkpoint: Equatable, Sendable {
   }
 
   /// The state file at `path`; nil when there is none.
-  /// - Throws: that it cannot be read, and what decoding throws.
+  /// - Throws: `CheckpointError` if the file cannot be read or decoded.
   package static func read(_ path: Path) throws(CheckpointError) -> Checkpoint? {
     let bytes: [UInt8]
     do throws(SystemError) {
@@ -69,8 +69,7 @@ package struct Checkpoint: Equatable, Sendable {
     return try Checkpoint(decoding: bytes, path: path)
   }
 
-  /// Writes the file so that a reader finds the old or the new one, whole, whenever the machine stops: a temporary file beside it,
-  /// fsync(2), rename(2), fsync of the directory.
+  /// Writes the file atomically: a temporary file, fsync(2), rename(2), then fsync of the directory.
   /// - Throws: the step that failed; then the file is as it was, and the temporary one is removed.
   package func write(to path: Path) throws(CheckpointError) {
     let temporary = Path(path.bytes + Array(".new".utf8))
@@ -100,7 +99,7 @@ package struct Checkpoint: Equatable, Sendable {
 package struct CheckpointError: Error, Equatable, Sendable {
   package let words: Bilingual
 
-  /// A section's bytes cannot be what its name and version say.
+  /// Returns the error for a section with invalid contents.
   package static func damaged(_ what: String) -> Self {
     Self(words: StateWords.damaged(what: what))
   }
@@ -110,7 +109,7 @@ package struct CheckpointError: Error, Equatable, Sendable {
 
 /// Reads what `StateWriter` wrote, in the same order.
 ///
-/// Bytes that cannot be that are an error, never a trap.
+/// Invalid bytes throw an error and never trap.
 package struct StateReader: Sendable {
   private let bytes: [UInt8]
   private var position = 0
@@ -119,7 +118,7 @@ package struct StateReader: Sendable {
 
   package var isAtEnd: Bool { position == bytes.count }
 
-  /// A number of that type.
+  /// Reads a little-endian integer.
   /// - Throws: `.damaged` when fewer bytes are left.
   package mutating func read<N: FixedWidthInteger>(
     _ type: N.Type = N.self
@@ -132,7 +131,7 @@ package struct StateReader: Sendable {
     }
   }
 
-  /// A counted list of bytes.
+  /// Reads a length-prefixed byte array.
   /// - Throws: `.damaged` when fewer are left.
   package mutating func readBytes() throws(CheckpointError) -> [UInt8] {
     let count = Int(try read(UInt32.self))
@@ -141,14 +140,14 @@ package struct StateReader: Sendable {
     return Array(bytes[position..<(position + count)])
   }
 
-  /// A counted text, decoded lossily.
+  /// Reads a length-prefixed string, decoded lossily.
   /// - Throws: `.damaged` when it is cut off.
   package mutating func readText() throws(CheckpointError) -> String {
     String(decoding: try readBytes(), as: UTF8.self)
   }
 
-  /// A counted list of what `body` reads.
-  /// - Throws: `.damaged` when the count cannot be, since every element takes a byte at least; what `body` throws.
+  /// Reads a count-prefixed list, calling `body` for each element.
+  /// - Throws: `.damaged` if the count exceeds the remaining bytes, or any error from `body`.
   package mutating func readList<T>(
     _ body: (inout StateReader) throws(CheckpointError) -> T
   ) throws(CheckpointError) -> [T] {
@@ -158,7 +157,7 @@ package struct StateReader: Sendable {
   }
 }
 
-/// Writes a room's state as bytes: fixed-width little-endian numbers, counted lists.
+/// Serialises state as fixed-width little-endian integers and count-prefixed lists.
 ///
 /// `StateReader` reads it.
 package struct StateWriter: Sendable {
@@ -166,22 +165,22 @@ package struct StateWriter: Sendable {
 
   package init() {}
 
-  /// A number, in as many bytes as its type has.
+  /// Writes a fixed-width little-endian integer.
   package mutating func write<N: FixedWidthInteger>(_ number: N) {
     var rest = number.littleEndian
     unsafe withUnsafeBytes(of: &rest) { unsafe bytes.append(contentsOf: $0) }
   }
 
-  /// A count and the bytes.
+  /// Writes a length-prefixed byte array.
   package mutating func write(_ list: [UInt8]) {
     write(UInt32(list.count))
     bytes += list
   }
 
-  /// A count and the text in UTF-8.
+  /// Writes a length-prefixed UTF-8 string.
   package mutating func write(_ text: String) { write(Array(text.utf8)) }
 
-  /// A count and what `body` writes for each element.
+  /// Writes a count-prefixed list, calling `body` for each element.
   package mutating func write<T>(list: [T], _ body: (inout StateWriter, T) -> Void) {
     write(UInt32(list.count))
     for element in list { body(&self, element) }

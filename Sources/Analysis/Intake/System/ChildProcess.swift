@@ -1,26 +1,26 @@
 // `environ` may change while it is read: the tool never changes it.
 @unsafe @preconcurrency internal import Glibc
 
-/// A program that runs beside us: it gets bytes on its standard input, and the end of its answer is kept.
+/// A child process that is fed bytes on standard input and whose latest output is captured.
 ///
-/// No call waits for it.
+/// Reading, writing and polling never block.
 package final class ChildProcess {
-  /// Where its output goes.
+  /// The destination of the child's output.
   package enum Output: Equatable {
-    /// Standard output is its answer; what it complains of is dropped.
+    /// Standard output is captured and standard error is discarded.
     case answer
-    /// Both go to our standard error.
+    /// Both output streams go to this process's standard error.
     case shown
-    /// Standard output goes to this descriptor; what it complains of is its answer.
+    /// Standard output goes to this descriptor and standard error is captured.
     ///
-    /// It shares our process group, so that it may ask for a password and Ctrl-C ends it. The others have their own, so that `end`
-    /// reaches what they started.
+    /// The child shares our process group, so it can prompt for a password and Ctrl-C ends it. In the other modes it
+    /// gets its own group, so that `end` also kills its descendants.
     case file(Int32)
   }
 
-  /// The end of its answer so far.
+  /// The tail of the output captured so far.
   package private(set) var answer: [UInt8] = []
-  /// So much of an answer is kept at least, in bytes.
+  /// The number of trailing output bytes that are always retained.
   package static let longestAnswer = 16 * 1024
 
   private let process: pid_t
@@ -66,7 +66,7 @@ package final class ChildProcess {
 
   deinit { end() }
 
-  /// How it ended: its exit status, or 128 and the signal that ended it; nil while it runs.
+  /// Services the pipes and returns the exit status (128 plus the signal if killed), or nil while the child runs.
   package func look() -> Int32? {
     if let status { return status }
     write()
@@ -81,18 +81,18 @@ package final class ChildProcess {
     return status
   }
 
-  /// Ends it and what it started, if it still runs.
+  /// Kills the child and its descendants if it is still running.
   package func end() {
     closeAll()
     guard status == nil else { return }
-    // A program that asks for a password has to put the terminal back.
+    // SIGTERM lets a program at a password prompt restore the terminal.
     kill(hasGroup ? -process : process, hasGroup ? SIGKILL : SIGTERM)
     var code: Int32 = 0
     while unsafe waitpid(process, &code, 0) < 0, errno == EINTR {}
     status = 128 + SIGKILL
   }
 
-  /// Lets it go on without us, if it has got all of its input; else ends it.
+  /// Detaches the child and returns true if it has received all its input; otherwise kills it.
   package func leave() -> Bool {
     write()
     guard status == nil, input < 0 else {
@@ -115,13 +115,13 @@ package final class ChildProcess {
       } else if errno == EAGAIN {
         return
       } else if errno != EINTR {
-        // Who does not read it does not want it.
+        // The child closed its input, so drop the rest.
         closeInput()
       }
     }
   }
 
-  /// Reads what is there; of somebody who writes without end only a part.
+  /// Reads the available output, up to a limit in case the child writes endlessly.
   private func read() {
     var buffer = [UInt8](repeating: 0, count: 4_096)
     for _ in 0..<64 where output >= 0 {
@@ -149,7 +149,7 @@ package final class ChildProcess {
     output = -1
   }
 
-  /// Both ends are closed in programs that are started later.
+  /// Creates a pipe with close-on-exec set on both ends.
   private static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
     var ends: [Int32] = [-1, -1]
     guard unsafe Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
@@ -157,9 +157,9 @@ package final class ChildProcess {
     return (ends[0], ends[1])
   }
 
-  /// The error number of posix_spawn(3); 0 is none.
+  /// Spawns the program and returns the error number of posix_spawn(3), or 0 on success.
   ///
-  /// `streams` become its descriptors from 0 on; -1 is `/dev/null`.
+  /// `streams` become the child's descriptors, starting at 0; -1 means `/dev/null`.
   private static func start(
     _ words: [String], _ streams: [Int32], hasGroup: Bool, _ process: inout pid_t
   ) -> Int32 {
@@ -179,7 +179,7 @@ package final class ChildProcess {
     let group = hasGroup ? POSIX_SPAWN_SETPGROUP : 0
     unsafe posix_spawnattr_setflags(
       &attributes, Int16(group | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK))
-    // What we ignore or hold back is nothing to the program.
+    // The child must not inherit our ignored or blocked signals.
     var signals = sigset_t()
     unsafe sigemptyset(&signals)
     unsafe posix_spawnattr_setsigmask(&attributes, &signals)

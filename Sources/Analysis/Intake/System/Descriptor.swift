@@ -3,20 +3,21 @@ import Synchronization
 
 /// An open file.
 ///
-/// Owns one descriptor, which is never moved: it is read with pread(2) only, so any number of readers may share it.
+/// The file position never changes, because reads use pread(2), so any number of readers can share the descriptor.
 package final class Descriptor: Sendable {
-  /// How many descriptors this room holds open.
+  /// The number of descriptors that this class currently has open.
   private static let open = Atomic<Int>(0)
-  /// Above this number of open files finished ones are closed and opened again when their text is asked for; far below
-  /// the usual limit of 1024 descriptors a process.
+  /// The number of open files above which finished files are closed and reopened on demand.
+  ///
+  /// This is far below the usual limit of 1024 descriptors per process.
   static let comfortable = 200
 
   static var areScarce: Bool { open.load(ordering: .relaxed) > comfortable }
 
   let number: Int32
-  /// Which file it is; nil where that is not known.
+  /// The file's device and inode, or nil if unknown.
   let identity: FileIdentity?
-  /// Whether it is a regular file, which has positions; else bytes come once, in order.
+  /// Whether this is a regular file that can be read at any offset.
   let isSeekable: Bool
   private let isOwned: Bool
 
@@ -30,13 +31,13 @@ package final class Descriptor: Sendable {
     if isSeekable { posix_fadvise(number, 0, 0, POSIX_FADV_SEQUENTIAL) }
   }
 
-  /// Opens the file of that name, where it is the one that was found there.
+  /// Opens `path`, or returns nil if that fails or the file no longer has `identity`.
   convenience init?(_ path: Path, _ identity: FileIdentity) {
     do throws(SystemError) { try self.init(path) } catch { return nil }
     if self.identity != identity { return nil }
   }
 
-  /// A descriptor that was open before and stays open: standard input.
+  /// Wraps an existing descriptor, such as standard input, without taking ownership.
   ///
   /// Always read in order, since its position may not be the beginning.
   init(borrowing number: Int32) {
@@ -52,7 +53,7 @@ package final class Descriptor: Sendable {
     Descriptor.open.subtract(1, ordering: .relaxed)
   }
 
-  /// nil when the descriptor is no longer good.
+  /// The file's current status, or nil if fstat(2) fails.
   var status: FileStatus? { try? System.status(of: number) }
 
   /// Up to `count` bytes at `offset`; nil when they cannot be read.
@@ -60,7 +61,7 @@ package final class Descriptor: Sendable {
     try? System.bytes(number, at: offset, count: count)
   }
 
-  /// How many lines end in front of `end`; nil when they cannot be read.
+  /// Counts the newlines before offset `end`, or returns nil on a read error.
   func lines(before end: Int64) -> Int? {
     let room = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 17, alignment: 64)
     defer { unsafe room.deallocate() }
@@ -76,21 +77,21 @@ package final class Descriptor: Sendable {
     return lines
   }
 
-  /// The last bytes in front of `end`, at most so many; nil when they cannot be read.
+  /// Reads up to the given number of bytes ending at offset `end`, or returns nil on a read error.
   func bytes(before end: Int64, most: Int) -> [UInt8]? {
     bytes(at: max(0, end - Int64(most)), count: Int(min(end, Int64(most))))
   }
 }
 
-/// A file that one process holds against all others, as long as the value lives: flock(2).
+/// An exclusive flock(2) lock, held for the lifetime of the value.
 ///
-/// The system lets go of it when the process ends, however that happens.
+/// The system releases the lock when the process ends for any reason.
 package struct FileLock: ~Copyable {
   private let descriptor: Int32
 
-  /// Takes the lock, and makes the file where there is none.
+  /// Acquires the lock, creating the file if needed.
   ///
-  /// A file system that knows no locks gives one that holds nobody off.
+  /// On a file system without locks, this succeeds but excludes nobody.
   /// - Throws: the error of the system; `EWOULDBLOCK` where another process has it.
   package init(_ path: Path) throws(SystemError) {
     let descriptor = unsafe System.withCString(path) {
@@ -108,16 +109,16 @@ package struct FileLock: ~Copyable {
   deinit { close(descriptor) }
 }
 
-/// What names a file for the system as long as it exists: device and inode.
+/// The device and inode that identify a file while it exists.
 package struct FileIdentity: Hashable, Sendable {
   package var device: UInt64
   /// Number of the file on that device; used again once the file is gone.
   package var inode: UInt64
 }
 
-/// What stat(2) says of a file.
+/// File metadata from stat(2).
 package struct FileStatus: Hashable, Sendable {
-  /// What a name stands for.
+  /// The type of a file system entry.
   package enum Kind: Sendable { case regular, directory, link, fifo, socket, device, other }
 
   package var kind: Kind
@@ -127,7 +128,7 @@ package struct FileStatus: Hashable, Sendable {
   var modified: Int64
   /// Last change of the inode, in ns since the epoch.
   var changed: Int64
-  /// Names it has; 0 once it is deleted and only a descriptor holds it.
+  /// The hard link count, which is 0 for a deleted file that is still open.
   var links: Int
 
   init(_ raw: stat) {
@@ -149,16 +150,16 @@ package struct FileStatus: Hashable, Sendable {
   }
 }
 
-/// A file without a name, which holds what is read in place of one that has to be unpacked or mended first.
+/// An anonymous temporary file that holds the unpacked or normalised content of an input.
 ///
-/// It lies on disk, so that memory does not grow with what is read, and is gone with the last path that leads to it, however the
+/// It is on disk so that memory use does not grow with the input. It disappears with the last reference, however the
 /// run ends.
 package final class KeptFile: Sendable {
   package let number: Int32
-  /// The archive it lies in, and its name there; nil for what is in none.
+  /// The archive and member name that the content came from, if any.
   let member: (archive: Path, name: String)?
 
-  /// Makes it in the first of these directories that takes a file.
+  /// Creates the file in the first writable directory.
   /// - Throws: the error of the last directory.
   package init(in directories: [String], member: (archive: Path, name: String)? = nil)
     throws(SystemError)
@@ -178,16 +179,16 @@ package final class KeptFile: Sendable {
 
   deinit { close(number) }
 
-  /// To open it once more.
+  /// A path that reopens the temporary file.
   ///
   /// Source: proc(5), `/proc/pid/fd`: opening the link of a file without a name opens that file.
   package var path: Path { Path("/proc/self/fd/\(number)") }
-  /// Its bytes so far.
+  /// The current size in bytes.
   package var size: Int64 { (try? System.status(of: number).size) ?? 0 }
 
   func write(_ bytes: [UInt8]) throws(SystemError) { try System.write(number, bytes) }
 
-  /// Another such file with its bytes from `start` on.
+  /// Copies the bytes from offset `start` onwards into a new temporary file.
   package func copy(from start: Int64, in directories: [String]) throws(SystemError) -> KeptFile {
     let copy = try KeptFile(in: directories)
     for offset in stride(from: start, to: size, by: 1 << 20) {
@@ -196,7 +197,7 @@ package final class KeptFile: Sendable {
     return copy
   }
 
-  /// Hands over its bytes piece by piece; false where `take` did not want them all.
+  /// Passes the content to the closure in chunks, and returns false if the closure stopped early.
   package func pieces(_ take: ([UInt8]) -> Bool) throws(SystemError) -> Bool {
     for offset in stride(from: 0, to: size, by: 1 << 20)
     where !take(try System.bytes(number, at: offset, count: 1 << 20)) { return false }
@@ -206,7 +207,7 @@ package final class KeptFile: Sendable {
 
 /// A configuration file, read whole.
 package enum SmallFile {
-  /// Longest file taken, in bytes; what lies behind is not read.
+  /// The maximum number of bytes read; the rest of the file is ignored.
   static let longest = 1024 * 1024
 
   /// The bytes of a file, nil when it cannot be read.
@@ -215,7 +216,7 @@ package enum SmallFile {
     try? System.head(of: path, longest)
   }
 
-  /// What somebody wrote into a file, whatever the encoding their editor saves texts in.
+  /// Decodes a text file, detecting its encoding.
   package static func text(_ bytes: [UInt8]) -> String {
     guard let form = TextForm(bytes[...]) else { return String(decoding: bytes, as: UTF8.self) }
     return String(decoding: TextDecoder(form).decode(bytes[...], isLast: true), as: UTF8.self)
@@ -224,7 +225,7 @@ package enum SmallFile {
   /// The names in a directory, nil when it cannot be listed.
   package static func names(in directory: Path) -> [Path]? { try? System.names(in: directory) }
 
-  /// Makes a directory, or finds it made; false when neither holds.
+  /// Creates a directory if needed, and returns whether it now exists.
   package static func makeDirectory(_ path: Path) -> Bool {
     unsafe System.withCString(path) { unsafe mkdir($0, 0o755) == 0 || errno == EEXIST }
       && (try? System.status(of: path).kind) == .directory

@@ -1,10 +1,10 @@
-/// A file's name as the system keeps it: bytes without NUL, not necessarily UTF-8.
+/// A file path as raw bytes, without NUL and not necessarily UTF-8.
 ///
-/// What is read in place of that file goes with its name: whoever opens it gets that.
+/// A path can carry a temporary file, which is then opened instead of the named file.
 package struct Path: Hashable, Comparable, Sendable {
   /// The bytes, as given to open(2).
   package let bytes: [UInt8]
-  /// What is opened instead; nil for the file of that name itself.
+  /// The temporary file to open instead of the named file, if any.
   let kept: KeptFile?
 
   /// The path of these bytes; a NUL and what follows it is cut off.
@@ -13,7 +13,7 @@ package struct Path: Hashable, Comparable, Sendable {
     kept = nil
   }
 
-  /// The same name, of which `kept` is opened.
+  /// Creates a path that has the name of `path` but opens the given temporary file.
   package init(_ path: Path, kept: KeptFile) {
     bytes = path.bytes
     self.kept = kept
@@ -22,19 +22,19 @@ package struct Path: Hashable, Comparable, Sendable {
   /// The path of this text, in UTF-8.
   package init(_ text: String) { self.init(Array(text.utf8)) }
 
-  /// For people, decoded lossily.
+  /// The path decoded lossily as UTF-8, for display.
   package var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// How messages name it: what was kept of standard input has no name of its own.
+  /// The path as shown in messages, or "-" for spooled standard input.
   var shown: String { kept?.path == self ? KeptInput.shown : text }
 
-  /// The bytes behind the last slash; "." and ".." are not resolved.
+  /// The part after the last slash; "." and ".." are not resolved.
   package var lastComponent: Path {
     guard let slash = bytes.lastIndex(of: UInt8(ascii: "/")) else { return self }
     return Path(Array(bytes[(slash + 1)...]))
   }
 
-  /// What holds it: "/" of "/x", "." of "x".
+  /// The containing directory: "/" for "/x", "." for "x".
   package var parent: Path {
     guard let slash = bytes.lastIndex(of: UInt8(ascii: "/")) else { return Path(".") }
     return slash == 0 ? Path("/") : Path(Array(bytes[..<slash]))
@@ -49,7 +49,7 @@ package struct Path: Hashable, Comparable, Sendable {
     return Path(bytes.last == UInt8(ascii: "/") ? bytes + name.bytes : bytes + [0x2F] + name.bytes)
   }
 
-  /// What is left of it below `directory`; nil when it is not inside.
+  /// Returns the path relative to `directory`, or nil if it is not inside.
   package func relative(to directory: Path) -> Path? {
     let prefix =
       directory.bytes.last == UInt8(ascii: "/") ? directory.bytes : directory.bytes + [0x2F]
@@ -57,7 +57,7 @@ package struct Path: Hashable, Comparable, Sendable {
     return Path(Array(bytes[prefix.count...]))
   }
 
-  /// Without slashes at its end and without "./" at its beginning.
+  /// The path without trailing slashes or a leading "./".
   package var tidy: Path {
     var part = bytes[...]
     while part.count > 1, part.last == UInt8(ascii: "/") { part = part.dropLast() }

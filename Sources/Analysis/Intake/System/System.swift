@@ -5,7 +5,7 @@ package struct SystemError: Error, Equatable, Sendable {
   package var number: Int32
   package init(_ number: Int32) { self.number = number }
 
-  /// The error the last failed call of this thread left.
+  /// The current thread's errno.
   static var last: SystemError { SystemError(errno) }
 }
 
@@ -13,7 +13,7 @@ package struct SystemError: Error, Equatable, Sendable {
 ///
 /// An interrupted call is made again.
 package enum System {
-  /// What a call gives that says by a negative number that it failed.
+  /// Runs a system call, retrying on `EINTR` and throwing on any other negative result.
   @discardableResult
   private static func call(_ body: () -> Int32) throws(SystemError) -> Int32 {
     while true {
@@ -47,9 +47,9 @@ package enum System {
     return try call { unsafe withCString(path) { unsafe Glibc.open($0, flags) } }
   }
 
-  /// Up to `buffer.count` bytes at `offset`, or at the descriptor's own position when that is nil; 0 is the end.
+  /// Reads into `buffer` at `offset` (nil for the current position) and returns the byte count, 0 at EOF.
   ///
-  /// Where there are none yet it waits for them, unless `waits` is false: then that is an error.
+  /// If no data is ready, blocks when `waits` is true and throws otherwise.
   static func read(
     _ descriptor: Int32, at offset: Int64?, into buffer: UnsafeMutableRawBufferPointer,
     waits: Bool = true
@@ -68,7 +68,7 @@ package enum System {
     }
   }
 
-  /// What one read gives, at most `count` bytes; empty at the end.
+  /// Performs one read of at most `count` bytes; the result is empty at EOF.
   static func some(
     _ descriptor: Int32, at offset: Int64?, count: Int, waits: Bool = true
   ) throws(SystemError) -> [UInt8] {
@@ -81,8 +81,7 @@ package enum System {
     return bytes
   }
 
-  /// The bytes of a file from `offset` on, or from the descriptor's own position when that is nil: at most `count`, fewer at its
-  /// end.
+  /// Reads `count` bytes at `offset` (nil for the current position), or fewer at EOF.
   static func bytes(
     _ descriptor: Int32, at offset: Int64?, count: Int
   ) throws(SystemError) -> [UInt8] {
@@ -129,7 +128,7 @@ package enum System {
     return names.sorted()
   }
 
-  /// Absolute, without links; nil when the path does not exist.
+  /// Returns the absolute path with symbolic links resolved, or nil if it does not exist.
   package static func resolved(_ path: Path) -> Path? {
     guard let raw = unsafe withCString(path, { unsafe realpath($0, nil) }) else { return nil }
     defer { unsafe free(raw) }
@@ -145,7 +144,7 @@ package enum System {
     return count > 0 ? Path(buffer.prefix(count).map { UInt8(bitPattern: $0) }) : nil
   }
 
-  /// The words of the C library for an errno.
+  /// Returns the strerror(3) message for an errno.
   package static func message(_ number: Int32) -> String {
     guard let text = unsafe strerror(number) else { return "error \(number)" }
     return unsafe String(cString: text)
@@ -163,7 +162,7 @@ package enum System {
     return try call { unsafe withCString(path) { unsafe Glibc.open($0, flags, 0o600) } }
   }
 
-  /// Makes a file in a directory that only its owner may read, and takes its name away: it is gone with its descriptor.
+  /// Creates an owner-only file in `directory` and unlinks it, so that it disappears when closed.
   static func makeNameless(in directory: Path) throws(SystemError) -> Int32 {
     var name = directory.appending(Path("nacoscope-XXXXXX")).bytes.map { CChar(bitPattern: $0) }
     name.append(0)
@@ -172,7 +171,7 @@ package enum System {
     return descriptor
   }
 
-  /// Writes all bytes at the descriptor's position, also where the descriptor is full and somebody else made it non-blocking.
+  /// Writes all bytes, waiting as needed if the descriptor is non-blocking.
   /// - Complexity: O(bytes)
   package static func write(_ descriptor: Int32, _ bytes: [UInt8]) throws(SystemError) {
     var done = 0
@@ -191,26 +190,26 @@ package enum System {
     }
   }
 
-  /// Waits until the file's content is on the medium.
+  /// Flushes the file's content to disk.
   static func sync(_ descriptor: Int32) throws(SystemError) {
     try call { fsync(descriptor) }
   }
 
-  /// Waits until the names in a directory are on the medium.
+  /// Flushes the directory's entries to disk.
   static func syncDirectory(_ path: Path) throws(SystemError) {
     let descriptor = try open(path, directory: true)
     defer { close(descriptor) }
     try sync(descriptor)
   }
 
-  /// Gives a file another name, in the place of what has that name.
+  /// Renames a file, replacing any file at the destination.
   static func rename(_ from: Path, to: Path) throws(SystemError) {
     try call {
       unsafe withCString(from) { from in unsafe withCString(to) { unsafe Glibc.rename(from, $0) } }
     }
   }
 
-  /// Removes a name, if it is there.
+  /// Unlinks `path`, ignoring errors.
   static func remove(_ path: Path) {
     _ = unsafe withCString(path) { unsafe unlink($0) }
   }
