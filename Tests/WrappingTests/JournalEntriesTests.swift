@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Entries of journald over several lines become lines of JSON, wherever the reads end")
+@Suite("Conversion of multi-line journald entries to JSON lines")
 struct JournalEntriesTests {
   private static let first = "2026-11-23 07:30:48,931 INFO a \"quoted\" one"
   private static let second = "2026-11-23 07:30:49,120 ERROR failed\njava.lang.X: y"
@@ -59,7 +59,7 @@ struct JournalEntriesTests {
     return String(decoding: out, as: UTF8.self)
   }
 
-  @Test("each form, cut anywhere", arguments: [1, 2, 7, 64, 100_000])
+  @Test("each format is converted at any chunk size", arguments: [1, 2, 7, 64, 100_000])
   func forms(_ size: Int) throws {
     #expect(try Self.lines(Self.export, cut: size) == Self.made)
     let verbose = try Self.lines(Self.verbose, cut: size)
@@ -72,7 +72,7 @@ struct JournalEntriesTests {
       ])
   }
 
-  @Test("broken entries end nothing and take no more than there is")
+  @Test("malformed entries neither stop parsing nor read past the input")
   func broken() throws {
     for end in stride(from: 12, to: Self.export.count, by: 5) {
       _ = try Self.lines(Array(Self.export[..<end]), cut: 16)
@@ -83,7 +83,7 @@ struct JournalEntriesTests {
     #expect(try Self.lines(long, cut: 5).contains("quoted"))
   }
 
-  @Test("a message in numbers, and objects in a stream, are read as others")
+  @Test("byte array messages and streamed JSON objects are decoded")
   func numbers() throws {
     let bytes = Array(Self.first.utf8).map { "\($0)" }.joined(separator: ", ")
     for front in ["", "\u{1E}", "data: "] {

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A layout file says which files are written how")
+@Suite("Layout files")
 struct LayoutFileTests {
   private func read(_ text: String) throws -> LayoutFile {
     try LayoutFile(
@@ -10,7 +10,7 @@ struct LayoutFileTests {
       zones: { ["Asia/Shanghai"] })
   }
 
-  @Test("the first entry that means a file counts")
+  @Test("the first entry that matches a file applies")
   func order() throws {
     let file = try read(
       """
@@ -33,7 +33,7 @@ struct LayoutFileTests {
     }
   }
 
-  @Test("what is wrong is told with its place and the nearest word")
+  @Test("errors give the location and suggest the nearest valid word")
   func errors() {
     for (text, message) in [
       ("layout:\n  - a\n", "l.yml:1:1: unknown key 'layout'; did you mean 'layouts'?"),

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-/// Knows lines with these words, behind a stamp or without one.
+/// A stub that recognises a few fixed messages, with or without a timestamp.
 private final class FewWords: LineKnowledge {
   let samples: [String] = []
 
@@ -22,7 +22,7 @@ private final class FewWords: LineKnowledge {
   }
 }
 
-@Suite("Lines that people changed are written as the log wrote them, each in its place")
+@Suite("Edited log lines are restored with their line numbers")
 struct MendingTests {
   private static let line = "2026-11-23 07:30:48,931 INFO Client connection a connect"
 
@@ -40,7 +40,7 @@ struct MendingTests {
   }
 
   @Test(
-    "what stands around a line goes, whatever it is",
+    "text around a log line is removed",
     arguments: [
       ("\(line) \n\n\(line)\t\n", "\(line)\n\n\(line)\n"),
       ("> \(line)\n> \(line)\n", "\(line)\n\(line)\n"),
@@ -61,7 +61,7 @@ struct MendingTests {
     }
   }
 
-  @Test("a log as it is needs nothing, and neither does what is none")
+  @Test("unaltered logs and unrelated text need no normalising")
   func untouched() {
     for text in ["\(MendingTests.line)\n\n\(MendingTests.line)\n", "# notes\n\nnothing here\n"] {
       guard case .none = MendingTests.mended(text).need else {
@@ -71,7 +71,7 @@ struct MendingTests {
     }
   }
 
-  @Test("lines without a date are known to be so")
+  @Test("undated lines are detected")
   func undated() {
     guard case .mendingUndated = MendingTests.mended("INFO Client connection a connect\n").need
     else {

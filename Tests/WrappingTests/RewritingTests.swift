@@ -2,13 +2,13 @@ import Testing
 
 @testable import Analysis
 
-@Suite("A line in somebody's layout is written as Nacos writes it")
+@Suite("Conversion of custom layouts to the Nacos layout")
 struct RewritingTests {
   private static func zone(_ name: String) -> Int16? {
     ["Asia/Shanghai": 480, "UTC": 0, "+08:00": 480][name]
   }
 
-  /// What becomes of a line; nil when it is not written so.
+  /// Returns the converted line, or nil if it does not match the format.
   static func rewritten(_ line: String, _ format: LineFormat) -> String? {
     var out: [UInt8] = []
     return format.rewrite(Array(line.utf8)[...], into: &out)
@@ -21,7 +21,7 @@ struct RewritingTests {
       zoneOf: { RewritingTests.zone($0).map { LayoutZone(minutes: $0) } })
   }
 
-  /// A pattern, a line of it, and what Nacos would have written.
+  /// Test cases: a pattern, a matching line, and the expected line in the Nacos layout.
   static let lines: [(String, String, String)] = [
     ("%d %level %msg%n%n", "2026-05-20 21:24:05,931 INFO a b", "2026-05-20 21:24:05,931 INFO a b"),
     ("%date %level %msg%n", "2026-05-20T21:24:05.931 INFO a", "2026-05-20 21:24:05,931 INFO a"),
@@ -142,20 +142,20 @@ struct RewritingTests {
     ("%d %p %m%n", "2026-05-20 21:24:05,931 INFO x\r", "2026-05-20 21:24:05,931 INFO x\r"),
   ]
 
-  /// What Spring Boot 3.4 writes to the console when nothing is set.
+  /// The default console pattern of Spring Boot 3.4.
   static let springBoot =
     "%clr(%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX}){faint} %clr(%5p){} %clr(${PID:-%pid}){magenta} "
     + "%clr(--- %esb(){APPLICATION_NAME}%esb{APPLICATION_GROUP}[%15.15t] "
     + "${LOG_CORRELATION_PATTERN:-%correlationId}){faint}%clr(%-40.40logger{39}){cyan} %clr(:){faint} %m%n"
 
-  @Test("lines of logback and log4j2", arguments: lines.indices)
+  @Test("logback and log4j2 lines are converted", arguments: lines.indices)
   func each(_ index: Int) throws {
     let (pattern, line, expected) = RewritingTests.lines[index]
     #expect(
       RewritingTests.rewritten(line, try RewritingTests.logback(pattern)) == expected, "\(pattern)")
   }
 
-  @Test("a zone that is given is that of stamps without one, and of no other")
+  @Test("a configured zone applies only to timestamps without one")
   func zones() throws {
     let plain = try RewritingTests.logback("%d %p %m", zone: 480)
     #expect(
@@ -171,7 +171,7 @@ struct RewritingTests {
         == "2026-05-21 05:24:05,931+08:00 INFO x")
   }
 
-  @Test("what is not written so is left as it is")
+  @Test("lines that do not match the layout are unchanged")
   func refused() throws {
     let format = try RewritingTests.logback("%d{dd/MM/yyyy HH:mm:ss} %-5p [%t] %m%n")
     for line in [
@@ -184,7 +184,7 @@ struct RewritingTests {
     }
   }
 
-  @Test("a line made to be hard ends soon")
+  @Test("a pathological line does not stall matching")
   func hard() throws {
     let format = try RewritingTests.logback("%t %t %t %t %t %t %d %p %m")
     let line = String(repeating: "a ", count: 200_000)
@@ -193,7 +193,7 @@ struct RewritingTests {
     #expect(took < .seconds(2))
   }
 
-  @Test("a long message stays whole but for the columns behind it")
+  @Test("a long message loses only its trailing columns")
   func longMessage() throws {
     let format = try RewritingTests.logback("%d %p %m [%t]%n")
     let message = String(repeating: "[a] ", count: 100_000)
@@ -231,7 +231,7 @@ struct RewritingTests {
     ),
   ]
 
-  @Test("lines of Tomcat's access log", arguments: access.indices)
+  @Test("Tomcat access log lines are converted", arguments: access.indices)
   func tomcat(_ index: Int) throws {
     let (pattern, zone, line, expected) = RewritingTests.access[index]
     let format = try LineFormat(access: pattern, zone: zone.map { LayoutZone(minutes: $0) })
@@ -266,14 +266,14 @@ struct RewritingTests {
   ]
 
   @Test(
-    "a pattern that cannot be is refused, with the place and the nearest word",
+    "an invalid pattern is rejected with its position and a suggestion",
     arguments: wrong.indices)
   func errors(_ index: Int) {
     let (pattern, expected) = RewritingTests.wrong[index]
     #expect(throws: expected, "\(pattern)") { _ = try RewritingTests.logback(pattern) }
   }
 
-  @Test("so is one of Tomcat")
+  @Test("an invalid Tomcat pattern is rejected")
   func accessErrors() {
     for (pattern, expected) in [
       ("%h %t \"%r\"", FormatError(LayoutWords.missing(word: "%s"), byte: 10)),
@@ -288,7 +288,7 @@ struct RewritingTests {
     }
   }
 
-  @Test("odd layouts are told from a line of them")
+  @Test("unusual layouts are inferred from one line")
   func inferred() {
     for (line, expected) in [
       ("2026-05-20 21:24:05 INFO x", "2026-05-20 21:24:05,000 INFO x"),

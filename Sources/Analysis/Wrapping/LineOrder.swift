@@ -1,22 +1,22 @@
-/// How the records of a file follow each other.
+/// The order of the records in a file.
 enum LineOrder: Sendable {
   case asWritten
-  /// As search engines and spreadsheets export them.
+  /// Reverse chronological order, as search engines and spreadsheets export it.
   case newestFirst
-  /// Each stands twice: two appenders or two collectors wrote it.
+  /// Each record appears twice, written by two appenders or collectors.
   case doubled
 
-  /// Larger files are not turned round: all of it has to be in memory.
+  /// The maximum size of a file to reverse, since it must fit in memory.
   static let mostBytes = 256 * 1024 * 1024
-  /// Stamped lines that are asked.
+  /// The number of timestamped lines to sample.
   private static let askedLines = 64
-  /// So many steps go back for each that goes forward.
+  /// The ratio of backward to forward time steps above which a file counts as newest first.
   ///
-  /// Lines of several threads change places, and a clock that was set back once is no order.
+  /// Interleaved threads or a single clock adjustment must not trigger it.
   private static let backForEach = 4
   private static let fewestSteps = 2
 
-  /// What the first stamped lines of a text say.
+  /// Detects the order from the first timestamped lines.
   init(_ bytes: ArraySlice<UInt8>) {
     var last: (stamp: Int64, line: ArraySlice<UInt8>)?
     var (back, forward, same, again, asked) = (0, 0, 0, 0, 0)
@@ -36,7 +36,7 @@ enum LineOrder: Sendable {
       if let last, stamp > last.stamp { forward += 1 }
       if let last, stamp < last.stamp { back += 1 }
       if last?.line == line, asked.isMultiple(of: 2) { same += 1 }
-      // A line that stands more often is written by many threads at once.
+      // More than two repeats come from concurrent threads, not from duplication.
       if last?.line == line, !asked.isMultiple(of: 2) { again += 1 }
       last = (stamp, line)
     }
@@ -48,7 +48,7 @@ enum LineOrder: Sendable {
     }
   }
 
-  /// The records in the other order, each with the lines behind its stamp.
+  /// Reverses the order of records, keeping each with its continuation lines.
   /// - Complexity: O(`bytes.count`)
   static func turned(_ bytes: [UInt8]) -> [UInt8] {
     var starts: [Int] = []

@@ -1,4 +1,4 @@
-/// What kind of log a line belongs to, by its shape alone; for peeking into files, not for reading them.
+/// A rough classification of a line by its layout, used for probing files rather than parsing them.
 ///
 ///     2026-11-23 07:30:48,931 INFO Client connection …                   server: %date %level %msg
 ///     2026-11-23 07:30:48,931|…                                          server: %date|%msg
@@ -6,7 +6,7 @@
 ///     10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "PUT … HTTP/1.1" 200 …  access log of Tomcat
 ///     06:56:46,438 |-INFO in ch.qos.logback…                             start.out: status of logback
 package enum LineShape: Equatable, Sendable {
-  /// A stamped line or one of the access log, with its stamp in ms since the epoch as if written in UTC.
+  /// A server or access log line, with its timestamp read as UTC, in epoch ms.
   case server(Int64)
   case client(Int64)
   case startUp
@@ -35,20 +35,19 @@ package enum LineShape: Equatable, Sendable {
     return begins(line)
   }
 
-  /// Whether a line begins as a stamped one does, whatever is left of its end.
+  /// Whether the line starts like a log record, even if its end is cut off.
   static func begins(_ line: ArraySlice<UInt8>) -> Bool {
     stamp(line) != nil || host.match(line) != nil
   }
 
-  /// Three words and a date in brackets; in front of the host stands no quote, and no name of a file or number of a line, as grep
-  /// writes them.
+  /// Matches the `host ident user [date` start of an access log line that has no quote or grep prefix.
   private static let host = LineExpression(
     known: #" *+(?!\d+[:-]\d+\.|[^ ]*\.log[:-])[^ \[/"]++ ++[^ \[]++ ++[^ \[]++ *+\[\d\d/"#)
 
-  /// The stamp `yyyy-MM-dd HH:mm:ss,SSS` at the line's beginning, and where the rest of the line begins.
+  /// Parses a leading `yyyy-MM-dd HH:mm:ss,SSS` and returns it with the index of the remaining text.
   ///
-  /// As people configure it there may be `T` for the blank, `.` for the comma, 3 to 9 digits of a fraction and a zone;
-  /// a blank, a tab, a bar or a column in brackets follows.
+  /// Also accepts `T` for the space, `.` for the comma, 3 to 9 fraction digits and a zone. A space, tab, bar or
+  /// bracketed column must follow.
   private static func stamp(_ line: ArraySlice<UInt8>) -> (stamp: Int64, end: Int)? {
     var stamps = StampReader()
     let written = unsafe line.withUnsafeBytes { (bytes) -> Int64? in
@@ -64,29 +63,29 @@ package enum LineShape: Equatable, Sendable {
   private static let behindStamp = LineExpression(
     known: #"\d{0,6}(?:Z|[+-]\d\d:?\d\d)?(?:[ |\t]|(?=-?\[))"#)
 
-  /// The stamp of `… [dd/MMM/yyyy:HH:mm:ss ±zzzz] "…" ddd`, and its zone.
+  /// Parses the timestamp and UTC offset of an access log line.
   static func access(_ line: ArraySlice<UInt8>) -> (stamp: Int64, zone: Int16)? {
     guard let place = request.match(line)?[1] else { return nil }
     var stamps = StampReader()
     return stamps.access(line[place].span)
   }
 
-  /// A stamp in brackets, behind which a quoted request and a status stand.
+  /// Captures a bracketed timestamp followed by a quoted request and a status.
   private static let request = LineExpression(
     known: #"(?s)[^\[]{0,255}+(\[.{26}\])[^"]{0,2}".*?" \d{3}"#)
 
-  /// Whether the columns behind the level are a thread and a logger of the client: a server writes neither.
+  /// Whether the level is followed by a thread and a Nacos client logger; servers log neither.
   private static func isOfClient(_ line: ArraySlice<UInt8>, from: Int) -> Bool {
     let columns = line[from...].drop { $0 == 0x20 || $0.isLetter }.prefix(200)
     return clientColumns.match(columns) != nil
   }
 
-  /// `[main:c.a.n.c.naming] …`, and Spring Boot's layout in an application: `7 --- [main] c.a.n.client.naming : …`.
+  /// Matches client columns: `[main:c.a.n.c.naming] …` or Spring Boot's `7 --- [main] c.a.n.client.naming : …`.
   private static let clientColumns = LineExpression(
     known: #"(?s)\[[^\]]*?:(?:c\.a\.n|com\.alibaba\.nacos)\."#
       + #"|(?!\[)(?=.*?--- \[).*?(?:c\.a\.n\.c|com\.alibaba\.nacos\.c|RpcClient|HOST-SERVER)"#)
 
-  /// A time of day, and a level within 100 bytes behind it: a layout without a date.
+  /// Matches an undated line: a time of day followed by a level within 100 bytes.
   private static let timedColumns = LineExpression(
     known: #"(?s)(?=.{19})\d\d:\d\d:\d\d[,.]\d{3}[ |\[-].*?(?:INFO|WARN|ERROR|DEBUG)"#)
 
@@ -99,7 +98,7 @@ package enum LineShape: Equatable, Sendable {
 }
 
 extension ArraySlice<UInt8> {
-  /// The number of so many digits that begins `from` bytes behind the start.
+  /// Parses `digits` decimal digits at offset `from`.
   func number(_ from: Int, _ digits: Int) -> Int {
     dropFirst(from).prefix(digits).reduce(0) { $0 * 10 + Int($1 & 15) }
   }
@@ -107,10 +106,10 @@ extension ArraySlice<UInt8> {
   package func holds(_ text: StaticString) -> Bool { Scan.find(text, in: span) != nil }
 }
 
-/// The lines of one log in a file that holds those of several.
+/// Selects the lines of one log from a file that mixes several logs.
 package struct LineShare: Hashable, Sendable {
   package var shares: LineShares
-  /// Whose lines these are: a number of `shares`.
+  /// The id of the selected log in `shares`.
   package var log: UInt8
 
   package init(_ shares: LineShares, log: UInt8) {
@@ -118,20 +117,20 @@ package struct LineShare: Hashable, Sendable {
     self.log = log
   }
 
-  /// Whether a line is one of them, by its place in the file, from 0.
+  /// Whether the line at this zero-based index belongs to the selected log.
   func holds(_ line: Int) -> Bool {
     guard let last = shares.logs.last else { return true }
     return (line < shares.logs.count ? shares.logs[line] : last) == log
   }
 }
 
-/// Which log each line of a file is of; what lies behind the last one is of its log.
+/// Maps each line of a mixed file to its log; lines past the end belong to the last log.
 package final class LineShares: Hashable, Sendable {
   let logs: [UInt8]
 
-  /// Takes the lines, counted from 1, at which a log begins; the first log has all lines before the second.
+  /// Builds the map from the 1-based lines at which each log starts.
   ///
-  /// Where only the lines of `share` are parted, the others are of no log.
+  /// The first log gets all lines before the second. If `share` is given, lines outside it belong to no log.
   package init(_ begins: [(log: UInt8, line: UInt32)], of share: LineShare? = nil) {
     var logs: [UInt8] = []
     for (index, begin) in begins.enumerated() {
@@ -145,63 +144,65 @@ package final class LineShares: Hashable, Sendable {
     self.logs = logs
   }
 
-  /// Whether some line is of that log.
+  /// Whether any line belongs to `log`.
   package func holds(_ log: UInt8) -> Bool { logs.contains(log) }
 
   package static func == (a: LineShares, b: LineShares) -> Bool { a === b }
   package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
 }
 
-/// How the bytes of a file are to be taken, beyond what they tell themselves.
+/// Options for decoding a file that cannot be detected from its content.
 package struct Reading: Hashable, Sendable {
-  /// The layout its lines are said to have; nil to tell it from the lines.
+  /// The configured line layout, or nil to infer it.
   package var format: LineFormat?
 
-  /// The zone of the node's other logs, in minutes east of UTC: stamps counted since the epoch are written in it, so that all
-  /// logs of a node have one zone; nil where that is not known.
+  /// The offset for rendering epoch timestamps, in minutes east of UTC, or nil if unknown.
+  ///
+  /// It comes from the node's other logs, so that they all share one zone.
   package var zone: Int16?
 
-  /// Whose lines are read, where collectors wrote those of several into one file.
+  /// Selects which writers' lines to read when a collector combined several in one file.
   package var lines = Lines.ofFirst
 
   /// Which log's lines are read, where one file holds several; nil for all.
   package var share: LineShare?
 
-  /// Whether its lines bear no date: each that is not indented is a record, and they have their order alone, and a time of day
-  /// where they say one.
+  /// Whether the lines have no dates.
+  ///
+  /// Each unindented line is then a record, with only its position and an optional time of day.
   package var isUndated = false
 
-  /// The day of such lines where other files tell it, as `DiscoveredFile.day`.
+  /// The date for undated lines, inferred from other files, as midnight UTC in ms.
   package var day: Int64?
 
   package enum Lines: Hashable, Sendable {
-    /// Of whom the first labelled line is from; the others are counted and told.
+    /// Reads only the first writer's lines; the others are counted and reported.
     case ofFirst
     case ofAll
     case of(Label)
   }
 
-  /// One who writes into a file of several: a pod, a container, a host.
+  /// Identifies a pod, container or host in a file with several writers.
   package struct Label: Hashable, Sendable {
-    /// Which layer around the lines names it, from the outermost.
+    /// The index of the wrapper layer that holds the name, outermost first.
     package var layer: Int
     package var name: [UInt8]
-    /// Whether lines that bear no label count as its own: those of the first one do.
+    /// Whether this is the file's first writer, which also gets the unlabelled lines.
     package var isFirst: Bool
 
-    /// The name for people and for files' keys, decoded lossily; a few kinds of bytes only (`Wrapper`).
+    /// The name as a string for display and keys; `Wrapper` restricts its characters.
     package var text: String { String(decoding: name, as: UTF8.self) }
-    /// The name without that of a namespace in front.
+    /// The name without its namespace prefix.
     package var shortText: String {
       String(decoding: name[((name.lastIndex(of: 0x20) ?? -1) + 1)...], as: UTF8.self)
     }
   }
 
-  /// Whose lines are read, of several; nil where the file is not parted.
+  /// The selected writer, or nil if the file is not demultiplexed.
   package var label: Label? {
     if case .of(let label) = lines { label } else { nil }
   }
 
-  /// Whether only some of the file's lines are read, the others in their turn.
+  /// Whether only one writer's or one log's lines are read from the file.
   package var isParted: Bool { label != nil || share != nil }
 }

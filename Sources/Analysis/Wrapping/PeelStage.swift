@@ -1,40 +1,39 @@
-/// Takes one layer of wrapping from each line of a stream of bytes, or writes the lines of another layout as Nacos does.
+/// Removes one wrapper layer from each line of a byte stream, or converts its lines to the Nacos layout.
 ///
-/// What comes out does not depend on how the bytes are cut. A line that is not wrapped so, or not written so, passes as it is.
+/// The output does not depend on chunk boundaries. Lines that do not match pass through unchanged.
 struct PeelStage: Sendable {
   let layer: PeelLayer
   private(set) var rewritten = 0
-  /// Whom labelled lines are from, in the order in which they spoke first, and how many bytes of them there are: of a
-  /// limited number of names.
+  /// The writer labels seen and their byte counts, in order of first appearance, up to a limit.
   private(set) var labels: [(name: [UInt8], bytes: Int64)] = []
-  /// Lines of others, each of which became an empty line, where only those of the first are read.
+  /// The number of other writers' lines that were blanked because only the first writer is read.
   private(set) var otherLines = 0
-  /// Places in what the last `take` added to of line ends that stand for the lines of others, which are read in their turn.
+  /// The positions, in the latest output, of placeholder newlines that replace other streams' lines.
   private(set) var fillers: [Int] = []
-  /// Lines of writers beyond those that are noted, which nobody reads; counted where the first one's lines are read alone.
+  /// The number of lines dropped because there are too many writers; counted only by the first writer's reader.
   private(set) var lostLines = 0
-  /// The zone of the log's own stamps, by those of a collector that say theirs; nil while no line told it.
+  /// The log's UTC offset in minutes, once it has been inferred from a collector's timestamps.
   private(set) var zone: Int16?
   private let lines: Reading.Lines
-  /// Lines passed, where the file holds those of several logs.
+  /// The number of lines processed, counted only in files that mix several logs.
   private var passed = 0
 
-  /// A line whose end has not come.
+  /// The buffered start of an incomplete line.
   private var line: [UInt8] = []
-  /// What to do with the rest of a line longer than `longest`.
+  /// The action for the rest of a line longer than `longest`.
   private var rest = Rest.none
-  /// The stream whose text goes on in the next line; nil when none does.
+  /// The output stream (stdout or stderr) whose partial line continues in the next line, if any.
   private var open: UInt8?
-  /// Whether a message of JSON was a line as the log stamped it.
+  /// Whether any JSON message so far was a complete log line with its own timestamp.
   private var takesWholeLines = false
 
   private enum Rest { case none, passes, drops }
 
-  /// A longer line is decided by its first bytes, and the rest of it passes.
+  /// The maximum bytes buffered per line; a longer line is classified by this prefix.
   static let longest = 1024 * 1024
-  /// Writers beyond the first that are noted, where only its lines are read.
+  /// The number of additional writers tracked when only the first writer is read.
   private static let fewLabels = 16
-  /// The same where those of all are: more pods than a cluster of Nacos has.
+  /// The number of additional writers tracked when all are read; more pods than a Nacos cluster has.
   static let mostLabels = 255
 
   init(_ layer: PeelLayer, _ lines: Reading.Lines = .ofFirst) {
@@ -43,8 +42,7 @@ struct PeelStage: Sendable {
   }
   init(_ wrapper: Wrapper) { self.init(.wrapper(wrapper)) }
 
-  /// Takes the next bytes and adds what is in them to `out`; `given` are the places of line ends among them that stand for
-  /// lines of others.
+  /// Decodes the next chunk into `out`; `given` holds the positions of placeholder newlines in the chunk.
   /// - Complexity: O(`bytes.count`)
   mutating func take(
     _ bytes: ArraySlice<UInt8>, fillers given: [Int] = [], into out: inout [UInt8]
@@ -67,7 +65,7 @@ struct PeelStage: Sendable {
     }
   }
 
-  /// Takes a part of a line that does not come at once, or is long.
+  /// Processes part of a line that spans chunks or is too long to buffer.
   private mutating func goOn(_ part: ArraySlice<UInt8>, hasEnd: Bool, into out: inout [UInt8]) {
     var part = part
     if rest == .none {
@@ -87,13 +85,13 @@ struct PeelStage: Sendable {
     line.removeAll(keepingCapacity: true)
   }
 
-  /// Adds what waits to `out`: no more bytes come.
+  /// Flushes the buffered line to `out` at the end of the input.
   mutating func finish(into out: inout [UInt8]) {
     if !line.isEmpty { endLine(line[...], hasEnd: false, into: &out) }
     line = []
   }
 
-  /// Decides by the first `longest` bytes of a line what becomes of all of it.
+  /// Decides from its buffered prefix whether an overlong line is kept or dropped.
   private mutating func beginLong(into out: inout [UInt8]) {
     closePartial(&out)
     var isOwn = !isForeign
@@ -104,7 +102,7 @@ struct PeelStage: Sendable {
       isOwn = share.holds(passed)
       passed += 1
     case .format(let format):
-      // The rest of a message may follow it; columns that are put elsewhere have to be there.
+      // A prefix can be rewritten only if the message is the last column.
       if format.keepsRest, rewrite(line[...], into: &out) { from = line.count }
     case .wrapper(let wrapper):
       guard let piece = wrapper.piece(of: line[...]) else { break }
@@ -116,12 +114,12 @@ struct PeelStage: Sendable {
     line.removeAll(keepingCapacity: true)
   }
 
-  /// What became of a line.
+  /// The result of decoding one line.
   private enum Fate {
     case isOwn
-    /// It is another one's: an empty line stands for it.
+    /// The line belongs to another stream and is replaced by an empty line.
     case isOther
-    /// Its text has an end of its own, or goes on in the next line.
+    /// The text already ends in a newline, or continues in the next line.
     case needsNoEnd
   }
 
@@ -164,18 +162,18 @@ struct PeelStage: Sendable {
     return .isOwn
   }
 
-  /// Whether the lines of others are read elsewhere.
+  /// Whether other readers handle the lines that this stage filters out.
   private var passesOthers: Bool {
     if case .share = layer { return true }
     return if case .of = lines { true } else { false }
   }
 
-  /// Whether a line that bears no label is read elsewhere.
+  /// Whether unlabelled lines belong to another reader.
   private var isForeign: Bool {
     if case .of(let label) = lines { !label.isFirst } else { false }
   }
 
-  /// Adds the line as Nacos would have written it; false when it is not written as the layout says.
+  /// Appends the line in the Nacos layout, or returns false if it does not match the custom layout.
   private mutating func rewrite(_ line: ArraySlice<UInt8>, into out: inout [UInt8]) -> Bool {
     guard case .format(let format) = layer, format.rewrite(line, into: &out) else { return false }
     rewritten += 1
@@ -184,7 +182,7 @@ struct PeelStage: Sendable {
 
   // MARK: lines in parts
 
-  /// Text of `stream` follows: what is open of another one ends here.
+  /// Ends a pending partial line if it belongs to a different output stream.
   private mutating func go(on stream: UInt8, _ out: inout [UInt8]) {
     if let open, open != stream { closePartial(&out) }
   }
@@ -196,7 +194,9 @@ struct PeelStage: Sendable {
 
   // MARK: labels
 
-  /// Whether what looks like a prefix is one: two words may be text, unless they stand before a stamp or stood before one.
+  /// Whether the matched prefix is a real wrapper.
+  ///
+  /// A stern prefix looks like ordinary words, so it must precede a timestamp or have been seen before.
   private func isSure(_ line: ArraySlice<UInt8>, _ piece: Wrapper.Piece) -> Bool {
     guard isStern else { return true }
     let name = line[piece.label]
@@ -206,10 +206,10 @@ struct PeelStage: Sendable {
 
   private var isStern: Bool { layer == .wrapper(.stern) || layer == .wrapper(.sternOfAll) }
 
-  /// Whether a line of so many bytes that `name` wrote is from whom the first labelled one was.
+  /// Counts a line of `count` bytes for writer `name`, and returns whether this stage should output it.
   private mutating func isOwn(_ name: ArraySlice<UInt8>, _ count: Int) -> Bool {
     guard !name.isEmpty else { return true }
-    // Who else there is the first one's reader counts; what may be text needs the names.
+    // Only the first writer's reader tracks labels, except with stern, which needs them to confirm prefixes.
     if case .of(let wanted) = lines, !wanted.isFirst, !isStern {
       return PeelStage.pod(name).elementsEqual(wanted.name)
     }
@@ -231,7 +231,7 @@ struct PeelStage: Sendable {
     }
   }
 
-  /// Who writes, in the order in which they spoke first, and how much: containers of one pod are one.
+  /// The writers and their byte counts in order of first appearance, with the containers of a pod combined.
   var writers: [(name: [UInt8], bytes: Int64)] {
     var found: [(name: [UInt8], bytes: Int64)] = []
     for (name, bytes) in labels {
@@ -245,7 +245,7 @@ struct PeelStage: Sendable {
     return found
   }
 
-  /// What of stern's `pod container` and `namespace pod container` names the node; any other label as it is.
+  /// Strips the container from a stern label such as `pod container`; other labels are unchanged.
   private static func pod(_ name: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     name.lastIndex(of: 0x20).map { name[..<$0] } ?? name
   }
@@ -265,18 +265,21 @@ struct PeelStage: Sendable {
     let name = rest.starts(with: stream.utf8) ? rest.dropFirst(stream.utf8.count).first : nil
     go(on: name ?? 0, &out)
     out += text
-    // An empty text ends nothing and begins nothing.
+    // Empty text leaves the partial line state unchanged.
     if let last = text.last { open = last == 0x0A ? nil : (name ?? 0) }
     return true
   }
 
-  /// The message where collectors took whole lines of the log, else `date level message`; the stack trace on lines of its own.
+  /// Decodes a JSON log line into `out`, or returns nil if it is not one.
+  ///
+  /// The output is the message if it is a complete log line, otherwise `date level message`, followed by any stack
+  /// trace.
   private mutating func takeLogstash(_ line: ArraySlice<UInt8>, into out: inout [UInt8]) -> Fate? {
     guard let collected = CollectedLine(line) else { return nil }
     if collected.isWhole { takesWholeLines = true }
     guard takesWholeLines || !collected.date.isEmpty else { return nil }
     if zone == nil { zone = collected.zone }
-    // Of whole lines those of a stack trace have no date of their own, and are none without theirs.
+    // With complete log lines, adding the collector's date would turn stack trace lines into records.
     let text = takesWholeLines ? collected.bare : collected.text
     guard isOwn(collected.writer[...], text.count) else { return .isOther }
     out += text
@@ -284,19 +287,20 @@ struct PeelStage: Sendable {
   }
 }
 
-/// One thing that is done to each line of a file before the line is a log's own.
+/// One decoding step applied to every line of a file.
 package enum PeelLayer: Hashable, Sendable {
-  /// Without the escape sequences of a terminal, and without a byte order mark in front.
+  /// Removes terminal escape sequences and a leading byte order mark.
   case unseen
-  /// What a collector put around it is taken away.
+  /// Removes a collector's wrapper.
   case wrapper(Wrapper)
-  /// It is written as Nacos writes it.
+  /// Converts a custom layout to the Nacos layout.
   case format(LineFormat)
-  /// Only the lines of one log are left, where the file holds several.
+  /// Selects the lines of one log from a file that mixes several.
   case share(LineShare)
 
-  /// What is done to the lines of a file that begins so, outermost first; nil when more bytes are needed to say so, unless
-  /// `isWhole` says that there are none.
+  /// Detects the decoding steps for a file that starts with `bytes`, outermost first.
+  ///
+  /// Returns nil if more bytes are needed, which never happens when `isWhole` is true.
   package static func layers(of bytes: [UInt8], isWhole: Bool, reading: Reading) -> [PeelLayer]? {
     guard let isDressed = Unseen.beginsLines(of: bytes, isWhole: isWhole) else { return nil }
     let unseen: [PeelLayer] = isDressed ? [.unseen] : []
@@ -314,7 +318,7 @@ package enum PeelLayer: Hashable, Sendable {
     let text = peeled(seen, wrapping, isWhole)
     return FirstLines.ask(text[...], isWhole: isWhole, else: layers(nil)) { line in
       if let format = LineFormat.respelled(line) { return layers(format) }
-      // A file with one line that the reader of records knows is read as it always was.
+      // One line in a natively supported layout means that no conversion is needed.
       if LineShape(line) != .nothing { return layers(nil) }
       return LineFormat.inferred(from: line).map { layers($0) }
     }
@@ -329,11 +333,12 @@ package enum PeelLayer: Hashable, Sendable {
   }
 }
 
-/// The first lines of a file, of which one tells what they all are.
+/// Classifies a file by the first of its leading lines that gives a clear result.
 enum FirstLines {
   private static let most = 64
 
-  /// The answer to the first line that gets one, `none` where no line does; nil when more bytes are needed to say so.
+  /// Returns the first non-nil `answer` for the leading lines, `none` if there is none, or nil if more bytes are
+  /// needed.
   static func ask<Answer>(
     _ bytes: ArraySlice<UInt8>, isWhole: Bool, else none: Answer,
     _ answer: (ArraySlice<UInt8>) -> Answer?

@@ -1,16 +1,14 @@
-/// Takes what collectors put around lines from the bytes of a file, layer by layer.
-///
-///     bytes ──take──▶ outermost stage ──▶ … ──▶ innermost stage ──▶ output ──hand──▶ reader
+/// Removes log collectors' wrappers from a byte stream, one layer at a time, outermost first.
 package struct Peeler: Sendable {
   private var stages: [PeelStage]
-  /// What was peeled and not handed over, from `handed` on.
+  /// Decoded bytes, of which those from index `handed` onwards are unread.
   private var output: [UInt8] = []
   private var handed = 0
-  /// Places in `output` of line ends that stand for lines of others, from `handedFillers` on.
+  /// The positions in `output` of placeholder newlines that replace other streams' lines.
   private var fillers: [Int] = []
   private var handedFillers = 0
 
-  /// There is a layer at least; the outermost comes first.
+  /// Creates a decoder for one or more layers, outermost first.
   package init(_ layers: [PeelLayer], _ lines: Reading.Lines = .ofFirst) {
     stages = layers.enumerated().map { index, layer in
       if case .of(let label) = lines, label.layer != index { return PeelStage(layer) }
@@ -21,25 +19,25 @@ package struct Peeler: Sendable {
   var waiting: ArraySlice<UInt8> { output[handed...] }
   package var rewritten: Int { stages.reduce(0) { $0 + $1.rewritten } }
 
-  /// Whether stamps were counted since the epoch and put into no zone.
+  /// Whether a layer uses epoch timestamps and has no zone yet.
   package var needsZone: Bool {
     stages.contains { if case .format(let format) = $0.layer { format.needsZone } else { false } }
   }
 
-  /// The zone of the log's stamps, by those of a collector; nil when none told it.
+  /// The log's UTC offset in minutes, if it was inferred from a collector's timestamps.
   package var zone: Int16? { stages.lazy.compactMap(\.zone).first }
 
-  /// Whether a layer says whom a line is from.
+  /// Whether any layer names the pod, container or host of each line.
   package var bearsLabels: Bool {
     stages.contains {
       if case .wrapper(let wrapper) = $0.layer { wrapper.bearsLabels } else { false }
     }
   }
 
-  /// Who writes into the file, as far as it was taken, and how much where the lines of all are read.
+  /// The writers seen so far, with byte counts that are valid when all lines are read.
   ///
-  /// Those that the outermost layer with several names, else the one there is; none where no line bears a label. Of more than
-  /// are noted those who spoke first.
+  /// They come from the outermost layer with several names, or else the first labelled layer. Beyond the limit, only
+  /// the earliest writers are listed.
   package var writers: [(label: Reading.Label, bytes: Int64)] {
     let named = stages.indices.filter { !stages[$0].labels.isEmpty }
     guard let layer = named.first(where: { stages[$0].writers.count > 1 }) ?? named.first else {
@@ -52,11 +50,11 @@ package struct Peeler: Sendable {
 
   package var isEmpty: Bool { handed == output.count }
 
-  /// Takes the next bytes of the file.
-  /// - Complexity: O(`bytes.count`) a layer
+  /// Decodes the next chunk of the file.
+  /// - Complexity: O(`bytes.count`) per layer
   package mutating func take(_ bytes: ArraySlice<UInt8>) { pass(bytes, from: 0) }
 
-  /// No more bytes come: what waits for the end of its line is ready.
+  /// Flushes unterminated lines at the end of the input.
   package mutating func finish() {
     for i in stages.indices {
       var rest: [UInt8] = []
@@ -77,8 +75,7 @@ package struct Peeler: Sendable {
     fillers += stages[last].fillers
   }
 
-  /// Moves what is ready into `out`, as far as it goes; how many bytes that were, and how many of them are line ends that
-  /// stand for lines of others.
+  /// Moves decoded bytes into `out`, and returns their count and how many are placeholder newlines.
   package mutating func hand(_ out: UnsafeMutableRawBufferPointer) -> (count: Int, fillers: Int) {
     let count = min(out.count, output.count - handed)
     let from = handed
@@ -108,10 +105,10 @@ package struct Peeler: Sendable {
   }
 }
 
-/// Lines of a file that were read by nobody.
+/// Lines that were skipped in a file with several writers.
 package enum UnreadLines: Hashable, Sendable {
-  /// Those of others than the first writer, who are named as far as they were noted.
+  /// Only the first writer was read, and `count` lines from `others` were skipped.
   case mixed(kept: String, others: [String], count: Int)
-  /// Those of writers beyond the first `most`.
+  /// The number of writers exceeded the limit, and `count` lines were skipped.
   case ofTooMany(most: Int, count: Int)
 }

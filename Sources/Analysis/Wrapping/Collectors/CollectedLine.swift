@@ -1,4 +1,4 @@
-/// A line of a log in the object of JSON that a collector or a search engine made of it.
+/// A log line extracted from the JSON object of a collector or search engine.
 ///
 ///     {"@timestamp":"2026-11-23T07:30:48.931Z","level":"INFO","message":"…"}                    logstash, ECS
 ///     {"_index":"nacos","_source":{"@timestamp":"…","message":"2026-11-23 07:30:48,931 INFO …"}} Elasticsearch, Kibana
@@ -10,17 +10,17 @@
 /// systemd.journal-fields(7), Google's LogEntry, OpenTelemetry's log data model, Alibaba's Simple Log Service, Tencent's Cloud Log
 /// Service, CloudWatch Logs.
 package struct CollectedLine: Sendable {
-  /// When it was written or collected, as it stands there; empty when nothing says it.
+  /// The raw text of the timestamp field, or empty if there is none.
   package private(set) var date: [UInt8] = []
   package private(set) var level: [UInt8] = []
   package private(set) var message: [UInt8] = []
-  /// The stack trace, where it has a member of its own.
+  /// The stack trace, if it has a separate field.
   package private(set) var trace: [UInt8] = []
 
-  /// The pod, container or host it is from; empty when nothing says it.
+  /// The pod, container or host that wrote the line, or empty if unknown.
   package private(set) var writer: [UInt8] = []
 
-  /// How sure each is that which was found; lower is surer.
+  /// The priority of the field that supplied each value; lower wins.
   private var ranks = (date: Int.max, level: Int.max, message: Int.max, writer: Int.max)
 
   private enum Role {
@@ -31,13 +31,15 @@ package struct CollectedLine: Sendable {
     case writer(Int)
     /// A writer whose name may be a path, such as `ecs/nacos/4f2a`; any other writer is preferred.
     case logStream
-    /// Its members count as those of the whole.
+    /// A nested object whose fields are treated as top-level fields.
     case holder
-    /// Its members count by its name, a dot and theirs.
+    /// A nested object whose fields are looked up as `parent.field`.
     case named
   }
 
-  /// By name; of several the one with the least number counts, and a message that is a whole line of the log before all.
+  /// The role and priority of each known field name.
+  ///
+  /// The lowest number wins, but a message that is a complete log line beats all others.
   private static let roles: [String: Role] = [
     "@timestamp": .date(0), "timestamp": .date(1), "time": .date(2), "ts": .date(3),
     "_time": .date(4), "date": .date(5), "datetime": .date(6), "Timestamp": .date(7),
@@ -79,36 +81,35 @@ package struct CollectedLine: Sendable {
     }
   }
 
-  /// How deep members of members are looked for.
+  /// The maximum nesting depth searched for fields.
   private static let mostDepth = 3
 
-  /// Finds the line in what is one object of JSON; nil when it is none, or has no message.
+  /// Extracts the log line from a JSON object, or returns nil if it is invalid or has no message.
   /// - Complexity: O(`object.count`)
   package init?(_ object: ArraySlice<UInt8>) {
     let object = CollectedLine.bare(object)
     guard object.first == UInt8(ascii: "{"), take(object, name: "", depth: 0), ranks.message < .max
     else { return nil }
-    // Spring's answer to a failed request is no line of a log: its status and path say most.
+    // A Spring error response is not a log line, and its status and path must not be dropped.
     if level.isEmpty, Scan.find(#","error":""#, in: object.span) != nil, !isWhole { return nil }
   }
 
-  /// The object without what a stream of them has in front of each: a record separator (RFC 7464), or the name of a field of
-  /// server-sent events.
+  /// Strips a leading record separator (RFC 7464) or the `data: ` prefix of server-sent events.
   private static func bare(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     if line.first == 0x1E { return line.dropFirst() }
     let name = "data: "
     return line.starts(with: name.utf8) ? line.dropFirst(name.utf8.count) : line
   }
 
-  /// Whether the message is a line as the log itself stamped it.
+  /// Whether the message is a complete log line with its own timestamp.
   package var isWhole: Bool { CollectedLine.isStamped(message) }
 
-  /// Whether the log itself stamped a text; an object of JSON is another collector's, whatever stands in it.
+  /// Whether `text` is a timestamped log line rather than nested JSON from another collector.
   private static func isStamped(_ text: [UInt8]) -> Bool {
     text.first != UInt8(ascii: "{") && LineShape.isStamped(text[...])
   }
 
-  /// The line as far as it is known: `date level message`, or `bare` where the message has its own stamp.
+  /// The reconstructed line: `date level message`, or just the message if it has its own timestamp.
   package var text: [UInt8] {
     if isWhole || date.isEmpty { return bare }
     return date + [0x20] + (level.isEmpty ? [] : level + [0x20]) + bare
@@ -164,13 +165,13 @@ package struct CollectedLine: Sendable {
     _ = take(object[at..<end], name: name, depth: depth + 1)
   }
 
-  /// Whether a text is a name as pods, containers and hosts have them.
+  /// Whether `text` is a plausible pod, container or host name.
   static func isName(_ text: [UInt8]) -> Bool {
     !text.isEmpty && text.count < 256
       && text.allSatisfy { ($0 | 0x20).isLetter || $0.isDigit || ".-_".utf8.contains($0) }
   }
 
-  /// The string at `at`, or the first one of the array there: Kibana makes one of every field.
+  /// Decodes the string at `at`, or the first array element there, since Kibana wraps every field in an array.
   private static func text(_ object: ArraySlice<UInt8>, _ at: Int) -> [UInt8]? {
     var at = at
     if at < object.endIndex, object[at] == UInt8(ascii: "[") {
@@ -181,7 +182,7 @@ package struct CollectedLine: Sendable {
     return JSONScan.string(object, at: at, into: &text) == nil ? nil : text
   }
 
-  /// The bytes whose numbers stand in an array: so journald writes a text with controls in it.
+  /// Decodes an array of byte values, which journald uses for text with control characters.
   private static func bytes(_ object: ArraySlice<UInt8>, _ at: Int) -> [UInt8]? {
     var text: [UInt8] = []
     guard let end = object[at...].firstIndex(of: UInt8(ascii: "]")) else { return nil }
@@ -197,18 +198,17 @@ package struct CollectedLine: Sendable {
 }
 
 extension CollectedLine {
-  /// What the members of an object say, whether there is a message or none.
+  /// Parses the fields of an object, even if it has no message.
   private init(members object: ArraySlice<UInt8>) {
     if !take(object, name: "", depth: 0) { self = CollectedLine(alone: []) }
   }
 
-  /// A line that stands alone, without members beside it.
+  /// Creates a line with only a message.
   private init(alone line: [UInt8]) { message = line }
 
-  /// The lines in documents of JSON, one after the other or within one another, in their order: the hits of a search, the
-  /// rows of an export, the values of a stream.
+  /// Extracts all log lines, in order, from concatenated or nested JSON such as search results and exports.
   ///
-  /// An object that holds a line is one line. Strings count where they are whole lines as the log stamped them.
+  /// An object with a message yields one line. A bare string counts only if it is a timestamped log line.
   /// - Complexity: O(`documents.count` × depth)
   package static func all(in documents: ArraySlice<UInt8>) -> [CollectedLine] {
     var found: [CollectedLine] = []
@@ -216,10 +216,10 @@ extension CollectedLine {
     return found
   }
 
-  /// How deep documents are looked into; a search answers with lines at the sixth level.
+  /// The maximum document depth searched; search results have their lines at the sixth level.
   private static let mostLevels = 10
 
-  /// Adds the lines in values that stand one after the other, with commas between them or none.
+  /// Collects the log lines from a sequence of JSON values with optional commas.
   private static func collect(
     all values: ArraySlice<UInt8>, depth: Int, _ found: inout [CollectedLine]
   ) {
@@ -232,7 +232,7 @@ extension CollectedLine {
     }
   }
 
-  /// Adds the lines in the value at `at`; where it ends.
+  /// Collects the log lines from the JSON value at `at` and returns its end index.
   private static func collect(
     _ text: ArraySlice<UInt8>, _ at: Int, depth: Int, _ found: inout [CollectedLine]
   ) -> Int? {
@@ -270,17 +270,18 @@ extension CollectedLine {
 }
 
 extension CollectedLine {
-  /// A collector reads a line this long after it was written at the most, in ms, or its stamp says nothing.
+  /// The maximum delay, in ms, between logging and collecting a line for which the zone can be inferred.
   private static let longestLag: Int64 = 120_000
   private static let quarter: Int64 = 15 * 60_000
 
-  /// Minutes east of UTC of the stamp that the log itself wrote, by the collector's beside it; nil where one of them is missing or
-  /// says no zone.
+  /// The log's offset in minutes east of UTC, inferred by comparing its timestamp with the collector's.
+  ///
+  /// Nil if a timestamp is missing or the collector's has no zone.
   package var zone: Int16? {
     guard isWhole, case .server(let own) = LineShape(message[...]), let utc = utc else {
       return nil
     }
-    // The collector's is the later one.
+    // The collector's timestamp is the later one.
     let apart = own - utc + CollectedLine.longestLag
     guard apart >= -48 * CollectedLine.quarter, apart < 57 * CollectedLine.quarter else {
       return nil
@@ -290,7 +291,7 @@ extension CollectedLine {
     return rest <= CollectedLine.longestLag + 1_000 ? Int16(quarters * 15) : nil
   }
 
-  /// The date in ms since the epoch, where it says its zone or is counted.
+  /// The collector's timestamp in epoch ms, if it has a zone or is an epoch value.
   private var utc: Int64? {
     if date.allSatisfy(\.isDigit), [10, 13, 16, 19].contains(date.count) {
       let padded = date.prefix(13) + repeatElement(0x30, count: max(0, 13 - date.count))

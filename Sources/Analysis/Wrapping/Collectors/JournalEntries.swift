@@ -1,6 +1,6 @@
-/// Entries of journald that take several lines each, one line of JSON for each, as `journalctl -o json` writes them.
+/// Converts multi-line journald entries to one JSON line each, like `journalctl -o json`.
 ///
-///     __CURSOR=s=…                     -o export: a field a line, a blank line behind the last
+///     __CURSOR=s=…                     -o export: one field per line, then a blank line
 ///     _HOSTNAME=nacos1
 ///     MESSAGE                          a value with line feeds or controls: its length in eight bytes, then the value
 ///     ␛␀␀␀␀␀␀␀2026-11-23 07:30:48,931 …
@@ -19,25 +19,25 @@ package struct JournalEntries: Sendable {
   package enum Form: Equatable, Sendable { case export, verbose, pretty }
 
   private let form: Form
-  /// Bytes of a line or a value that is not whole.
+  /// The buffered bytes of an incomplete line or value.
   private var open: [UInt8] = []
-  /// The fields of the entry at hand that are kept.
+  /// The relevant fields of the current entry.
   private var fields: [(name: [UInt8], value: [UInt8])] = []
   /// Whether the last field is the message, which may go on in the next lines.
   private var isMessage = false
-  /// What of a document of JSON came.
+  /// The JSON text of the current entry so far.
   private var document: [UInt8] = []
 
-  /// What a log needs of an entry: who wrote it, when, and what.
+  /// The journal fields to retain: message, writer and time.
   private static let kept: Set<String> = [
     "MESSAGE", "_HOSTNAME", "CONTAINER_NAME", "__REALTIME_TIMESTAMP",
   ]
-  /// A value that says it is longer is none: journald keeps less of one.
+  /// The maximum plausible length of a field value; journald stores less.
   private static let longest = 64 * 1024 * 1024
 
   package init(_ form: Form) { self.form = form }
 
-  /// The form of a text that begins so; nil for any other text.
+  /// Detects the journalctl output format from the first bytes, or returns nil for other text.
   package static func form(of head: ArraySlice<UInt8>) -> Form? {
     beginnings.first { $0.begins.match(head.prefix(1_024)) != nil }?.form
   }
@@ -52,7 +52,7 @@ package struct JournalEntries: Sendable {
     ),
   ]
 
-  /// The entries that end in the next bytes, a line each; `isLast` says that no more bytes follow.
+  /// Returns one JSON line for each entry that this chunk completes; `isLast` marks the end of the input.
   /// - Complexity: O(`bytes.count`)
   package mutating func lines(of bytes: ArraySlice<UInt8>, isLast: Bool) -> [UInt8] {
     open += bytes
@@ -68,7 +68,7 @@ package struct JournalEntries: Sendable {
     return out
   }
 
-  /// Takes a line; where the next one begins, nil when more bytes are needed.
+  /// Parses a line and returns the start of the next one, or nil if more bytes are needed.
   private mutating func take(
     _ line: ArraySlice<UInt8>, behind: Int, isLast: Bool, _ out: inout [UInt8]
   ) -> Int? {
@@ -81,7 +81,7 @@ package struct JournalEntries: Sendable {
       if isField, let mark = rest.firstIndex(of: UInt8(ascii: "=")) {
         note(rest[..<mark], rest[(mark + 1)...])
       } else if isMessage {
-        // A value of several lines goes on further in.
+        // Continuation lines of a value are indented further.
         fields[fields.count - 1].value += [0x0A] + rest
       }
     case .pretty:
@@ -104,7 +104,7 @@ package struct JournalEntries: Sendable {
     }
     guard open.count >= behind + 8 else { return isLast ? open.count : nil }
     let length = open[behind..<(behind + 8)].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-    // No length: the line is none of a field, and the next one may be.
+    // An implausible length means that this line is not a field, so skip it.
     guard length <= UInt64(JournalEntries.longest) else { return behind }
     let end = behind + 8 + Int(length)
     guard open.count > end || isLast else { return nil }
@@ -144,15 +144,14 @@ package struct JournalEntries: Sendable {
   }
 }
 
-/// Reads members of one line of JSON without making a tree of it.
+/// Scans single-line JSON without building a tree.
 ///
-/// Source: RFC 8259. Bytes that no writer of JSON leaves as they are (controls, broken UTF-8) are taken as they stand:
-/// what matters is what was logged.
+/// Source: RFC 8259. Control characters and invalid UTF-8 are passed through, to preserve the logged text.
 enum JSONScan {
   /// Decodes the string whose opening quote is at `at` and adds it to `out`.
   ///
   /// Half of a surrogate pair becomes U+FFFD.
-  /// - Returns: the index behind the closing quote; nil, with `out` as it was, when there is no such string.
+  /// - Returns: The index after the closing quote, or nil, leaving `out` unchanged, if the string is invalid.
   /// - Complexity: O(length of the string)
   static func string(_ line: ArraySlice<UInt8>, at: Int, into out: inout [UInt8]) -> Int? {
     guard at < line.endIndex, line[at] == UInt8(ascii: "\"") else { return nil }
@@ -173,7 +172,7 @@ enum JSONScan {
     return nil
   }
 
-  /// Decodes the escape at `at`; the index behind it.
+  /// Decodes the escape at `at` and returns the index after it.
   private static func escape(_ line: ArraySlice<UInt8>, at: Int, into out: inout [UInt8]) -> Int? {
     guard at + 1 < line.endIndex else { return nil }
     switch line[at + 1] {
@@ -199,7 +198,7 @@ enum JSONScan {
     return at + 2
   }
 
-  /// The number of the `\uXXXX` at `at`; nil when none stands there.
+  /// Returns the code unit of the `\uXXXX` escape at `at`, or nil if there is none.
   private static func unit(_ line: ArraySlice<UInt8>, at: Int) -> UInt16? {
     guard at + 6 <= line.endIndex, line[at] == UInt8(ascii: "\\"), line[at + 1] == UInt8(ascii: "u")
     else { return nil }
@@ -208,9 +207,9 @@ enum JSONScan {
     return digits.reduce(0) { $0 << 4 | UInt16($1 & 15) + ($1.isLetter ? 9 : 0) }
   }
 
-  /// Hands over the name of each member of the object that the line is, and where its value begins.
+  /// Calls `body` with the name and value index of each member of a JSON object.
   ///
-  /// - Returns: whether the line is one object, as far as that is looked at: what lies inside of nested values is not.
+  /// - Returns: Whether the line is a single object. Nested values are not validated.
   /// - Complexity: O(`line.count`)
   static func members(
     of line: ArraySlice<UInt8>, _ body: (_ name: ArraySlice<UInt8>, _ value: Int) -> Void
@@ -244,7 +243,7 @@ enum JSONScan {
     return nil
   }
 
-  /// Where the value at `at` ends; nested ones are counted, not read.
+  /// Returns the end index of the value at `at`, matching brackets without parsing nested values.
   static func valueEnd(_ line: ArraySlice<UInt8>, at: Int) -> Int? {
     var depth = 0
     var i = at
@@ -268,7 +267,7 @@ enum JSONScan {
     return nil
   }
 
-  /// The first index from `from` on that is no blank.
+  /// Returns the first non-whitespace index at or after `from`.
   static func blanks(_ line: ArraySlice<UInt8>, from: Int) -> Int {
     var i = from
     while i < line.endIndex, line[i] == 0x20 || line[i] == 0x09 || line[i] == 0x0D { i += 1 }

@@ -1,10 +1,10 @@
-/// Writes each row of a table as an object of JSON, as collectors do: what is known of their names holds for its columns.
+/// Converts CSV rows to JSON objects, so that columns are recognised like a collector's fields.
 ///
 ///     @timestamp,host.name,message                               (blank)
 ///     07:30,n1,"2026-11-23 07:30:48,931 INFO x ""y"""     ──▶    {"@timestamp":"07:30","host.name":"n1","message":"2026-…"}
 ///     "2026-11-23 07:30:48,931 INFO x ""y"""              ──▶    2026-11-23 07:30:48,931 INFO x "y"        without names
 ///
-/// Source: RFC 4180; spreadsheets part cells by semicolons or tabs, too.
+/// Source: RFC 4180; spreadsheets also separate cells with semicolons or tabs.
 struct TableRows {
   struct Form: Equatable, Sendable {
     var separator: UInt8
@@ -20,18 +20,18 @@ struct TableRows {
 
   init(_ form: Form) { self.form = form }
 
-  /// Names alone, of which one is that of a message; the group is what parts them.
+  /// Matches a header row with a message column, and captures the separator.
   private static let header = LineExpression(
     known:
       #"(?:\xEF\xBB\xBF)?(?=(?:.*[,;\t])?"?"#
       + #"(?i:(?:_source\.)?(?:@?message|msg|log|line|content|__content__|_raw|body))"?(?:[,;\t]|\r?$))"#
       + #""?[A-Za-z_@][\w@.: -]*"?(?:([,;\t])"?[A-Za-z_@][\w@.: -]*"?)*\r?$"#)
-  /// A line of a log in quotes, or one of an access log whose quotes stand twice.
+  /// Matches a quoted log line, or an access log line with doubled quotes.
   private static let quoted = LineExpression(
     known: #"(?:\xEF\xBB\xBF)?(?:"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}[ |](?:[^"]|"")*+"\r?$"#
       + #"|"?\S+ \S+ \S+ \[[^\]]{26}\] "")"#)
 
-  /// How the text is a table, by its first line; nil where it is none.
+  /// Detects the CSV dialect from the first line, or returns nil if the text is not a table.
   static func form(of head: ArraySlice<UInt8>) -> Form? {
     let line = head.prefix { $0 != 0x0A }
     if quoted.match(line) != nil { return Form(separator: 0x0A, hasNames: false) }
@@ -39,7 +39,7 @@ struct TableRows {
     return Form(separator: names[1].map { line[$0.lowerBound] } ?? 0x0A, hasNames: true)
   }
 
-  /// The lines of the rows that end in these bytes; `isLast` says that none follow.
+  /// Returns one line for each row that this chunk completes; `isLast` marks the end of the input.
   mutating func lines(of bytes: ArraySlice<UInt8>, isLast: Bool) -> [UInt8] {
     var out: [UInt8] = []
     for byte in bytes {

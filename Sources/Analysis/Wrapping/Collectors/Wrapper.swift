@@ -1,4 +1,4 @@
-/// What collectors put around each line of a log.
+/// A format in which a log collector wraps each line.
 ///
 ///     {"log":"2026-11-23 07:30:48,931 INFO …\n","stream":"stdout","time":"…"}     docker
 ///     {"@timestamp":"2026-11-23T07:30:48.931+08:00","message":"…","level":"INFO"}  logstash, and what is like it (`CollectedLine`)
@@ -21,19 +21,19 @@ package enum Wrapper: Int, Sendable, CaseIterable {
   case docker, logstash, kubectl, journal, cri, timestamp, desktop, compose, stern, sternOfAll
   case syslog, loki, pdsh
 
-  /// What a line says besides the text in it.
+  /// The parsed wrapper prefix of one line.
   package struct Piece: Sendable, Equatable {
-    /// The index of the first byte of the text; of JSON the line's first.
+    /// The index at which the log text starts; for JSON, the start of the line.
     package var text: Int
-    /// Whom the line is said to be from, as a range of the line; empty when it does not say.
+    /// The range of the pod, container or host name in the line, or empty if there is none.
     package var label: Range<Int>
-    /// The stream it was written to, by its last distinct letter; 0 when it does not say.
+    /// The output stream: `o` for stdout, `e` for stderr, or 0 if unknown.
     package var stream: UInt8 = 0
     /// Whether the text goes on in the next line.
     package var isPartial = false
   }
 
-  /// What the first lines of a file say about its wrapping.
+  /// The result of detecting a wrapper on a line.
   enum Verdict: Equatable {
     case wrapped(Wrapper)
     case plain
@@ -48,10 +48,10 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     self = kind
   }
 
-  /// Whether it makes an object of JSON of the line.
+  /// Whether the wrapper is a JSON object.
   package var isObject: Bool { self == .docker || self == .logstash }
 
-  /// Whether it says whom a line is from.
+  /// Whether the wrapper names the pod, container or host of each line.
   var bearsLabels: Bool {
     switch self {
     case .logstash, .kubectl, .journal, .compose, .stern, .sternOfAll, .syslog, .loki, .pdsh: true
@@ -59,7 +59,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     }
   }
 
-  /// The line without this wrapper; nil when it is not wrapped so.
+  /// Returns the line without this wrapper, or nil if the wrapper does not match.
   /// - Complexity: O(`line.count`)
   package func text(of line: [UInt8]) -> [UInt8]? {
     var stage = PeelStage(self)
@@ -69,17 +69,16 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     return text == line ? nil : text
   }
 
-  // MARK: in front
+  // MARK: prefixes
 
-  /// The expression for what it writes in front of a line.
+  /// The regular expression for this wrapper's line prefix.
   ///
-  /// The first group finds who the line is from, the second the last distinct letter of its stream; the third is there where the
-  /// text goes on in the next line.
+  /// Group 1 captures the writer and group 2 the stream letter. Group 3 is set if the text continues in the next line.
   private var prefix: String {
     let name = #"[\w.-]{1,256}+"#
     let time = #"\d\d:\d\d:\d\d"#
     let stamp = #"\d{4}-\d\d-\d\dT\#(time)(?:[.,]\d{1,10})?(?:Z|[+-]\d\d:?\d\d)"#
-    // The text may be empty, and its blank gone.
+    // If the text is empty, the separating space may be missing.
     let end = #"(?: |(?=\r|$))"#
     switch self {
     case .docker, .logstash: return "(?!)"
@@ -93,7 +92,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
         #"\[(?=[^\]]*\.)[\d .<>*]{1,46}\]"#,  // short-monotonic, short-delta
       ]
       return #"(?:\#(stamps.joined(separator: "|"))) ([\w.:-]+) [\w.@/\\()-]+(?:\[\d+\])?:\#(end)"#
-    // Further tags may stand behind the first.
+    // More tags may follow the first.
     case .cri: return #"()\#(stamp) std([oe])(?:ut|rr) (?:F|(P))(?::[\w.-]*)*\#(end)"#
     case .timestamp: return stamp + end
     case .desktop: return #"\d{4}-\d\d-\d\d \#(time)(?:(?:\.\d{3})?\t|\#(end))"#
@@ -103,7 +102,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     case .loki:
       let writer = ["pod", "pod_name", "container", "host", "hostname", "instance"]
         .map { #"[^}]*?\b\#($0)="(\#(name))""# }
-      // Labels are filled up to the width of the longest.
+      // Labels are padded to the width of the longest.
       return #"\#(stamp) \{(?|\#(writer.joined(separator: "|"))|)[^}]*+\} *"#
     // Swarm writes `task@host`; the task gets a new id at each restart.
     case .compose: return #"(?:\#(name)@)?(\#(name)) +\|\#(end)"#
@@ -115,10 +114,10 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     }
   }
 
-  /// The prefixes of all, by raw value.
+  /// The compiled prefix of each wrapper, indexed by raw value.
   private static let prefixes = allCases.map { LineExpression(known: $0.prefix) }
 
-  /// What stands in front of a line; nil when it is not wrapped so, or is JSON.
+  /// Parses this wrapper's prefix, or returns nil if it does not match or the wrapper is JSON.
   /// - Complexity: O(length of the prefix)
   package func piece(of line: ArraySlice<UInt8>) -> Piece? {
     guard let found = Wrapper.prefixes[rawValue].match(line), let prefix = found[0] else {
@@ -135,7 +134,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
   private static let dockerStart = Array("{\"log\":\"".utf8)
   private static let logstashStart = Array("{\"@timestamp\":\"".utf8)
 
-  /// Whether a line is an object of JSON with a line of a log in it: one that the log stamped, or one with a date and a level.
+  /// Whether `line` is a JSON object with a complete log line, or with a message, a date and a level.
   private static func holdsLine(_ line: ArraySlice<UInt8>) -> Bool {
     guard let collected = CollectedLine(line) else { return false }
     return collected.isWhole
@@ -143,12 +142,12 @@ package enum Wrapper: Int, Sendable, CaseIterable {
         && Wrapper.timestamp.piece(of: collected.date[...])?.text == collected.date.endIndex
   }
 
-  /// What one of the first lines says about the wrapping of them all: `unclear` where the next one has to be asked.
+  /// Detects the outermost wrapper from one line, returning `unclear` if another line is needed.
   ///
-  /// At most `layers` are looked for.
+  /// At most `layers` nested wrappers are considered.
   static func judge(_ line: ArraySlice<UInt8>, layers: Int = mostLayers) -> Verdict {
     guard layers > 0 else { return .unclear }
-    // Fluentd adds who wrote it, which docker itself does not know.
+    // Fluentd adds pod metadata, which Docker's own format lacks.
     if line.starts(with: dockerStart), !line.holds("\"kubernetes\":") { return .wrapped(.docker) }
     if line.starts(with: logstashStart) || holdsLine(line) { return .wrapped(.logstash) }
     // Grafana's date looks like a log's own.
@@ -166,7 +165,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
       if LineShape.isStamped(rest) || Wrapper(around: rest, layers: layers - 1) != nil {
         return .wrapped(.timestamp)
       }
-      // A layout of logback goes on with a level, a thread or a process id.
+      // In a logback layout, a level, thread or process id follows the timestamp.
       if beginsColumns(rest) { return .plain }
       let isExact = line.dropFirst(20).prefix(9).count(where: \.isDigit) == 9
       return isExact ? .wrapped(.timestamp) : .unclear
@@ -192,7 +191,7 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     return LineShape(line) == .nothing ? .unclear : .plain
   }
 
-  /// Whether one of the words in front of a stamp is a level: then they are columns of a layout, whatever the other is.
+  /// Whether `label` contains a log level, which makes it part of a layout rather than a writer name.
   private static func namesLevel(_ label: ArraySlice<UInt8>) -> Bool {
     label.split(separator: 0x20).contains { word in
       LevelWords.levels.contains { word.elementsEqual($0.utf8) }
@@ -205,13 +204,13 @@ package enum Wrapper: Int, Sendable, CaseIterable {
       || LevelWords.levels.contains { rest.starts(with: $0.utf8) }
   }
 
-  /// More layers than anybody puts around a line.
+  /// The maximum number of nested wrappers, more than occur in practice.
   package static let mostLayers = 4
 
-  /// The wrappers around the lines of a file that begins so, outermost first; nil when more bytes are needed to say so, unless
-  /// `isWhole` says that there are none.
+  /// Detects the wrappers of a file that starts with `bytes`, outermost first.
   ///
-  /// The first line that tells decides, so that what a file is does not depend on how much of it was there.
+  /// Returns nil if more bytes are needed and `isWhole` is false. The first conclusive line decides, so the result does
+  /// not depend on how much of the file is available.
   static func layers(of bytes: [UInt8], isWhole: Bool) -> [Wrapper]? {
     FirstLines.ask(bytes[...], isWhole: isWhole, else: []) { line in
       switch judge(line) {
@@ -222,13 +221,13 @@ package enum Wrapper: Int, Sendable, CaseIterable {
     }
   }
 
-  /// All layers around a line, of which the outermost is known.
+  /// Returns all wrappers around `line`, starting with `outer`.
   private static func layers(around line: ArraySlice<UInt8>, _ outer: Wrapper) -> [Wrapper] {
     var layers = [outer]
     var line = Array(line)
     while layers.count < mostLayers, let last = layers.last {
       line = Array((last.text(of: line) ?? line).prefix { $0 != 0x0A })
-      // A layer inside its own kind would be the log's own text.
+      // The same wrapper twice in a row means that the inner one is log text.
       guard case .wrapped(let next) = judge(line[...]), next != last else { break }
       layers.append(next)
     }

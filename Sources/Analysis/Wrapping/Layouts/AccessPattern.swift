@@ -1,4 +1,4 @@
-/// Takes a pattern of Tomcat's access log apart.
+/// Parses a Tomcat access log pattern.
 ///
 /// Source: Tomcat 9 and 10.1, "Access Log Valve": pattern codes, `common`, `combined`.
 struct AccessPattern {
@@ -11,12 +11,12 @@ struct AccessPattern {
     "combined": "%h %l %u %t \"%r\" %s %b \"%{Referer}i\" \"%{User-Agent}i\"",
   ]
 
-  /// Tomcat writes `-` for nothing, except for a query.
+  /// Matches any non-empty field; Tomcat writes `-` for empty values, except the query.
   private static let any = ".+?"
   private static let word = #"[^ \t]+?"#
   private static let number = #"(?:-|\d++)"#
 
-  /// By code; those without a column are left out.
+  /// The column and regular expression for each pattern code; values with a nil column are discarded.
   private static let codes: [String: (column: LineColumns.Column?, expression: String)] = [
     "h": (.host, word), "a": (.host, word), "l": (.ident, word), "u": (.user, any),
     "r": (.request, any), "m": (.method, word), "U": (.path, any), "q": (.query, ".*?"),
@@ -26,8 +26,8 @@ struct AccessPattern {
     "L": (nil, word),
   ]
 
-  /// Takes `pattern` apart; `isZoned` says whether something else says the zone of its stamps.
-  /// - Throws: the first thing that is wrong.
+  /// Parses `pattern`; pass `isZoned` if the time zone is configured separately.
+  /// - Throws: The first error in the pattern.
   init(_ pattern: String, isZoned: Bool) throws(FormatError) {
     text = Array((AccessPattern.known[pattern] ?? pattern).utf8)
     guard text.count <= ConversionPattern.longest else {
@@ -60,7 +60,7 @@ struct AccessPattern {
     }
   }
 
-  /// Takes the code at `at`; where it ends.
+  /// Parses the `%` code at `at` and returns its end index.
   private mutating func readCode(_ at: Int) throws(FormatError) -> Int {
     guard at + 1 < text.count else { throw FormatError(LayoutWords.noWord, byte: at) }
     if text[at + 1] == UInt8(ascii: "{") {
@@ -74,7 +74,7 @@ struct AccessPattern {
     if code == "t" {
       try add(stamp: "", at, begin: at)
     } else if let (column, expression) = AccessPattern.codes[code] {
-      // The address as well as the name of a host: the first of them is kept.
+      // If a pattern has both the host's address and its name, use the first.
       if let column, !columns.contains(column) {
         columns.add(column, expression)
       } else {
@@ -91,7 +91,7 @@ struct AccessPattern {
     switch (code, name.lowercased()) {
     case ("t", "msec_frac"): columns.add(AccessPattern.number)
     case ("t", _):
-      // Which end of the request it is.
+      // The prefix selects the start or end time of the request.
       let which = ["begin:", "end:", "begin", "end"].first { name.hasPrefix($0) } ?? ""
       try add(stamp: String(name.dropFirst(which.count)), at, begin: at + 2 + which.count)
     case ("i", "user-agent"): columns.add(.agent, AccessPattern.any)

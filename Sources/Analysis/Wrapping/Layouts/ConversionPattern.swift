@@ -1,21 +1,22 @@
-/// Takes a conversion pattern of logback or log4j2 apart.
+/// Parses a logback or log4j2 conversion pattern.
 struct ConversionPattern {
   private var text: [UInt8]
   private let zoneOf: (String) -> LayoutZone?
   private var at = 0
   private(set) var columns = LineColumns()
   private(set) var hasColours = false
-  /// The zone that a date's second option says.
+  /// The time zone given in the second option of `%d`.
   private(set) var zone: LayoutZone?
-  /// Whether the record's first line ended.
+  /// Whether parsing has passed the pattern's first newline.
   private var isOver = false
   private var hasMessage = false
   private var stampByte: Int?
 
-  /// More than anybody writes; groups nest no deeper than the stack allows.
+  /// The maximum pattern length in bytes, which also bounds the recursion depth of nested groups.
   static let longest = 2000
 
-  /// - Throws: the first thing that is wrong.
+  /// Parses `pattern`, looking up time zone names with `zoneOf`.
+  /// - Throws: The first error in the pattern.
   init(_ pattern: String, zoneOf: @escaping (String) -> LayoutZone?) throws(FormatError) {
     text = Array(pattern.utf8)
     self.zoneOf = zoneOf
@@ -41,7 +42,7 @@ struct ConversionPattern {
 
   // MARK: reading
 
-  /// Reads up to a closing sign, which is left, or to the end.
+  /// Parses up to the end of the pattern or to `close`, which is not consumed.
   private mutating func read(until close: UInt8?) throws(FormatError) {
     while at < text.count, text[at] != close {
       let (byte, next) = (text[at], at + 1 < text.count ? text[at + 1] : 0)
@@ -71,7 +72,7 @@ struct ConversionPattern {
     if !isOver { columns.add(literal: byte) }
   }
 
-  /// `${NAME:-default}`, as Spring Boot's own patterns are full of.
+  /// Parses `${NAME:-default}`, common in Spring Boot's patterns, using the default value.
   private mutating func readProperty() throws(FormatError) {
     let from = at
     at += 1
@@ -89,7 +90,7 @@ struct ConversionPattern {
 
   // MARK: words
 
-  /// `%-5.20name`: the groups are the sign, the width, the sign behind the point, the most letters, the name.
+  /// Matches `%-5.20name`, capturing the alignment flag, minimum width, truncation flag, maximum width and name.
   private static let word = LineExpression(known: #"%(-)?(\d+)?(?:\.(-)?(\d+)?)?([A-Za-z_]+)?"#)
 
   private mutating func readWord() throws(FormatError) {
@@ -188,7 +189,7 @@ struct ConversionPattern {
 
   // MARK: groups
 
-  /// `(…)`, or `{…}` of log4j2: a pattern within the pattern.
+  /// Parses a nested pattern in `(…)` or log4j2's `{…}`.
   private mutating func readGroup() throws(FormatError) {
     let open = at
     let sign = text[at...].first.map { String(decoding: [$0], as: UTF8.self) }
@@ -201,7 +202,7 @@ struct ConversionPattern {
     at += 1
   }
 
-  /// `%notEmpty{…}`: nothing of it is there when a column in it is empty.
+  /// Parses `%notEmpty{…}`, which prints nothing if a column inside it is empty.
   private mutating func readOptional() throws(FormatError) {
     let outer = columns
     columns = LineColumns()
@@ -211,7 +212,7 @@ struct ConversionPattern {
     columns.add(optional: inner)
   }
 
-  /// The text in the braces at `at`, and goes behind them; nil when none open there.
+  /// Consumes a `{…}` at the current position and returns its content, or nil if there is none.
   private mutating func braces() throws(FormatError) -> String? {
     guard at < text.count, text[at] == UInt8(ascii: "{") else { return nil }
     let from = at
@@ -226,21 +227,21 @@ struct ConversionPattern {
   }
 }
 
-/// What a word behind a `%` stands for.
+/// The meaning of a `%word` in a conversion pattern.
 ///
 /// Source: logback's `PatternLayout.DEFAULT_CONVERTER_MAP` (1.2–1.5), log4j2's "Pattern Layout" (2.25), Spring Boot's `clr`,
 /// `wEx`, `esb` and `correlationId` (3.4).
 enum ConversionWord {
   case date, level, message, end
-  /// A stack trace: it stands on lines of its own.
+  /// A stack trace, which adds nothing to the record's first line.
   case nothing
-  /// What is inside is a pattern.
+  /// A word that wraps a nested pattern.
   case group(hasColours: Bool)
-  /// So it is, and may be missing.
+  /// A nested pattern whose output may be absent.
   case optional
-  /// A value in square brackets with a blank behind it, or nothing.
+  /// An optional value in square brackets, followed by a space.
   case bracketed
-  /// A column that no later room reads, by its expression.
+  /// An ignored column that matches the given regular expression.
   case column(String)
 
   static let known: [String: ConversionWord] = {
@@ -263,7 +264,7 @@ enum ConversionWord {
     add(.group(hasColours: false), "enc encode maxLen maxLength replace equals equalsIgnoreCase")
     add(.optional, "notEmpty varsNotEmpty variablesNotEmpty")
     add(.bracketed, "esb correlationId")
-    // A number, or a sign for none.
+    // A number, or `-` or `?` if it is unavailable.
     add(
       .column(#"(?:[-?]|\d*+)"#),
       "L line r relative pid processId T tid threadId tp threadPriority sn sequenceNumber N nano lsn "
@@ -281,13 +282,14 @@ enum ConversionWord {
   }()
 }
 
-/// How levels are written by a `%level` with these options and that cut.
+/// The spellings of log levels that a `%level` conversion can produce.
 enum LevelWords {
   /// The levels as Nacos writes them.
   static let levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"]
 
-  /// The words and what they stand for, longer ones first, by the texts in braces behind the conversion word; `most` letters are left
-  /// of each, the last ones where not `cutsEnd`.
+  /// Returns each level's spelling under the given `%level` options, longest first.
+  ///
+  /// Spellings over the maximum length lose their end if `cutsEnd` is true, and their start otherwise.
   ///
   /// Source: log4j2's `LevelPatternConverter`: `{lowerCase=true}`, `{length=1}`, `{WARN=Warning, DEBUG=Debug}`.
   static func written(

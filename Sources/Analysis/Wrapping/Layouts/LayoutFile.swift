@@ -1,19 +1,19 @@
-/// How the lines of which files are written, as an operator says it.
+/// A user's YAML file that assigns custom line layouts to log files.
 ///
 ///     layouts:
-///       - files: naming-*.log                 # or a list of names; * and ? stand for what changes
+///       - files: naming-*.log                 # or a list of names; * and ? are wildcards
 ///         pattern: '%d{dd/MM/yyyy HH:mm:ss} %-5level [%thread] %logger{36} - %msg%n'
-///         zone: Asia/Shanghai                 # optional: of stamps that do not say it
+///         zone: Asia/Shanghai                 # optional: for timestamps without a zone
 ///       - files: access_log*
 ///         access: '%a %t "%r" %s %b %D'       # Tomcat's pattern, or common, or combined
 ///
-/// The first entry that means a file counts.
+/// The first entry that matches a file applies.
 package struct LayoutFile: Sendable {
   package struct Entry: Sendable {
-    /// 1-based line of the file on which it begins.
+    /// The 1-based line on which the entry starts.
     package let line: Int
     package let format: LineFormat
-    /// Expressions for the names of its files.
+    /// The file name patterns that the entry applies to.
     let files: [LineExpression]
   }
 
@@ -21,8 +21,8 @@ package struct LayoutFile: Sendable {
   package private(set) var entries: [Entry] = []
   package var name: String { file.name }
 
-  /// Reads the text of a file; `zoneOf` finds a zone by its name, `zones` the names there are.
-  /// - Throws: the first thing that is wrong.
+  /// Parses a layout file; `zoneOf` looks up a time zone, and `zones` lists the names for suggestions.
+  /// - Throws: The first error in the file.
   package init(
     name: String, text: String, zoneOf: @escaping (String) -> LayoutZone?,
     zones: () -> [String] = { [] }
@@ -34,14 +34,14 @@ package struct LayoutFile: Sendable {
     if entries.isEmpty { throw file.failure(LayoutWords.empty, at: file.root) }
   }
 
-  /// How lines may be written that are from no file: each layout once, in the order of the entries.
+  /// The distinct layouts in entry order, for input that has no file name.
   package var formats: [LineFormat] {
     entries.enumerated().filter { index, entry in
       !entries[..<index].contains { $0.format == entry.format }
     }.map(\.element.format)
   }
 
-  /// Which entry means a file that is called so, or whose log is; nil when none does.
+  /// Returns the index of the first entry that matches any of `names`.
   package func entry(for names: [String]) -> Int? {
     entries.firstIndex { entry in
       entry.files.contains { file in names.contains { file.match(Array($0.utf8)[...]) != nil } }
@@ -70,7 +70,7 @@ package struct LayoutFile: Sendable {
     return Entry(line: node.line, format: try format(node, zone, zoneOf), files: files)
   }
 
-  /// Which file names a text means: `*` stands for any letters, `?` for one.
+  /// Compiles a file name glob with `*` and `?` wildcards.
   private func glob(_ node: YamlNode) throws(YamlFileError) -> LineExpression {
     let text = try file.text(node)
     if text.contains("/") { throw file.failure(LayoutWords.path(text: text), at: node) }
@@ -101,7 +101,7 @@ package struct LayoutFile: Sendable {
   }
 }
 
-/// What is wrong with a conversion pattern, and at which of its bytes.
+/// An error in a conversion pattern, with its byte position.
 package struct FormatError: Error, Sendable {
   package var reason: Bilingual
   /// Index of the byte in the pattern, from 0.

@@ -1,27 +1,27 @@
-/// The expression for lines of one layout, in the making, and what its groups find.
+/// Builds the regular expression for a line layout and records the column that each group captures.
 ///
 ///     %d{HH:mm} [%thread] %level: %msg   ──▶   (\d\d):(\d\d) \[.*?\] (INFO|…): (.*)
 struct LineColumns {
   enum Column: Hashable, Sendable {
     case year, month, day, hour, minute, second, fraction
-    /// `AM`, `下午`.
+    /// The AM/PM marker, such as `AM` or `下午`.
     case half
-    /// `Z`, `+08`, `+0800`, `+08:00`.
+    /// A UTC offset, such as `Z`, `+08`, `+0800` or `+08:00`.
     case offset
-    /// `CST`, `GMT+08:00`, `Asia/Shanghai`.
+    /// A zone name, such as `CST`, `GMT+08:00` or `Asia/Shanghai`.
     case zoneName
-    /// Since the epoch.
+    /// Time since the Unix epoch.
     case seconds, milliseconds
-    /// Is there when the line has the level of this name.
+    /// A group that matches if the line has the named level.
     case level(String)
     case message
     case host, ident, user, request, method, path, query, version, status, bytes, duration
     case agent, source
   }
 
-  /// Up to the message, if there is one.
+  /// The expression up to and including the message.
   private(set) var head = ""
-  /// Behind the message.
+  /// The expression for the columns after the message.
   private(set) var trail = ""
   private(set) var groups: [Column] = []
 
@@ -33,39 +33,39 @@ struct LineColumns {
   var hasTime: Bool { isCounted || [.hour, .minute].allSatisfy(groups.contains) }
   private var isCounted: Bool { contains(.seconds) || contains(.milliseconds) }
 
-  /// Adds what no later room reads.
+  /// Appends an expression whose text is matched but not captured.
   mutating func add(_ expression: String) {
     if contains(.message) { trail += expression } else { head += expression }
   }
 
-  /// Adds a column that later rooms read; none stands behind the message.
+  /// Appends a captured column, which must not come after the message.
   mutating func add(_ column: Column, _ expression: String) {
     add("(\(expression))")
     groups.append(column)
   }
 
-  /// Adds a level by the words it may be written as.
+  /// Appends a level column that accepts the given spellings.
   mutating func add(_ levels: [(word: String, level: String)]) {
     let words = levels.map { "(\($0.word.utf8.map(LineColumns.literal).joined()))" }
     add("(?:\(words.joined(separator: "|")))")
     groups += levels.map { .level($0.level) }
   }
 
-  /// Adds a byte of the pattern that lines have as it is; of blanks they may have more.
+  /// Appends a literal byte; a space matches any run of spaces or tabs.
   mutating func add(literal byte: UInt8) {
     if byte.isBlank {
-      // An empty column leaves the blanks on both its sides side by side.
+      // Around an empty column, the previous separator has already consumed the spaces.
       addBlanks(#"(?:[ \t]++|(?<=[ \t]))"#)
     } else {
       add(LineColumns.literal(byte))
     }
   }
 
-  /// Adds the blanks that fill a column up.
+  /// Appends optional column padding.
   mutating func addFilling() { addBlanks(#"[ \t]*+"#) }
 
   private mutating func addBlanks(_ expression: String) {
-    // Blanks between the message and what follows are not the message's.
+    // Exclude the spaces before the next column from the message.
     if contains(.message), trail.isEmpty { trail = #"(?<![ \t])"# }
     add(expression)
   }
@@ -75,16 +75,16 @@ struct LineColumns {
       ? String(decoding: [byte], as: UTF8.self) : "\\x{\(String(byte, radix: 16))}"
   }
 
-  /// Adds columns that stand there together or not at all; a message always does.
+  /// Appends an optional group of columns, which is mandatory if it contains the message.
   mutating func add(optional inner: LineColumns) {
     add(inner.contains(.message) ? inner.head : "(?:\(inner.head))?")
     groups += inner.groups
     trail += inner.trail
   }
 
-  /// Adds a date as a format of Java's writes it; "" is what logback and log4j2 write when none is given.
+  /// Appends the columns of a Java date format; "" means the logback and log4j2 default.
   ///
-  /// A comma stands for a point too, and a blank for a `T`: versions differ in what a name means.
+  /// A comma also matches a period and a space also matches `T`, because named formats differ between versions.
   ///
   /// Source: the letters of `SimpleDateFormat` and `DateTimeFormatter`; the names of logback's `DateConverter` and of log4j2's
   /// `FixedDateFormat`, `UNIX` and `UNIX_MILLIS` of its `DatePatternConverter`.
@@ -145,7 +145,7 @@ struct LineColumns {
     }
   }
 
-  /// Adds what so many of a letter stand for; false when that is nothing.
+  /// Appends the column for a date letter repeated `count` times, or returns false if the letter is unsupported.
   private mutating func add(letter: UInt8, count: Int) -> Bool {
     let number = count == 1 ? #"\d\d?"# : #"\d\d"#
     let offset = #"[+-][01]\d(?::?\d\d)?"#
@@ -170,23 +170,23 @@ struct LineColumns {
   }
 }
 
-/// The date that a line says, in its own zone.
+/// A line's parsed timestamp in its local time zone.
 struct LineDate {
-  /// `yyyy-MM-dd HH:mm:ss,SSS`.
+  /// The timestamp as `yyyy-MM-dd HH:mm:ss,SSS`.
   private(set) var text: [UInt8] = []
-  /// Minutes east of UTC; nil when nothing says it.
+  /// The offset in minutes east of UTC, or nil if unknown.
   private(set) var zone: Int16?
 
   static let months = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
   ]
-  /// The same, and behind them as Java 8 writes them in China.
+  /// The English month names, followed by the Chinese ones that Java 8 writes.
   static let monthNames =
     months + ["一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二"].map { $0 + "月" }
 
-  /// Puts the columns of a line together; nil when they are no date.
+  /// Builds a timestamp from captured columns, or returns nil if it is invalid.
   ///
-  /// `given` is the zone of a line that says none; what is counted since the epoch is put into it, else into UTC.
+  /// `given` applies to lines without a zone. Epoch values are converted to that zone, or to UTC if it is nil.
   init?(_ found: FoundColumns, zone given: LayoutZone?) {
     var (year, month, day, hour, minute, second, millisecond) = (1970, 1, 1, 0, 0, 0, 0)
     var isAfternoon: Bool?
@@ -232,7 +232,7 @@ struct LineDate {
     (text[10], text[19]) = (0x20, UInt8(ascii: ","))
   }
 
-  /// Minutes east of UTC of `+08:00`, `Z`, `GMT-3`; nil for a name that does not say it beyond doubt, such as `CST`.
+  /// Parses `+08:00`, `Z` or `GMT-3` as minutes east of UTC; returns nil for an ambiguous name such as `CST`.
   static func offset(_ text: ArraySlice<UInt8>) -> Int16? {
     let name = text.prefix { $0.isLetter || $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "_") }
     guard name.isEmpty || ["Z", "GMT", "UTC"].contains(String(decoding: name, as: UTF8.self)) else {
@@ -243,7 +243,7 @@ struct LineDate {
     return text[name.endIndex...].first == UInt8(ascii: "-") ? -minutes : minutes
   }
 
-  /// `[dd/MMM/yyyy:HH:mm:ss ±zzzz]`.
+  /// The timestamp in access log format: `[dd/MMM/yyyy:HH:mm:ss ±zzzz]`.
   var access: [UInt8] {
     func digits(_ range: Range<Int>) -> String { String(decoding: text[range], as: UTF8.self) }
     let month = LineDate.months[text[...].number(5, 2) - 1]

@@ -1,4 +1,4 @@
-/// How lines are written by somebody's own configuration, ready to be written anew as Nacos writes them.
+/// A compiled custom line layout that converts matching lines to the Nacos layout.
 ///
 ///     %-5level [%thread] %d{dd/MM/yyyy HH:mm:ss} %logger - %msg%n
 ///     INFO  [main] 20/05/2026 21:24:05 c.a.n.Naming - text   ──▶   2026-05-20 21:24:05,000 INFO text
@@ -6,30 +6,32 @@
 ///     %t %a "%r" %s %D
 ///     [20/May/2026:21:24:05 +0800] 10.0.0.1 "GET / HTTP/1.1" 200 7   ──▶   10.0.0.1 - - [20/May/…] "GET / HTTP/1.1" 200 - 7
 ///
-/// A pattern becomes one expression, whose groups find the columns that later rooms read. Threads, loggers and process ids have none.
+/// A pattern compiles to one regular expression that captures the columns needed for analysis. Threads, loggers and
+/// process ids are not captured.
 package struct LineFormat: Hashable, Sendable {
-  /// What it makes of a line.
+  /// The layout that lines are converted to.
   enum Target: Hashable, Sendable {
     /// `yyyy-MM-dd HH:mm:ss,SSS LEVEL message`; `|message` where the pattern has no level, as Nacos writes such logs.
     case message
-    /// The same with columns between date and message, which later rooms understand.
+    /// A Nacos timestamp followed by the original columns, which the record parser understands.
     case columns
-    /// `HH:mm:ss,SSS LEVEL message`: the lines do not say the day.
+    /// `HH:mm:ss,SSS LEVEL message`, for lines without a date.
     case timed
     case access
   }
 
   private let expression: LineExpression
   private let columns: [LineColumns.Column]
-  /// The columns behind the message; nil when there are none.
+  /// Matches the columns after the message, if the layout has any.
   private let trail: LineExpression?
   private let target: Target
-  /// The zone of lines that do not name one; nil when nothing says it.
+  /// The time zone for lines without one, or nil if unknown.
   private(set) var zone: LayoutZone?
   /// Whether lines may hold the escape sequences of colours.
   private let hasColours: Bool
 
-  /// - Throws: `tooLong` for a pattern of more columns than an expression may have groups.
+  /// Compiles `columns` into a format.
+  /// - Throws: `tooLong` if there are more columns than a regular expression can capture.
   init(
     _ columns: LineColumns, _ target: Target, zone: LayoutZone?, hasColours: Bool = false
   ) throws(FormatError) {
@@ -45,22 +47,22 @@ package struct LineFormat: Hashable, Sendable {
     }
   }
 
-  /// Whether stamps are counted since the epoch and put into no zone yet.
+  /// Whether the layout uses epoch timestamps and has no zone yet.
   package var needsZone: Bool {
     zone == nil && (columns.contains(.seconds) || columns.contains(.milliseconds))
   }
 
-  /// The same format, whose stamps are put into that zone where they need one.
+  /// Returns a copy that uses the offset `east`, in minutes, for epoch timestamps without a zone.
   func inZone(_ east: Int16?) -> LineFormat {
     var made = self
     if needsZone { made.zone = east.map { LayoutZone(minutes: $0) } }
     return made
   }
 
-  /// Whether a line that begins as this one is written anew up to its message only, so that what follows may still come.
+  /// Whether the message is the last column, so a line can be converted before its end arrives.
   package var keepsRest: Bool { target != .access && trail == nil }
 
-  /// Adds `line`, written anew; false, with nothing added, for one that is not written so.
+  /// Appends `line` in the Nacos layout, or returns false and appends nothing if it does not match.
   ///
   /// One line gives one line. A carriage return at its end stays.
   /// - Complexity: O(`line.count`)
@@ -87,7 +89,7 @@ package struct LineFormat: Hashable, Sendable {
     return true
   }
 
-  /// The date and the columns of a line; nil when it is not written so.
+  /// Parses a line's timestamp and columns, or returns nil if it does not match.
   private func read(_ line: ArraySlice<UInt8>) -> (LineDate, FoundColumns)? {
     guard let groups = expression.match(line) else { return nil }
     let texts = zip(columns, groups.dropFirst()).compactMap { column, place in
@@ -97,14 +99,14 @@ package struct LineFormat: Hashable, Sendable {
     return LineDate(found, zone: zone).map { ($0, found) }
   }
 
-  /// The message without the columns behind it, where they stand there: of a message of several lines they stand behind its last.
+  /// Strips the trailing columns from `message` if present; a multi-line message has them only on its last line.
   private func withoutTrail(_ message: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    // Nobody writes longer columns there, and each byte of them may be where they begin.
+    // Trailing columns are short, and each extra byte is another start position to try.
     guard let end = trail?.match(message.suffix(1024))?[1]?.upperBound else { return message }
     return message[..<end]
   }
 
-  /// Adds `host ident user [stamp] "request" status bytes duration agent source`, the last ones as far as the format has them.
+  /// Appends `host ident user [time] "request" status bytes`, then duration, agent and source if the format has them.
   private func writeAccess(_ date: LineDate, _ found: FoundColumns, _ out: inout [UInt8]) {
     func text(_ column: LineColumns.Column) -> ArraySlice<UInt8> {
       found[column].flatMap { $0.isEmpty ? nil : $0 } ?? [UInt8(ascii: "-")]
@@ -124,7 +126,7 @@ package struct LineFormat: Hashable, Sendable {
   }
 }
 
-/// What the groups of a format found in one line.
+/// The columns captured from one line.
 struct FoundColumns {
   let texts: [(column: LineColumns.Column, text: ArraySlice<UInt8>)]
 
@@ -139,7 +141,7 @@ struct FoundColumns {
   }
 }
 
-/// Layouts that are told from the lines themselves, beside those that the reader of records knows.
+/// Inference of layouts that the record parser does not support directly.
 ///
 ///     2026-05-20 21:24:05 [main] INFO c.a.n.Naming - text    whole seconds
 ///     20/05/2026 21:24:05.931 INFO text                      another order of the date, slashes, points
@@ -149,12 +151,12 @@ struct FoundColumns {
 ///     [2026-05-20 21:24:05.931] [INFO] text                  brackets around the date
 ///     05-20 21:24:05:931 INFO text                           no year, or no date at all; a colon in front of the milliseconds
 ///
-/// Only what stands up to the date is taken apart: what follows are columns as everywhere.
+/// Only the text up to the date is parsed here; the record parser handles the remaining columns.
 extension LineFormat {
-  /// The layout that a line is written in; nil when it is none of these.
+  /// Infers the layout of `line`, or returns nil if no candidate matches.
   ///
-  /// A level has to stand in front of the message: no text of people, and hardly a line of another program, begins so.
-  /// - Complexity: O(1): the first columns of the line are looked at, some ten times.
+  /// A level must precede the message, which rules out prose and most other programs' output.
+  /// - Complexity: O(1): only the first columns are examined, about ten times.
   package static func inferred(from line: ArraySlice<UInt8>) -> LineFormat? {
     let head = line.prefix(512)
     guard anyLevel.match(head) != nil else { return nil }
@@ -166,7 +168,7 @@ extension LineFormat {
 
   private static let anyLevel = LineExpression(known: "^.*?\(level)")
 
-  /// The layout of a line that is Nacos' own but for how words are written: levels in small letters, or a clock of twelve hours.
+  /// Returns the layout if `line` differs from the Nacos layout only by lowercase levels or a 12-hour clock.
   static func respelled(_ line: ArraySlice<UInt8>) -> LineFormat? {
     let head = line.prefix(64)
     return spellings.first { $0.read(head)?.1.level != nil }
@@ -177,7 +179,7 @@ extension LineFormat {
     #"%d{"yyyy-MM-dd hh:mm:ss,SSS a"} %-5level %msg%n"#,
   ].map { LineFormat(known: $0, .message) }
 
-  /// The format of a pattern that stands in the source.
+  /// Compiles a built-in pattern, trapping if it is invalid.
   private init(known pattern: String, _ target: Target) {
     do throws(FormatError) {
       let made = try ConversionPattern(pattern) { _ in nil }
@@ -187,7 +189,7 @@ extension LineFormat {
     }
   }
 
-  /// Of `05/06/2026` the day comes first, unless it cannot.
+  /// The date formats to try, in order; an ambiguous `05/06/2026` is read day first.
   private static let dates = [
     "yyyy-MM-dd", "yyyy/MM/dd", "dd/MM/yyyy", "dd-MM-yyyy", "dd.MM.yyyy", "MM/dd/yyyy",
     "dd MMM yyyy", "dd/MMM/yyyy", "dd-MMM-yyyy", "yyyy-MMM-dd", "yyyy.MM.dd", "yyyyMMdd",
@@ -203,7 +205,7 @@ extension LineFormat {
       + [try? around("HH:mm:ss", .timed)].compactMap(\.self)
   }()
 
-  /// A stamp of that form, perhaps in brackets, behind a fixed mark, columns in brackets and a level.
+  /// Builds a layout for a timestamp format, allowing brackets and a leading marker, bracketed columns and a level.
   private static func around(_ stamp: String, _ target: Target) throws(FormatError) -> LineFormat {
     let brackets = #"(?:\[(?! *\#(level) *\])[^\]]*+\] *+){0,3}?"#
     var columns = LineColumns()
@@ -227,17 +229,17 @@ extension LineFormat {
 
   private static let level = "(?:\(LevelWords.levels.joined(separator: "|")))"
 
-  /// A level at the beginning, or behind at most three columns.
+  /// Matches a level preceded by at most three columns.
   private static let levelInFront = LineExpression(
     known: #"[ \t|]*+(?:(?:\[[^\]]*+\]-?|[^ \t\[|][^ \t|]*+)[ \t|]*+){0,3}"#
       + #"(?:\[[ \t]*\#(level)[ \t]*\]|\#(level)[ \t|])"#)
 }
 
 extension LineFormat {
-  /// The format that a conversion pattern of logback or log4j2 gives lines.
+  /// Compiles a logback or log4j2 conversion pattern.
   ///
-  /// `zone` is that of stamps that do not say it; `zoneOf` knows zones by name.
-  /// - Throws: the first thing that is wrong with it.
+  /// `zone` applies to timestamps without one, and `zoneOf` looks up zones by name.
+  /// - Throws: The first error in the pattern.
   package init(
     logback: String, zone: LayoutZone? = nil,
     zoneOf: @escaping (String) -> LayoutZone? = { _ in nil }
@@ -248,8 +250,8 @@ extension LineFormat {
       hasColours: made.hasColours)
   }
 
-  /// The format that a pattern of Tomcat's access log gives lines: `server.tomcat.accesslog.pattern`, or `common`, `combined`.
-  /// - Throws: the first thing that is wrong with it.
+  /// Compiles a Tomcat access log pattern (`server.tomcat.accesslog.pattern`), including `common` and `combined`.
+  /// - Throws: The first error in the pattern.
   package init(access: String, zone: LayoutZone? = nil) throws(FormatError) {
     let made = try AccessPattern(access, isZoned: zone != nil)
     try self.init(made.columns, .access, zone: zone)

@@ -1,58 +1,61 @@
-/// Writes the lines of a file that people, editors and terminals changed as the log wrote them, each in the place it had.
+/// Restores log lines altered by people, editors or terminals, preserving line numbers.
 ///
 ///     > 2026-11-23 07:30:48,931 INFO Client connection …            2026-11-23 07:30:48,931 INFO Client connection …
 ///     > java.lang.X: y                                        ──▶   java.lang.X: y
 ///     ==> naming-push.log <==                                       (blank)
 ///     2026-11-23 07:30:49,120 INFO [PUSH-SUCC] … ␣␣                 2026-11-23 07:30:49,120 INFO [PUSH-SUCC] …
 ///
-/// Only what is known without it, or begins a record then, loses anything.
+/// Text is removed only if the remainder matches a pattern or starts a record.
 package struct Mending: ~Copyable {
   package enum Need: Sendable {
-    /// They are as the log wrote them, or no log's.
+    /// The lines are unaltered, or are not from a log.
     case none
     case mending
-    /// The same, and none of them bears a date.
+    /// The lines need normalising and have no dates.
     case mendingUndated
   }
 
   private let knowledge: any LineKnowledge
   private let isUndated: Bool
   private var pasted: PastedLines
-  /// Lines taken, and lines written.
+  /// The number of input lines consumed.
   private var taken = 0
   private var written = 0
-  /// The beginning of a line whose end has not come.
+  /// The buffered start of an incomplete line.
   private var open: [UInt8] = []
-  /// Lines as they came that wait for what becomes of them, by number.
+  /// The original text of lines still being processed, by line number.
   private var waiting: [Int: [UInt8]] = [:]
-  /// Whether the last line that begins a record stood there bare.
+  /// Whether the latest record had no extra prefix.
   private var isBare = false
-  /// The node whose file the lines are said to be from, as a collector puts it in front of them; nil where the first
-  /// record had none, by which readers tell whether lines have one.
+  /// The `node | ` prefix to add to output lines, derived from their file name.
+  ///
+  /// Nil if the first record had none, because readers detect labels from the first record.
   private var label: [UInt8]? = []
-  /// Whether lines bear the name of their file, as those that grep found do.
+  /// Whether lines are prefixed with a file name, as in grep output.
   private(set) var isSelection = false
 
-  /// How many first lines are asked, and after how many without a date no more.
+  /// The number of leading lines sampled; sampling stops after `hopelessLines` if none has a date.
   private static let askedLines = 64
   private static let hopelessLines = 13
-  /// A text without dates that has more lines than this is no paste, and the rest stays as it is: a search takes a millisecond a line.
+  /// The maximum number of undated lines to normalise, since each costs a millisecond and pastes are shorter.
   private static let longestPaste = 1_000
   /// A date among the first bytes of a line.
   private static let date = LineExpression(
     known: #"(?s).{0,127}?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"#)
 
-  /// `isUndated` says that the file's lines bear no date.
+  /// Creates a normaliser; pass `isUndated` if the lines have no dates.
   package init(_ knowledge: any LineKnowledge, isUndated: Bool) {
     self.knowledge = isUndated ? KnownBehindLevels(knowledge) : knowledge
     self.isUndated = isUndated
     pasted = PastedLines(self.knowledge)
   }
 
-  // MARK: what is needed
+  // MARK: detection
 
-  /// What a file that begins with `head` needs; a last line without an end counts where `isWhole` says that nothing follows.
-  /// - Complexity: O(lines asked)
+  /// Determines the normalisation needed by a file that starts with `head`.
+  ///
+  /// An unterminated last line counts only if `isWhole` is true.
+  /// - Complexity: O(lines sampled)
   package static func need(
     of head: [UInt8], isWhole: Bool, _ knowledge: any LineKnowledge
   ) -> Need {
@@ -72,7 +75,7 @@ package struct Mending: ~Copyable {
       let all = text(asked)
       return mended(all, isUndated: false) == all ? .none : .mending
     }
-    // Whoever brings a few lines that say that something failed asks about them, whichever program wrote them.
+    // A few lines that describe a failure are analysed whichever program wrote them.
     let isFew = isWhole && asked.count <= hopelessLines
     if knowledge.tellsFailure(head, isFew: isFew) || isFew && FailureText.tellsFailure(head[...]) {
       return .mendingUndated
@@ -85,9 +88,9 @@ package struct Mending: ~Copyable {
     return isKnown ? .mendingUndated : .none
   }
 
-  // MARK: mending
+  // MARK: normalising
 
-  /// What is ready once the next bytes have come; `isLast` says that none follow.
+  /// Normalises the next chunk and returns the finished lines; `isLast` marks the end of the input.
   mutating func mended(_ bytes: [UInt8], isLast: Bool) -> [UInt8] {
     var out: [UInt8] = []
     open += bytes
@@ -104,11 +107,11 @@ package struct Mending: ~Copyable {
     return out
   }
 
-  /// Takes the next line, without its line feed, and adds what is ready to `out`.
+  /// Consumes a line without its newline, and appends any finished lines to `out`.
   package mutating func take(_ line: ArraySlice<UInt8>, into out: inout [UInt8]) {
     taken += 1
     var content = line.last == 0x0D ? line.dropLast() : line
-    // An exception is known by its class alone, whatever blanks a page put into its message.
+    // Clean up first: an exception matches by class alone, so odd spaces in its message would survive.
     if isUndated {
       let own = Array(content)
       let isCurled = Mending.isTypeset(content)
@@ -128,13 +131,13 @@ package struct Mending: ~Copyable {
     write(own, taken, &out)
   }
 
-  /// Adds what waits: no more lines come.
+  /// Flushes the pending lines to `out` at the end of the input.
   package mutating func finish(into out: inout [UInt8]) {
     pasted.finish()
     handReady(&out)
   }
 
-  /// The line as the log wrote it, where nothing stands around it; nil where that is to be found out.
+  /// Returns the cleaned line if it clearly has no surrounding text, or nil if it needs a full search.
   private mutating func standing(_ line: ArraySlice<UInt8>) -> [UInt8]? {
     if !line.contains(where: { $0 > 0x20 }) { return [] }
     if isUndated, taken > Mending.longestPaste { return Array(line) }
@@ -151,7 +154,7 @@ package struct Mending: ~Copyable {
   /// Whether a word processor curled the quotes of a line, grep coloured what it found in it, or a web page put no-break
   /// spaces between its columns.
   static func isTypeset(_ line: ArraySlice<UInt8>) -> Bool {
-    // Nearly no line has the first byte of any of these.
+    // Fast path: few lines contain any of these lead bytes.
     (Scan.find(0xE2, in: line.span) != nil || Scan.find(0x1B, in: line.span) != nil
       || Scan.find(0xC2, in: line.span) != nil)
       && typeset.match(line) != nil
@@ -161,19 +164,19 @@ package struct Mending: ~Copyable {
     known: #"(?s).{0,30}?\xC2\xA0|.*?(?: \xC2\xA0|\xC2\xA0(?: |\xC2\xA0))"#
       + #"|.*?(?:(?:[={:]|\] )\xE2\x80[\x98\x99\x9C\x9D]| \xE2\x80\x98|\e\[m\e\[K)"#)
 
-  /// The line without signs that are not seen and without blanks behind it, unless it is known with them.
+  /// Removes invisible characters and trailing spaces, unless the line already matches a pattern.
   private mutating func cleaned(_ line: [UInt8]) -> [UInt8] {
     let isOdd =
       line.last == 0x20 || line.last == 0x09
       || line.contains { $0 == 0x1B || $0 == 0xC2 || $0 == 0xE2 }
     guard isOdd else { return line }
-    // Patterns take these signs for a part of a name.
+    // Patterns would capture these characters as part of a name.
     if Mending.isTypeset(line[...]) { return pasted.search.untypeset(line) }
     guard !knowledge.knows(line) else { return line }
     let text = pasted.search.visible(line)
     if text != line, knowledge.knows(text) { return text }
     let bare = Array(PasteSearch.trimmed(text[...]))
-    // Of what nobody knows only the blanks are certainly nothing.
+    // For an unrecognised line, only trailing spaces are safe to remove.
     return knowledge.knows(bare) ? bare : Array(PasteSearch.trimmed(line[...]))
   }
 
@@ -183,12 +186,12 @@ package struct Mending: ~Copyable {
       let line = made.line
       if !line.file.isEmpty, !isUndated, label != nil { label = Mending.label(of: line.file) }
       if !line.file.isEmpty, line.front.firstRange(of: line.file.utf8) != nil { isSelection = true }
-      // An answer in JSON over several lines is its message.
+      // A multi-line JSON response is reduced to its message.
       let isAnswer = !line.front.isEmpty && own?.last == UInt8(ascii: "{")
       let isRecord =
         line.isKnown || knowledge.beginsRecord(line.text)
         || isAnswer && knowledge.tellsFailure(line.text, isFew: false)
-      // What goes on behind a line that was quoted is quoted too.
+      // Continuation lines of a quoted record are quoted too.
       guard isRecord && !losesFailure(line) || line.text.isEmpty || line.goesOn else {
         write(own ?? line.text, made.number, &out)
         continue
@@ -199,7 +202,7 @@ package struct Mending: ~Copyable {
     if waiting.count > Mending.askedLines { waiting.removeAll() }
   }
 
-  /// `node1 | ` for `x/node1/logs/naming-server.log`; nothing where no directory names a node.
+  /// Returns the prefix `node1 | ` for `x/node1/logs/naming-server.log`, or nothing if no directory names a node.
   private static func label(of file: String) -> [UInt8] {
     let common: Set<Substring> = [
       "logs", "log", "bin", "access", "tomcat", "nacos", "home", ".", "..",
@@ -209,13 +212,13 @@ package struct Mending: ~Copyable {
     return Array("\(name) | ".utf8)
   }
 
-  /// Whether what was taken from the front of a line is what told of a failure: the rest only looks like a message.
+  /// Whether stripping the prefix would remove the exception name, the line's only evidence of a failure.
   private func losesFailure(_ line: PastedLine) -> Bool {
     FailureText.namesException(line.front[...]) && !knowledge.beginsRecord(line.text)
       && !knowledge.tellsFailure(line.text, isFew: false)
   }
 
-  /// Adds a line, behind as many blank ones as it takes to stand where it stood.
+  /// Appends a line, after enough blank lines to preserve its line number.
   private mutating func write(_ text: [UInt8], _ number: Int, _ out: inout [UInt8]) {
     let blanks = max(0, number - 1 - written)
     out += repeatElement(0x0A, count: blanks)
@@ -226,7 +229,7 @@ package struct Mending: ~Copyable {
   }
 }
 
-/// Knows also what it would know without a level in front.
+/// A recogniser that also accepts known messages prefixed with a log level.
 private final class KnownBehindLevels: LineKnowledge {
   private let knowledge: any LineKnowledge
 
@@ -252,37 +255,37 @@ private final class KnownBehindLevels: LineKnowledge {
   }
 }
 
-/// Lines that a terminal, a mail or a page broke in two or more.
+/// Rejoins lines that a terminal, email or web page wrapped.
 ///
 ///     [PUSH-SUCC] 2ms, all delay time 512ms, SLA 514ms, Service{namespace='public', gro     ← unknown
 ///     up='DEFAULT_GROUP', name='orders', …                                                ← unknown
 ///     └─ together they are known: one line
 ///
-/// Only what nothing knows is ever put together, and only where a pattern knows the whole.
+/// Only unrecognised lines are joined, and only if the result matches a pattern.
 enum BrokenLine {
-  /// Parts that wait for the next one.
+  /// The maximum number of fragments held for joining.
   static let mostParts = 5
-  /// Fewer bytes are no line of a terminal; found by trial.
+  /// The minimum length of a wrapped line, found by experiment.
   private static let fewestBytes = 20
 
-  /// Whether a line may be a part of one.
+  /// Whether `text` could be a fragment of a wrapped line.
   static func isPart(_ text: [UInt8], isKnown: Bool) -> Bool {
-    // One blank in front may be that at which it was broken.
+    // A single leading space may be the wrap point.
     let rest = text.first == 0x20 ? text.dropFirst() : text[...]
     guard !isKnown, let first = rest.first, first > 0x20, !text.contains(0x0A) else { return false }
     return !StackTrace.continues(rest)
   }
 
-  /// Whether what was broken there may go on in the next line.
+  /// Whether `text` is long enough to have been wrapped.
   static func mayGoOn(_ text: [UInt8]) -> Bool { text.count >= fewestBytes }
 
-  /// The parts, from which one on, that are a known line with the next part.
-  /// - Complexity: O(parts) questions
+  /// Joins a suffix of `parts` with `last` into a recognised line, and returns it with the suffix's start index.
+  /// - Complexity: O(parts) pattern lookups
   static func joined(
     _ parts: [PastedLine], _ last: PastedLine, _ isKnown: ([UInt8]) -> Bool
   ) -> (from: Int, line: PastedLine)? {
     for from in parts.indices {
-      // The blank at which it was broken may be lost.
+      // The space at the wrap point may have been lost.
       for gap in [[], [0x20]] as [[UInt8]] {
         let text = Array(
           (parts[from...].map { $0.text + $0.behind } + [last.text]).joined(separator: gap))
@@ -297,7 +300,7 @@ enum BrokenLine {
   }
 }
 
-/// Lines behind the first one of a record with an exception in it.
+/// Recognises the lines of a Java stack trace.
 package enum StackTrace {
   /// Whether a line belongs to the one before it: indented, or a part of a Java stack trace.
   package static func continues(_ line: ArraySlice<UInt8>) -> Bool {
@@ -306,14 +309,14 @@ package enum StackTrace {
   }
 }
 
-/// A line that stands between the lines of logs: it is of whoever put them together.
+/// A separator line that a person or tool inserted between log lines.
 ///
 ///     ==> logs/naming-server.log <==        tail with several files
 ///     --                                    grep with context
 ///     ...   […]   <snip>                    somebody who left lines out
 ///     ```log                                Markdown
 enum Divider: Equatable {
-  /// What follows is from that file.
+  /// A header that names the file of the following lines.
   case file(String)
   case mark
 
@@ -329,32 +332,33 @@ enum Divider: Equatable {
     }
   }
 
-  /// Longer names of files are not looked at.
+  /// The length limit of a separator line, in bytes.
   private static let longest = 1024
 
-  /// A row of one sign, three back-ticks or tildes with the name of a language, signs and words for what was left out.
+  /// Matches horizontal rules, code fences and omission markers.
   private static let marks = LineExpression(
     known: #"(?i)(?:([-=*_~])\1+|(?:```|~~~)[a-z\d]{0,12}|\.{3,6}|(?:…){1,2}|⋮"#
       + #"|\[(?:\.{3}|…|snip|omitted)\]|\((?:\.{3}|…|省略)\)|<(?:\.{3}|snip)>|\{\.{3}\}"#
       + #"|省略|（省略）)$"#)
 }
 
-/// What the rooms behind this one know of lines; asked where a line alone does not tell what is its own.
+/// Lets preprocessing ask the later layers whether text is a known log line.
 package protocol LineKnowledge: AnyObject {
-  /// Messages as Nacos writes them.
+  /// Sample messages exactly as Nacos writes them.
   var samples: [String] { get }
 
   /// Whether a text is a record or a message that some pattern matches.
   func knows(_ text: [UInt8]) -> Bool
 
-  /// A number for the one log that has such lines; nil where none has, or several have.
+  /// Returns the id of the log kind that contains such lines, or nil unless exactly one does.
   func log(of line: [UInt8]) -> UInt8?
 
   /// Whether a line is the first of a record, by its own first bytes.
   func beginsRecord(_ line: [UInt8]) -> Bool
 
-  /// Whether a text tells why something failed, or that something of Nacos did, whoever wrote it.
+  /// Whether `text` describes a Nacos failure or a known cause of failure, from any program.
   ///
-  /// `isFew` says that it is a whole file of a few lines: then any reason, in any case, or a class of Nacos is enough.
+  /// `isFew` marks a complete input of a few lines, where any cause, in any letter case, or a Nacos class name is
+  /// enough.
   func tellsFailure(_ text: [UInt8], isFew: Bool) -> Bool
 }

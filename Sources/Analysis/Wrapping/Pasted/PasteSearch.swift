@@ -1,22 +1,22 @@
-/// A record or a message without what stood around it where somebody pasted it.
+/// A log record or message extracted from pasted text.
 package struct PastedLine: Sendable, Equatable {
-  /// As the log wrote it, without a line end.
+  /// The original log text, without a newline.
   package var text: [UInt8]
-  /// What stood in front of it; of an object of JSON the first name.
+  /// The removed prefix; for a JSON object, its first key.
   package var front: [UInt8] = []
   package var behind: [UInt8] = []
-  /// Whether signs, blanks or breaks were put back as the log writes them.
+  /// Whether characters, spaces or line breaks were restored.
   package var isMended = false
-  /// The file that a name in front of the line, or a line between the lines, says it is from; empty when none does.
+  /// The source file named by a prefix or header line, or empty if unknown.
   package var file = ""
-  /// The pod, container or host that a document of JSON says it is from; empty when none does.
+  /// The pod, container or host named in the enclosing JSON, or empty if unknown.
   var writer: [UInt8] = []
-  /// Whether it is a record or a message that some pattern matches.
+  /// Whether the text matches a pattern.
   package var isKnown = false
-  /// Whether the same stood in front of the record before it.
+  /// Whether the line had the same prefix as the previous record.
   var goesOn = false
 
-  /// Whether it stood otherwise where it was pasted.
+  /// Whether the extracted text differs from the pasted line.
   package var isChanged: Bool { isMended || !front.isEmpty || !behind.isEmpty }
 
   /// The text with its writer in front of each line, as `compose` writes it.
@@ -28,46 +28,46 @@ package struct PastedLine: Sendable, Equatable {
   }
 }
 
-/// Finds the record or the message in a line, whatever stands around it.
+/// Extracts the log record or message from a pasted line with arbitrary surrounding text.
 ///
 ///     Li Wei 10:42: "2026-11-23 07:30:48,931 INFO Client connection …#true connect"  ?
-///     └─ front ────┘ └─ a record begins at its stamp ────────────────────────────┘└ behind
+///     └─ front ────┘ └─ a record begins at its timestamp ────────────────────────┘└ suffix
 ///
 ///     [INFO ] 2026-11-23 07:30:48 [main] c.a.n.Naming - Client connection …#true connect
-///     └─ words that no sentence has: behind each a message may begin ┘ └─ a pattern knows it
+///     └─ prefix tokens; the message may start after any one of these ┘ └─ matches a pattern
 ///
-/// A line that is known as it stands stays as it stands.
+/// A line that already matches a pattern is left unchanged.
 struct PasteSearch: ~Copyable {
   let knowledge: any LineKnowledge
   private let formats: [LineFormat]
-  /// Learnt from the samples of `knowledge` when first asked for: few lines need it.
+  /// Restores collapsed spaces; built lazily from the pattern samples because few lines need it.
   lazy var wideBlanks = WideBlanks(knowledge.samples)
   private var scratch = MatchScratch(matchLimit: 1_000_000)
-  /// What the patterns were asked about the line so far.
+  /// The number of pattern lookups made for the current line.
   private var questions = 0
 
-  /// Bounds the time for a line, whatever stands in it.
+  /// The maximum number of pattern lookups per line, which bounds the search time.
   private static let mostQuestions = 400
-  /// Longer lines are not looked through.
+  /// The maximum length of a searched line, in bytes.
   private static let longest = 16 * 1024
-  /// How much of a line may stand in front of a message, in bytes and in words.
+  /// The maximum length of the prefix before a message, in bytes.
   private static let longestFront = 320
   private static let mostWords = 24
-  /// Dates looked at in one line: columns of collectors have few.
+  /// The maximum number of timestamps tried per line; collectors add only a few.
   private static let mostStamps = 4
   private static let mostEnds = 8
-  /// Some patterns know a blank line, or one of signs alone.
+  /// The minimum number of letters in a candidate, since some patterns match blank or punctuation-only lines.
   private static let fewestLetters = 6
   private static let mostLayers = 4
 
-  /// `formats` are tried before anything else.
+  /// Creates an extractor that tries the custom `formats` first.
   init(_ knowledge: any LineKnowledge, _ formats: [LineFormat] = []) {
     self.knowledge = knowledge
     self.formats = formats
   }
 
-  /// The line without what is not its own; `front` stood in front of the last record.
-  /// - Complexity: O(`line.count`), and at most `mostQuestions` questions
+  /// Extracts the log text from `line`, given the prefix of the previous record.
+  /// - Complexity: O(`line.count`), and at most `mostQuestions` pattern lookups
   mutating func find(_ line: [UInt8], behind front: [UInt8] = []) -> PastedLine {
     let line = line.last == 0x0D ? Array(line.dropLast()) : line
     guard let end = PasteSearch.end(of: front, in: line) else { return find(line) }
@@ -86,7 +86,7 @@ struct PasteSearch: ~Copyable {
       line.first != UInt8(ascii: "\"") && knowledge.beginsRecord(line)
       && (LineShape.access(line[...]) == nil || LineShape.begins(line[...]))
     let isPlain = beginsRecord || match(PasteSearch.stamp, line) == nil
-    // A blank in front of a date is an editor's, not that of a stack trace.
+    // Indentation before a date comes from an editor, not a stack trace.
     if isPlain, whole.isKnown || StackTrace.continues(line[...]) { return whole }
     if line.isEmpty { return whole }
     if let made = laidOut(line) { return made }
@@ -115,7 +115,7 @@ struct PasteSearch: ~Copyable {
         if let made = known(text, from: start, line) { return made }
       }
     }
-    // A record that nothing knows begins at its stamp all the same.
+    // An unrecognised record still starts at its timestamp.
     for text in texts {
       for start in [0] + fronts(text) + stamps(text)
       where knowledge.beginsRecord(Array(text[start...])) {
@@ -129,7 +129,7 @@ struct PasteSearch: ~Copyable {
     return marks < end ? cut(text, marks, end, of: line) : PastedLine(text: text)
   }
 
-  /// What begins at `start`, where that is known: with the time and the level that stand in front of a message.
+  /// Returns the recognised text at `start`, if any, with the time and level from its prefix.
   private mutating func known(_ text: [UInt8], from start: Int, _ line: [UInt8]) -> PastedLine? {
     let header = knowledge.beginsRecord(Array(text[start...])) ? [] : header(text[..<start])
     for end in ends(text, from: start)
@@ -155,10 +155,9 @@ struct PasteSearch: ~Copyable {
     return questions <= PasteSearch.mostQuestions && !text.isEmpty && knowledge.knows(Array(text))
   }
 
-  // MARK: around
+  // MARK: layouts and wrappers
 
-  /// The line as Nacos writes it, where it is written as one of the given layouts says: as one in which it is known, else as
-  /// the first that fits.
+  /// Converts the line from a custom layout, preferring a layout whose result matches a pattern.
   private mutating func laidOut(_ line: [UInt8]) -> PastedLine? {
     guard !formats.isEmpty else { return nil }
     var first: PastedLine?
@@ -175,7 +174,7 @@ struct PasteSearch: ~Copyable {
     return first
   }
 
-  /// The line without what a collector put around it, as the readers of files find it.
+  /// Splits the line into its collector wrappers and the log text, as file readers do.
   private func collected(_ line: [UInt8]) -> (front: [UInt8], text: [UInt8]) {
     var (front, text): ([UInt8], [UInt8]) = ([], line)
     for _ in 0..<PasteSearch.mostLayers {
@@ -194,23 +193,22 @@ struct PasteSearch: ~Copyable {
     return (front, text)
   }
 
-  /// The line in an object of JSON; a date that is none of a log's may stand beside it.
+  /// Returns the log text of a JSON object, omitting the date if only the bare message matches a pattern.
   func text(of object: CollectedLine) -> [UInt8] {
     let isBare = !knowledge.knows(object.text) && knowledge.knows(object.bare)
     return isBare ? object.bare : object.text
   }
 
-  /// What is shown of an object of JSON that was taken away: its first name.
+  /// Returns a JSON object's text up to its first key, to display as the removed prefix.
   static func front(ofObject text: [UInt8]) -> [UInt8] {
     text.prefix { $0 != UInt8(ascii: ":") } + [UInt8(ascii: ":")]
   }
 
-  /// Where what stood in front of the last record ends in this line, whose numbers may be others; nil where something else
-  /// stands in front.
+  /// Returns the end of the prefix `front` in `line`, allowing different numbers, or nil if it does not match.
   private static func end(of front: [UInt8], in line: [UInt8]) -> Int? {
     guard !front.isEmpty, front.first != UInt8(ascii: "{") else { return nil }
     var (wanted, rest) = (front[...], line[...])
-    // Numbers of lines stand at the right of their column.
+    // Line numbers are right-aligned.
     if wanted.first == 0x20 {
       (wanted, rest) = (wanted.drop { $0 == 0x20 }, rest.drop { $0 == 0x20 })
     }
@@ -227,27 +225,27 @@ struct PasteSearch: ~Copyable {
     return wanted.allSatisfy { $0 == 0x20 } ? rest.startIndex : nil
   }
 
-  // MARK: places
+  // MARK: candidate positions
 
-  /// Where a date or the host of an access line stands.
+  /// Returns the start index of each timestamp or access log host.
   private mutating func stamps(_ text: [UInt8]) -> [Int] {
     places(PasteSearch.begin, text, most: PasteSearch.mostStamps).map { Int($0.start) }
   }
 
-  /// Where a message may begin: behind each of the words in front that are none of a sentence.
+  /// Returns candidate message starts: the index after each leading token that is not prose.
   private mutating func fronts(_ text: [UInt8]) -> [Int] {
     places(
       PasteSearch.word, text, most: PasteSearch.mostWords, within: PasteSearch.longestFront
     ).map { Int($0.end) }.filter { $0 < text.count }
   }
 
-  /// Where a message may begin in the middle of a sentence: behind the level of a fault.
+  /// Returns candidate message starts: the index after each ERROR, WARN or FATAL.
   private mutating func levels(_ text: [UInt8]) -> [Int] {
     places(PasteSearch.fault, text, most: PasteSearch.mostStamps).map { Int($0.end) }
       .filter { $0 < text.count }
   }
 
-  /// What an expression finds one after the other, beginning `within` so many bytes.
+  /// Returns the ranges of successive matches, searching from the first `within` bytes.
   private mutating func places(
     _ expression: LineExpression, _ text: [UInt8], most: Int, within: Int = PasteSearch.longest
   ) -> [ByteRange] {
@@ -260,12 +258,13 @@ struct PasteSearch: ~Copyable {
     return found
   }
 
-  /// What closes the sign in front of a text, or parts the columns of a table.
+  /// Maps an opening quote, bracket or column separator to its closing character.
   private static let closing: [UInt8: UInt8] = Dictionary(
     uniqueKeysWithValues: zip("\"'`|*_,;\t([{".utf8, "\"'`|*_,;\t)]}".utf8))
 
-  /// Where a text that begins at `start` may end, the likeliest first: at the sign that closes the one in front of it, at the
-  /// end of all, before the signs behind it, before a remark.
+  /// Returns candidate ends for the text at `start`, most likely first.
+  ///
+  /// They are the closing delimiter, the end of the line, and the starts of trailing punctuation and of a comment.
   private mutating func ends(_ text: [UInt8], from start: Int) -> [Int] {
     let front = text[..<start].reversed().drop { $0 == 0x20 }
     let closing = front.first.flatMap { PasteSearch.closing[$0] }
@@ -291,12 +290,12 @@ struct PasteSearch: ~Copyable {
     return ends.filter { $0 > start } + (ends.allSatisfy { $0 <= start } ? [text.count] : [])
   }
 
-  /// The text without blanks behind it.
+  /// Returns `text` without trailing whitespace.
   static func trimmed(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     text[..<(text.lastIndex { $0 > 0x20 }.map { $0 + 1 } ?? text.startIndex)]
   }
 
-  /// Where a text ends without blanks and the mark of a cut.
+  /// Returns the end of `text`, excluding trailing whitespace and a truncation marker.
   private static func end(of text: ArraySlice<UInt8>) -> Int {
     let rest = trimmed(text)
     let mark = ["\u{2026}", "...", "[truncated]"].first {
@@ -307,7 +306,7 @@ struct PasteSearch: ~Copyable {
 
   // MARK: expressions
 
-  /// Where the first group of an expression lies that matches from there on.
+  /// Matches `expression` at `from` and returns the range of its first group.
   mutating func match(_ expression: LineExpression, _ text: [UInt8], from: Int = 0) -> ByteRange? {
     guard from <= text.count,
       case .matched = scratch.match(expression.pattern, in: text.span, from: from, to: text.count)
@@ -327,18 +326,18 @@ struct PasteSearch: ~Copyable {
   private static let host =
     #"(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{0,4}:[\da-f:.]{1,40}) \S{1,80} \S{1,80} \[\d\d/[A-Z]\w\w/"#
   private static let stamp = compiled("(?s).*?(?<!\\d)(\(date)|\(host))")
-  /// The same, where the quotes of a request are its own: those of a table stand twice.
+  /// Finds a timestamp or access log host, except in CSV rows with doubled quotes.
   private static let begin = compiled("(?s).*?(?<!\\d)(\(date)|\(host)" + #"[^\]]{1,30}\] "(?!"))"#)
 
-  /// A log as grep names it.
+  /// Matches a log file name in grep output.
   private static let file =
     #"[^\s:"'\[\]{}]{0,200}?(?:\.log|\.out|access_log)(?:[._]\d{4}-\d\d-\d\d(?:[-.]\d+)*)?"#
     + #"(?:\.log)?(?:\.\d+)*(?:\.gz)?"#
-  /// A shell puts a blank between a file and what is wrong with it; grep puts none.
+  /// Captures grep's file name prefix, but not the file name in a shell error, which a space follows.
   private static let fileInFront = compiled(
     #"[^\w./]{0,8}("# + file + #")[:-](?! [A-Z][a-z]| [\x80-\xFF])"#)
 
-  /// What may stand in front of a message: dates, levels, threads, loggers, names, numbers, signs; no word of a sentence.
+  /// Matches one prefix token that is not prose: a date, level, thread, logger, name, number or punctuation.
   private static let word = compiled(
     "((?:"
       + [
@@ -351,14 +350,14 @@ struct PasteSearch: ~Copyable {
         #"[\x80-\xFF]+"#,
       ].joined(separator: "|") + #")[\s|]*)"#)
 
-  /// The level of a fault, in capitals and apart from other letters.
+  /// Finds ERROR, WARN or FATAL as a separate word.
   private static let fault = compiled(#"(?s).*?(?<![A-Za-z])((?:ERROR|WARN|FATAL)[\]:\s]+)"#)
 
-  /// What is surely none of a message, whatever follows it: marks of quotations, lists and prompts, the names of files.
+  /// Matches prefixes that are never part of a message: quote marks, bullets, prompts and file names.
   static let marks = compiled(
     #"((?:(?:> ?)+|(?:[-*+]|\xE2\x80\xA2|\d{1,3}[.)])\s+|"# + file + #"(?:[:-]\d+)?[:-]"#
       + #"|(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>]|[$#%]|\xE2\x9D\xAF)\s+|["'`]+(?=\S))+)"#)
 
-  /// What somebody wrote behind a line.
+  /// Finds a comment that the user appended to a line.
   private static let remark = compiled(#"(?s).*?(\s+(?:#|//|<-|[\x80-\xFF]))"#)
 }

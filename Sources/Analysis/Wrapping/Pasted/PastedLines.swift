@@ -1,47 +1,48 @@
-/// Makes of lines as people paste them those of the log: without what was put around them, broken ones whole, the lines of a
-/// document of JSON each alone.
+/// Recovers log lines from pasted text by stripping prefixes, joining wrapped lines and unpacking JSON.
 ///
 ///     bytes → lines → PastedDocument → PasteSearch → BrokenLine → ready
 ///
 /// Memory is bounded by the longest line and document, however much comes.
 package struct PastedLines: ~Copyable {
-  /// A line with the number it has in the input, of several the first one's.
+  /// A recovered line and the number of the input line on which it starts.
   package struct Line: Sendable {
     package var number: Int
     package var line: PastedLine
   }
 
-  /// What was made of the lines so far and not taken away yet, in their order.
+  /// Finished lines that the caller has not collected yet, in order.
   private var ready: [Line] = []
 
   private let knowledge: any LineKnowledge
   var search: PasteSearch
-  /// What stood in front of the last record.
+  /// The prefix of the previous record.
   private var front: [UInt8] = []
   private var open: [UInt8] = []
-  /// The first line of the command that `open` is a part of.
+  /// The line number at which the current multi-line shell command started.
   private var commandLine: Int?
-  /// A document of JSON that is not over.
+  /// The incomplete JSON document being collected.
   private var document = PastedDocument()
-  /// Lines that nothing knows, and that may be parts of one with the next line.
+  /// Unrecognised lines that may be joined with the next line.
   private var waiting: [Line] = []
-  /// The file that the lines are said to be from by a line between them.
+  /// The file named by the latest header line.
   private var section = ""
   /// Lines seen of the input.
   private var count = 0
   private let isWhole: Bool
   private let hasDividers: Bool
 
-  /// Longer commands are not put together of lines.
+  /// The maximum length of a shell command joined from several lines, in bytes.
   private static let longestCommand = 16 * 1024
-  /// A command, behind a prompt or a quote mark, and the backslash that continues it in the next line.
+  /// Matches a curl or wget command that ends in a continuation backslash.
   private static let continued = LineExpression(
     known: #"(?s)(?=.{0,63}(?:curl|wget) ).*(\\)[\r ]*$"#)
-  /// A longer line is cut here, as the framer would do it.
+  /// The length at which lines are truncated, the same as in the record framer.
   private static let longest = 1024 * 1024
 
-  /// `formats` say how lines may be written, beside what is told from them; `isWhole` that they are as a file has them, where none is
-  /// broken in several; `hasDividers` that lines may stand between those of logs: a start-up banner draws with the same signs.
+  /// Creates a parser that tries the custom `formats` as well as inferred layouts.
+  ///
+  /// `isWhole` disables joining wrapped lines. `hasDividers` enables dropping separator lines, which a startup banner
+  /// can resemble.
   package init(
     _ knowledge: any LineKnowledge, formats: [LineFormat] = [], isWhole: Bool = false,
     hasDividers: Bool = true
@@ -52,10 +53,10 @@ package struct PastedLines: ~Copyable {
     self.hasDividers = hasDividers
   }
 
-  // MARK: taking
+  // MARK: input
 
-  /// Takes the next bytes of the input.
-  /// - Complexity: O(bytes), and what it costs to ask for each line
+  /// Consumes the next chunk of input.
+  /// - Complexity: O(bytes), plus the pattern lookups for each line
   package mutating func take(_ bytes: [UInt8]) {
     var rest = bytes[...]
     while let end = rest.firstIndex(of: 0x0A) {
@@ -67,15 +68,15 @@ package struct PastedLines: ~Copyable {
     if open.count > PastedLines.longest { open.removeLast(open.count - PastedLines.longest) }
   }
 
-  /// Goes past a line that is nothing but itself: no other goes on in it.
+  /// Flushes pending lines and counts one line that the caller handled itself.
   package mutating func pass() {
     settle()
     count += 1
   }
 
-  /// Makes ready what waits: the input has ended.
+  /// Flushes pending lines at the end of an input.
   ///
-  /// Another one may follow; its lines are counted from 1 again.
+  /// Another input may follow, with line numbers starting at 1 again.
   package mutating func finish() {
     if !open.isEmpty { endLine(isLast: true) }
     settle()
@@ -90,7 +91,7 @@ package struct PastedLines: ~Copyable {
     return ready
   }
 
-  /// A line without what is not its own.
+  /// Extracts the log text from a single line.
   package mutating func find(_ line: [UInt8]) -> PastedLine { search.find(line) }
 
   // MARK: lines
@@ -111,7 +112,7 @@ package struct PastedLines: ~Copyable {
     case .open: break
     case .none: giveUpDocument()
     case .whole(let found):
-      // One line of JSON is unwrapped as others are.
+      // Single-line JSON is unwrapped like any other line.
       guard document.lines.count > 1 || found.count > 1, !hidesFailure(found) else {
         giveUpDocument()
         return
@@ -129,7 +130,7 @@ package struct PastedLines: ~Copyable {
     }
   }
 
-  /// Whether the document is an answer whose `message` says that all is well, while another member says what failed.
+  /// Whether the document is a response with a harmless `message` and a failure in another field.
   private func hidesFailure(_ found: [CollectedLine]) -> Bool {
     found.allSatisfy {
       $0.level.isEmpty && !$0.isWhole && !knowledge.knows($0.text)
@@ -138,21 +139,21 @@ package struct PastedLines: ~Copyable {
     } && knowledge.tellsFailure(document.text, isFew: false)
   }
 
-  /// Reads the lines of what is no document one by one.
+  /// Abandons the buffered JSON document and processes its lines individually.
   private mutating func giveUpDocument() {
     let lines = document.lines
     document.clear()
     for line in lines { read(line.text, line.number) }
   }
 
-  /// Reads a line that is none of a document.
+  /// Processes a line that is not part of a JSON document.
   private mutating func read(_ line: [UInt8], _ number: Int) {
-    // Marks of a quotation may stand in front of everything.
+    // Any line may have quote marks in front.
     let bare = Array(line.drop { $0 == UInt8(ascii: ">") || $0 == 0x20 })
     if hasDividers, let divider = Divider(line) ?? Divider(bare) {
       handWaiting()
       if case .file(let name) = divider { section = name }
-      // What stands in front of it ends there.
+      // A separator ends the previous record.
       hand(PastedLine(text: []), number)
       return
     }
@@ -163,7 +164,7 @@ package struct PastedLines: ~Copyable {
       hand(made, number)
       return
     }
-    // What begins a record goes on with nothing.
+    // The start of a record never continues an earlier line.
     if knowledge.beginsRecord(made.text) { handWaiting() }
     let knowledge = knowledge
     if let (from, joined) = BrokenLine.joined(waiting.map(\.line), made, { knowledge.knows($0) }) {
@@ -199,7 +200,7 @@ package struct PastedLines: ~Copyable {
     ready.append(Line(number: number, line: line))
   }
 
-  /// Whether the line is the part of a command that goes on in the next line: then it waits for that.
+  /// Buffers the current line and returns true if it is a shell command that continues on the next line.
   private mutating func takeContinued() -> Bool {
     guard open.count < PastedLines.longestCommand,
       let backslash = PastedLines.continued.match(open[...])?[1]
@@ -210,35 +211,35 @@ package struct PastedLines: ~Copyable {
   }
 }
 
-/// Puts together the lines of a document of JSON that is written over several lines, as web pages show it or a terminal breaks it.
+/// Reassembles a JSON document that was pretty-printed or wrapped over several lines.
 ///
 ///     {                                          {"log":"2026-11-23 07:30:48,931 INFO Client conn
 ///       "_index": "nacos",                       ection 10.0.1.21:8080#true connect\n","stream":"stdout"}
 ///       "_source": { "message": "…" }
 ///     }
 ///
-/// What turns out to be none is given back line by line.
+/// The original lines are retained in case the text is not JSON.
 struct PastedDocument {
   typealias Line = (number: Int, text: [UInt8])
 
-  /// What became of the document with its last line.
+  /// The state of the document after a line is added.
   enum State {
-    /// It is not over.
+    /// The document is incomplete.
     case open
-    /// It is over, and these are the lines of logs in it.
+    /// The document is complete and contains these log lines.
     case whole([CollectedLine])
-    /// It is none, or holds no line.
+    /// The text is not JSON, or contains no log lines.
     case none
   }
 
   private(set) var lines: [Line] = []
-  /// The lines so far as one.
+  /// The concatenation of the lines so far.
   private(set) var text: [UInt8] = []
   private var depth = 0
   private var isInString = false
   private var isEscaped = false
 
-  /// More bytes and lines than a page shows.
+  /// The maximum document size, more than a web page shows.
   private static let mostBytes = 512 * 1024
   private static let mostLines = 5_000
 
@@ -247,7 +248,7 @@ struct PastedDocument {
   /// Whether a document may begin with that line.
   static func begins(_ line: [UInt8]) -> Bool {
     let rest = line.drop { $0 == 0x20 || $0 == 0x09 }
-    // The line ends behind the bracket, or a value of the right kind follows.
+    // The bracket must be followed by the end of the line or a suitable value.
     let next = rest.dropFirst().first { $0 != 0x20 && $0 != 0x09 && $0 != 0x0D }
     switch rest.first {
     case UInt8(ascii: "{"): return next.map { $0 == UInt8(ascii: "\"") } ?? true
@@ -256,15 +257,15 @@ struct PastedDocument {
     }
   }
 
-  /// Takes the next line; unless the document is still open, the next one may begin when its lines were cleared.
+  /// Adds a line and returns the document's state; call `clear` before reuse unless it is still open.
   ///
-  /// `beginsRecord` says whether a line is the first of a record: then it is none of a document's.
+  /// A line for which `beginsRecord` is true cannot be part of a document.
   /// - Complexity: O(`line.count`), and once O(the document)
   mutating func take(_ line: [UInt8], number: Int, _ beginsRecord: ([UInt8]) -> Bool) -> State {
     let isStrange = isOpen && !isInString && beginsRecord(line)
     lines.append((number, line))
     if isStrange { return .none }
-    // A string has no line feed in it: what is broken there was broken by a terminal.
+    // JSON strings cannot contain newlines, so a break inside one came from a terminal.
     if !isInString { text.append(0x20) }
     let content = line.last == 0x0D ? line.dropLast() : line[...]
     for (index, byte) in content.enumerated() where scan(byte) {
@@ -284,7 +285,7 @@ struct PastedDocument {
 
   mutating func clear() { self = PastedDocument() }
 
-  /// Goes past a byte; whether it closed the outermost value.
+  /// Consumes a byte and returns whether it closed the outermost value.
   private mutating func scan(_ byte: UInt8) -> Bool {
     if isInString {
       if isEscaped {

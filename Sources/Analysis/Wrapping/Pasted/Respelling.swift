@@ -1,4 +1,4 @@
-/// What became of the signs of a line on its way through terminals, pages, programs and editors, undone one step after the other.
+/// Undoes the character changes that terminals, web pages, programs and editors make to a line.
 ///
 ///     colours, marks without width   ESC[32mINFO ESC[0m       INFO
 ///     markup                         &lt;b&gt;  <br>          <b>, a line end
@@ -6,9 +6,9 @@
 ///     editors and keyboards          07：30：48，931  “x”     07:30:48,931 "x"
 ///     blanks                         two where one was, one where the log writes two
 extension PasteSearch {
-  /// The line as it is seen, then what it may have been before, each text a step further.
+  /// Returns the visible text of the line, followed by progressively more decoded variants.
   ///
-  /// What turns out to be several lines comes first: it is never one of them.
+  /// A variant that splits into several lines comes first, so that they are not mistaken for one.
   mutating func spellings(_ line: [UInt8]) -> [[UInt8]] {
     let seen = visible(line)
     var texts = [seen]
@@ -33,20 +33,20 @@ extension PasteSearch {
     return texts
   }
 
-  /// The text without line ends before its first line and behind its last one.
+  /// Returns `text` without leading and trailing newlines.
   private static func withoutOuterEnds(_ text: [UInt8]) -> [UInt8] {
     let rest = text.drop { $0 == 0x0A }
     return Array(rest[..<((rest.lastIndex { $0 != 0x0A } ?? rest.startIndex - 1) + 1)])
   }
 
-  /// The line without colours and marks that are not seen, with blanks for what looks like one.
+  /// Removes colours and zero-width characters, and replaces Unicode spaces with ASCII spaces.
   mutating func visible(_ line: [UInt8]) -> [UInt8] {
     guard line.contains(where: { $0 == 0x1B || $0 >= 0x80 }) else { return line }
     let plain = replaced(Unseen.withoutColours(line[...]), PasteSearch.oddBlank) { _ in [0x20] }
     return replaced(plain, PasteSearch.widthless) { _ in [] }
   }
 
-  /// The line without colours, and with the quotes of a keyboard.
+  /// Removes colours and replaces curly quotes with straight ones.
   mutating func untypeset(_ line: [UInt8]) -> [UInt8] {
     replaced(visible(line), PasteSearch.curled) { PasteSearch.exchanged($0) }
   }
@@ -57,7 +57,7 @@ extension PasteSearch {
   private static let widthless = compiled(
     #"(?s).*?(\xC2\xAD|\xEF\xBB\xBF|\xE2\x80[\x8B-\x8F\xAA-\xAE]|\xE2\x81[\xA0-\xA9])"#)
 
-  /// The line with something else for each match of an expression.
+  /// Replaces each match of `expression` with the result of `text`.
   private mutating func replaced(
     _ line: [UInt8], _ expression: LineExpression, by text: (ArraySlice<UInt8>) -> [UInt8]
   ) -> [UInt8] {
@@ -73,7 +73,7 @@ extension PasteSearch {
 
   // MARK: markup
 
-  /// Tags that pages put around a line or words of it; of any other nobody can say whether it is the line's own.
+  /// Finds HTML entities and common formatting tags; other tags may be part of the log text.
   private static let markup = compiled(
     #"(?s).*?(&(?:nbsp|lt|gt|quot|amp|apos|#\d{1,7}|#[xX][\da-fA-F]{1,6});|@/?kibana-highlighted-field@"#
       + #"|</?(?i:a|b|br|code|div|em|font|i|kbd|li|mark|p|pre|s|samp|small|span|strong|table|tbody|td|th|tr|tt"#
@@ -84,7 +84,7 @@ extension PasteSearch {
     "nbsp": " ", "lt": "<", "gt": ">", "quot": "\"", "amp": "&", "apos": "'",
   ]
 
-  /// Pages of pages escape a line more than once.
+  /// The maximum number of unescaping passes, since text can be HTML-escaped repeatedly.
   private static let mostLayersOfMarkup = 3
 
   private mutating func withoutMarkup(_ line: [UInt8]) -> [UInt8] {
@@ -112,9 +112,9 @@ extension PasteSearch {
       ? [0x20] : Array(String(Character(scalar)).utf8)
   }
 
-  // MARK: strings of programs
+  // MARK: string escapes
 
-  /// Line ends count only in front of what follows one in a log: of `C:\nacos` nobody can say.
+  /// Finds string escapes; `\n` counts only before a plausible log line, which leaves `C:\nacos` intact.
   private static let escape = compiled(
     #"(?s).*?((?<!\\)\\++(?:["'/]|r(?=\\++n)|n(?=\\++[rnt]|\s|\\*["']|$|\d{4}-\d\d-|[\w.$]{1,200}(?:Exception|Error)"#
       + #"|Caused by|at )|t(?=at |\.\.\. ))|"")"#)
@@ -130,7 +130,7 @@ extension PasteSearch {
 
   // MARK: editors and keyboards
 
-  /// Full-width signs, other dashes and quotes, words of a Chinese date, tabs, colours that lost their first character.
+  /// Finds full-width characters, typographic punctuation, Chinese date units, tabs and colour codes without ESC.
   private static let odd = compiled(
     #"(?s).*?(\xEF(?:\xBC[\x81-\xBF]|\xBD[\x80-\x9E])|\xE2(?:\x80[\x90-\x95\x98\x99\x9C\x9D]|\x88\x92)"#
       + #"|\xE3\x80[\x8C-\x8F\x90\x91]|\xE5\xB9\xB4|\xE6\x9C\x88|\xE6\x97\xA5 ?|\xE6\x97\xB6|\xE5\x88\x86|\xE7\xA7\x92|\t|\\t"#
@@ -147,7 +147,7 @@ extension PasteSearch {
     let text = String(decoding: mark, as: UTF8.self)
     if let sign = exchanges[text] { return Array(sign.utf8) }
     guard text.last != "m", let scalar = text.unicodeScalars.first else { return [] }
-    // Full-width signs stand in the order of ASCII; what is left are dashes.
+    // Full-width characters are in ASCII order; the remaining matches are dashes.
     return [scalar.value > 0xFF00 ? UInt8(truncatingIfNeeded: scalar.value - 0xFEE0) : 0x2D]
   }
 
@@ -161,8 +161,7 @@ extension PasteSearch {
   private static let level = compiled(
     #"(?s).*?(?<![A-Za-z])((?i:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))(?:ING|ing)?(?![A-Za-z])"#)
 
-  /// What stands in front of a message says of time and level in the form of Nacos: `2026-11-23 07:30:48,931 INFO `; empty
-  /// without a date.
+  /// Builds a header like `2026-11-23 07:30:48,931 INFO ` from a message's prefix, or nothing if it has no date.
   mutating func header(_ front: ArraySlice<UInt8>) -> [UInt8] {
     let front = Array(front)
     guard match(PasteSearch.time, front) != nil else { return [] }
@@ -177,7 +176,7 @@ extension PasteSearch {
     return Array(header.utf8)
   }
 
-  /// A line whose date is written as few write it, as Nacos writes it.
+  /// Converts a line with an unusual date format to the Nacos layout.
   private mutating func dated(_ line: [UInt8]) -> [UInt8]? {
     let start = match(PasteSearch.marks, line).map { Int($0.end) } ?? 0
     var text: [UInt8] = []
@@ -188,15 +187,14 @@ extension PasteSearch {
   }
 }
 
-/// Escape sequences and byte order marks, which every line of a file may bear.
+/// Detects and removes terminal escape sequences and byte order marks.
 enum Unseen {
-  /// The first bytes of a file that an editor marked as UTF-8.
+  /// The UTF-8 byte order mark.
   static let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
 
-  /// Whether lines of a file begin with what is not seen, as its first line tells that is known for what it is; nil when more
-  /// bytes are needed to say so.
+  /// Whether a file's lines start with an escape sequence or byte order mark, or nil if more bytes are needed.
   ///
-  /// A line that has such signs further on may have them from whoever named a service so.
+  /// The first recognisable line decides. Such characters later in a line may be part of a service name.
   static func beginsLines(of bytes: [UInt8], isWhole: Bool) -> Bool? {
     if bytes.starts(with: mark) { return true }
     return FirstLines.ask(bytes[...], isWhole: isWhole, else: false) { line in
@@ -231,7 +229,7 @@ enum Unseen {
     case UInt8(ascii: "["):
       return min((rest.firstIndex { $0 >= 0x40 } ?? text.endIndex) + 1, text.endIndex)
     case UInt8(ascii: "]"), UInt8(ascii: "P"):
-      // Ends at BEL or at ESC \; an unfinished one takes nothing but itself away.
+      // The sequence ends at BEL or ESC \. If it is unterminated, remove only its introducer.
       guard let end = rest.firstIndex(where: { $0 == 7 || $0 == 0x1B }) else { return i + 2 }
       return min(end + (text[end] == 7 ? 1 : 2), text.endIndex)
     default: return i + 2
@@ -239,15 +237,15 @@ enum Unseen {
   }
 }
 
-/// Where messages of Nacos hold several blanks in a row, which web pages and mail make one of.
+/// Restores runs of spaces in Nacos messages that web pages and email collapse to one.
 ///
 ///     Try to reconnect to a new server, server is  not appointed
 ///                                          └──┴── the words on both sides
 struct WideBlanks {
-  /// Both words → how many blanks stand between them, where it is never one.
+  /// The number of spaces between each word pair that always has more than one.
   private var known: [[ArraySlice<UInt8>]: Int] = [:]
 
-  /// Learns from messages as Nacos writes them.
+  /// Learns the spacing from sample Nacos messages.
   /// - Complexity: O(length of all `samples`)
   init(_ samples: [String]) {
     for sample in samples {
@@ -258,7 +256,7 @@ struct WideBlanks {
     known = known.filter { $0.value > 1 }
   }
 
-  /// `line` with the blanks that its words are known to have between them; nil when it lacks none.
+  /// Returns `line` with collapsed spaces restored, or nil if none are missing.
   /// - Complexity: O(`line.count`)
   func restored(_ line: [UInt8]) -> [UInt8]? {
     var result: [UInt8] = []
@@ -271,11 +269,11 @@ struct WideBlanks {
     return copied == 0 ? nil : result + line[copied...]
   }
 
-  /// Hands over each pair of words, how many blanks stand between them, and where these end.
+  /// Calls `body` with each adjacent word pair, the width of its gap and the gap's end index.
   private static func gaps(_ line: [UInt8], _ body: ([ArraySlice<UInt8>], Int, Int) -> Void) {
     let words = line.split(separator: 0x20)
     for (word, next) in zip(words, words.dropFirst()) {
-      // Of `dataId=orders.yaml,` the name counts.
+      // For `dataId=orders.yaml,` use only the key.
       let sign = next.firstIndex { $0 == 0x3D || $0 == 0x3A }
       body(
         [word, next[...(sign ?? next.endIndex - 1)]], next.startIndex - word.endIndex,
