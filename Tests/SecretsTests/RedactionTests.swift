@@ -104,7 +104,7 @@ struct RedactionTests {
     ])
   func redacted(_ text: String, _ expected: String) { #expect(Redaction.apply(text) == expected) }
 
-  @Test("the length of a secret cannot be told, and doing it twice changes nothing")
+  @Test("redaction hides a secret's length and is idempotent")
   func length() {
     for count in [1, 2, 40, 4_000] {
       let secret = String(repeating: "s", count: count)
@@ -115,7 +115,7 @@ struct RedactionTests {
   }
 
   @Test(
-    "however often and in whatever way it was encoded",
+    "secrets are redacted under any nesting of encodings",
     arguments: [
       ("content=password%3A%20MadeUp%0Ax&a=b", "content=password%3A%20***%0Ax&a=b"),
       ("content=password%3A+MadeUp%0Ax%3A1", "content=password%3A***%0Ax%3A1"),
@@ -136,7 +136,7 @@ struct RedactionTests {
   func encoded(_ text: String, _ expected: String) { #expect(Redaction.apply(text) == expected) }
 
   @Test(
-    "in sentences, headers, files and by their looks",
+    "secrets are found in sentences, headers and files, and by their format",
     arguments: [
       ("login of nacos with password madeup failed", "login of nacos with password *** failed"),
       ("password is madeup", "password is ***"),
@@ -165,7 +165,7 @@ struct RedactionTests {
   }
 
   @Test(
-    "what is none stays",
+    "text without secrets is unchanged",
     arguments: [
       "(using password: YES)", "/run/secrets/token: no such file",
       "?accessToken=&ip=10.0.0.1&pageSize=10&serviceName=orders",
@@ -180,7 +180,7 @@ struct RedactionTests {
     ])
   func kept(_ text: String) { #expect(Redaction.apply(text) == text) }
 
-  @Test("a part of a record has none of the record's, unless the record shows the word elsewhere")
+  @Test("a record's secrets are redacted from excerpts, unless the record also shows them openly")
   func parts() {
     let secrets = RecordSecrets(Array("login of nacos with password madeup failed".utf8))
     #expect(secrets.apply("madeup") == "***" && secrets.apply("x madeup y") == "x *** y")
@@ -189,9 +189,9 @@ struct RedactionTests {
     #expect(same.apply("nacos") == "nacos")
   }
 
-  /// What looks at all that follows for each sign takes a minute and more.
+  /// A quadratic search would take a minute or more on this input.
   @Test(
-    "hostile text takes no longer than its length",
+    "hostile text is redacted in linear time",
     arguments: [
       "password=\"", "eyJ", "://", "%25", "\\\\\"", "\"token\":[\"", "password ", "Digest nonce=\"",
       "$1$",

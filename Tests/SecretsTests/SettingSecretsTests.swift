@@ -4,7 +4,7 @@ import Testing
 @Suite("Secrets in the settings that applications log")
 struct SettingSecretsTests {
   @Test(
-    "are removed",
+    "secret setting values are redacted",
     arguments: [
       "  Property: mail.secret\r\n  Value: \"#\"\r\n  Origin: x",
       "Property: db.password\n Value: #",
@@ -22,7 +22,7 @@ struct SettingSecretsTests {
   }
 
   @Test(
-    "similar text stays",
+    "similar text without secrets is unchanged",
     arguments: [
       "Property: server.port\n Value: \"80a\"", "auth: user not found", "auth: failed",
       "connect to auth:9200", "DEFAULT_GROUP@@auth: v2", "auth:\n  enabled: true",

@@ -1,16 +1,17 @@
-/// Takes secrets out of log text: each becomes `***`, whatever its length; an empty value stays empty, since that is worth
-/// knowing, and so does MySQL's word on whether a password was used.
+/// Replaces each secret in log text with `***`.
+///
+/// Empty values and MySQL's `using password: YES` are preserved, because they help diagnosis.
 ///
 ///     …/instance?accessToken=eyJhbGci…&ip=…      "password":"x"       Authorization: Bearer x      ://user:x@host
 ///                            └ *** ──┘                      └***┘                           └***┘          └***┘
 ///
-/// It has to see a record as it was written. Whoever changes one (cuts it, folds its numbers) redacts it before; whatever
-/// leaves the process is redacted once more, which changes nothing where that was done.
+/// Redact a record before truncating or otherwise changing it, because detection needs the original text. All output is
+/// redacted again, which is safe because redaction is idempotent.
 package enum Redaction {
-  /// What stands for a value.
+  /// The replacement for a secret.
   package static let stars = "***"
 
-  /// The secrets of a text, apart from each other, in order.
+  /// Returns the non-overlapping ranges of all secrets, in order.
   package static func secrets(_ bytes: [UInt8]) -> [Range<Int>] {
     let text = PlainText(bytes)
     return SecretSearch(text).found().map { text.written($0) }
@@ -39,13 +40,13 @@ package enum Redaction {
   }
 }
 
-/// The secrets of one record, to be taken out of whatever is told of it: a part of it alone may not show what it is.
+/// The secrets of one record, used to redact excerpts that lack the context to detect them.
 package struct RecordSecrets: Sendable {
-  /// Each as it reads without encoding; what the record shows elsewhere as well is none: `username=nacos&password=nacos`.
+  /// The decoded secrets, except values that the record also shows openly, as in `username=nacos&password=nacos`.
   private let words: Set<[UInt8]>
   private let search: WordSearch
 
-  /// Shorter ones are hidden only where nothing else is told.
+  /// The minimum length for redacting a secret as a substring; shorter ones must match the whole text.
   private static let shortest = 4
 
   /// - Complexity: O(`record.count`)
@@ -57,7 +58,7 @@ package struct RecordSecrets: Sendable {
     search = WordSearch(Array(words).filter { $0.count >= RecordSecrets.shortest })
   }
 
-  /// What is told of the record without its secrets.
+  /// Redacts text derived from the record.
   package func apply(_ told: String) -> String {
     let redacted = Redaction.apply(told)
     guard !words.isEmpty else { return redacted }
@@ -67,19 +68,19 @@ package struct RecordSecrets: Sendable {
   }
 }
 
-/// A text as it was before it was encoded, percent signs and backslashes taken away as often as they were put on, and HTML's
-/// signs; each byte knows where it stands in the text as written, and how often it was encoded.
+/// Text with all percent, backslash and HTML escapes decoded, tracking each byte's original offset and encoding depth.
 ///
 ///     {\"password\":\"a b\"}     content=password%253A%20x     jdbc:…\u0026password\u003dx
 ///      " password " : " a b "     content= password :   x       jdbc:…    & password    = x
 ///
-/// One view of all levels suffices, since a sign separates only what was encoded at least as often as itself (`delimits`).
+/// One decoded view is enough, because a delimiter only separates text encoded at least as deeply as itself
+/// (`delimits`).
 struct PlainText {
   /// The bytes without any encoding.
   private(set) var bytes: [UInt8]
-  /// Where each begins as written, and the length of all behind them; empty when nothing was encoded.
+  /// The original offset of each byte, followed by the original length; empty if nothing was encoded.
   private var starts: [Int] = []
-  /// How often each was encoded; empty when nothing was.
+  /// The encoding depth of each byte; empty if nothing was encoded.
   private var levels: [Level] = []
   private let writtenCount: Int
 
@@ -109,21 +110,22 @@ struct PlainText {
   /// How often the byte at `i` was encoded.
   func level(_ i: Int) -> Level { levels.isEmpty ? Level() : levels[i] }
 
-  /// Whether the sign at `i` can separate what stands behind a sign of this level: a blank, a quotation mark within a value
-  /// was encoded once more than those around it.
+  /// Whether the byte at `i` can end a value whose opening delimiter has the encoding depth `level`.
+  ///
+  /// A space or quote inside a value is encoded once more than the delimiters around it.
   func delimits(_ i: Int, _ level: Level) -> Bool {
     levels.isEmpty
       || levels[i].percent <= level.percent && levels[i].backslash <= level.backslash
   }
 
-  /// Where the bytes of `range` stand in the text as written.
+  /// Maps a range of decoded bytes to its range in the original text.
   func written(_ range: Range<Int>) -> Range<Int> {
     starts.isEmpty ? range : starts[range.lowerBound]..<starts[range.upperBound]
   }
 
   // MARK: decoding
 
-  /// What an escape stands for, how many bytes it takes, and how often it was encoded.
+  /// A decoded escape: its byte, its original length and its encoding depth.
   private typealias Escape = (byte: UInt8, length: Int, times: UInt8)
 
   private mutating func decode(
@@ -149,7 +151,7 @@ struct PlainText {
     (bytes, starts, levels) = (plain, from, depth)
   }
 
-  /// `%3A`, and `%253A` as one escape that was encoded twice.
+  /// Decodes a percent escape such as `%3A`, treating `%253A` as one escape encoded twice.
   private static func percentEscape(_ bytes: [UInt8], _ i: Int) -> Escape? {
     guard bytes[i] == UInt8(ascii: "%") else { return nil }
     var j = i + 1
@@ -163,8 +165,9 @@ struct PlainText {
     return hex(bytes, j, 2).map { (UInt8($0), j + 2 - i, times) }
   }
 
-  /// `\"`, `\\\"` (encoded twice), `\n`, `\u003d` as JSON, Java and properties files have them; a backslash in front of another
-  /// sign stands for itself.
+  /// Decodes a backslash escape of JSON, Java or properties files: `\"`, `\\\"` (encoded twice), `\n` or `\u003d`.
+  ///
+  /// A backslash before any other character is literal.
   private static func backslashEscape(_ bytes: [UInt8], _ i: Int) -> Escape? {
     guard bytes[i] == UInt8(ascii: "\\"), i == 0 || bytes[i - 1] != UInt8(ascii: "\\") else {
       return nil
@@ -172,7 +175,7 @@ struct PlainText {
     var j = i
     while j < bytes.count, bytes[j] == UInt8(ascii: "\\") { j += 1 }
     let run = j - i
-    // An even number of them is so many backslashes, half as often encoded, and what follows is a sign of its own.
+    // An even run encodes only backslashes and does not escape the next character.
     guard run % 2 == 1, j < bytes.count else { return nil }
     let times = UInt8(Int.bitWidth - run.leadingZeroBitCount)
     switch bytes[j] {
@@ -189,7 +192,7 @@ struct PlainText {
     }
   }
 
-  /// `&quot;`, `&#34;`: whoever writes one so writes all so, and they separate as what they stand for.
+  /// Decodes an HTML entity such as `&quot;`, adding no depth because HTML escapes delimiters and values alike.
   private static func entity(_ bytes: [UInt8], _ i: Int) -> Escape? {
     guard bytes[i] == UInt8(ascii: "&"), i + 4 < bytes.count,
       let end = bytes[(i + 1)..<min(bytes.count, i + 7)].firstIndex(of: UInt8(ascii: ";")),
@@ -214,13 +217,13 @@ struct PlainText {
   }
 }
 
-/// The end of a name, of up to 16 bytes, to be compared at once: every `key=` of a log is looked at.
+/// The last 16 bytes of a key name, packed for fast comparison because every `key=` in a log is checked.
 ///
-/// Lower case, without `_` and `-`: `access_token`, `Access-Token` and `accessToken` are one.
+/// Case, `_` and `-` are ignored, so `access_token`, `Access-Token` and `accessToken` are equal.
 struct NameEnd: ExpressibleByStringLiteral {
-  /// The last byte lowest; zeros where there is no more.
+  /// The packed bytes, with the last one in the lowest position and zero padding.
   private(set) var bytes: UInt128 = 0
-  /// Ones where it has bytes.
+  /// A mask of the used positions in `bytes`.
   private var mask: UInt128 = 0
 
   init() {}
@@ -234,10 +237,10 @@ struct NameEnd: ExpressibleByStringLiteral {
     mask = mask << 8 | 0xFF
   }
 
-  /// Whether it ends with all of `other`.
+  /// Whether the name ends with `other`.
   func ends(with other: NameEnd) -> Bool { bytes & other.mask == other.bytes }
 
-  /// Whether its part behind the last dot is `other`, which is shorter than 16 bytes.
+  /// Whether the name's last dotted component equals `other`, which must be shorter than 16 bytes.
   func isLast(_ other: NameEnd) -> Bool {
     let next = other.mask << 8 | 0xFF
     let dotted = UInt128(UInt8(ascii: ".")) << (128 - other.mask.leadingZeroBitCount) | other.bytes

@@ -1,23 +1,23 @@
-/// Secrets behind a key: `password=x`, `"password": "x"`, `<password>x`, `密码：x`.
+/// Secrets that follow a key: `password=x`, `"password": "x"`, `<password>x`, `密码：x`.
 extension SecretSearch {
-  /// A key as it was found in front of a separator.
+  /// A key parsed from the text before a separator.
   struct Key {
     var name: NameEnd
-    /// Whether it has parts, as those of a properties file.
+    /// Whether the key contains dots, as in a properties file.
     var isDotted: Bool
     var isQuoted: Bool
-    /// Where it begins, its quotation mark included.
+    /// The key's start index, including any opening quote.
     var start: Int
 
-    /// Whether its value is a header's, with blanks in it.
+    /// Whether the key is an HTTP header whose value may contain spaces.
     var isHeader: Bool { isCookie || name.ends(with: "authorization") }
     var isCookie: Bool { name.ends(with: "cookie") }
   }
 
-  /// Longer names are cut.
+  /// The maximum key length in bytes; longer keys are truncated.
   private static let longestKey = 80
 
-  /// The value behind the separator at `i` when its key names a secret.
+  /// Returns the value after the separator at `i` if its key names a secret.
   func keyed(_ i: Int) -> Range<Int>? {
     guard let length = separatorLength(i), let key = key(endingAt: i), !has("://", i),
       !isFile(key, i)
@@ -42,13 +42,13 @@ extension SecretSearch {
 
   private func isSecret(_ key: Key, _ sign: UInt8, _ start: Int) -> Bool {
     if SecretNames.isSecret(key.name) { return true }
-    // A configuration's content in a query string or a map; what a server pushes is told as `"data":`.
+    // `data=` holds configuration content in a query string or map, while `"data":` is a server push.
     if key.name.isLast("data") { return sign == UInt8(ascii: "=") }
     if key.name.isLast("value") { return followsSecretName(key.start) || isBoundSecret(key) }
     return isChangedSecret(key) || isRedisPassword(key, start)
   }
 
-  /// Bytes that the separator at `i` takes; the Chinese colon and equals sign have three.
+  /// Returns the byte length of the separator at `i`; the full-width colon and equals sign have three.
   private func separatorLength(_ i: Int) -> Int? {
     // `"password" => "x"`
     if has("=>", i) { return 2 }
@@ -56,7 +56,7 @@ extension SecretSearch {
     return bytes[i...].starts(with: "：".utf8) || bytes[i...].starts(with: "＝".utf8) ? 3 : nil
   }
 
-  /// Whether it is the name of a file of which something is said: `/run/secrets/token: no such file`; `user/password: x` is none.
+  /// Whether the key ends a file path, as in `/run/secrets/token: no such file` but not `user/password: x`.
   private func isFile(_ key: Key, _ separator: Int) -> Bool {
     guard key.start > 0, bytes[key.start - 1] == UInt8(ascii: "/"),
       bytes[separator] == UInt8(ascii: ":")
@@ -71,7 +71,7 @@ extension SecretSearch {
     start > 0 && (bytes[start - 1] == UInt8(ascii: "&") || bytes[start - 1] == UInt8(ascii: "?"))
   }
 
-  /// The key that ends where the separator at `end` begins, blanks and a quotation mark between allowed.
+  /// Parses the key before the separator at `end`, skipping spaces and a closing quote.
   func key(endingAt end: Int) -> Key? {
     var i = end
     while i > 0, bytes[i - 1] == 0x20, end - i < 3 { i -= 1 }
@@ -84,7 +84,7 @@ extension SecretSearch {
     }
     let last = i
     while i > 0, bytes[i - 1].isKeySign, last - i < SecretSearch.longestKey { i -= 1 }
-    // `db.password.0`, `password2`: a number at the end only counts.
+    // Ignore a trailing index, as in `db.password.0` or `password2`.
     var end = last
     while end > i, bytes[end - 1].isDigit || bytes[end - 1] == UInt8(ascii: ".") {
       end -= 1
@@ -102,21 +102,21 @@ extension SecretSearch {
 
   // MARK: values
 
-  /// Where the value behind the separator at `i` begins.
+  /// Returns the start of the value after the separator at `i`.
   ///
-  /// `key = value` of a properties file; in a query string a blank behind `key=` means that there is no value.
+  /// Properties files allow `key = value`, but in a query string a space after `key=` means an empty value.
   private func valueStart(_ i: Int, _ length: Int, _ key: Key) -> Int {
     let start = i + length
     let mayBeApart =
       bytes[i] != UInt8(ascii: "=") || key.isQuoted || i > 0 && bytes[i - 1] == 0x20
       || key.isDotted || text.level(i).percent > 0
     let next = mayBeApart ? end(start) { $0 == 0x20 || $0 == 0x09 } : start
-    // In a form a plus sign is a blank; where it is none it belongs to the value.
+    // A plus sign is a space in form encoding, and otherwise part of the value.
     let behind = end(next) { $0.isGap }
     return behind < bytes.count && bytes[behind].isQuote ? behind : next
   }
 
-  /// The value that begins at `start`, behind a separator of this level; nil when it says nothing.
+  /// Returns the range of the value at `start`, or nil if it is harmless; `level` is the separator's encoding depth.
   private func value(_ start: Int, _ level: PlainText.Level, _ key: Key) -> Range<Int>? {
     guard start < bytes.count else { return nil }
     if bytes[start].isQuote {
@@ -142,7 +142,7 @@ extension SecretSearch {
     }
     let end = valueEnd(start, level, key)
     let word = bytes[start..<end]
-    // Databases count their sessions.
+    // Numeric session ids are database counters.
     let isCount = key.name.ends(with: "sessionid") && word.allSatisfy { $0.isDigit }
     // A shell's working directory.
     let isPath = key.name.ends(with: "pwd") && word.first == UInt8(ascii: "/")
@@ -150,7 +150,7 @@ extension SecretSearch {
       ? nil : start..<end
   }
 
-  /// Where the lines end that follow `password: |` in YAML: with the first that is not indented.
+  /// Returns the end of a YAML block scalar, such as the indented lines after `password: |`.
   private func blockEnd(_ start: Int) -> Int? {
     guard bytes[start] == UInt8(ascii: "|") || bytes[start] == UInt8(ascii: ">") else { return nil }
     var i = end(start, most: 3) { $0 != 0x0A }
@@ -161,7 +161,7 @@ extension SecretSearch {
     return i
   }
 
-  /// Values that are none.
+  /// Literal values that are never secrets.
   private static let nothing = ["null", "true", "false", "undefined"]
 
   /// The strings of a JSON list; nil where it holds objects, whose keys are looked at one by one.
@@ -172,7 +172,7 @@ extension SecretSearch {
     return end < bytes.count && bytes[end] == UInt8(ascii: "{") ? nil : start..<end
   }
 
-  /// Whether it is MySQL's `(using password: YES)`: it says whether there was one, which is what an operator must know.
+  /// Whether the value is from MySQL's `(using password: YES)`, which is not secret and which operators need.
   ///
   /// Source: `ER_ACCESS_DENIED_ERROR`, MySQL 5.7 and 8.0 error reference.
   private func saysWhether(_ separator: Int, _ value: Range<Int>) -> Bool {
@@ -180,8 +180,10 @@ extension SecretSearch {
       && (bytes[value].elementsEqual("YES".utf8) || bytes[value].elementsEqual("NO".utf8))
   }
 
-  /// Where the text in quotation marks that begins with the one at `open` ends: at the same mark, encoded no more often; else
-  /// where the line, or what was encoded together with it, ends.
+  /// Returns the end of the quoted text that opens at `open`.
+  ///
+  /// That is the matching quote at no greater encoding depth, or else the end of the line or of the enclosing encoded
+  /// value.
   func quotedEnd(_ open: Int) -> Int {
     let level = text.level(open)
     var parameter: Int?
@@ -197,10 +199,11 @@ extension SecretSearch {
     return parameter ?? i
   }
 
-  /// Where an unquoted value ends.
+  /// Returns the end of an unquoted value.
   ///
-  /// Blanks and quotes end it; `&`, `;`, `,`, `|` only where another key, a blank or nothing follows, since passwords hold
-  /// such signs; brackets at its end are not part of it. A header's value, and that of a file's line, runs to its line's end.
+  /// Spaces and quotes end the value. Passwords can contain `&`, `;`, `,` and `|`, so these end it only before a key, a
+  /// space or the end of the text. Trailing brackets are excluded. Header and properties file values run to the end of
+  /// the line.
   private func valueEnd(_ start: Int, _ level: PlainText.Level, _ key: Key) -> Int {
     if key.isHeader, let end = parametersEnd(start) { return end }
     let isLine = key.isHeader || level.percent > 0 || isLineOfFile(key) || isBoundSecret(key)
@@ -239,8 +242,7 @@ extension SecretSearch {
       && bytes[key.start] != UInt8(ascii: "-")
   }
 
-  /// Whether the blank at `i` stands in the value of a member of `User(name=x, password=a b, enabled=true)`: nothing but words
-  /// come before the next member or the bracket.
+  /// Whether the space at `i` is inside a field value, as in `User(name=x, password=a b, enabled=true)`.
   private func isWithinMember(_ i: Int, _ key: Key) -> Bool {
     guard key.start > 0, "({[, ".utf8.contains(bytes[key.start - 1]) else { return false }
     let end = end(i, most: 80) { !"(){}[]<>,=:\"'\n".utf8.contains($0) }
@@ -251,7 +253,7 @@ extension SecretSearch {
 
   private static let closers = [UInt8](")]},;".utf8)
 
-  /// Whether what stands at `i`, behind a soft separator, shows that the value ended there.
+  /// Whether the text at `i` shows that the preceding `&`, `;`, `,` or `|` ended the value.
   private func endsValue(_ i: Int, _ key: Key) -> Bool {
     let next = end(i) { $0 == 0x20 }
     if next > i, !key.isHeader { return true }
@@ -259,7 +261,7 @@ extension SecretSearch {
     return [0x0A, 0x22, 0x26].contains(bytes[next]) || beginsKey(next)
   }
 
-  /// Whether a key and its separator stand at `i`.
+  /// Whether a key and its separator start at `i`.
   private func beginsKey(_ i: Int) -> Bool {
     let end = end(i, most: SecretSearch.longestKey) { $0.isKeySign }
     return end > i && end < bytes.count

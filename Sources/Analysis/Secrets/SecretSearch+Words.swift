@@ -1,13 +1,13 @@
-/// Secrets behind a word of a sentence: `with password summerrain failed`, `token [x] is invalid`, `Basic x`.
+/// Secrets that follow a keyword in prose: `with password summerrain failed`, `token [x] is invalid`, `Basic x`.
 extension SecretSearch {
-  /// Words looked at behind "token" until one cannot be a word of the sentence.
+  /// The maximum number of words examined after a keyword such as "token".
   private static let mostWords = 4
-  /// Longer words are no words.
+  /// The maximum length of a prose word, in bytes.
   private static let longestWord = 40
 
-  /// What stands behind the blank at `i` when the word in front of it promises a secret.
+  /// Returns the secret after the space at `i`, if the preceding word is a keyword such as "password".
   func spoken(_ i: Int) -> Range<Int>? {
-    // Nearly every blank ends here: "password", "pwd", "passphrase", "token", "secret", "credentials", "secret key".
+    // Fast path: check for the last two letters of a keyword such as "password", "token" or "secret key".
     guard i > 2, SecretSearch.endsPromise(bytes[i - 2] | 0x20, bytes[i - 1] | 0x20) else {
       return nil
     }
@@ -32,7 +32,7 @@ extension SecretSearch {
         let isSecret = promise == .password || SecretSearch.isMade(bytes[word])
         return isSecret && !beginsPair(word) ? word : nil
       }
-      // "password is wrong" goes on with something else; "token invalid! x" with the token.
+      // No password follows "password is wrong", but a token may follow "token invalid!".
       if said != "is", said != "was" { promise = .token }
       start = end(word.upperBound) { $0 != bytes[i] && $0 != 0x0A }
       start = end(start) { $0 == bytes[i] }
@@ -51,7 +51,7 @@ extension SecretSearch {
     }
   }
 
-  /// `secret key`, `access key`: two words.
+  /// Recognises two-word keywords such as `secret key` and `access key`.
   private func spokenKey(_ first: Int, _ end: Int) -> SecretNames.Spoken? {
     guard has("key", first), end - first == 3, first > 0, bytes[first - 1].isGap else {
       return nil
@@ -61,23 +61,23 @@ extension SecretSearch {
     } ? .token : nil
   }
 
-  /// The word at `start` without the signs of the sentence at its end.
+  /// Returns the word at `start` without trailing punctuation.
   private func word(_ start: Int, gap: UInt8) -> Range<Int> {
     var end = end(start) { $0 > 0x20 && $0 != gap && $0 != UInt8(ascii: "<") && $0 != 0x22 }
     while end > start, ",.;:!?)]}'".utf8.contains(bytes[end - 1]) { end -= 1 }
-    // A dash, the border of a table.
+    // Ignore a lone dash or a table border.
     return end == start + 1 && bytes[start] < 0x30 || bytes[start] == UInt8(ascii: "|")
       ? start..<start : start..<end
   }
 
-  /// Whether a word is `key=value` or a path, which are looked at on their own.
+  /// Whether the word starts with `key=` or `key:`, which is checked separately.
   private func beginsPair(_ word: Range<Int>) -> Bool {
     let end = end(word.lowerBound) { $0.isKeySign }
     return end > word.lowerBound && end + 1 < word.upperBound
       && (bytes[end] == UInt8(ascii: "=") || bytes[end] == UInt8(ascii: ":"))
   }
 
-  /// What stands in quotation marks or brackets at `start`: `'x y'`, `[x]`.
+  /// Returns the text inside the quotes or brackets at `start`: `'x y'`, `[x]`.
   private func quotedWord(_ start: Int) -> Range<Int>? {
     let closing: UInt8
     switch bytes[start] {
@@ -91,7 +91,7 @@ extension SecretSearch {
       ? start + 1..<end : nil
   }
 
-  /// The word behind 密码, 口令 …, with or without a sign or a verb between; Chinese signs behind it go on with the sentence.
+  /// Returns the secret after a Chinese keyword such as 密码 (password), with an optional separator or verb.
   func spokenInChinese(_ i: Int) -> Range<Int>? {
     guard let name = SecretNames.chinese.first(where: { bytes[i...].starts(with: $0) }) else {
       return nil
@@ -108,7 +108,7 @@ extension SecretSearch {
     }
     if let quoted = quotedWord(start) { return quoted }
     var word = word(start, gap: 0x20)
-    // `密码：summerrain，请重试`: a sign of the sentence ends it.
+    // Chinese punctuation ends the secret: `密码：summerrain，请重试`.
     for j in word
     where ["，", "。", "；", "、", "”", "」", "）"].contains(where: {
       bytes[j] == 0xE3 || bytes[j] == 0xEF || bytes[j] == 0xE2
@@ -120,8 +120,9 @@ extension SecretSearch {
     return word.isEmpty ? nil : word
   }
 
-  /// What stands behind the name of a way to authenticate: the value of an `Authorization` header without its name, as access
-  /// logs with `%{Authorization}i` have it.
+  /// Returns the credentials after an authentication scheme such as `Basic` or `Bearer` at `i`.
+  ///
+  /// Access logs with `%{Authorization}i` contain these without the header name.
   func scheme(_ i: Int) -> Range<Int>? {
     guard let scheme = SecretSearch.schemes.first(where: { has($0, i) }) else { return nil }
     let gap = i + scheme.utf8CodeUnitCount
@@ -139,7 +140,7 @@ extension SecretSearch {
 
   private static let schemes: [StaticString] = ["basic", "bearer", "digest", "negotiate", "ntlm"]
 
-  /// Where the parameters end that some ways to authenticate have in place of a word: `Digest username="nacos", response="x"`.
+  /// Returns the end of an authentication parameter list such as `Digest username="nacos", response="x"`.
   ///
   /// Source: RFC 7616 §3.4, RFC 9421 and the older `Signature`, AWS signature version 4.
   func parametersEnd(_ i: Int) -> Int? {
@@ -173,7 +174,7 @@ extension SecretSearch {
     bytes.count > longestWord ? "" : String(decoding: bytes, as: UTF8.self).lowercased()
   }
 
-  /// Whether a word was made by a machine: letters and digits, small and great ones change too often for a name.
+  /// Whether a word looks randomly generated, switching between digits and letter cases too often for a name.
   ///
   ///     ZqabcxWpKdQ  7f3e9a1c     UsernameNotFoundException  orders-v2-blue  10.0.1.21:8080
   static func isMade(_ word: ArraySlice<UInt8>) -> Bool {
@@ -188,7 +189,7 @@ extension SecretSearch {
       if isDigit && before.isLetter || wasDigit && byte.isLetter {
         changes += 1
       } else if isGreat, before &- 0x61 < 26, run < 3 {
-        // A hump of two letters.
+        // A camel case segment of only two letters.
         changes += 1
       }
       run = isGreat ? 1 : run + 1

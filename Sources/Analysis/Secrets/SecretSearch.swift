@@ -1,7 +1,7 @@
-/// Finds the secrets of one text, in the order they stand in it.
+/// Finds the passwords, tokens and keys in a text.
 ///
-/// Every sign that may announce one is looked at once: a separator behind a key, a blank behind a word, the beginning of what
-/// is a secret by its own looks. Where it is not clear how far a value goes, more is taken.
+/// Each possible trigger is examined once: a separator after a key, a space after a keyword, or the start of a
+/// recognisable token. If the end of a value is unclear, the longer range is used.
 struct SecretSearch {
   let text: PlainText
   let bytes: [UInt8]
@@ -11,12 +11,12 @@ struct SecretSearch {
     bytes = text.bytes
   }
 
-  /// The secrets, apart from each other, in order.
+  /// Returns the non-overlapping ranges of all secrets, in order.
   func found() -> [Range<Int>] {
     var found: [Range<Int>] = []
     var i = 0
     while i < bytes.count {
-      // Most signs announce nothing, wherever they stand but at the beginning of a line.
+      // Most bytes cannot introduce a secret, except at the start of a line.
       guard
         SecretSearch.announces[Int(bytes[i])] || i == 0 || bytes[i - 1] == 0x0A,
         let range = secret(i, behind: found.last?.upperBound)
@@ -30,7 +30,9 @@ struct SecretSearch {
     return found
   }
 
-  /// The secret that the sign at `i` announces; a secret that ends there is no word that promises another.
+  /// Returns the secret introduced by the byte at `i`, if any.
+  ///
+  /// `last` is the end of the previous secret, which must not be treated as a keyword.
   private func secret(_ i: Int, behind last: Int?) -> Range<Int>? {
     if i == 0 || bytes[i - 1] == 0x0A, let line = keyLine(i) { return line }
     return switch bytes[i] {
@@ -52,21 +54,21 @@ struct SecretSearch {
     }
   }
 
-  /// By byte, whether `secret` may find one behind it in the middle of a line.
+  /// A lookup table of the bytes that can introduce a secret in the middle of a line.
   private static let announces: [Bool] = {
     var announces = Array(repeating: false, count: 256)
     for byte in "=:> +-$/@BbDdNneALgx".utf8 { announces[Int(byte)] = true }
-    // The Chinese words and the wide colon.
+    // Lead bytes of the Chinese keywords and the full-width colon.
     for byte in [0xE4, 0xE5, 0xEF] { announces[byte] = true }
     return announces
   }()
 
-  /// Whether no letter or digit stands in front of `i`.
+  /// Whether no letter or digit precedes index `i`.
   func isWordStart(_ i: Int) -> Bool {
     i == 0 || !(bytes[i - 1].isLetter || bytes[i - 1].isDigit)
   }
 
-  /// Whether `word`, in lower case, stands at `i`, in whatever case.
+  /// Whether the lowercase `word` occurs at `i`, ignoring case.
   func has(_ word: StaticString, _ i: Int) -> Bool {
     guard i + word.utf8CodeUnitCount <= bytes.count else { return false }
     return word.withUTF8Buffer { word in
@@ -79,7 +81,7 @@ struct SecretSearch {
     }
   }
 
-  /// The index behind all bytes from `i` on that are `wanted`, of at most `most`.
+  /// Returns the end of the run of `wanted` bytes that starts at `i`, up to a maximum length.
   func end(_ i: Int, most: Int = .max, _ wanted: (UInt8) -> Bool) -> Int {
     var j = i
     while j < bytes.count, j - i < most, wanted(bytes[j]) { j += 1 }
@@ -87,15 +89,15 @@ struct SecretSearch {
   }
 }
 
-/// Which names are those of secrets.
+/// The key names and keywords that indicate a secret.
 ///
 /// Source: the query strings of clients and consoles, the authentication keys of Nacos'
 /// `application.properties`, JDBC drivers' properties, RFC 6749, RFC 7616 and RFC 9110 §11.
 enum SecretNames {
-  /// Names by their last part, behind the last dot.
+  /// Names that indicate a secret only as the whole last component of a dotted key.
   private static let whole: [NameEnd] = ["ak", "sk", "pw", "pass", "jwt"]
 
-  /// Names by their end.
+  /// Key suffixes that indicate a secret.
   private static let ends: [NameEnd] = [
     "token", "password", "passwd", "passphrase", "passcode", "pwd", "pswd", "bindpw", "secret",
     "secretkey",
@@ -108,15 +110,15 @@ enum SecretNames {
     "signkey", "requirepass", "masterauth", "redis.auth", "redisauth",
   ]
 
-  /// What Chinese texts call a password, a pass phrase, a token, a key.
+  /// The Chinese words for password, passphrase, token and key.
   static let chinese = ["密码", "口令", "令牌", "密钥"].map { Array($0.utf8) }
 
-  /// Whether a key's value is a secret wherever it stands.
+  /// Whether the key's value is a secret in any context.
   static func isSecret(_ name: NameEnd) -> Bool {
     ends.contains { name.ends(with: $0) } || whole.contains { name.isLast($0) }
   }
 
-  /// What tells whether the value of a request's parameter is a secret, for names that may mean one there only; nil for others.
+  /// Returns a test for secret values if `name` is sensitive only as a request parameter, or nil otherwise.
   static func parameter(_ name: NameEnd) -> ((ArraySlice<UInt8>) -> Bool)? {
     parameters.first { name.isLast($0.name) }?.isSecret
   }
@@ -127,19 +129,19 @@ enum SecretNames {
         // A configuration that is nothing but a word is a password or a key.
         ("content", { $0.count >= 8 && isWord($0) }),
         ("code", { !$0.allSatisfy(\.isDigit) }),
-        // Servers ask each other for services by their keys.
+        // Servers also use `key` for service names in requests to each other.
         ("key", { SecretSearch.isMade($0) }),
         ("auth", { _ in true }), ("pin", { _ in true }), ("sig", { _ in true }),
         ("sign", { _ in true }), ("ticket", { _ in true }),
       ]
 
-  /// Whether it is one word, perhaps of base64, and no `key=value`.
+  /// Whether `value` is a single word, possibly base64, rather than `key=value`.
   private static func isWord(_ value: ArraySlice<UInt8>) -> Bool {
     let end = value.lastIndex { $0 != UInt8(ascii: "=") } ?? value.startIndex
     return value.allSatisfy(\.isTokenSign) && !value[...end].contains(UInt8(ascii: "="))
   }
 
-  /// Words behind which a password or a token stands without a sign between: `with password summerrain failed`.
+  /// Returns the kind of secret that may follow `word` in prose, as in `with password summerrain failed`.
   static func isSpoken(_ word: String) -> Spoken? {
     if ["password", "passwd", "passphrase", "passcode", "pwd"].contains(where: word.hasSuffix) {
       return .password
@@ -148,15 +150,15 @@ enum SecretNames {
     return tokens.contains(where: word.hasSuffix) ? .token : nil
   }
 
-  /// What a word promises of the next one.
+  /// The kind of secret that a keyword in prose introduces.
   enum Spoken {
-    /// Any word that is none of the sentence's.
+    /// Any following word that is not common prose is a secret.
     case password
-    /// Something that no one would say: "token service" speaks of no token.
+    /// Only a random-looking word is a secret, so "token service" is left alone.
     case token
   }
 
-  /// Whether a word, in lower case, says something of a password or a token and is none.
+  /// Whether the lowercase `word` is ordinary prose about a secret, such as "invalid".
   static func isSaying(_ word: String) -> Bool {
     // "refused", "expired", "encrypted".
     saying.contains(word) || word.hasSuffix("ed") && word.utf8.allSatisfy(\.isLetter)
@@ -175,16 +177,16 @@ enum SecretNames {
     "verification", "was", "were", "which", "will", "without", "wrong", "yet",
   ]
 
-  /// Words behind which somebody or something else is named.
+  /// Words such as "for" and "user", after which a sentence names something other than the secret.
   static let turning: Set<String> = [
     "account", "at", "because", "between", "by", "during", "for", "from", "if", "in", "into", "of",
     "on", "to", "user", "username", "when", "with",
   ]
 }
 
-/// What values of secrets are made of, and what stands around them.
+/// Character classes for secret values and their delimiters.
 extension UInt8 {
-  /// What tokens are made of: keys' signs and those of base64.
+  /// Whether the byte can occur in a token: a key character or a base64 character.
   var isTokenSign: Bool {
     isKeySign || self == UInt8(ascii: "=") || self == UInt8(ascii: "/")
       || self == UInt8(ascii: "+") || self == UInt8(ascii: "~")
@@ -197,9 +199,9 @@ extension UInt8 {
   var isQuote: Bool { self == UInt8(ascii: "\"") || self == UInt8(ascii: "'") }
 }
 
-/// What is a secret by its own looks or its place: tokens, hashes, keys, the user information of a URL.
+/// Secrets recognised by format or position: tokens, hashes, keys and URL credentials.
 extension SecretSearch {
-  /// A JSON web token (RFC 7519), whose parts begin with `eyJ` (`{"`), or a key whose issuer marks it.
+  /// Returns the JSON web token (RFC 7519, starting with `eyJ`) or vendor-prefixed API key at `i`.
   func token(_ i: Int) -> Range<Int>? {
     if bytes[i] == UInt8(ascii: "e"), bytes[i...].starts(with: "eyJ".utf8) {
       let end = end(i) { $0.isTokenSign }
@@ -212,12 +214,12 @@ extension SecretSearch {
     return end - i >= mark.utf8.count + 10 ? i..<end : nil
   }
 
-  /// How keys of Amazon, Aliyun, Tencent, GitHub, GitLab and Slack begin.
+  /// The API key prefixes of Amazon, Aliyun, Tencent, GitHub, GitLab and Slack.
   private static let marks = [
     "AKIA", "ASIA", "LTAI", "AKID", "ghp_", "github_pat_", "glpat-", "xoxb-", "xoxp-",
   ]
 
-  /// A hash of crypt(5): `$2a$10$…`, `$6$salt$…`; who has it can try passwords.
+  /// Returns the crypt(5) hash at `i`, such as `$2a$10$…`, which would allow offline password guessing.
   func passwordHash(_ i: Int) -> Range<Int>? {
     let name = end(i + 1, most: 10) { $0.isKeySign }
     guard name < bytes.count, bytes[name] == UInt8(ascii: "$"),
@@ -244,7 +246,7 @@ extension SecretSearch {
     return start < end ? start..<end : nil
   }
 
-  /// A line of a private key that stands alone: base64 and nothing else.
+  /// Returns the line at `i` if it is only long base64 text, as in a private key.
   func keyLine(_ i: Int) -> Range<Int>? {
     let end = end(i) { $0.isTokenSign && $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: ".") }
     let line = bytes[i..<end]
@@ -269,7 +271,7 @@ extension SecretSearch {
     let isShort = has("-u", i)
     let gap = i + (isShort ? 2 : 6)
     let start = end(gap) { $0 == 0x20 || $0.isQuote || $0 == UInt8(ascii: "=") }
-    // A glued value stands behind the short option only.
+    // Only the short option can have its value attached directly.
     guard start > gap || isShort else { return nil }
     let end = end(start) { $0 > 0x20 && !$0.isQuote }
     guard let colon = bytes[start..<end].firstIndex(of: UInt8(ascii: ":")), colon + 1 < end else {
@@ -278,7 +280,7 @@ extension SecretSearch {
     return colon + 1..<end
   }
 
-  /// Longer user information is a path.
+  /// The maximum length of a URL's user information; beyond it, a slash starts the path.
   private static let longestUser = 200
 
   /// The password of `scheme://user:password@host`, or the token of `scheme://token@host` (RFC 3986 §3.2.1).
@@ -293,7 +295,7 @@ extension SecretSearch {
       case 0...0x20, UInt8(ascii: "?"), UInt8(ascii: "#"), 0x22, 0x27:
         if text.delimits(j, level) { break scan }
       case UInt8(ascii: "/"):
-        // A password may hold one; a port ends with it.
+        // A slash ends a port, but may be part of a password.
         let isPort = colon.map { bytes[($0 + 1)..<j].allSatisfy(\.isDigit) } ?? true
         if isPort || j - i > SecretSearch.longestUser, text.delimits(j, level) { break scan }
       case UInt8(ascii: ":"): if colon == nil { colon = j }
@@ -319,7 +321,7 @@ extension SecretSearch {
       ? user + 1..<end : nil
   }
 
-  /// The part of a chat's web address that lets anybody write there.
+  /// Returns the secret part of a chat webhook URL.
   ///
   /// Source: the incoming webhooks of Slack, Feishu and WeCom.
   func webhook(_ i: Int) -> Range<Int>? {
