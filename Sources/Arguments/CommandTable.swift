@@ -1,24 +1,23 @@
 package import Analysis
 
-/// What can be typed: the one table behind parsing, help and "did you mean".
+/// The definition of all commands and options, which drives parsing, help and "did you mean" suggestions.
 ///
-/// A command or an option that is not in it does not exist, one that is removed from it is gone from everywhere. That of
-/// nacoscope is patterns/words/command-line.yml.
+/// The table of nacoscope is generated from patterns/words/command-line.yml.
 package struct CommandTable: Sendable {
   /// The name of the program, for usage lines.
   package var program = "nacoscope"
   package var says = HelpWords.says
-  /// The help of one screen.
+  /// The short help text, which fits on one screen.
   package var summary = HelpWords.summary
-  /// In the order in which help lists them.
+  /// The commands, in the order in which help lists them.
   package var commands: [CommandSpec]
-  /// In the order in which help lists them; options of one group stand together.
+  /// The options, in the order in which help lists them; those of one group are adjacent.
   package var options: [OptionSpec]
-  /// The command that is meant when none is named.
+  /// The command to run when none is named.
   package var defaultCommand = "analyze"
-  /// What the general help says last.
+  /// The closing text of the general help.
   package var epilogue = HelpWords.epilogue
-  /// What people type because other programs have it, and what it is called here.
+  /// Maps command and option names familiar from other programs to their equivalents here.
   package var synonyms: [String: String]
 
   /// The first words of the commands, each once, in table order.
@@ -28,33 +27,33 @@ package struct CommandTable: Sendable {
     }
   }
 
-  /// The rows whose first word this is: one, or one for each second word.
+  /// The commands whose first word is `name`: a single command, or one per subcommand.
   package func rows(of name: String) -> [CommandSpec] {
     commands.filter { $0.words.first == name }
   }
 
-  /// The options that a command knows, by its first word, in table order.
+  /// The options accepted by the command whose first word is `name`, in table order.
   package func options(of name: String) -> [OptionSpec] {
     options.filter { $0.commands.contains(name) }
   }
 }
 
 package struct CommandSpec: Sendable {
-  /// Its words: `["analyze"]`, `["patterns", "check"]`.
+  /// The words of the command's name, such as `["analyze"]` or `["patterns", "check"]`.
   package var words: [String]
-  /// Its operands as help writes them: `[SOURCE…]`; empty where it takes none.
+  /// The operands as shown in help, such as `[SOURCE…]`; empty if the command takes none.
   package var operands = ""
   package var count = 0...0
   /// One line for the list of commands, without a full stop.
   package var says: Bilingual = ("", "")
-  /// What its own help says below the usage line; paragraphs.
+  /// The paragraphs that the command's help shows below the usage line.
   package var details: Bilingual = ("", "")
-  /// What it takes behind `--format`.
+  /// The `--format` values that the command accepts.
   package var formats: [String] = []
   /// Command lines without the name of the program.
   package var examples: [String] = []
 
-  /// The words with blanks between: `patterns check`.
+  /// The full command name, such as `patterns check`.
   package var name: String { words.joined(separator: " ") }
 }
 
@@ -62,24 +61,24 @@ package struct CommandSpec: Sendable {
 package struct OptionSpec: Sendable {
   /// The long name without dashes: `fail-on`.
   ///
-  /// `Parsed` is asked by it.
+  /// This is the key for look-ups in `Parsed`.
   package var name: String
   package var short: Character?
   package var value: ValueKind
-  /// Whether it may be given more than once; if not, the second one is an error.
+  /// Whether the option may be given more than once.
   package var repeats: Bool
   /// Whether `--no-NAME` exists.
   ///
   /// Such an option is on unless negated, and help shows it negated.
   package var negatable: Bool
-  /// The commands that know it, by the first word of their name.
+  /// The commands that accept this option, by the first word of their name.
   package var commands: Set<String>
-  /// The heading under which help lists it.
+  /// The heading under which help lists the option.
   package var group: OptionGroup
-  /// What help says, one sentence without a full stop; the value's placeholder is in `value`.
+  /// The option's help text: one sentence without a full stop.
   package var says: Bilingual
 
-  /// As help writes it: `--fail-on`, `--no-redact`.
+  /// The option as shown in help, such as `--fail-on` or `--no-redact`.
   var spelling: String { (negatable ? "--no-" : "--") + name }
 }
 
@@ -87,7 +86,7 @@ package enum OptionGroup: Sendable, CaseIterable {
   case output, input, filters, following, messages, setup, advanced
 }
 
-/// What an option takes.
+/// The type of an option's value.
 ///
 /// The text is checked while parsing, so that a wrong value stops the run before any work.
 package enum ValueKind: Sendable, Equatable {
@@ -105,7 +104,7 @@ package enum ValueKind: Sendable, Equatable {
   /// `KEY=VALUE` with both sides non-empty, such as `NODE=+1.5s`.
   case pair(String)
 
-  /// What help writes behind the option's name; nil for a flag.
+  /// The value placeholder shown after the option's name in help; nil for a flag.
   package var placeholder: String? {
     switch self {
     case .flag: nil
@@ -118,7 +117,7 @@ package enum ValueKind: Sendable, Equatable {
 }
 
 extension CommandTable {
-  /// The table of a program whose reports have these formats.
+  /// Returns a copy of the table with these report formats added to `--format`.
   package func writing(formats: [String]) -> CommandTable {
     var table = self
     for place in options.indices where options[place].name == "format" {
@@ -132,7 +131,8 @@ extension CommandTable {
     return table
   }
 
-  /// What somebody may have meant by a word that is no command or option: a synonym, or a value of an option (`--json`).
+  /// Suggests a replacement for an unknown command or option: a synonym, or an option with that value (`--format json`
+  /// for `--json`).
   func meaning(of word: String) -> String? {
     if let synonym = synonyms[word] { return synonym }
     guard word.hasPrefix("--") else { return nil }

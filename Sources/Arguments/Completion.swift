@@ -1,13 +1,13 @@
 package import Analysis
 
-/// What may stand where a shell's cursor is: commands, options, values and names, by the table.
+/// The shell completions for the word at the cursor: commands, options, values and names.
 ///
-/// The shells only show it (`ShellScript`), so all of them offer the same.
+/// The scripts in `ShellScript` only display them, so all shells offer the same completions.
 package struct Completion: Equatable, Sendable {
-  /// A word that fits, and what help says of it.
+  /// A completion candidate with its description.
   package struct Word: Equatable, Sendable {
     package var word: String
-    /// One line; may be empty.
+    /// A one-line description, which may be empty.
     package var says: String
 
     package init(_ word: String, _ says: String = "") {
@@ -24,15 +24,17 @@ package struct Completion: Equatable, Sendable {
   package private(set) var paths: Paths?
   private let language: Language
 
-  /// What a shell is told: `word`, tab, remark, one a line; a line without a word names the paths that fit.
+  /// The output for the shell script: one line per candidate with the word, a tab and its description.
+  ///
+  /// A line without a word requests file or directory completion.
   package var text: String {
     words.map { $0.says.isEmpty ? "\($0.word)\n" : "\($0.word)\t\($0.says)\n" }.joined()
       + (paths.map { "\t\($0.rawValue)\n" } ?? "")
   }
 
-  /// What fits in the place of the last of these words; those before it stand in front of it on the command line.
+  /// Computes the completions of the last word in `typed`, the command line so far.
   ///
-  /// `names` gives the names of a kind, as they are known now.
+  /// `names` supplies the current names of a kind, such as rules or nodes.
   package init(
     _ table: CommandTable, _ typed: [String], in language: Language = .en,
     names: (NameKind) -> [Word]
@@ -119,18 +121,18 @@ package struct Completion: Equatable, Sendable {
   }
 }
 
-/// Names that the tool knows, or that stand on the command line.
+/// A category of names that shell completion can offer.
 package enum NameKind: String, Sendable, CaseIterable {
   case rules, patterns
-  /// `RULE.KEY=`
+  /// Rule limits, in the form `RULE.KEY=`.
   case limits
-  /// Of events.
+  /// Event kinds.
   case kinds
   case logs
   case zones
   case nodes
 
-  /// By what help writes behind an option; nil for what has no names.
+  /// The kind for an option's value placeholder; nil if there are no names to offer for it.
   package init?(placeholder: String) {
     switch placeholder {
     case "RULE": self = .rules
@@ -143,13 +145,13 @@ package enum NameKind: String, Sendable, CaseIterable {
   }
 }
 
-/// What stands on a command line that is not whole yet: nothing in it is an error.
+/// An incomplete command line, parsed leniently for completion.
 private struct TypedLine {
-  /// The first word of the command; nil where none is known by now.
+  /// The first word of the command; nil if none has been typed yet.
   var command: String?
   /// The second word, of a command that has two.
   var verb: String?
-  /// Words behind the command that belong to no option.
+  /// The number of operands after the command.
   var operands = 0
   var options: Set<String> = []
   /// The option whose value comes next.
@@ -193,11 +195,11 @@ private struct TypedLine {
   }
 }
 
-/// What makes a shell complete the words of the program.
+/// The completion script for each supported shell.
 ///
-/// Each script hands the words to `help --complete`, which knows them all, and shows the answer (`Completion.text`). The
-/// scripts are in patterns/templates. That of bash joins words again: readline cuts them at `=` and `:`, and replaces only what
-/// stands behind the last of them.
+/// Each script passes the command line to `help --complete` and shows the result (`Completion.text`). The scripts are
+/// in patterns/templates. The bash script rejoins words, because readline splits them at `=` and `:` and replaces only
+/// the last part.
 package enum ShellScript: String, Sendable, CaseIterable {
   case bash, zsh, fish
 

@@ -1,7 +1,7 @@
 package import Analysis
 
 extension CommandTable {
-  /// The help of one screen, for `-h`.
+  /// The short help for `-h`, which fits on one screen.
   package func shortHelp(in language: Language, width: Int = 80) -> String {
     Help(language, width).paragraphs(
       "\(program) \(language.pick(says))\n\n\(language.pick(summary))")
@@ -21,9 +21,9 @@ extension CommandTable {
     return (parts + optionHelp(options, formats: [], help) + end).joined(separator: "\n")
   }
 
-  /// The help of one command by its first word, or its two; nil if there is none.
+  /// The help of the command or subcommand named by `words`; nil if there is no such command.
   ///
-  /// The short one has no details and no options.
+  /// With `isShort`, details and options are omitted.
   package func help(
     of words: [String], isShort: Bool = false, in language: Language, width: Int = 100
   ) -> String? {
@@ -59,7 +59,7 @@ extension CommandTable {
     help.heading(HelpWords.examples) + lines.map { "  \(program) \($0)\n" }.joined()
   }
 
-  /// One list for each group; `formats` are those of the command, none in the general help.
+  /// Renders one list per option group; `formats` holds the command's formats and is empty in the general help.
   private func optionHelp(_ options: [OptionSpec], formats: [String], _ help: Help) -> [String] {
     OptionGroup.allCases.compactMap { group in
       let rows = options.filter { $0.group == group }.map { option in
@@ -79,11 +79,11 @@ extension CommandTable {
 struct Help {
   /// Where the second column of commands and options begins.
   private static let column = 30
-  /// A second column needs so many cells; else it goes below the first.
+  /// The minimum width of the second column, in terminal cells; with less space it moves below the first.
   private static let narrowest = 40
 
   private let language: Language
-  /// No line is longer, in cells of a terminal.
+  /// The maximum line width, in terminal cells.
   private let width: Int
 
   init(_ language: Language, _ width: Int) {
@@ -91,7 +91,7 @@ struct Help {
     self.width = min(width, 100)
   }
 
-  /// `-o, --output FILE`; the short form's place stays empty where there is none.
+  /// Formats an option as `-o, --output FILE`, padding with spaces if it has no short form.
   static func spelling(_ option: OptionSpec) -> String {
     (option.short.map { "-\($0), " } ?? "    ") + option.spelling
       + (option.value.placeholder.map { " " + $0 } ?? "")
@@ -101,7 +101,7 @@ struct Help {
     option.repeats ? HelpWords.repeats(says: option.says) : option.says
   }
 
-  /// A title, and the colon before what it is the title of.
+  /// Formats a section title, followed by a colon.
   func heading(_ title: Bilingual) -> String {
     language.pick((title.en + ":\n", title.zh + "：\n"))
   }
@@ -111,7 +111,7 @@ struct Help {
     heading(title) + rows.map { row("  " + $0, language.pick($1), at: Help.column) }.joined()
   }
 
-  /// Text broken into lines; an indented line with two blanks in it is a row of two columns.
+  /// Wraps text, treating an indented line that contains two consecutive spaces as a two-column row.
   func paragraphs(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       guard line.hasPrefix("  "), let gap = line.dropFirst(2).firstRange(of: "  ") else {
@@ -135,7 +135,7 @@ struct Help {
     return lines.map { $0 + "\n" }.joined()
   }
 
-  /// The remark of a row as a sentence, with a capital and a full stop.
+  /// Turns a description into a sentence, with a capital letter and a full stop.
   static func sentence(_ remark: Bilingual, _ language: Language) -> String {
     let stop = remark.en.hasSuffix("?") ? "" : "."
     return language.pick(
@@ -144,14 +144,14 @@ struct Help {
 }
 
 extension CommandTable {
-  /// The manual page in the language of man(7): what help says, in sections.
+  /// Renders the help as a manual page in man(7) format.
   ///
-  /// What the details of several commands have in common stands once, as the description.
+  /// A paragraph shared by several commands appears once, as the description.
   package func manualPage(version: String, in language: Language) -> String {
     let page = ManualPage(language: language)
     var text = ".TH \(program.uppercased()) 1 \"\" \"\(program) \(version)\" "
     text += "\"\(page.text(HelpWords.userCommands))\"\n"
-    // There are no blanks in Chinese that could be widened.
+    // Chinese has no spaces to stretch, so turn off justification.
     if language == .zh { text += ".ad l\n.ds AD l\n" }
     text += page.heading(HelpWords.manName) + "\(program) \\- \(page.text(says))\n"
     text += page.heading(HelpWords.manSynopsis) + ".nf\n"
@@ -219,7 +219,7 @@ private struct ManualPage {
       : "Works with " + names.joined(separator: ", ") + ".\n"
   }
 
-  /// `Exit status:` and the lines below it are a section of that name.
+  /// Renders text as a manual section whose title is the first line, such as `Exit status:`.
   func section(_ text: String) -> String {
     let lines = text.split(separator: "\n")
     let title = lines.first ?? ""
@@ -235,12 +235,12 @@ private struct ManualPage {
   }
 }
 
-/// Text in the language of troff, as groff_man(7) and groff_char(7) describe it.
+/// Formats text as troff markup, following groff_man(7) and groff_char(7).
 enum Roff {
   static func bold(_ text: String) -> String { "\\fB\(Roff.text(text))\\fR" }
   static func italic(_ text: String) -> String { "\\fI\(Roff.text(text))\\fR" }
 
-  /// A paragraph: troff breaks lines at blanks, of which Chinese has none.
+  /// Escapes a paragraph and adds break points to Chinese text, since troff breaks lines only at spaces.
   static func filled(_ text: String) -> String {
     var broken = ""
     var last: Character = "\n"
@@ -255,7 +255,7 @@ enum Roff {
     return Roff.text(broken)
   }
 
-  /// The text as it stands: no sign of it is taken for a request, and a dash can be copied as a dash.
+  /// Escapes text so that troff prints it literally and dashes can be copied as ASCII.
   static func text(_ text: String) -> String {
     var result = ""
     var startsLine = true
@@ -269,7 +269,7 @@ enum Roff {
       case "~": result += "\\(ti"
       case "\u{200B}": result += "\\:"
       case "." where startsLine: result += "\\&."
-      // In a page in Chinese they stand as they are: whatis(1) reads its title without troff.
+      // Leave Chinese characters unescaped: whatis(1) reads the title without troff.
       case _ where scalar.isASCII || scalar.value >= 0x3000: result.unicodeScalars.append(scalar)
       default:
         let digits = String(scalar.value, radix: 16, uppercase: true)

@@ -1,14 +1,14 @@
 package import Analysis
 
-/// Reads argument words against a table.
+/// Parses command-line arguments according to a `CommandTable`.
 ///
-/// Options may stand before, between and after operands; `--` ends them.
+/// Options may appear before, between and after operands; `--` ends them.
 ///
 ///     --name=value  --name value  --no-name  -n  -nVALUE  -n VALUE  -abn VALUE
 struct Parser {
   private let table: CommandTable
   private var words: ArraySlice<String>
-  /// Operands, and whether each stood behind `--`, where nothing is a command.
+  /// The operands; `literal` marks those after `--`, which cannot be a command.
   private var operands: [(word: String, literal: Bool)] = []
   /// Options in the order given, as typed, for the check against the command.
   private var typed: [(spec: OptionSpec, spelling: String)] = []
@@ -66,7 +66,7 @@ struct Parser {
     }
   }
 
-  /// The command as far as it can be told while words are left to be read.
+  /// The best guess at the command while parsing is still in progress.
   private var commandName: String {
     (operands.map(\.word) + words).first(where: table.commandNames.contains)
       ?? table.defaultCommand
@@ -77,7 +77,7 @@ struct Parser {
     while let letter = letters.popFirst() {
       let spelling = "-\(letter)"
       guard let spec = table.options.first(where: { $0.short == letter }) else {
-        // `-output` is a long name with one dash; what follows a letter that is known is none.
+        // `-output` may be a long option with one dash, but the letters after a known short option are not.
         let isName = letters.count == word.count - 2
         let nearest = Nearest.name(
           to: String(word.dropFirst()), in: table.options(of: commandName).map(\.name))
@@ -113,7 +113,10 @@ struct Parser {
     given[spec.name, default: []].append(value)
   }
 
-  /// The next word, unless it is an option of two dashes: a forgotten value must not swallow it (`-15m` and `-` are values).
+  /// Consumes the next argument as a value unless it starts with `--`, so that a forgotten value does not swallow an
+  /// option.
+  ///
+  /// `-15m` and `-` are values.
   private mutating func nextValue() -> String? {
     guard let next = words.first, !next.hasPrefix("--") else { return nil }
     return words.popFirst()
@@ -155,7 +158,7 @@ struct Parser {
       }
       guard word == "-" || word.contains("/") || word.contains("=") || exists(word) else {
         let command = table.meaning(of: word) ?? Nearest.name(to: word, in: table.commandNames)
-        // `nacoscope 10.0.4.1 logs`: what is asked about stands behind the logs.
+        // `nacoscope 10.0.4.1 logs`: suggest putting the subject after the logs.
         let logs = operands.dropFirst().map(\.word)
         let swapped = ([table.program] + logs + [word]).joined(separator: " ")
         let canSwap = !logs.isEmpty && logs.allSatisfy(exists)
@@ -166,7 +169,7 @@ struct Parser {
     return (row(table.defaultCommand), false)
   }
 
-  /// A command of one word is its row; one of two takes the next operand to choose.
+  /// Looks up a command, consuming the next operand if it has subcommands.
   private mutating func selectRow(of name: String) throws(UsageError) -> CommandSpec {
     let rows = table.rows(of: name)
     if let only = rows.first, only.words.count == 1 { return only }
@@ -198,7 +201,7 @@ struct Parser {
   }
 
   private func checkOperands(of command: CommandSpec) throws(UsageError) {
-    // A file may name them instead.
+    // A cluster file may supply the sources instead.
     let areNamed = typed.contains { $0.spec.name == "cluster" }
     if operands.count < command.count.lowerBound, !areNamed {
       var error = UsageError(
@@ -206,7 +209,7 @@ struct Parser {
       error.missingOperands = command.operands
       throw error
     }
-    // What is asked about; an empty source is told as one that cannot be read.
+    // Only an empty subject is rejected here; an empty source is later reported as unreadable.
     if ["trace", "explain"].contains(command.name), operands.first?.word.isEmpty == true {
       throw UsageError(UsageWords.emptyOperand(command: command.name, operands: command.operands))
     }
@@ -218,17 +221,17 @@ struct Parser {
 }
 
 extension CommandTable {
-  /// Reads the words behind the program's name.
+  /// Parses the arguments after the program name.
   ///
-  /// `exists` tells whether a path exists: by it a bare first word is told from a misspelt command.
-  /// - Throws: The first thing that is wrong, from left to right; what concerns the command comes last.
+  /// `exists` checks for a path, to distinguish a source from a misspelt command.
+  /// - Throws: `UsageError` for the first invalid option from the left, or else for an invalid command or operand.
   package func parse(_ words: [String], exists: (String) -> Bool) throws(UsageError) -> Parsed {
     var parser = Parser(self, words)
     return try parser.run(exists)
   }
 }
 
-/// What was typed, checked against the table, not yet understood: `Options` of the tool does that.
+/// A command line that was checked against the command table; `Options` interprets its values.
 package struct Parsed: Sendable {
   package var command: CommandSpec
   /// Whether the command was named, rather than being the default.
@@ -237,17 +240,17 @@ package struct Parsed: Sendable {
   package var operands: [String]
   /// Whether help was asked for with `-h`.
   package var wantsShortHelp: Bool
-  /// What was given for each option by its long name, in order; a flag has "".
+  /// The values of each option in order, keyed by long name; a flag has the value "".
   fileprivate var given: [String: [String]]
   fileprivate var negated: Set<String>
 
   /// Everything given for an option, in order; empty when it was not given.
   package func all(_ name: String) -> [String] { given[name] ?? [] }
 
-  /// What was given for an option that does not repeat.
+  /// The value of a non-repeating option, or nil if it was not given.
   package func text(_ name: String) -> String? { given[name]?.last }
 
-  /// Whether a flag was given; of a negatable one, whether it was not negated.
+  /// Whether a flag was given and not negated afterwards.
   package func isOn(_ name: String) -> Bool { given[name] != nil }
 
   /// Whether `--no-NAME` was given last.
@@ -269,7 +272,7 @@ package struct Parsed: Sendable {
     all(name).compactMap { Parsed.pair($0) }
   }
 
-  /// Cuts at the first `=`; nil when a side is empty or there is none.
+  /// Splits at the first `=`; nil if there is none or either side is empty.
   package static func pair(_ word: String) -> (key: String, value: String)? {
     guard let equals = word.firstIndex(of: "="), equals != word.startIndex else { return nil }
     let value = word[word.index(after: equals)...]
@@ -277,19 +280,19 @@ package struct Parsed: Sendable {
   }
 }
 
-/// Why the run stops before any work: what is wrong with what was typed, or with a file that it names.
+/// An error in the arguments, or in a file that they name, that stops the run before any work.
 package struct UsageError: Error, Sendable {
-  /// What is wrong, the user's text quoted, what to do; the program's name and `error:` are put before it.
+  /// The message without its `error:` prefix, which quotes the invalid input and says how to fix it.
   package let message: Bilingual
-  /// The operands of the command as help writes them, where too few were given.
+  /// The command's operand syntax, set if the error is that operands are missing.
   package var missingOperands: String?
 
-  /// `nearest` is what may have been meant.
+  /// Creates an error, with `nearest` as a "did you mean" suggestion.
   package init(_ message: Bilingual, nearest: String? = nil) {
     self.message = Nearest.text(message, nearest)
   }
 
-  /// No option has this name; it is as typed, with its dashes.
+  /// An error for an unknown option; `name` includes the dashes.
   package static func unknownOption(_ name: String, nearest: String?) -> UsageError {
     nearest == nil && !name.hasPrefix("--") && name.count > 2
       ? UsageError(UsageWords.optionOrFile(name: name))
@@ -300,7 +303,7 @@ package struct UsageError: Error, Sendable {
     UsageError(UsageWords.missingValue(option: option, placeholder: placeholder))
   }
 
-  /// The value has the right shape and names or says something that does not exist; `reason` is a clause.
+  /// An error for a well-formed but unacceptable value; `reason` is a clause that follows the value.
   package static func refused(
     _ option: String, _ value: String, _ reason: Bilingual, nearest: String? = nil
   ) -> UsageError {
@@ -314,7 +317,7 @@ package struct UsageError: Error, Sendable {
     UsageError(UsageWords.conflict(first: first, second: second, reason: reason))
   }
 
-  /// `'a'`, `'a' and 'b'`, `'a', 'b' and 'c'`.
+  /// Formats a quoted list: `'a'`, `'a' and 'b'`, or `'a', 'b' and 'c'`.
   static func list(_ words: [String]) -> Bilingual {
     let quoted = words.map { "'\($0)'" }
     let chinese = quoted.joined(separator: "、")
@@ -324,7 +327,7 @@ package struct UsageError: Error, Sendable {
 }
 
 extension ValueKind {
-  /// Completes "'x' is not …", and in Chinese "应为…".
+  /// Describes the expected value, to complete the message "'x' is not …" (in Chinese "应为…").
   var expectation: Bilingual {
     switch self {
     case .flag: UsageWords.flag

@@ -11,21 +11,23 @@ package import Analysis
 package enum TimeWord: Sendable, Equatable {
   /// Milliseconds since the epoch.
   case instant(Int64)
-  /// A wall clock's reading without a zone, as the milliseconds since the epoch it would be in UTC.
+  /// A local time without a zone, in milliseconds since the epoch as if it were UTC.
   case local(Int64)
-  /// So many milliseconds before the end of what is read.
+  /// Milliseconds before the end of the logs.
   case before(Int64)
-  /// Milliseconds since midnight, of the day that the logs are of.
+  /// Milliseconds since midnight on the day of the logs.
   case timeOfDay(Int64)
 
-  /// Year, month, day; hour, minute, second, fraction; and the zone, which only stands behind a date.
+  /// The timestamp syntax, capturing year, month, day, hour, minute, second, fraction and zone.
+  ///
+  /// A zone is allowed only with a date.
   private static let form = LineExpression(
     known: #"(?:(\d{4})-(\d\d)-(\d\d))?"#
       + #"(?:(?(1)[ Tt])(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?(1)([Zz]|[-+]\d\d:?\d\d)?))?$"#)
 
-  /// Reads a word; nil if it is none of the forms above.
+  /// Parses a time argument; nil if it is invalid.
   ///
-  /// `now` is what the clock of this machine shows, in the unit of `local`.
+  /// `now` is the machine's current local time, in the unit of `local`.
   package init?(_ word: String, now: Int64 = 0) {
     let day: Int64 = 86_400_000
     if let days = ["today": 0, "yesterday": 1][word] as Int64? {
@@ -67,7 +69,7 @@ package enum OffsetWord {
   private static let form = LineExpression(
     known: #"([-+])(?|(\d\d):?(\d\d)|(\d):(\d\d)|(\d\d?))$"#)
 
-  /// Minutes east of UTC; nil if `word` is no offset that a zone may have.
+  /// Parses an offset into minutes east of UTC; nil if it is malformed or out of range.
   package static func minutes(_ word: String) -> Int16? {
     guard let parts = form.groups(of: word), let hours = parts[2].flatMap({ Int16($0) }),
       let minutes = Int16(parts[3] ?? "0"), hours <= 18, minutes < 60
@@ -107,7 +109,7 @@ package enum DurationWord {
 }
 
 extension LineExpression {
-  /// What the whole expression and each of its groups found in a word; nil when the word does not match.
+  /// The whole match and each capture group; nil if `word` does not match.
   package func groups(of word: String) -> [String?]? {
     let bytes = Array(word.utf8)[...]
     return match(bytes)?.map { range in range.map { String(decoding: bytes[$0], as: UTF8.self) } }
