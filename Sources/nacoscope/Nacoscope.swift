@@ -4,15 +4,15 @@ import Explaining
 import Export
 import Reports
 
-/// The command line: words in, one subcommand, an exit status out.
+/// The entry point: parses the arguments, runs one subcommand and exits with its status.
 @main
 enum Nacoscope {
-  /// The version of the tool, as `--version` and the report say it.
+  /// The version shown by `--version` and in reports.
   static let version = "0.1.0"
 
   static func main() { exitProcess(run(Surroundings.process(), PipelineEngine())) }
 
-  /// Everything behind the process: no global is touched, so tests call it.
+  /// Runs the command line without touching global state, so that tests can call it.
   static func run(_ surroundings: Surroundings, _ engine: some Engine) -> ExitStatus {
     var surroundings = surroundings
     do throws(UsageError) {
@@ -23,7 +23,7 @@ enum Nacoscope {
     }
   }
 
-  /// Whether a reader may want to turn pages: not of what goes on and on, nor while he types.
+  /// Whether a command may use the pager: not if it runs indefinitely or reads stdin.
   private static func isPaged(_ parsed: Parsed) -> Bool {
     if parsed.isOn("help") { return true }
     return switch parsed.command.name {
@@ -33,7 +33,7 @@ enum Nacoscope {
     }
   }
 
-  /// What was typed, with standard input for a missing source where something is piped in; nil where there is nothing at all.
+  /// Parses the arguments, using piped input if no source is given; nil if there are neither arguments nor input.
   private static func parse(_ surroundings: Surroundings) throws(UsageError) -> Parsed? {
     let (table, words) = (ReportFormat.table, surroundings.words)
     do { return try table.parse(words, exists: surroundings.exists) } catch {
@@ -90,36 +90,36 @@ enum Nacoscope {
   }
 }
 
-/// What the subcommands ask of the rooms behind them: the seam at which tests put their own.
+/// The analysis operations that subcommands use.
 ///
-/// The tool's is `PipelineEngine`.
+/// The program uses `PipelineEngine`; tests substitute a fake.
 protocol Engine {
-  /// Every rule it can judge, in the order of the catalogue.
+  /// All rules, in listing order.
   var rules: [Card] { get }
   var pcre2Version: String { get }
 
-  /// The mask whose key is made of the logs.
+  /// Creates the address mask, with a key derived from the logs.
   ///
-  /// Standard input is read for it, and kept: `options` then say where it is.
+  /// Standard input is spooled to a file for this, and `options` is updated to read that file.
   func mask(_ options: inout Options, _ surroundings: Surroundings) throws(UsageError) -> Mask
 
   func analyze(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Report
-  /// Reads what exists and waits for more until `session` says stop or the sources fall silent.
+  /// Reads the existing logs and follows them until `session` requests a stop or the sources become idle.
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report?
-  /// Reads everything once and keeps what concerns `options.subject`.
+  /// Reads the logs once and collects the lines about `options.subject`.
   func trace(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Trace
-  /// Reads everything once and hands over the wanted events in order, until `body` says that nobody takes them any more.
+  /// Reads the logs once and passes the selected events to `body` in order, until it returns false.
   func events(
     _ options: Options, _ surroundings: Surroundings, _ body: @escaping (EventRow) -> Bool
   ) throws(UsageError) -> EventOutcome
 
-  /// Explains what was asked about, one record after the other, until `body` says that nobody listens any more; tells
-  /// what could not be read.
+  /// Passes an explanation of each requested record to `body` until it returns false, and returns the unreadable
+  /// inputs.
   func explain(
     _ options: Options, _ surroundings: Surroundings, _ body: (Explanation) -> Bool
   ) throws(UsageError) -> [Report.Trouble]
 
-  /// Opens the lines that a report cites again; without `--root` also below `directories`.
+  /// Rereads the lines that a report cites; without `--root`, also searches `directories` for the logs.
   func verify(
     _ report: Report, _ options: Options, _ surroundings: Surroundings, in directories: [String]
   ) throws(UsageError) -> Verification
@@ -129,63 +129,63 @@ protocol Engine {
 
   /// The shipped patterns and those of `--patterns`.
   func patterns(_ options: Options) throws(UsageError) -> [Card]
-  /// Proves the samples of the shipped, the `--patterns` and these files.
+  /// Tests the samples of the shipped patterns, those of `--patterns` and those in `files`.
   func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheck
 }
 
-/// What was written about one thing.
+/// The result of `trace`: the log lines and timelines about one subject.
 struct Trace {
   /// Sorted by time, node, log.
   var rows: [Report.TraceRow]
   var timelines: [Report.Timeline] = []
-  /// The whole report behind it: its troubles and coverage make the exit status.
+  /// The full report, whose input problems and coverage determine the exit status.
   var report: Report
 }
 
 struct EventOutcome {
-  /// Its troubles and coverage make the exit status.
+  /// The full report, whose input problems and coverage determine the exit status.
   var report: Report
   var routine: (beats: Int, reads: Int, requests: Int) = (0, 0, 0)
   var patterns: [(id: String, en: String, zh: String)] = []
 }
 
-/// A pattern or a rule as `list` and `show` tell it.
+/// The description of a pattern or rule that `list` and `show` print.
 struct Card: Sendable {
   var id: String
-  /// The log it belongs to, or its severity.
+  /// The logs of a pattern, or the severities of a rule.
   var group: Bilingual
-  /// One line.
+  /// A one-line summary.
   var says: Bilingual
-  /// Everything about it in a language, several lines, ending in a line feed.
+  /// Renders the full description in a language, ending in a newline.
   var text: @Sendable (Language) -> String
 }
 
 struct PatternCheck: Sendable {
   var patterns: Int
   var samples: Int
-  /// What does not hold, each `file:line:column: …`.
+  /// The failure messages, each in the form `file:line:column: …`.
   var failures: [Bilingual]
 }
 
-/// What a run of `follow` talks to, from one thread.
+/// The callbacks and settings of a `follow` run, used from one thread.
 struct FollowSession {
-  /// Tells a finding that became certain, worsened, healed or is none, with the records it cites, best first.
+  /// Prints a new, worsened, healed or retracted finding with its evidence, best first.
   ///
-  /// False when it was not delivered: whoever reads is slow, or gone.
+  /// Returns false if it was not delivered because the reader is slow or gone.
   var tell: (Report.Finding, TerminalLine.Change, [Report.Evidence]) -> Bool
-  /// The report as it stands: the files of `-o` are rewritten.
+  /// Rewrites the `-o` files with the current report.
   var publish: (Report) -> Void
-  /// Whether the end is asked for: a signal, or nobody reads stdout any more.
+  /// Whether the run should stop, because a signal arrived or stdout was closed.
   ///
-  /// To be asked at least every second.
+  /// Call this at least once a second.
   var stops: () -> Bool
-  /// Whether the patterns are to be read again: asked once, answered once.
+  /// Returns true once for each request to reload the patterns.
   var reloads: () -> Bool = { false }
-  /// Gets the nodes before findings are told: times are shown in their zone.
+  /// Receives the nodes before findings are printed, so that times can be shown in their zone.
   var seeNodes: ([Report.Node]) -> Void = { _ in }
-  /// Who else is told; nil for nobody.
+  /// Sends alerts; nil without `--alert`.
   var alarm: Alarm?
-  /// What somebody looked at: it is told apart in reports, and nowhere else.
+  /// The known issues, which reports list separately and other outputs suppress.
   var known: [Report.Known] = []
   var surroundings: Surroundings
 }

@@ -5,7 +5,7 @@ import Export
 import Pipeline
 import Reports
 
-/// The tool's engine: makes the plan of the options and hands it to the pipeline.
+/// The production engine, which builds a `Plan` from the options and runs the pipeline.
 struct PipelineEngine: Engine {
   var pcre2Version: String { Pattern.version }
 
@@ -31,7 +31,7 @@ struct PipelineEngine: Engine {
     return readAll(&run, options, surroundings)
   }
 
-  /// Runs until `goesOn` says no, with the progress line where it was asked for.
+  /// Runs the batch to its end or until `goesOn` returns false, showing progress if enabled.
   private func readAll(
     _ run: inout BatchRun, _ options: Options, _ surroundings: Surroundings,
     while goesOn: () -> Bool = { true }
@@ -57,7 +57,7 @@ struct PipelineEngine: Engine {
     return loop.finish()
   }
 
-  /// Reads again what somebody may have changed; what is wrong in it does not end an alarm that runs.
+  /// Reloads patterns, known issues and alert receivers; an invalid file does not stop `follow`.
   private func reload(_ loop: inout FollowLoop, _ options: Options, _ session: FollowSession) {
     again(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) { () throws(UsageError) in
       let patterns = try proved(options)
@@ -77,7 +77,7 @@ struct PipelineEngine: Engine {
     }
   }
 
-  /// Reads something again, and says that it is `done`, or why it is not and what stays.
+  /// Runs one reload step and prints `done`, or on failure the error followed by `stays`.
   private func again(
     _ session: FollowSession, _ done: Bilingual, or stays: Bilingual,
     _ read: () throws(UsageError) -> Void
@@ -201,7 +201,9 @@ struct PipelineEngine: Engine {
     }
   }
 
-  /// A run that reads logs takes only pattern files that hold their own samples; the shipped ones were proved by the tests.
+  /// Loads the patterns and rejects user files whose samples fail.
+  ///
+  /// The test suite covers the samples of the shipped files.
   private func proved(
     _ options: Options, whole: Bool = false
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
@@ -265,7 +267,7 @@ struct PipelineEngine: Engine {
     return plan
   }
 
-  /// The number a limit is set to: plain, or a duration in ms.
+  /// Validates a `--limit` and parses its value as a number or a duration in ms.
   private static func limit(
     _ rule: String, _ key: String, _ value: String
   ) throws(UsageError) -> Int64 {

@@ -32,14 +32,14 @@ enum AnalyzeCommand {
       if options.outputs.contains(Output(path: nil, format: .brief)) {
         surroundings.remark(RunWords.fullReport)
       } else if options.outputs.allSatisfy({ $0.path != nil }) {
-        // Else the exit status 1 would look like a failure of the program.
+        // Without the verdict, exit status 1 would look like a failure of the program.
         surroundings.remark(ShortText.verdict(report, writing.rendering.options))
       }
     }
     return complete && isKnown ? ExitStatus(of: report, options) : .incomplete
   }
 
-  /// What could not be read, once each, on stderr; with `-v` also what was read as what.
+  /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped.
   static func tellTroubles(_ report: Report, _ options: Options, _ surroundings: Surroundings) {
     guard options.talk != .quiet else { return }
     for trouble in report.troubles {
@@ -101,16 +101,16 @@ enum FollowCommand {
       surroundings.remark(RunWords.stoppedEarly)
       return surroundings.signal() == SIGINT ? .interrupted : .finished
     }
-    // Whoever ends it may not have waited for the time that was asked for.
+    // After a signal, the logs may not have reached the requested time range yet.
     if surroundings.signal() == 0 { try UsageError.check(report, options) }
     options.cluster?.complete(&report)
     AnalyzeCommand.tellTroubles(report, options, surroundings)
     telling.tell(report, isLast: true, surroundings)
-    // Without -o stdout has had the findings; `-o -` asks for the report behind them.
+    // The findings are already on stdout; only `-o -` adds the report after them.
     let complete = writing.write(report, toStandardOutput: options.outputsAreNamed)
     switch surroundings.signal() {
     case SIGINT: return .interrupted
-    // A service that was stopped has done what it should.
+    // SIGTERM is the normal way to stop a service.
     case SIGTERM: return .finished
     default: return complete ? ExitStatus(of: report, options) : .incomplete
     }

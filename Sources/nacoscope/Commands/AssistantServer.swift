@@ -3,7 +3,7 @@ import Arguments
 import Reports
 import Synchronization
 
-/// `nacoscope mcp DIR…`: answers an assistant on stdin and stdout, about the logs in these directories and no others.
+/// `nacoscope mcp DIR…`: an MCP server on stdin and stdout that reads logs only in the given directories.
 ///
 /// Source: Model Context Protocol, revision 2025-11-25: "Lifecycle", "Transports" (stdio), "Tools"; revision 2026-07-28:
 /// "Versioning"; JSON-RPC 2.0 for the errors.
@@ -16,10 +16,10 @@ struct AssistantServer<Reader: Engine> {
   private let handshakeRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
   /// From 2026-07-28 on, each request names its revision instead.
   private var revisions: [String] { ["2026-07-28"] + handshakeRevisions }
-  /// Bytes of a request, and characters of the text of `trace` and `explain`.
+  /// Size limits in bytes for a request and for the output of `trace` and `explain`.
   private let longestRequest = 1 << 20, longestText = 8_000
 
-  /// A command for the assistant; all its arguments are texts.
+  /// An MCP tool, whose arguments are all strings.
   private typealias Tool = (
     name: String, says: Bilingual, needs: [String], takes: KeyValuePairs<String, Bilingual>
   )
@@ -42,7 +42,7 @@ struct AssistantServer<Reader: Engine> {
 
   private var rootNames: String { roots.map(\.text).joined(separator: ", ") }
 
-  /// - Throws: that one of them is no directory.
+  /// - Throws: `UsageError` if a path is not a directory.
   init(_ directories: [String], _ surroundings: Surroundings, _ engine: Reader) throws(UsageError) {
     (self.surroundings, self.engine) = (surroundings, engine)
     for directory in directories {
@@ -206,7 +206,7 @@ struct AssistantServer<Reader: Engine> {
     return (answer + [String(decoding: result, as: UTF8.self)], out.isEmpty)
   }
 
-  /// Where a path leads, behind all links; nil where that is nowhere, or outside of the directories.
+  /// Resolves a path and its symbolic links; nil if it does not exist or is outside the allowed directories.
   private func place(_ path: String) -> Path? {
     let tried = path.hasPrefix("/") ? [Path(path)] : roots.map { $0.appending(Path(path)) }
     return tried.compactMap(System.resolved).first { real in
@@ -216,7 +216,7 @@ struct AssistantServer<Reader: Engine> {
     }
   }
 
-  /// What the program writes to stdout and to stderr for these words.
+  /// Runs a command line in this process and captures its stdout and stderr.
   private func run(_ words: [String]) -> (out: String, err: String) {
     let written = Mutex<[[UInt8]]>([[], []])
     var inner = Surroundings(

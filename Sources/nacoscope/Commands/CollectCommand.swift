@@ -36,7 +36,7 @@ enum CollectCommand {
     }
   }
 
-  /// `nacoscope.collection/1`.
+  /// Builds the archive's JSON manifest (schema `nacoscope.collection/1`).
   private static func manifest(
     _ logs: LogCollection, _ options: Options, _ redacts: Bool, _ surroundings: Surroundings
   ) -> [UInt8] {

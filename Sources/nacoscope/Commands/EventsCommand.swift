@@ -11,7 +11,7 @@ enum EventsCommand {
     _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
   ) throws(UsageError) -> ExitStatus {
     guard let events = options.events else { return .usage }
-    // A file that is half done is taken away again before the end.
+    // Catch signals so that a partial file is removed before exiting.
     if events.path != nil { surroundings.endGracefully() }
     let writing: EventWriting
     do throws(OutputError) {
@@ -61,12 +61,12 @@ enum EventsCommand {
   }
 }
 
-/// What was typed for `events` alone, validated.
+/// The validated options specific to `events`.
 struct EventOptions: Sendable {
   enum Format: String, Sendable, CaseIterable {
     case jsonl, csv, sqlite
 
-    /// By the extension of a file; nil where it says nothing.
+    /// Infers the format from a file extension; nil if the extension is unknown.
     init?(extensionOf path: String) {
       guard let dot = path.lastIndex(of: ".") else { return nil }
       switch path[path.index(after: dot)...].lowercased() {
@@ -87,21 +87,21 @@ struct EventOptions: Sendable {
   }
 
   var format = Format.jsonl
-  /// Where they go; nil is stdout.
+  /// The output file, or nil for stdout.
   var path: String?
   private var forces = false
   var file: OutputFile? { path.map { OutputFile($0, format.output, forces: forces) } }
-  /// As `trace` takes it.
+  /// The subject to filter by, in the same syntax as for `trace`.
   var about: String?
   var filter = EventLog.Filter()
 
-  /// Validates what was parsed; `sources` are those of the run.
-  /// - Throws: The first thing that cannot be meant.
+  /// Validates the options and checks that the output would not overwrite one of `sources`.
+  /// - Throws: `UsageError` for the first invalid option.
   init(_ parsed: Parsed, sources: [Options.Source]) throws(UsageError) {
     about = parsed.text("about")
     filter.nodes = Set(parsed.all("node"))
     for word in parsed.all("kind") { filter.kinds.insert(try EventOptions.kind(word)) }
-    // Who asks for a routine kind by name wants to see it.
+    // Asking for a routine kind by name implies `--routine`.
     filter.withRoutine =
       parsed.isOn("routine") || !filter.kinds.isDisjoint(with: [.beat, .listRead])
     let paths = parsed.all("output").filter { $0 != "-" }
@@ -117,7 +117,9 @@ struct EventOptions: Sendable {
     if let file { try Options.checkTargets([file], sources) }
   }
 
-  /// A telling extension and `--format` must agree; where neither is there, JSON lines.
+  /// Chooses the format from `--format` and the file extension, which must agree.
+  ///
+  /// The default is JSON lines.
   private static func format(_ word: String?, _ path: String?) throws(UsageError) -> Format {
     let told = path.flatMap { Format(extensionOf: $0) }
     guard let word else {
@@ -133,7 +135,7 @@ struct EventOptions: Sendable {
     return asked
   }
 
-  /// The kinds that `events` writes; the others are only made on the way.
+  /// The event kinds that `events` exports; the others are internal.
   static let knownKinds = EventKind.allCases.filter {
     !$0.isPulse && $0 != .none && $0 != .datum
   }
@@ -146,16 +148,16 @@ struct EventOptions: Sendable {
   }
 }
 
-/// Brings events to their place as they come: stdout, or a file that appears when it is complete.
+/// Streams events to stdout, or to a file that appears only once it is complete.
 final class EventWriting {
-  /// Nil is stdout.
+  /// The output file, or nil for stdout.
   private let file: GrowingFile?
-  /// What `file` is made by; nil where it holds text.
+  /// The SQLite database that writes `file`; nil for text formats.
   private let database: EventDatabase?
   private let text: EventText
   private let surroundings: Surroundings
   private let options: RenderOptions
-  /// What is not written yet: a call a row would be most of the time.
+  /// Buffered output, since a system call per row would dominate the run time.
   private var pending: [UInt8] = []
   private var hasFailed = false
   private static let enough = 64 * 1024
@@ -178,7 +180,7 @@ final class EventWriting {
     }
   }
 
-  /// Writes a row; false when nobody takes more.
+  /// Writes a row; returns false if the output is closed or writing failed.
   func write(_ row: EventRow) -> Bool {
     guard !hasFailed else { return false }
     if database != nil {
@@ -194,7 +196,7 @@ final class EventWriting {
     return succeeds { () throws(OutputError) in try file.append(pending) }
   }
 
-  /// As `succeeds`, of something that is done to the database, if there is one.
+  /// Runs `body` on the database, if any; prints the error and returns false if it throws.
   private func store(_ body: (EventDatabase) throws(EventDatabase.Failure) -> Void) -> Bool {
     guard let database, let file else { return true }
     return succeeds { () throws(OutputError) in
@@ -204,7 +206,7 @@ final class EventWriting {
     }
   }
 
-  /// Whether `body` comes to its end; why it does not is told.
+  /// Runs `body`; prints the error and returns false if it throws.
   private func succeeds(_ body: () throws(OutputError) -> Void) -> Bool {
     do throws(OutputError) {
       try body()

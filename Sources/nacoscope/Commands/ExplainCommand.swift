@@ -22,7 +22,7 @@ enum ExplainCommand {
   }
 }
 
-/// `nacoscope trace WHAT SOURCE…`: one table of what all nodes wrote about one thing.
+/// `nacoscope trace WHAT SOURCE…`: prints a table of the log lines of all nodes about one subject.
 enum TraceCommand {
   static func run(
     _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
@@ -31,26 +31,27 @@ enum TraceCommand {
     try UsageError.check(trace.report, options)
     AnalyzeCommand.tellTroubles(trace.report, options, surroundings)
     var writing = ReportWriting(options, surroundings)
-    // Of what a filter leaves out a table says nothing.
+    // Name the filters in the title, since the table omits the rows that they exclude.
     let what = [options.subject ?? ""] + options.filters.map { "\($0.option) \($0.value)" }
     let answer = options.subject.flatMap { trace.report.knows($0) ? trace.report.about($0) : nil }
     let complete = writing.write { rendering, output in
       rendering.table(trace, answer, of: what.joined(separator: " "), for: output)
     }
-    // A table is an answer, not a judgement: only what could not be read shows in the status.
+    // Only unreadable input affects the exit status of `trace`; findings do not.
     return complete ? ExitStatus(of: trace.report, failOn: nil) : .incomplete
   }
 }
 
 enum Question: Equatable {
   case text(String)
-  /// Line `line` of a file, from 1.
+  /// A file and a 1-based line number.
   case place(file: String, line: Int)
   case file(String)
   case standardInput
 
-  /// The questions in the operands: each `-`, FILE or FILE:LINE is one; when any is none of these, all of them are the words
-  /// of one pasted line.
+  /// Parses each operand as `-`, FILE or FILE:LINE.
+  ///
+  /// If any operand has another form, all are joined into one pasted line.
   static func of(_ operands: [String], exists: (String) -> Bool) -> [Question] {
     let questions = operands.compactMap { one($0, exists) }
     return questions.count == operands.count
@@ -59,7 +60,7 @@ enum Question: Equatable {
 
   private static func one(_ word: String, _ exists: (String) -> Bool) -> Question? {
     if word == "-" { return .standardInput }
-    // A line has blanks; a path may have them too, so only what exists is one, or has the name of a log.
+    // Both log lines and paths may contain spaces, so a path must exist or be named like a log.
     if exists(word) { return .file(word) }
     guard let colon = word.lastIndex(of: ":"), colon != word.startIndex,
       let line = Int(word[word.index(after: colon)...]), line > 0
@@ -68,7 +69,7 @@ enum Question: Equatable {
     return exists(file) || isNamedLog(file) ? .place(file: file, line: line) : nil
   }
 
-  /// Whether a word can only be the name of a log, there or not.
+  /// Whether an argument looks like the path of a log file, even if the file does not exist.
   private static func isNamedLog(_ word: String) -> Bool {
     guard !word.contains(where: { " \t\n?&=\"'[]{}".contains($0) }) else { return false }
     let name = word.split(separator: "/").last ?? ""

@@ -1,7 +1,7 @@
 import Analysis
 import Arguments
 
-/// `nacoscope help [COMMAND]`, `--help`, and what is said when nothing is typed.
+/// `nacoscope help [COMMAND]`, `--help`, and the hint shown when there are no arguments.
 enum HelpCommand {
   /// `--help`: the general text, or that of the command that was named.
   static func run(of parsed: Parsed, _ surroundings: Surroundings) throws(UsageError) -> ExitStatus
@@ -10,7 +10,7 @@ enum HelpCommand {
     return try run(about: names, isShort: parsed.wantsShortHelp, surroundings)
   }
 
-  /// `help`, with what sets up a machine instead of the text where that is asked for.
+  /// Runs `help`, which prints help text, completions, a completion script or the manual page.
   static func run(
     _ parsed: Parsed, _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
   ) throws(UsageError) -> ExitStatus {
@@ -58,7 +58,7 @@ enum HelpCommand {
   }
 }
 
-/// The names that completion offers: the tool's, those of the system's zones, and those of the nodes on the command line.
+/// Supplies names for shell completion, such as rules, time zones and nodes.
 enum KnownNames {
   /// Every name of a kind; `typed` is the command line that is to be completed.
   static func of(
@@ -74,7 +74,7 @@ enum KnownNames {
     case .patterns:
       var options = options
       options.patternDirectories = values(of: "--patterns", in: typed)
-      // Pattern files that are wrong are told when they are used.
+      // Errors in pattern files are reported when a command uses them.
       return words((try? engine.patterns(options)) ?? [])
     case .limits:
       return Rule.allCases.flatMap { rule in
@@ -91,7 +91,7 @@ enum KnownNames {
     }
   }
 
-  /// What is given for an option, in either spelling.
+  /// The values of an option, given as `--name value` or `--name=value`.
   private static func values(of option: String, in words: [String]) -> [String] {
     zip(words, words.dropFirst()).compactMap { $0 == option ? $1 : nil }
       + words.filter { $0.hasPrefix(option + "=") }.map { String($0.dropFirst(option.count + 1)) }
@@ -115,7 +115,9 @@ enum KnownNames {
     return found.filter { isPlain($0.word) }
   }
 
-  /// Whether a shell takes a word as it stands: what it completes, it may run.
+  /// True if the word needs no quoting.
+  ///
+  /// A shell may execute other completions.
   private static func isPlain(_ word: String) -> Bool {
     word.utf8.allSatisfy { $0 >= 0x80 || $0.isKeySign }
   }

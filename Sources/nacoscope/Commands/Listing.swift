@@ -2,14 +2,14 @@ import Analysis
 import Arguments
 import Reports
 
-/// `nacoscope patterns|rules list|show`: cards on stdout, all in columns, or one whole.
+/// `nacoscope patterns|rules list|show`: prints a table of all entries, or one entry in full.
 struct Listing {
-  /// What a card is called in messages.
+  /// The noun for an entry in messages: "pattern" or "rule".
   var kind: Bilingual
   var cards: [Card]
 
-  /// `id  group  says`, one a line, in the order of the cards; or the text of the one that is named.
-  /// - Throws: A refusal with the nearest name if there is no such card.
+  /// Prints one line per entry for `list`, or the full text of the named entry for `show`.
+  /// - Throws: `UsageError` with the closest id if there is no such entry.
   func run(_ parsed: Parsed, _ surroundings: Surroundings) throws(UsageError) -> ExitStatus {
     let language = surroundings.language
     guard parsed.command.words.last == "show" else {
@@ -61,7 +61,7 @@ enum PatternsCommand {
 }
 
 extension Card {
-  /// A pattern as `patterns list` and `patterns show` tell it.
+  /// Creates the entry of a pattern for `patterns list` and `patterns show`.
   init(_ pattern: PatternDefinition) {
     let logs = pattern.logs.map(\.name).joined(separator: ",")
     self.init(
@@ -77,7 +77,7 @@ extension Card {
       text += "  " + Columns.padded(language.pick(label), 9) + value + "\n"
     }
 
-    // In English the Chinese words stand below, as on the card of a rule.
+    // English output includes the Chinese text, as `rules show` does.
     text += language.pick(
       ("  \(pattern.english)\n  \(pattern.chinese)\n", "  \(pattern.chinese)\n"))
     text += "\n"
@@ -96,7 +96,7 @@ extension Card {
       CardWords.source,
       pattern.sourceClass + language.pick(CardWords.versions) + "\(pattern.versions)")
     row(CardWords.file, "\(pattern.file):\(pattern.fileLine)")
-    // Lines of somebody's logs.
+    // Samples come from real logs, so redact them.
     for sample in pattern.samples {
       text += "\n"
       row(CardWords.sample, Redaction.apply(sample.line))
@@ -133,7 +133,7 @@ enum RuleCards {
     let severities = language.pick(severities(rule))
     var text = rule.rawValue + language.pick(("  (\(severities))\n\n", "（\(severities)）\n\n"))
 
-    /// In English the Chinese words are below, so that a card can be sent to anybody.
+    /// Appends a message; English output includes the Chinese text so that it can be forwarded to anyone.
     func tell(_ says: Report.Text, _ mark: String = "    ") {
       let indent = String(repeating: " ", count: mark.count)
       text += mark + language.pick((says.en, says.zh)) + "\n"

@@ -3,7 +3,7 @@ import Arguments
 import Glibc
 import Reports
 
-/// `nacoscope verify REPORT`: whether the cited lines are still what they were.
+/// `nacoscope verify REPORT`: checks that the log lines cited in a report are unchanged.
 enum VerifyCommand {
   static func run(
     _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
@@ -26,7 +26,7 @@ enum VerifyCommand {
   }
 }
 
-/// `nacoscope diff OLD NEW`: whether it is over now.
+/// `nacoscope diff OLD NEW`: compares two reports to show which problems are new or resolved.
 enum DiffCommand {
   static func run(_ options: Options, _ surroundings: Surroundings) -> ExitStatus {
     let reports = options.reports.compactMap { ReportFile.read($0, options, surroundings) }
@@ -41,12 +41,12 @@ enum DiffCommand {
   }
 }
 
-/// A JSON report that is read again.
+/// Loads a saved JSON report.
 enum ReportFile {
-  /// The longest that is taken, in bytes.
+  /// The maximum size of a report file, in bytes.
   static let longest = 1 << 30
 
-  /// The report in a file, `-` for stdin; nil when there is none, which is told.
+  /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
   static func read(_ path: String, _ options: Options, _ surroundings: Surroundings) -> Report? {
     let file = path == "-" ? "/dev/stdin" : path
@@ -64,7 +64,7 @@ enum ReportFile {
     return nil
   }
 
-  /// Why these bytes are no report, and what to do: a clause behind the name of the file.
+  /// Explains why a file is not a valid report, as a clause to print after the file name.
   static func because(_ failure: ReportReading.Failure, _ bytes: [UInt8]) -> Bilingual {
     switch failure {
     case .noJSON(let reason):
@@ -81,7 +81,7 @@ enum ReportFile {
   }
 }
 
-/// `nacoscope fleet REPORT…`: which of many clusters need somebody.
+/// `nacoscope fleet REPORT…`: shows which of many clusters need attention.
 enum FleetCommand {
   static func run(
     _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
@@ -112,7 +112,7 @@ enum FleetCommand {
     return fails == true ? .findings : .finished
   }
 
-  /// The names on the way from the file `start` to `NAME.html`, if that lies beside the report `NAME.json`.
+  /// The relative path components from the file `start` to `NAME.html`, if that exists next to the report `NAME.json`.
   private static func way(
     from start: String, toPageOf report: String, _ surroundings: Surroundings
   ) -> [String]? {
@@ -127,17 +127,19 @@ enum FleetCommand {
   }
 }
 
-/// Reads the reports of many clusters, one after the other: each is let go before the next is opened.
+/// Reads the reports of many clusters, holding only one in memory at a time.
 struct FleetReading {
   private(set) var fleet = Fleet()
   let descriptor: Int32
-  /// A path from the root on.
+  /// Makes a path absolute.
   let whole: (String) -> String
-  /// Makes the report on logs that lie in these places.
+  /// Analyses the logs at the given paths.
   let analyze: ([String]) -> Report?
 
-  /// Reads a file, all reports in a directory or else the logs of its clusters, or `-`, standard input.
-  /// - Complexity: O(bytes), in the memory of the longest report
+  /// Reads a report file, `-` (stdin) or a directory of reports.
+  ///
+  /// If a directory has no reports, its logs are analysed.
+  /// - Complexity: O(bytes), with memory bounded by the largest report
   mutating func read(_ path: String) {
     if path == "-" { return readStream() }
     let path = Path(path)
@@ -148,7 +150,7 @@ struct FleetReading {
     guard var first = analyze([path.text]), !first.nodes.isEmpty else {
       return fleet.add(unread: path.text, because: Report.Text(RunWords.noReports))
     }
-    // Each cluster is read alone, so that its report does not speak of the others.
+    // Analyse each cluster separately, so that its report does not mention the others.
     let clusters = first.clusters
     for places in clusters.isEmpty ? [[path.text]] : clusters {
       if !clusters.isEmpty { first = analyze(places) ?? Report() }
@@ -157,10 +159,10 @@ struct FleetReading {
     }
   }
 
-  /// Directories in each other that are looked into.
+  /// The maximum depth of nested directories to search.
   private static let mostDepth = 16
 
-  /// Files that end in `.json`, by name; links to directories are not followed, so that there is an end.
+  /// Reads the `.json` files below a directory, skipping links to directories to avoid cycles.
   private mutating func readDirectory(_ directory: Path, depth: Int) {
     guard let names = SmallFile.names(in: directory) else {
       return fleet.add(unread: directory.text, because: Report.Text(RunWords.unlisted))
@@ -177,7 +179,7 @@ struct FleetReading {
     }
   }
 
-  /// Reads one report; a file that nobody named may also be a result that lies among the reports.
+  /// Reads one report, skipping other kinds of nacoscope output unless the user named the file.
   private mutating func read(_ path: Path, isNamed: Bool) {
     do throws(SystemError) {
       let bytes = try SavedText.bytes(of: path, ReportFile.longest)
@@ -188,7 +190,9 @@ struct FleetReading {
     }
   }
 
-  /// Adds what these bytes say of a cluster, which is called `name` where they do not say it; nil: after the place of its logs.
+  /// Parses a report and adds its cluster to the fleet.
+  ///
+  /// The cluster's name comes from the report, else from `name`, else from its log directory.
   private mutating func add(
     _ bytes: [UInt8], source: String, isNamed: Bool = true, name: String? = nil
   ) {
@@ -205,7 +209,7 @@ struct FleetReading {
     }
   }
 
-  /// The file's name without its ending; the directory's of a `report.json`.
+  /// The default cluster name: the file name without `.json`, or the directory name for a `report.json`.
   private func name(of path: Path) -> String {
     let name = path.lastComponent.text
     if name == "report.json" {
@@ -238,7 +242,7 @@ struct FleetReading {
 }
 
 extension Report {
-  /// The last name that the places of all its logs have in common: where the logs of a cluster lie is often called after it.
+  /// The last path component that all sources share, which is often the name of the cluster.
   fileprivate var place: String? {
     let places = sources.map { $0.location.split(separator: "/") }
     guard var common = places.first else { return nil }

@@ -4,20 +4,20 @@ import Arguments
 import Glibc
 import Reports
 
-/// What `follow` tells others than its stdout, by `--alert`: each change that was told there.
+/// Sends each change that `follow` prints to the `--alert` receivers.
 ///
-/// With `--state` what was not delivered outlives the process, in a file of its own. Nothing here waits but `finish`.
+/// With `--state`, undelivered alerts are saved in a separate file for the next run. Only `finish` blocks.
 final class Alarm {
   private let desk: AlertDesk
   private let surroundings: Surroundings
   private var file: StateFile?
   private var isOpen = false
 
-  /// How long the end waits for what is under way, in ms.
+  /// How long shutdown waits for pending deliveries, in ms.
   private static let patience: Int64 = 5_000
 
-  /// The receivers of the options; nil where there are none.
-  /// - Throws: what is wrong with one. Addresses are not quoted.
+  /// Sets up the `--alert` receivers; nil if there are none.
+  /// - Throws: `UsageError` for an invalid receiver, without quoting its address.
   init?(_ options: Options, _ surroundings: Surroundings) throws(UsageError) {
     guard !options.alerts.isEmpty else { return nil }
     let receivers = try Alarm.receivers(options, surroundings)
@@ -27,8 +27,8 @@ final class Alarm {
     file = options.stateDirectory.map { StateFile("nacoscope.alerts", in: $0, surroundings) }
   }
 
-  /// Reads the files of receivers again.
-  /// - Throws: what is wrong with one; then all stay as they were.
+  /// Reloads the receivers' configuration files.
+  /// - Throws: `UsageError` if one is invalid, in which case no receiver changes.
   func reload(_ options: Options) throws(UsageError) {
     guard desk.change(try Alarm.receivers(options, surroundings)) else {
       throw UsageError(RunWords.restartForAlertmanager)
@@ -83,31 +83,31 @@ final class Alarm {
       now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
-  /// Learns what a report still tells.
+  /// Passes the latest report, without known issues, to the alert dispatcher.
   func see(_ report: Report) {
     desk.see(report.withoutKnown, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
-  /// Sends what is due, and looks what became of what was sent.
+  /// Sends the alerts that are due and checks the deliveries in progress.
   func turn() {
     open()
     desk.turn(now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
     keep()
   }
 
-  /// How long a rest may be, in ms.
+  /// How long the caller may sleep before alerts need attention, in ms.
   func rest(atMost longest: Int64) -> Int64 {
     min(longest, desk.rest(now: MonotonicClock.milliseconds) ?? longest)
   }
 
-  /// Saves what waits, before its findings count as told.
+  /// Saves pending alerts, which must happen before their findings are saved as reported.
   func keep() {
     guard file != nil, desk.isChanged else { return }
     desk.isChanged = false
     file?.write(desk.sections)
   }
 
-  /// Sends what waits, as far as receivers take it within a few seconds.
+  /// Tries for a few seconds to deliver the pending alerts before shutdown.
   func finish() {
     open()
     let end = MonotonicClock.milliseconds + Alarm.patience
@@ -120,7 +120,7 @@ final class Alarm {
     keep()
   }
 
-  /// Reads what a former run left: only now, when no other process has the directory.
+  /// Restores the previous run's pending alerts on first use, when the state directory is already locked.
   private func open() {
     guard !isOpen else { return }
     isOpen = true

@@ -4,10 +4,10 @@ import Glibc
 import Pipeline
 import Reports
 
-/// `follow` as it runs for months: it wakes when logs are written to, looks for what is new, tells what changed, and keeps the
-/// files of `-o` up to date.
+/// The main loop of `follow`: waits for log writes, reads new lines, reports changes and updates the `-o` files.
 ///
-/// What it does by itself takes a small part of a core, however much was found: what is dear is done the less often.
+/// It may run for months. Expensive steps run less often, so they use a small share of a core however many findings
+/// there are.
 struct FollowLoop: ~Copyable {
   private let options: Options
   private let session: FollowSession
@@ -18,55 +18,55 @@ struct FollowLoop: ~Copyable {
   private var told: ToldFindings
   private var known: KnownFindings
   private var state: StateDirectory?
-  /// Up to where all that was concluded has been told; nil where a state file does not say it.
+  /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
   private var begins: LogBegins?
-  /// Whether nobody was told anything before.
+  /// True until the first report of a run that started without saved state.
   private var isFirst = true
-  /// Whether a state is there that knows no disturbances.
+  /// Whether the saved state comes from a release that did not track node problems.
   private var isFromBefore = false
 
   private var notice: ServiceNotice
-  /// How often everything is looked at though nothing is known to have happened.
+  /// Schedules the full rescans that run even without a file change notification.
   private var looks = Pace(least: 60_000, share: 3_000, longest: 600_000)
   private var lastGrowth = MonotonicClock.milliseconds
   private var lastSave = MonotonicClock.milliseconds
-  /// When memory was last given back, and whether a report took some since.
+  /// When freed memory was last returned to the system.
   private var lastTrim = Int64.min / 2
   private var hasLeftovers = false
   private var outline = Pace(least: 40, share: 100)
   private var reports = Pace(least: 2_000, share: 100)
-  /// When what lay there at the beginning had been read.
+  /// When the run finished reading the logs that existed at startup.
   private var caughtUp: Int64?
-  /// Events that had been judged when it was last asked whether anything changed.
+  /// The number of events analysed at the last check for changes.
   private var judged = -1
   private var reported: Int?
   /// Rejected inputs that the user was already warned of.
   private var rejectedInputs: Set<String> = []
-  /// Whether something came that only the files of `-o` show, or the end of what somebody knows.
+  /// Whether new input may have changed the `-o` files or expired a known issue.
   private var isDirty = true
-  /// Whether there is anybody to see that.
+  /// Whether there are `-o` files or known issues, which need updating even if no finding changed.
   private var showsAll: Bool {
     options.outputs.contains { $0.path != nil } || !known.entries.isEmpty
   }
-  /// Whether something is still to be told though nothing changed.
+  /// Whether changes from an earlier report still have to be printed.
   private var owes = false
   private var toldWait: Int64?
   private var hasToldOfApplications = false
   private(set) var isOver = false
 
   private static let position = "told-position/1"
-  /// From when on a restart reads each node's logs.
+  /// The state section with the time from which a restart reads each node's logs.
   private static let resumed = "read-from/1"
-  /// How long before the newest line it begins to read, in ms: no rule looks back further.
+  /// How long before the newest line reading starts, in ms; no rule looks back further.
   private static let lookback: Int64 = 6 * 3_600_000
   /// How long writes are gathered before they are read, in ms.
   private static let gathering: Int64 = 50
-  /// How long it rests while nothing happens, in ms.
+  /// The sleep interval when idle, in ms.
   private static let rest: Int64 = 1_000
-  /// How often is asked what silence tells alone, in ms.
+  /// How often to check for findings when no new events arrive, in ms.
   private static let silence: Int64 = 5_000
-  /// How often the place is saved while nothing is told, in ms.
+  /// How often the position is saved when there is nothing to report, in ms.
   private static let saving: Int64 = 60_000
 
   init(
@@ -103,13 +103,13 @@ struct FollowLoop: ~Copyable {
     }
   }
 
-  /// Keeps quiet about other things from now on.
+  /// Replaces the list of known issues to suppress.
   mutating func know(_ entries: [Report.Known]) {
     known.entries = entries
     reported = nil
   }
 
-  /// Reads everything again where the patterns are others.
+  /// Rereads all logs if the patterns have changed.
   mutating func beginAnew(with patterns: ExtractionPlan, hash: String) {
     guard hash != plan.patternsHash else { return }
     plan.patternsHash = hash
@@ -120,7 +120,7 @@ struct FollowLoop: ~Copyable {
     reported = nil
   }
 
-  /// Looks once, tells what is to be told, and rests until something happens.
+  /// Runs one iteration: polls the logs, reports changes and waits for more input.
   mutating func step() {
     let now = MonotonicClock.milliseconds
     notice.isAlive(now)
@@ -136,15 +136,16 @@ struct FollowLoop: ~Copyable {
     rest(now)
   }
 
-  /// Gives back what reports took: where much was found, a third of the memory.
+  /// Returns freed report memory to the system: a third of the total with many findings.
   private mutating func trim(_ now: Int64) {
     guard hasLeftovers, now - lastTrim >= FollowLoop.silence else { return }
     (hasLeftovers, lastTrim) = (false, now)
     Heap.trim()
   }
 
-  /// Whether what lay there was read, and the last record of each log is known to be complete: before that a report would soon be
-  /// followed by another one.
+  /// Whether the existing logs have been read and the last record of each is known to be complete.
+  ///
+  /// An earlier report would soon be outdated.
   private mutating func hasSettled(_ now: Int64) -> Bool {
     guard run.hasCaughtUp else { return false }
     let since = caughtUp ?? now
@@ -199,7 +200,7 @@ struct FollowLoop: ~Copyable {
     tellOfApplications(in: whole)
     adoptPast(beside: report)
     passOverPast(report)
-    // What a former run had told is only known once its logs are read again.
+    // The findings that the previous run reported are known only after its logs have been reread.
     if run.isUnmarked { owes = told.tell(report, known: known.present, session) }
     begins = LogBegins(report)
     save(now, isNews: told.isChanged)
@@ -207,7 +208,7 @@ struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
-  /// Says once that all there is are logs of applications: silence would pass for health.
+  /// Warns once if there are only application logs, since no output would look like a healthy cluster.
   private mutating func tellOfApplications(in report: Report) {
     guard !hasToldOfApplications, report.hasNoRecords,
       report.skipped.contains(where: { $0.reason == .clientLog })
@@ -225,7 +226,7 @@ struct FollowLoop: ~Copyable {
     }
   }
 
-  /// Remembers what was told, and up to where all is told.
+  /// Saves the reported findings and the position, after a change or when the save interval has passed.
   private mutating func save(_ now: Int64, isNews: Bool) {
     guard state != nil, isNews || now - lastSave >= FollowLoop.saving, run.isUnmarked else {
       return
@@ -250,7 +251,7 @@ struct FollowLoop: ~Copyable {
     state?.file.write(sections)
   }
 
-  /// At the first start tells in one line what lies behind, or nothing of it where that is wanted.
+  /// On the first start, summarises past findings in one line, or suppresses them for `--from now`.
   private mutating func passOverPast(_ report: Report) {
     guard isFirst else { return }
     isFirst = false
@@ -267,7 +268,7 @@ struct FollowLoop: ~Copyable {
     }
   }
 
-  /// Takes for told what a former run had concluded: what it had told is in its state, but may have another name now.
+  /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
   private mutating func adoptPast(beside report: Report) {
     if let report = run.marked { told.adopt(known.told(of: report)) }
     run.marked = nil
@@ -281,7 +282,7 @@ struct FollowLoop: ~Copyable {
     if let alarm = session.alarm { longest = alarm.rest(atMost: longest) }
     change = watch.wait(milliseconds: Int32(longest), or: run.descriptor)
     guard case .written(var files) = change else { return }
-    // Who writes a line often writes the next at once.
+    // Writes often come in bursts.
     Pause.milliseconds(FollowLoop.gathering)
     switch watch.wait(milliseconds: 0, or: run.descriptor) {
     case .nothing: break
@@ -292,9 +293,10 @@ struct FollowLoop: ~Copyable {
     }
   }
 
-  /// Ends as `analyze` would; what is only concluded because somebody ends it is left to the next run where there will be one.
+  /// Completes the analysis as `analyze` would and returns the final report.
   ///
-  /// Nil when that was before all that lay there was read: a report of a part would pass for one of the whole.
+  /// After a signal with `--state`, findings that arise only from the shutdown are left to the next run. Returns nil if
+  /// stopped before the existing logs were read, since a partial report would look complete.
   consuming func finish() -> Report? {
     let isStopped = session.surroundings.signal() != 0
     notice.isStopping()
@@ -316,30 +318,30 @@ struct FollowLoop: ~Copyable {
   }
 }
 
-/// How often something may be done that becomes dearer with what was found: so that it takes a small share of the time.
+/// Limits how often a task of growing cost runs, so that it uses only a small share of the time.
 struct Pace {
-  /// Not more often than that, in ms.
+  /// The minimum interval between runs, in ms.
   let least: Int64
-  /// It takes one part in so many of the time.
+  /// The ratio of the interval to the task's duration: 100 allows the task 1 % of the time.
   let share: Int64
-  /// Nobody waits longer for it, in ms.
+  /// The maximum interval between runs, in ms.
   var longest: Int64 = 30_000
-  /// Nor longer for news.
+  /// The maximum interval between urgent runs, in ms.
   private static let longestForNews: Int64 = 5_000
-  /// News may take so many times its share.
+  /// The factor by which urgent runs may exceed their share of the time.
   private static let urgency: Int64 = 20
 
   private(set) var last = Int64.min / 2
   private(set) var cost: Int64 = 0
 
-  /// Whether its time has come; `urgent` where somebody waits for it.
+  /// Whether the task should run now; `urgent` shortens the interval.
   func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
     let rest = cost * share
     return now - last
       >= (urgent ? min(rest / Pace.urgency, Pace.longestForNews) : min(max(least, rest), longest))
   }
 
-  /// Whether its time has come and so many ms have passed since the last time.
+  /// Whether the task is due and at least `pause` ms have passed since its last run.
   func isDue(_ now: Int64, after pause: Int64) -> Bool { now - last >= pause && isDue(now) }
 
   mutating func begin(_ now: Int64) { last = now }
@@ -354,7 +356,7 @@ struct Pace {
 }
 
 enum Pause {
-  /// Ends early when a signal comes.
+  /// Sleeps for `count` ms or until a signal arrives.
   static func milliseconds(_ count: Int64) {
     _ = poll(nil, 0, Int32(count))
   }

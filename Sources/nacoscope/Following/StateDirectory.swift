@@ -2,18 +2,18 @@ import Analysis
 import Arguments
 import Glibc
 
-/// The directory of `--state`: what one `follow` remembers for the next, held by one process at a time.
+/// The `--state` directory, where `follow` saves its state for the next run, locked by one process at a time.
 ///
-/// Whatever is wrong with what lies there, the alarm starts: one that repeats itself is better than none.
+/// Damaged state does not prevent startup: repeated alerts are better than none.
 final class StateDirectory {
-  /// Held for as long as this lives.
+  /// The directory lock, held for the lifetime of this object.
   private var lock: FileLock?
   var file: StateFile
-  /// What was read at the start, by section.
+  /// The state loaded at startup, by section name.
   private(set) var sections: [String: [UInt8]] = [:]
 
-  /// Opens the directory, and makes it where it is missing.
-  /// - Throws: when it can be no directory, or another process has it.
+  /// Opens the directory, creating it if necessary.
+  /// - Throws: `UsageError` if it cannot be created or another process has locked it.
   init(_ directory: String, _ surroundings: Surroundings) throws(UsageError) {
     guard SmallFile.makeDirectory(Path(directory)) else {
       throw UsageError(RunWords.noStateDirectory(directory: directory))
@@ -22,10 +22,10 @@ final class StateDirectory {
     do throws(SystemError) {
       lock = try FileLock(Path(directory).appending(Path("nacoscope.lock")))
     } catch {
-      // One that cannot be written to tells so with the first finding.
+      // An unwritable directory is reported later, when the first finding is saved.
       if error.number == EWOULDBLOCK { throw UsageError(RunWords.stateInUse(directory: directory)) }
     }
-    // An earlier release wrote its memory down there, to read it back.
+    // Remove the memory snapshot that an earlier release stored here.
     _ = unsafe unlink(Path(directory).appending(Path("nacoscope.resume")).text)
     file.read(or: RunWords.findingsRepeated) {
       sections = $0
@@ -33,11 +33,11 @@ final class StateDirectory {
   }
 }
 
-/// A file in which one run leaves sections of bytes for the next.
+/// A file of named binary sections that persists between runs.
 struct StateFile {
   private let path: Path
   private let surroundings: Surroundings
-  /// What went wrong with the last writing, so that it is told once.
+  /// The error of the last write, stored so that it is reported only once.
   private(set) var trouble: CheckpointError?
 
   init(_ name: String, in directory: String, _ surroundings: Surroundings) {
@@ -45,16 +45,16 @@ struct StateFile {
     self.surroundings = surroundings
   }
 
-  /// Hands over what the last run left.
+  /// Passes the sections saved by the previous run to `body`.
   ///
-  /// A file that cannot be used gets a name under which it can be looked at, and is told of with the `loss`.
+  /// An unusable file is renamed for inspection and reported, with `loss` describing the consequence.
   func read(or loss: Bilingual, _ body: ([String: [UInt8]]) throws(CheckpointError) -> Void) {
     do throws(CheckpointError) {
       if let state = try Checkpoint.read(path) { try body(state.sections) }
     } catch {
       let place = path.text + ".damaged"
       let isMoved = unsafe rename(path.text, place) == 0
-      // Without the advice behind the semicolon.
+      // Drop the advice after the semicolon.
       let english = error.words.en.split(separator: ";").prefix(1).joined()
       let reason: Bilingual = (english, error.words.zh.split(separator: "；").prefix(1).joined())
       surroundings.complain(
@@ -64,7 +64,7 @@ struct StateFile {
     }
   }
 
-  /// Writes the sections; a failure is told once, until it is another or over.
+  /// Writes the sections and reports a failure unless it repeats the previous one.
   mutating func write(_ sections: [String: [UInt8]]) {
     do throws(CheckpointError) {
       try Checkpoint(sections: sections).write(to: path)
@@ -76,15 +76,15 @@ struct StateFile {
   }
 }
 
-/// Tells the service manager that the run is ready, alive, or ending.
+/// Notifies systemd that the service is ready, alive or stopping.
 ///
-/// Source: sd_notify(3): datagrams to the socket that `NOTIFY_SOCKET` names, `@` stands for one without a file.
+/// Source: sd_notify(3): datagrams go to the socket in `NOTIFY_SOCKET`; a leading `@` means an abstract socket.
 struct ServiceNotice {
   private let address: String?
   private var lastSign: Int64 = 0
   private var isReady = false
 
-  /// How often a sign of life is given, in ms: well within any watchdog's time.
+  /// The interval between watchdog pings, in ms; well below any watchdog timeout.
   private static let signs: Int64 = 5_000
 
   init(_ environment: (String) -> String?) {

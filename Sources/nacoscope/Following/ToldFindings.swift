@@ -1,11 +1,10 @@
 import Analysis
 import Reports
 
-/// Which findings were told, and how they stood: each is told once, again only when it worsens or heals, and taken back when it
-/// turns out to be none.
+/// Tracks which findings `follow` has reported, and in which state.
 ///
-/// What was not delivered does not count as told. With `--state` it outlives the process: a restart, which reads the logs again,
-/// does not repeat itself.
+/// A finding is reported once, again if it worsens or heals, and retracted if it proves false. Undelivered findings do
+/// not count as reported. With `--state` this is saved, so a restart rereads the logs without repeating findings.
 struct ToldFindings {
   private var told: [String: State] = [:]
   static let section = "told-findings/1"
@@ -13,22 +12,24 @@ struct ToldFindings {
   private struct State {
     var rank: Int
     var healed: Bool
-    /// What is left of it to be told when it is taken back; nil for one that this process has not found itself.
+    /// A short copy of the finding to print if it is retracted; nil if only a previous run found it.
     var finding: Report.Finding?
     var isMissing = false
-    /// Whether it only counts as told, so that there is nothing to take back.
+    /// Whether the finding was marked as reported without being printed, so it needs no retraction.
     var isUntold = false
   }
 
-  /// Whether programs read it: they are told of each id what became of it.
+  /// Whether the output is for programs, which need the outcome of every finding id.
   ///
-  /// A finding gets another id when a later line says more of whom it is about; to people it is the same one.
+  /// A finding's id changes when a later line adds details about its subject; output for people treats it as the same
+  /// finding.
   var isForPrograms = false
 
-  /// What a former run had read when it had told all there was: up to where, in ms since the epoch, and from where; nil without one.
+  /// The end (ms since the epoch) and start times of the logs that the previous run fully reported; nil without such a
+  /// run.
   var former: (end: Int64, begins: LogBegins)?
 
-  /// Reads what `encoded` gave: one finding a line: id, rank, healed.
+  /// Decodes the output of `encoded`: one line per finding, with its id, severity rank and healed flag.
   init(decoding bytes: [UInt8]) {
     for line in String(decoding: bytes, as: UTF8.self).split(separator: "\n") {
       let parts = line.split(separator: " ")
@@ -46,7 +47,7 @@ struct ToldFindings {
   /// Whether anything changed since this was set to false.
   var isChanged = false
 
-  /// Takes disturbances for told of which a finding was: nacoscope 0.1.0 told these one by one.
+  /// Marks a node problem as reported if one of its findings was, since nacoscope 0.1.0 reported them individually.
   mutating func adoptDisturbances(of report: Report) {
     for disturbance in report.disturbances
     where told[disturbance.id] == nil && disturbance.findings.contains(where: { told[$0] != nil }) {
@@ -54,9 +55,9 @@ struct ToldFindings {
     }
   }
 
-  /// Takes what a report says for told: somebody told it before.
+  /// Marks all findings of a report as already reported.
   ///
-  /// A run that had judged all to its end knew what stands; the rest it has taken back itself.
+  /// A previous run that completed its analysis has already retracted its false findings.
   mutating func adopt(_ report: Report) {
     for finding in candidates(report) {
       let isUntold = told[finding.id] == nil && former?.begins.isFinal != false
@@ -65,12 +66,12 @@ struct ToldFindings {
     }
   }
 
-  /// So many findings that are over are told one by one; more are told as one line.
+  /// The maximum number of past findings to print individually; more are summarised in one line.
   private static let fewest = 5
 
-  /// Takes what is over for told when it is much, and gives how many findings of each severity that were.
+  /// If many findings are already over, marks them as reported and returns their counts by severity.
   ///
-  /// For the first start beside logs that hold a past: what goes on is told one by one as always.
+  /// Used on the first start with existing logs. Ongoing findings are still reported individually.
   mutating func foldPast(_ report: Report) -> [(severity: Report.Severity, count: Int)] {
     let past = candidates(report).filter { told[$0.id] == nil && $0.healed != false }
     guard past.count > ToldFindings.fewest else { return [] }
@@ -81,11 +82,12 @@ struct ToldFindings {
     }
   }
 
-  /// Tells what changed since the last time: each disturbance as one, and of what follows from it only what it left behind.
+  /// Reports the findings that changed since the last call.
   ///
-  /// A finding that a report is without is taken back when the next one is, too; `isLast` says that none follows. What is `known`
-  /// meanwhile is none of these: it is forgotten, so that it is told again once it is known no more.
-  /// - Returns: whether something waits: for a reader who is slow, or to be missing for good.
+  /// A node problem is reported as one item, plus the consequences that outlast it. A finding is retracted once it is
+  /// missing from two consecutive reports, or from the final one (`isLast`). Findings in `known` are forgotten instead,
+  /// so they are reported again when their entry no longer applies.
+  /// - Returns: Whether changes are pending, because the reader is slow or a retraction needs confirmation.
   mutating func tell(
     _ report: Report, known: Set<String>, isLast: Bool = false, _ session: FollowSession
   ) -> Bool {
@@ -97,7 +99,7 @@ struct ToldFindings {
     let candidates = candidates(report).sorted {
       $0.interval.from ?? .min < $1.interval.from ?? .min
     }
-    // At once: a packed file is unpacked from its beginning.
+    // Read all evidence in one call: a compressed file must be decompressed from its start.
     let lines = report.evidence.read(candidates.filter { change($0) != nil }.flatMap(\.evidence))
     let cited = Dictionary(firstOf: lines.map { ($0.id, $0) })
     for finding in candidates {
@@ -107,7 +109,7 @@ struct ToldFindings {
         if told[finding.id]?.finding == nil { told[finding.id]?.finding = finding.brief }
         continue
       }
-      // Whether it lasts, and what may explain it, the next lines say.
+      // Later lines will show whether the error persists and what caused it.
       if change == .new, !isLast, finding.isUnsettledError { continue }
       if change == .new, let settled, finding.isOver(by: settled.end, begunBefore: settled.middle) {
         note(finding)
@@ -117,18 +119,18 @@ struct ToldFindings {
       guard session.tell(finding, change, evidence) else { return true }
       note(finding)
     }
-    // What a list had no room for is no less true.
+    // A finding that is missing from a truncated list may still be valid.
     return report.cut["findings"] == nil && takeBack(but: present, isLast: isLast, session)
   }
 
-  /// How far times may lie from where they lay before, in ms: with fewer lines clocks are known less well.
+  /// How far times may shift between runs, in ms, since fewer lines give less accurate clock estimates.
   private static let slack: Int64 = 60_000
 
-  /// Until when something is no news once old logs were deleted: what was over by `end` and began before `middle`; nil while they are
-  /// there.
+  /// The cutoffs for suppressing findings that appear only because old logs were deleted; nil if none were deleted.
   ///
-  /// Who read them found nothing of it, and what explained it is gone with them. Unless the former run had come to its end, what lies
-  /// nearer to where it stood than to the beginning of the logs may have been undecided.
+  /// A finding that ended by `end` and began before `middle` is suppressed: the previous run did not report it, and the
+  /// lines that explained it are gone. If that run did not complete, findings in the later half of its range may have
+  /// been undecided.
   private func settled(_ report: Report) -> (end: Int64, middle: Int64)? {
     guard let former, let begin = report.span.from, begin < former.end,
       LogBegins(report).isWithoutSome(of: former.begins)
@@ -137,7 +139,7 @@ struct ToldFindings {
     return (former.end + ToldFindings.slack, middle)
   }
 
-  /// Takes a finding for one that was told under another id, which is gone.
+  /// Transfers the reported state to a finding whose id has changed.
   private mutating func succeed(_ finding: Report.Finding, _ gone: inout [String: State]) {
     guard told[finding.id] == nil else { return }
     let former = gone.first { $0.value.finding.map { finding.isSame(as: $0) } ?? false }
@@ -173,14 +175,16 @@ struct ToldFindings {
     isChanged = true
   }
 
-  /// Why a finding is to be told now; nil when it is not.
+  /// The change to report for a finding, or nil if there is none.
   private func change(_ finding: Report.Finding) -> TerminalLine.Change? {
     guard let before = told[finding.id] else { return .new }
     if finding.severity.rank > before.rank { return .worsened }
     return finding.healed == true && !before.healed ? .healed : nil
   }
 
-  /// What of a report is told one by one; of what follows from a disturbance also what was told before that was known.
+  /// The node problems and findings to report individually.
+  ///
+  /// A consequence of a node problem is included only if it was already reported or outlasts the problem.
   private func candidates(_ report: Report) -> [Report.Finding] {
     let over = Set(report.disturbances.filter(\.isOver).flatMap(\.findings))
     let caused = report.followers
@@ -193,7 +197,7 @@ struct ToldFindings {
 }
 
 extension Report.Finding {
-  /// Whether both say the same of the same thing, as far as either knows it.
+  /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
   fileprivate func isSame(as other: Report.Finding) -> Bool {
     func agree(_ a: String?, _ b: String?) -> Bool { a == nil || b == nil || a == b }
     guard rule == other.rule else { return false }
@@ -209,13 +213,14 @@ extension Report.Finding {
     return last <= end && interval.from ?? last < middle
   }
 
-  /// Whether it is about nodes alone.
+  /// Whether the finding concerns only nodes, not an instance or service.
   private var isOfNodes: Bool {
     subject.ip == nil && subject.service == nil && !nodes.affected.isEmpty
   }
 
-  /// Whether both go on at one time, or follow each other within seconds: when a node stood still is known better once more of its
-  /// logs is there.
+  /// Whether two findings overlap in time or are only seconds apart.
+  ///
+  /// The estimated time of a node's pause shifts as more of its logs arrive.
   private func isNear(_ other: Report.Finding) -> Bool {
     let apart: Int64 = 10_000
     guard let begin = interval.from, let otherBegin = other.interval.from else { return false }
@@ -234,26 +239,26 @@ extension Report.Finding {
   }
 }
 
-/// Parts what somebody looked at (`--known`) from what is told.
+/// Separates known issues (`--known`) from the findings to report.
 ///
-/// It remembers what it kept quiet about, so that a run after the entry is gone tells of it.
+/// Suppressed findings are remembered, so that a later run reports them once their entry is removed.
 struct KnownFindings {
   var entries: [Report.Known]
-  /// What the last report kept quiet about, by id.
+  /// The ids of the findings suppressed in the latest report.
   private(set) var present: Set<String> = []
-  /// The same of the former run, until what it had concluded is taken for told.
+  /// The ids that the previous run suppressed, kept until its findings are marked as reported.
   private var former: Set<String> = []
 
   static let section = "known-findings/1"
 
-  /// With what `encoded` gave a former run; nil for none.
+  /// Restores the suppressed ids from a previous run's `encoded` bytes, if any.
   init(_ entries: [Report.Known], decoding bytes: [UInt8]?) {
     self.entries = entries
     let ids = String(decoding: bytes ?? [], as: UTF8.self).split(separator: "\n")
     former = Set(ids.map(String.init))
   }
 
-  /// One id a line; nil for none.
+  /// The suppressed ids, one per line; nil if there are none.
   var encoded: [UInt8]? {
     let ids = present.union(former)
     return ids.isEmpty ? nil : Array(ids.sorted().joined(separator: "\n").utf8)
@@ -266,20 +271,20 @@ struct KnownFindings {
     return (whole, whole.withoutKnown)
   }
 
-  /// What a former run had told, of what it had concluded.
+  /// Returns the previous run's findings without those that it suppressed.
   mutating func told(of conclusions: Report) -> Report {
     defer { former = [] }
     return conclusions.without(former)
   }
 }
 
-/// What was read when all there was had been told: it tells a later run whether old logs were deleted since.
+/// The start time of each log, saved so that a later run can detect deleted logs.
 struct LogBegins {
   static let section = "logs-begin/1"
 
-  /// In ms, by node and log, or by node alone.
+  /// Start times in ms, keyed by node and log or by node alone.
   private(set) var begins: [String: Int64] = [:]
-  /// Whether all was judged up to the last line, as at the end of `analyze`.
+  /// Whether the run analysed everything up to the last line, as `analyze` does.
   let isFinal: Bool
 
   init(begins: [String: Int64]) {
@@ -294,7 +299,7 @@ struct LogBegins {
     }
   }
 
-  /// Reads what `encoded` gave; nil where that is something else.
+  /// Decodes the output of `encoded`; nil if the bytes are invalid.
   init?(decoding bytes: [UInt8]) {
     var reader = StateReader(bytes)
     do throws(CheckpointError) {
@@ -318,7 +323,7 @@ struct LogBegins {
     return writer.bytes
   }
 
-  /// Whether a log that was there begins later now, or is gone.
+  /// Whether any log in `former` now starts later or is missing.
   func isWithoutSome(of former: LogBegins) -> Bool {
     former.begins.contains { name, begin in begins[name].map { $0 > begin } ?? true }
   }

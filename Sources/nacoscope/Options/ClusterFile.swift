@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Reports
 
-/// What `--cluster` names: a cluster with its nodes, so that nobody has to type them.
+/// The `--cluster` file, which lists a cluster's nodes and their log sources.
 ///
 ///     name: pay-eu
 ///     zone: Asia/Shanghai               # of all nodes; optional
@@ -13,9 +13,9 @@ import Reports
 ///         zone: +08:00                  # optional
 struct ClusterFile: Sendable {
   let name: String
-  /// In the order of the file.
+  /// The nodes, in file order.
   private(set) var nodes: [Node] = []
-  /// The zone of all nodes that have none of their own; nil where the logs tell it.
+  /// The default time zone of the nodes; nil to infer it from the logs.
   let zone: String?
 
   struct Node: Sendable {
@@ -27,7 +27,7 @@ struct ClusterFile: Sendable {
   }
 
   /// Reads the file.
-  /// - Throws: that it cannot be read, or the first thing that is wrong in it, with its place.
+  /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   init(_ path: String) throws(UsageError) {
     self = try SettingsFile.read(path, of: "--cluster") { text throws(YamlFileError) in
       try ClusterFile(YamlFile(name: path, text: text))
@@ -63,7 +63,7 @@ struct ClusterFile: Sendable {
     }
   }
 
-  /// A text, or a list of them; none where the key is not there.
+  /// Reads a key whose value is a string or a list of strings; empty if the key is missing.
   private static func texts(
     _ key: String, of node: YamlNode, in file: YamlFile
   ) throws(YamlFileError) -> [String] {
@@ -84,7 +84,7 @@ struct ClusterFile: Sendable {
       ? source : directory.appending(Path(source)).text
   }
 
-  /// Tells a report the name of the cluster, and addresses of nodes that no log says.
+  /// Adds the cluster's name to a report, and the node addresses that the logs do not contain.
   func complete(_ report: inout Report) {
     report.cluster = name
     for place in report.nodes.indices where report.nodes[place].addresses.isEmpty {
@@ -95,8 +95,8 @@ struct ClusterFile: Sendable {
 }
 
 extension Options {
-  /// Takes the nodes of `--cluster` as if they had been typed; what was typed of a node's zone counts more.
-  /// - Throws: what is wrong in the file, or a result that would take the place of one of its sources.
+  /// Adds the sources and zones of the `--cluster` file; zones on the command line take precedence.
+  /// - Throws: `UsageError` if the file is invalid or an output would overwrite one of its sources.
   mutating func readCluster(_ path: String?, _ surroundings: Surroundings) throws(UsageError) {
     guard let path else { return }
     let file = try ClusterFile(path)
@@ -115,15 +115,15 @@ extension Options {
   }
 }
 
-/// Reads the file of `--known`: what somebody looked at.
+/// Reads the `--known` file, which lists issues that the user has already reviewed.
 ///
 ///     - rule: sync-delay                # as 'rules list' names it, or the kind of a disturbance: paused
 ///       about: 10.0.0.9:8080            # an ip, ip:port, service or node; optional
 ///       until: 2026-12-31               # the last day on which it counts; optional
 ///       because: 'node3 is moved, ticket 4711'
 enum KnownFile {
-  /// The entries of the file; none where none was named.
-  /// - Throws: that it cannot be read, or the first thing that is wrong in it, with its place.
+  /// Reads the file's entries; empty if `path` is nil.
+  /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func entries(
     _ path: String?, rules: @autoclosure () -> [String]
   ) throws(UsageError) -> [Report.Known] {
@@ -173,12 +173,12 @@ enum KnownFile {
   }
 }
 
-/// Tells on stderr which entries of `--known` are over, and which match nothing; each once.
+/// Warns once on stderr about each `--known` entry that has expired or matches nothing.
 struct KnownTelling {
   let options: Options
   private(set) var told: Set<String> = []
 
-  /// `isLast` says that no later report may match more.
+  /// Warns about expired entries, and for the final report (`isLast`) also about unused ones.
   mutating func tell(_ report: Report, isLast: Bool, _ surroundings: Surroundings) {
     guard options.talk != .quiet else { return }
     for entry in report.known where entry.isOver || isLast && entry.matches.isEmpty {
@@ -194,8 +194,8 @@ struct KnownTelling {
 }
 
 enum LayoutLoading {
-  /// What is in it; nil when none was named.
-  /// - Throws: that it cannot be read, or the first thing that is wrong in it, with its place.
+  /// Loads the `--layout` file; nil if the option was not given.
+  /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func load(
     _ options: Options, _ surroundings: Surroundings
   ) throws(UsageError) -> LayoutFile? {

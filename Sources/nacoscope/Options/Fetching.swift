@@ -3,18 +3,18 @@ import Arguments
 import Glibc
 import Reports
 
-/// Fetches the sources that are addresses, several at once, each into a file without a name.
+/// Fetches remote sources in parallel, each into an anonymous temporary file.
 struct Fetching {
   private let options: Options
   private let surroundings: Surroundings
 
-  /// Commands that run at once.
+  /// The maximum number of concurrent commands.
   private static let most = 8
-  /// So long a command may send nothing, in ms; somebody who types a password gets four times as long.
+  /// How long a command may produce no output, in ms; four times as long for an interactive login.
   private static let patience: Int64 = 30_000
 
-  /// The sources of a run, with every address replaced by what came of it.
-  /// - Throws: that an address has no known form, or that there is no place for files.
+  /// Returns the sources of a run, with each remote address replaced by its fetched copies.
+  /// - Throws: `UsageError` if an address is malformed or a temporary file cannot be created.
   static func sources(
     of options: Options, _ surroundings: Surroundings
   ) throws(UsageError) -> [Options.Source] {
@@ -56,7 +56,7 @@ struct Fetching {
     for i in refused { remotes[i].overridesRemoteCommand = true }
     let retried = try run(refused.map { remotes[$0].command(minutes: minutes, mayAsk: false) })
     for (i, job) in zip(refused, retried) { jobs[i] = job }
-    // Questions of several logins at once would get mixed up, so each is asked by itself.
+    // Run interactive logins one at a time, so that their prompts do not interleave.
     for i in jobs.indices where surroundings.errIsTerminal && remotes[i].isSSH && jobs[i].needsLogin
     {
       jobs[i] = try run([remotes[i].command(minutes: minutes, mayAsk: true)], asks: true)[0]
@@ -66,7 +66,7 @@ struct Fetching {
 
   /// Drops the pods of one address that run something else, such as the operator or MySQL.
   ///
-  /// A pod whose name differs only by its number from one with logs is a node in any case.
+  /// A pod always counts as a node if its name differs only in digits from that of a pod with logs.
   private func withoutOtherPods(_ pods: [(RemoteSource, Job)]) -> [(RemoteSource, Job)] {
     func stem(_ pod: RemoteSource) -> String { pod.name.filter { !$0.isNumber } }
     let servers = Set(pods.filter { !$0.1.lacksInstallation }.map { stem($0.0) })
@@ -89,7 +89,7 @@ struct Fetching {
         : FetchWords.stoppedPod(reason: reason, namespace: remote.scope, pod: remote.name))
   }
 
-  /// How far back files travel: as far as `--since` can mean, else six hours.
+  /// The maximum age of files to fetch, in minutes: enough to cover `--since`, or six hours by default.
   private var minutes: Int64 {
     let now = surroundings.now * 1_000
     // The logs may be written in any zone, unless one is given for all.
@@ -106,7 +106,9 @@ struct Fetching {
     return max(0, back) / 60_000 + (options.since == nil ? 360 : 1)
   }
 
-  /// The pods that a label or a `*` stands for, or why there is none; any other source is itself.
+  /// Expands a label or `*` to the matching pods, with the reason if there are none.
+  ///
+  /// Other sources are returned unchanged.
   private func meant(by remote: RemoteSource) throws(UsageError) -> ([RemoteSource], String?) {
     guard let listing = remote.listing else { return ([remote], nil) }
     let result = try run([listing])[0]
@@ -117,12 +119,12 @@ struct Fetching {
 
   private func say(_ words: Bilingual) -> String { surroundings.language.pick(words) }
 
-  /// A command and what came of it.
+  /// A fetch command with its progress and result.
   private struct Job {
     let words: [String]
     let file: KeptFile
     var child: ChildProcess?
-    /// When bytes came last, and how many there were then.
+    /// The time and size of the output when it last grew.
     var last = (at: Int64(0), size: Int64(0))
     var isOver = false
     var failure: String?
@@ -149,7 +151,7 @@ struct Fetching {
     }
   }
 
-  /// Runs commands to their ends.
+  /// Runs commands in parallel and waits for all to finish.
   private func run(_ commands: [[String]], asks: Bool = false) throws(UsageError) -> [Job] {
     var jobs: [Job] = []
     for words in commands {
@@ -173,7 +175,7 @@ struct Fetching {
     return jobs
   }
 
-  /// Starts a command, or looks how far it is.
+  /// Starts a job's command, or checks its progress.
   private func step(_ job: inout Job, patience: Int64) {
     let (now, program) = (MonotonicClock.milliseconds, job.words[0])
     func end(_ failure: String?) { (job.child, job.isOver, job.failure) = (nil, true, failure) }
@@ -204,7 +206,7 @@ struct Fetching {
     }
   }
 
-  /// What went wrong by the standard error of a command: the files that could not be read, else its last words.
+  /// Extracts the error from a command's stderr: the lines about unreadable files, or else the last line.
   ///
   /// The status of `find` is lost. The last lines of `kubectl` and `tar` say only that something failed.
   private static func complaint(in answer: [UInt8], hasFailed: Bool) -> String? {

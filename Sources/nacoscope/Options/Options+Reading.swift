@@ -3,10 +3,10 @@ import Arguments
 import Reports
 
 extension Options {
-  /// Validates what was parsed.
+  /// Validates the parsed command line.
   ///
-  /// `rules` are the names that `--only`, `--skip` and `--limit` may use; made only when one of them is given.
-  /// - Throws: The first thing that cannot be meant.
+  /// `rules` lists the valid names for `--only`, `--skip` and `--limit`, and is evaluated only if one of them is given.
+  /// - Throws: `UsageError` for the first invalid option.
   init(
     _ parsed: Parsed, _ surroundings: Surroundings, rules: @autoclosure () -> [String]
   ) throws(UsageError) {
@@ -33,7 +33,7 @@ extension Options {
     switch parsed.command.words.first {
     case "analyze":
       about = parsed.text("about")
-      // `nacoscope logs orders`: what is no file may be what somebody asks about.
+      // `nacoscope logs orders`: an operand that is not a file may be the subject of the report.
       let words = operands.filter { word in
         !word.isEmpty && !word.contains { "=/".contains($0) } && word != "-"
           && !surroundings.exists(word)
@@ -98,7 +98,7 @@ extension Options {
     redacts = !parsed.isOff("redact")
   }
 
-  /// Whether a word behind `--format` asks `follow` for its findings as JSON lines; the files of `-o` have formats of their own.
+  /// Whether the `--format` value makes `follow` print findings as JSON lines; `-o` files have their own formats.
   private static func isOfChanges(_ word: String?, _ parsed: Parsed) throws(UsageError) -> Bool {
     let outputs = parsed.all("output")
     guard parsed.command.words.first == "follow",
@@ -108,7 +108,7 @@ extension Options {
     return true
   }
 
-  /// Whether a word behind `--format` asks `explain` for JSON lines.
+  /// Whether the `--format` value makes `explain` print JSON lines.
   private static func isJSONLines(_ word: String?) throws(UsageError) -> Bool {
     switch word {
     case nil, "txt": return false
@@ -127,10 +127,10 @@ extension Options {
     return kind
   }
 
-  /// Somebody at a terminal gets the short answer where he says nothing else.
+  /// Determines the destination and format of each output; stdout defaults to `onTerminal`.
   ///
-  /// A telling extension decides; `--format` decides where there is none, and makes `brief` of markdown and text. A `--format` that
-  /// decides nothing contradicts the extensions.
+  /// A known file extension selects the format. `--format` applies to the other outputs, and `brief` also to Markdown
+  /// and text files. A `--format` that applies to no output is an error.
   private mutating func readOutputs(
     _ paths: [String], _ format: ReportFormat?, onTerminal: ReportFormat
   ) throws(UsageError) {
@@ -168,13 +168,13 @@ extension Options {
     try Options.checkTargets(files, read)
   }
 
-  /// `verify`, `diff` and `fleet` write a page or two, in the formats of a report but for the short answer.
+  /// Determines the outputs of `verify`, `diff` and `fleet`, which support all report formats except brief and metrics.
   private mutating func readReviewOutputs(_ paths: [String], _ word: String?) throws(UsageError) {
     let format = word.flatMap { ReportFormat(word: $0) }
     if let word, format == nil || format == .brief || format == .metrics {
       throw .refused("--format", word, RefusalWords.noReviewFormat)
     }
-    // Numbers are written of logs, not of reports.
+    // Metrics are computed from logs, not from saved reports.
     if let path = paths.first(where: { ReportFormat(extensionOf: $0) == .metrics }) {
       throw .refused("-o", path, RefusalWords.noReviewFormat)
     }
@@ -189,7 +189,7 @@ extension Options {
     try Options.checkTargets(files, sources)
   }
 
-  /// A trace is plain text; in a markdown file it is a block of code.
+  /// Determines the outputs of `trace`: plain text, or a code block in a Markdown file.
   private mutating func readTableOutputs(_ paths: [String]) throws(UsageError) {
     outputsAreNamed = !paths.isEmpty
     outputs = try (paths.isEmpty ? ["-"] : paths).map { path throws(UsageError) in
@@ -292,7 +292,7 @@ extension Options {
   /// The files of `-o`.
   var files: [OutputFile] { outputs.compactMap { $0.file(forces: forces) } }
 
-  /// Tells what stands in the way of the files of results before any work is done.
+  /// Checks before any work that the output files are writable, distinct and not among the inputs.
   static func checkTargets(_ files: [OutputFile], _ sources: [Source]) throws(UsageError) {
     for (index, file) in files.enumerated() {
       if sources.contains(where: {
@@ -316,7 +316,9 @@ extension Options {
     throw .refused(option, name, RefusalWords.noRule, nearest: Nearest.name(to: name, in: rules))
   }
 
-  /// Only words of one form can be compared before the logs are read.
+  /// Whether the time range is certainly empty.
+  ///
+  /// Before the logs are read, only bounds of the same form can be compared.
   private static func isEmpty(_ since: TimeWord, _ until: TimeWord) -> Bool {
     switch (since, until) {
     case (.instant(let from), .instant(let to)), (.local(let from), .local(let to)): from >= to
@@ -333,9 +335,9 @@ extension Options {
 }
 
 extension Options.Source {
-  /// Reads an operand.
+  /// Parses a `[NODE=]LOCATION` operand.
   ///
-  /// One that exists as a whole is a location, even with a `=` in its name.
+  /// An existing path is never split, even if it contains `=`.
   init(_ typed: String, exists: (String) -> Bool) {
     self.typed = typed
     let parts = exists(typed) ? nil : Options.split(typed)

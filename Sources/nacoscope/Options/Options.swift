@@ -4,37 +4,37 @@ import Glibc
 import Pipeline
 import Reports
 
-/// What was typed, validated and typed: the first of the two steps in which flags are read.
+/// The validated command-line options.
 ///
-/// What it means is the plan of the pipeline. Times are milliseconds.
+/// The engine turns them into the pipeline's `Plan`. Times are in milliseconds.
 struct Options: Sendable {
   /// The operands that are sources, as typed: `[NODE=]LOCATION`.
   var sources: [Source] = []
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
-  /// Options that change the result, as words that give it again.
+  /// The options that affect the result, as arguments for reproducing it.
   var repeated: [String] = []
   /// Options that leave something out of a report.
   var filters: [Report.Filter] = []
-  /// What the report is to be about; nil for all there is.
+  /// The subject that the report is limited to; nil for a full report.
   var about: String?
-  /// What `trace` looks for; nil for other commands.
+  /// The subject of `trace`; nil for other commands.
   var subject: String?
-  /// What `explain` is asked about, as typed; empty for other commands.
+  /// The operands of `explain`; empty for other commands.
   var asked: [String] = []
   /// The reports that `verify`, `diff` and `fleet` read, as typed; empty for other commands.
   var reports: [String] = []
-  /// Where the logs of a report lie now; nil where it is not said.
+  /// The `--root` directory, in which `verify` looks for a report's logs.
   var root: String?
-  /// The log that lines are from; `unknown` where none was named.
+  /// The kind of log given with `--log`; `unknown` if there is none.
   var log = LogKind.unknown
-  /// What `events` writes; nil for other commands.
+  /// The options of `events`; nil for other commands.
   var events: EventOptions?
-  /// Whether `explain` writes JSON lines.
+  /// Whether `explain` or `follow` writes JSON lines.
   var writesJSONLines = false
-  /// Where the report goes; stdout is only among them where no `-o` was given, or `-o -`.
+  /// The destinations of the report, which include stdout only without `-o` or with `-o -`.
   var outputs: [Output] = []
   var outputsAreNamed = false
-  /// The least severity that makes the exit status 1; nil is never.
+  /// The minimum severity that causes exit status 1; nil for never.
   var failOn: Report.Severity? = .warning
   /// Whether only tasks count for the exit status.
   var ignoresHealed = false
@@ -46,35 +46,35 @@ struct Options: Sendable {
   var redacts = true
   var since: TimeWord?
   var until: TimeWord?
-  /// Zones of log stamps, in the order given; a nil node is every node, and one that was given by its offset has no data.
+  /// The `--zone` values in order; a nil node means all nodes, and `data` is nil for a fixed offset.
   var zones: [(node: String?, minutesEast: Int16, data: ZoneFile?)] = []
   /// The machine's zone in minutes east of UTC.
   var machineZoneMinutes: Int16 = 0
   /// How far a node's clock is ahead, in the order given.
   var clocks: [(node: String, aheadMilliseconds: Int64)] = []
-  /// How long a late record is waited for; nil is the tool's own choice.
+  /// How long to wait for late records; nil for the default.
   var waitMilliseconds: Int64?
-  /// Judge only these rules; empty is all.
+  /// The rules to run; empty for all.
   var only: [String] = []
   var skip: [String] = []
   var limits: [(rule: String, key: String, value: String)] = []
-  /// The file that says how the lines of some files are written.
+  /// The path of the `--layout` file, which describes custom log formats.
   var layoutFile: String?
-  /// What `--cluster` names; nil where the sources were typed.
+  /// The contents of the `--cluster` file, if given.
   var cluster: ClusterFile?
-  /// The file that says what somebody looked at.
+  /// The path of the `--known` file, which lists known issues.
   var knownFile: String?
   var patternDirectories: [String] = []
   var stateDirectory: String?
-  /// Whether `follow` tells nothing of what the logs hold when it starts.
+  /// Whether `follow` suppresses the findings that are already in the logs at startup.
   var followsFromNow = false
-  /// Who is told of changes besides stdout, as typed; addresses are secrets.
+  /// The `--alert` values, whose addresses must be treated as secrets.
   var alerts: [String] = []
-  /// After how long without anything new `follow` ends; nil is never.
+  /// The idle time after which `follow` exits; nil for never.
   var untilIdleMilliseconds: Int64?
-  /// Threads that read, name and judge.
+  /// The number of threads for reading and analysis.
   var threads = 1
-  /// More than one that reads ahead are idle: reading is less than half of the work.
+  /// The default thread limit: a second read-ahead thread would be idle, since reading is less than half of the work.
   static let worthwhileThreads = 2
   var showsProgress = false
   var colours = false
@@ -83,29 +83,30 @@ struct Options: Sendable {
   enum Talk: Sendable {
     /// Errors only.
     case quiet
-    /// And troubles with inputs.
+    /// Errors and input problems.
     case normal
-    /// And what is read as what.
+    /// Errors, input problems and details of the logs that were read.
     case verbose
   }
 
   struct Source: Sendable {
-    /// The node it was assigned to; nil where none was named.
+    /// The node name given for this source, if any.
     var node: String?
-    /// Directory, file, address, `-`.
+    /// A directory, file, remote address or `-` (stdin).
     var location: String
     var typed: String
-    /// Of an address: the archive that came from there, and what kept it from coming whole.
+    /// The archive fetched for a remote source; `failure` explains why it is incomplete, if it is.
     var copy: KeptFile?
     var failure: String?
   }
 
-  /// Takes the mask that the logs make, and the pseudonyms that were typed for what they stand for: what a masked output shows can
-  /// be asked for again.
+  /// Derives the address mask from the logs and resolves pseudonyms in the arguments.
+  ///
+  /// This lets users query the names that they see in masked output.
   mutating func readMask(
     _ surroundings: Surroundings, _ engine: some Engine, isGrowing: Bool
   ) throws(UsageError) {
-    // Nobody can wait for the end of standard input that grows: it keeps its random key.
+    // A followed stdin cannot be read to its end first, so keep the random key.
     if isGrowing, readsStandardInput { return }
     let mask = try engine.mask(&self, surroundings)
     self.mask = mask
@@ -119,9 +120,9 @@ struct Options: Sendable {
   }
 }
 
-/// What a reader of the result has to know of the options: how to get it again, and what they leave out.
+/// Records the options that a report lists: those needed to reproduce it, and its filters.
 extension Options {
-  /// Options that change how or where the result is told and how long that takes, not what it says.
+  /// Options that affect the presentation, destination or speed of a result, but not its content.
   private static let ofTelling: Set = [
     "output", "format", "brief", "state", "until-idle", "from", "threads", "progress", "color",
     "quiet", "verbose", "alert", "force",
@@ -147,8 +148,7 @@ extension Options {
 extension Language {
   /// The language of a run: that of `--lang`, else that of the environment.
   ///
-  /// It is told from the words as they were typed: what is wrong with them is said in it too. A `--lang` that names no language
-  /// counts for nothing here.
+  /// Uses the raw arguments, so that parsing errors are localised too. An invalid `--lang` is ignored here.
   ///
   /// Source: setlocale(3): LC_ALL, then LC_MESSAGES, then LANG; empty is unset.
   init(_ words: [String], _ environment: (String) -> String?) {
@@ -164,7 +164,7 @@ extension Language {
 }
 
 extension UsageError {
-  /// Refuses a time in which no log has a line: a report on it would read as if nothing had gone wrong.
+  /// Rejects a time range without any log lines, whose report would look like an all-clear.
   static func check(_ report: Report, _ options: Options) throws(UsageError) {
     guard let other = report.otherTime else { return }
     func written(_ at: Int64) -> String {
@@ -181,9 +181,9 @@ extension UsageError {
   }
 }
 
-/// Options that change nothing on this run: they are not refused, but whoever typed them expects something.
+/// Warns about options that are valid but have no effect on this run.
 enum Ineffective {
-  /// Tells what is known before anything is read.
+  /// Prints the warnings that can be determined before the logs are read.
   static func tell(_ options: Options, _ parsed: Parsed, _ surroundings: Surroundings) {
     guard options.talk != .quiet else { return }
     for remark in remarks(options, parsed) { surroundings.remark(remark) }
@@ -234,7 +234,7 @@ enum Ineffective {
       say("-v", IneffectiveWords.noDetails(command: command))
     }
     for directory in options.patternDirectories {
-      // What cannot be listed is refused when the patterns are loaded.
+      // An unreadable directory is rejected when the patterns are loaded.
       guard let files = try? PatternLoading.texts(in: directory), files.isEmpty else { continue }
       say("--patterns \(directory)", IneffectiveWords.noPatternFiles)
     }
@@ -246,7 +246,7 @@ enum Ineffective {
     return unsafe stat(path, &facts) == 0 && facts.st_mode & S_IFMT == S_IFREG && facts.st_size == 0
   }
 
-  /// Tells which options name a node that is not among `nodes`.
+  /// Warns about options that name a node that is not in `nodes`.
   static func tell(_ options: Options, nodes: [String], _ surroundings: Surroundings) {
     guard options.talk != .quiet else { return }
     let nodes = nodes.filter { !$0.isEmpty }

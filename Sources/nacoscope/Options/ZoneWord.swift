@@ -1,7 +1,7 @@
 import Analysis
 import Arguments
 
-/// Reads zones as people type them: `+08:00`, `+0800`, `+8`, `UTC`, `Z`, and the names of the zone data, `Asia/Shanghai`.
+/// Parses time zone arguments: `+08:00`, `+0800`, `+8`, `UTC`, `Z`, or a name such as `Asia/Shanghai`.
 enum ZoneWord {
   /// Where Debian keeps the zone data; `TZDIR` overrides it, as in tzset(3).
   static let directory = "/usr/share/zoneinfo"
@@ -11,7 +11,7 @@ enum ZoneWord {
     _ word: String, at time: Int64, in directory: String = ZoneWord.directory
   ) -> Int16? {
     if ["Z", "UTC", "GMT"].contains(word) { return 0 }
-    // As Java writes them; in the zone data `Etc/GMT+8` is west.
+    // `GMT+8` is east of UTC, as in Java, although `Etc/GMT+8` in the zone data is west.
     let isNamed = word.hasPrefix("UTC") || word.hasPrefix("GMT")
     return OffsetWord.minutes(isNamed ? String(word.dropFirst(3)) : word)
       ?? zone(word, in: directory).map { Int16($0.offset(at: time) / 60) }
@@ -28,13 +28,15 @@ enum ZoneWord {
   static func zone(_ word: String, in directory: String = ZoneWord.directory) -> ZoneFile? {
     let isName = word.utf8.allSatisfy { $0.isLetter || $0.isDigit || "/_-+".utf8.contains($0) }
     guard isName, !word.isEmpty, !word.hasPrefix("/") else { return nil }
-    // No file that does not hold zone data can be told from a name that does not exist, so nil means the same as the error.
+    // A file without zone data is treated like an unknown name: both return nil.
     let file = Path("\(directory)/\(word)")
     guard let bytes = SmallFile.bytes(of: file) else { return ruled(word) }
     return ZoneFile(bytes)
   }
 
-  /// A zone that has followed one rule since Nacos exists: known where the system has no zone data.
+  /// Looks up a built-in zone, for systems without zone data.
+  ///
+  /// Only zones whose rule has not changed since Nacos was released are built in.
   private static func ruled(_ word: String) -> ZoneFile? {
     guard let rule = ruledZones.first(where: { $0.name == word })?.rule else { return nil }
     return ZoneRule(rule).map { ZoneFile($0) }
@@ -49,7 +51,7 @@ enum ZoneWord {
     }
   }
 
-  /// Why a word that looks like a zone is none: its data are missing; nil where that is not the reason.
+  /// The error message for a zone name that fails because the system has no zone data; nil for other causes.
   static func lack(of word: String, in directory: String) -> Bilingual? {
     guard word.contains("/"), SmallFile.bytes(of: Path("\(directory)/UTC")) == nil,
       Nearest.name(to: word, in: names(in: directory)) == nil
@@ -57,7 +59,7 @@ enum ZoneWord {
     return ZoneWords.noData(directory: directory)
   }
 
-  /// The zones of the system that could have been meant, for "did you mean".
+  /// All known zone names, for "did you mean" suggestions.
   static func names(in directory: String = ZoneWord.directory) -> [String] {
     guard let bytes = SmallFile.bytes(of: Path("\(directory)/tzdata.zi")) else {
       return ruledZones.map(\.name).sorted()
@@ -72,23 +74,23 @@ enum ZoneWord {
   }
 }
 
-/// A zone of the system's zone data.
+/// A time zone parsed from a TZif file.
 ///
 ///     TZif ver 15×0 | counts 6×4 B | v1 data | TZif ver 15×0 | counts | transitions 8 B each | types 1 B each |
 ///     └── header, 44 B, and 32-bit data: skipped ─┘└── 64-bit data ──┘   local times 6 B each: offset 4, dst 1, name 1 |
 ///     names | leap seconds | indicators | line end, `ZoneRule`, line end
 ///
-/// Source: RFC 8536, section 3. Many systems list only the changes that the rule at the end does not tell.
+/// Source: RFC 8536, section 3. Many systems list only the transitions that the final rule does not cover.
 struct ZoneFile: Sendable {
   /// When each offset begins, in seconds since the epoch, ascending.
   private var begins: [Int64] = []
-  /// Seconds east of UTC from each beginning on.
+  /// The offset after each transition, in seconds east of UTC.
   private var offsets: [Int32] = []
-  /// Before the first beginning.
+  /// The offset before the first transition.
   private var first: Int32
   private static let lastYear = 2099
 
-  /// Reads the bytes of a file; nil if they are no zone data.
+  /// Parses a TZif file; nil if it is invalid.
   /// - Complexity: O(bytes)
   init?(_ bytes: [UInt8]) {
     guard let narrow = Part(bytes, at: 0, timeSize: 4) else { return nil }
@@ -122,7 +124,7 @@ struct ZoneFile: Sendable {
     goOn(by: rule)
   }
 
-  /// Adds the changes behind the last one that is listed.
+  /// Appends the transitions that `rule` generates after the last listed one.
   private mutating func goOn(by rule: ZoneRule) {
     let last = begins.last ?? 0
     let year = Civil.date(days: Int(last / 86_400)).year
@@ -141,7 +143,8 @@ struct ZoneFile: Sendable {
     begins.lastIndex { $0 <= time }.map { offsets[$0] } ?? first
   }
 
-  /// Every offset since 1970, with the second from which a clock on the wall certainly shows it, as if that were UTC.
+  /// Every offset since 1970, with the local time from which it applies unambiguously, in epoch seconds as if it were
+  /// UTC.
   /// - Complexity: O(transitions)
   var changes: [(wall: Int64, offset: Int32)] {
     begins.indices.filter { begins[$0] >= 0 }.map { index in
@@ -155,13 +158,13 @@ struct ZoneFile: Sendable {
     changes.map { ZoneChange(raw: $0.wall * 1_000, minutes: Int16($0.offset / 60)) }
   }
 
-  /// A signed integer, its high byte first.
+  /// Reads a big-endian signed integer.
   private static func number(_ bytes: [UInt8], at start: Int, size: Int) -> Int64 {
     let value: Int64 = bytes[start..<start + size].reduce(0) { $0 << 8 | Int64($1) }
     return size == 4 ? Int64(Int32(truncatingIfNeeded: value)) : value
   }
 
-  /// Where the lists of the 32-bit or of the 64-bit data begin; all of them lie within the bytes.
+  /// The bounds-checked sizes and offsets of the arrays in a 32-bit or 64-bit TZif data block.
   private struct Part {
     let timeSize: Int
     let transitions: Int
@@ -192,7 +195,7 @@ struct ZoneFile: Sendable {
   }
 }
 
-/// How a zone goes on behind the last change that its data list.
+/// A POSIX `TZ` rule, which defines a zone's offsets after its last listed transition.
 ///
 ///     CET-1CEST,M3.5.0,M10.5.0/3          <-03>3<-02>,M3.5.0/-2,M10.5.0/-1
 ///     └1┘└2┘ └┘ └─ 3 ┘ └── 4 ──┘          1: name and hours west of UTC  2: the same in summer  3: its begin  4: its end
@@ -203,7 +206,7 @@ struct ZoneRule: Sendable {
   /// Summer time; nil for a zone without it.
   private let summer: (offset: Int32, begins: Day, ends: Day)?
 
-  /// Hours west of UTC, the same in summer, and six groups for each of the two days.
+  /// The rule syntax, capturing the standard and summer offsets west of UTC and six groups for each transition day.
   private static let form: LineExpression = {
     let name = #"(?:<[^>]*>|[A-Za-z]{3,})"#
     let time = #"([-+]?\d{1,3}(?::\d{1,3}){0,2})"#
@@ -211,7 +214,7 @@ struct ZoneRule: Sendable {
     return LineExpression(known: name + time + "(?:\(name)\(time)?\(day)\(day))?$")
   }()
 
-  /// Reads the text between the line ends of a file's footer; nil where it is none.
+  /// Parses the rule in a TZif footer; nil if it is invalid.
   init?(_ text: String) {
     guard let parts = ZoneRule.form.groups(of: text), let west = parts[1].flatMap(ZoneRule.seconds)
     else { return nil }
@@ -227,7 +230,7 @@ struct ZoneRule: Sendable {
     summer = (-Int32(summerWest), begins, ends)
   }
 
-  /// `3`, `-1`, `02:30`, `+5:30:10`, in seconds; nil for more than a week or an hour of 60 minutes.
+  /// Converts `3`, `-1`, `02:30` or `+5:30:10` to seconds; nil if the hours exceed 167 or another field exceeds 59.
   private static func seconds(_ text: String) -> Int? {
     let parts = text.split { "+-:".contains($0) }.compactMap { Int($0) }
     guard parts[0] <= 167, parts.dropFirst().allSatisfy({ $0 < 60 }) else { return nil }
@@ -243,20 +246,20 @@ struct ZoneRule: Sendable {
     return [(begin, summer.offset), (end, standard)].sorted { $0.0 < $1.0 }
   }
 
-  /// A day of each year, and the second of it on the clocks there.
+  /// The day and local time of an annual transition.
   private struct Day {
     private enum Kind {
-      /// From 1 on, 29 February left out.
+      /// The 1-based day of the year, not counting 29 February.
       case counted(Int)
-      /// From 0 on, leap days counted.
+      /// The 0-based day of the year, counting leap days.
       case ofYear(Int)
-      /// Sunday is 0, the fifth week the last.
+      /// A weekday in a month, where day 0 is Sunday and week 5 is the last week.
       case weekday(month: Int, week: Int, day: Int)
     }
     private let kind: Kind
     private let second: Int
 
-    /// `J60`, `M10.5.0`, `59`, and a time behind it, as `form` takes them apart.
+    /// Parses the groups that `form` captured from `J60`, `M10.5.0` or `59` and an optional time.
     init?(_ parts: [String?]) {
       let numbers = parts.prefix(5).map { $0.flatMap { Int($0) } }
       if let number = numbers[0], 1...365 ~= number {
@@ -274,7 +277,7 @@ struct ZoneRule: Sendable {
       self.second = second
     }
 
-    /// Seconds since the epoch on a clock there.
+    /// The local time of the transition in `year`, in epoch seconds as if it were UTC.
     func wall(in year: Int) -> Int64 {
       let first = Civil.days(year: year, month: 1, day: 1)
       let day: Int

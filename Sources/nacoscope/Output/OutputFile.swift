@@ -1,11 +1,10 @@
 import Analysis
 import Glibc
 
-/// A result's file.
+/// An output file that is replaced atomically.
 ///
-/// Readers see the old content or the new, never a half: it is written beside the target, flushed to disk, and
-/// renamed over it. It takes the place of nothing but an empty file and a former result of its kind; with `--force` of any
-/// file but a log.
+/// The content is written next to the target, flushed to disk and renamed over it. It may replace only an empty file or
+/// an earlier result of the same kind, or with `--force` any file except a log.
 struct OutputFile: Sendable {
   /// The path as typed.
   var path: String
@@ -18,7 +17,7 @@ struct OutputFile: Sendable {
     self.kind = kind
   }
 
-  /// Why the file could not be written, told before any work is done; nil if nothing speaks against it.
+  /// Why the file cannot be written, or nil if it can; checked before any work is done.
   var obstacle: Bilingual? {
     func isDirectory(_ path: String) -> Bool {
       OutputFile.facts(of: path).map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
@@ -36,7 +35,7 @@ struct OutputFile: Sendable {
     return isWrittenTo ? nil : occupant
   }
 
-  /// What is there and has to stay; nil when the place may be taken.
+  /// Why the existing file must not be overwritten; nil if the path is free to use.
   var occupant: Bilingual? {
     guard let mode else { return nil }
     guard mode & S_IFMT == S_IFREG else { return OutputWords.noFile }
@@ -55,7 +54,7 @@ struct OutputFile: Sendable {
     return OutputWords.occupied(content: content)
   }
 
-  /// Whether a path leads to the same file, by whatever names and links.
+  /// Whether `other` refers to the same file, including through symbolic or hard links.
   func isSame(as other: String) -> Bool {
     let other = OutputFile.resolved(other)
     guard let mine = OutputFile.facts(of: target), let its = OutputFile.facts(of: other) else {
@@ -64,26 +63,26 @@ struct OutputFile: Sendable {
     return mine.st_dev == its.st_dev && mine.st_ino == its.st_ino
   }
 
-  /// The path behind symbolic links.
+  /// The path with symbolic links resolved.
   var target: String { OutputFile.resolved(path) }
-  /// The mode of what is there; nil when nothing is.
+  /// The file mode; nil if the file does not exist.
   var mode: mode_t? { OutputFile.facts(of: target)?.st_mode }
-  /// Its bytes; nil when nothing is there.
+  /// The size in bytes; nil if the file does not exist.
   var size: Int64? { OutputFile.facts(of: target).map { Int64($0.st_size) } }
-  /// Whether a device, a pipe or a socket is there.
+  /// Whether the target is a device, pipe or socket.
   var isSpecial: Bool { mode.map { ![S_IFREG, S_IFDIR].contains($0 & S_IFMT) } ?? false }
 
-  /// Where the new content is written before it takes the place of the old.
+  /// The path of the temporary file that is renamed over the target.
   var temporary: String {
     let target = target
     let name = target.split(separator: "/").last ?? "report"
     return "\(Path(target).parent.text)/.\(name).\(getpid()).tmp"
   }
 
-  /// Replaces the content by what comes piece by piece, so that a long one need not be in memory; `write` says whether there may be
-  /// more.
+  /// Replaces the content with streamed chunks, so that large output need not fit in memory.
   ///
-  /// A device or a pipe is written to as it is; a symbolic link is followed, and the mode of an existing file is kept.
+  /// `write` returns false when writing should stop. A device or pipe is written directly, a symbolic link is followed,
+  /// and an existing file keeps its mode.
   /// - Throws: `OutputError` with the path as typed; a temporary file is removed.
   /// - Complexity: O(bytes)
   func replace(by pieces: (_ write: ([UInt8]) -> Bool) throws(OutputError) -> Void)
@@ -105,25 +104,25 @@ struct OutputFile: Sendable {
     }
   }
 
-  /// Brings what is complete at `temporary` to its place, or removes it where something has to stay that came meanwhile.
+  /// Moves the finished temporary file to the target, or deletes it if a protected file has appeared there meanwhile.
   /// - Throws: `OutputError` with the path as typed.
   func put(_ temporary: String) throws(OutputError) {
     defer { unsafe unlink(temporary) }
     let target = target
-    // A link takes nobody's place; some file systems have none.
+    // Unlike rename, link never overwrites a file, but some file systems do not support it.
     if mode == nil, unsafe link(temporary, target) == 0 { return }
     if let occupant { throw OutputError(path: path, reason: occupant) }
     if unsafe rename(temporary, target) != 0 { throw OutputError(path: path, number: errno) }
   }
 
-  /// The path behind symbolic links; the path itself where nothing is there yet.
+  /// Resolves symbolic links; returns the path unchanged if it does not exist.
   private static func resolved(_ path: String) -> String {
     guard let real = unsafe realpath(path, nil) else { return path }
     defer { unsafe free(real) }
     return unsafe String(cString: real)
   }
 
-  /// The directory behind symbolic links, and the name in it, of a file that is not there yet.
+  /// The canonical path of a file that does not exist yet, found by resolving its directory.
   private static func place(of path: String) -> String {
     resolved(Path(path).parent.text) + "/" + (path.split(separator: "/").last ?? "")
   }
@@ -148,9 +147,9 @@ extension OutputError {
   }
 }
 
-/// A result's file that is written piece by piece beside its place and put there when it is complete.
+/// Writes an output incrementally to a temporary file, and moves it to the target when complete.
 ///
-/// A device or a pipe is written to as it is.
+/// A device or pipe is written directly.
 final class GrowingFile {
   /// The path as typed.
   var path: String { file.path }
@@ -160,14 +159,14 @@ final class GrowingFile {
   private let isSpecial: Bool
   private var isOver = false
 
-  /// Begins a file; a database makes its own at `temporary`.
+  /// Opens the temporary file, except for a database, which SQLite creates at `temporary`.
   init(_ file: OutputFile) throws(OutputError) {
     self.file = file
     let isDatabase = file.kind == .eventDatabase
     isSpecial = file.isSpecial && !isDatabase
     temporary = isSpecial ? file.target : file.temporary
     if isDatabase {
-      // Left behind by a run that was killed.
+      // Remove any leftover from a run that was killed.
       unsafe unlink(temporary)
       descriptor = -1
       return
@@ -192,11 +191,11 @@ final class GrowingFile {
     }
   }
 
-  /// Puts the file in its place.
+  /// Flushes the file to disk and moves it to the target.
   /// - Throws: `OutputError`; a temporary file is removed.
   func complete() throws(OutputError) {
     isOver = true
-    // A database was written by somebody else.
+    // SQLite wrote the database through its own descriptor, so open it for fsync.
     let end = descriptor >= 0 ? descriptor : unsafe open(temporary, O_RDONLY | O_CLOEXEC)
     var error = end < 0 || !isSpecial && fsync(end) != 0 ? errno : 0
     if end >= 0, close(end) != 0, !isSpecial, error == 0 { error = errno }

@@ -5,9 +5,9 @@ import Explaining
 import Export
 import Reports
 
-/// The forms in which a report can be written.
+/// The output formats of a report.
 ///
-/// A new one is a case here and a writer in `Reports`: options, help and messages ask this type.
+/// To add one, add a case here and a writer in `Reports`; options, help and messages derive from this type.
 enum ReportFormat: String, Sendable, CaseIterable {
   case json
   case markdown = "md"
@@ -15,16 +15,16 @@ enum ReportFormat: String, Sendable, CaseIterable {
   case text = "txt"
   /// The short answer.
   case brief
-  /// The same for programs.
+  /// The short answer as JSON.
   case briefJSON = "json --brief"
-  /// Numbers for Prometheus.
+  /// Prometheus metrics.
   case metrics = "prom"
 
   private var words: [String] {
     [.markdown: ["md", "markdown"], .briefJSON: []][self] ?? [rawValue]
   }
 
-  /// The extensions of its files, the usual one first; none for what has no files of its own.
+  /// The format's file extensions, the usual one first; empty for the brief formats.
   private var extensions: [String] {
     switch self {
     case .json: ["json"]
@@ -41,7 +41,7 @@ enum ReportFormat: String, Sendable, CaseIterable {
     self = format
   }
 
-  /// By the extension of a file; nil where it says nothing.
+  /// Infers the format from a file extension; nil if the extension is unknown.
   init?(extensionOf path: String) {
     let name = path.split(separator: "/").last ?? ""
     guard let dot = name.lastIndex(of: "."), dot != name.startIndex else { return nil }
@@ -52,12 +52,12 @@ enum ReportFormat: String, Sendable, CaseIterable {
     self = format
   }
 
-  /// The usual endings of the files of reports: `.json`, `.md`.
+  /// The usual extension of each format, such as `.json` and `.md`.
   static let endings = allCases.compactMap(\.extensions.first).map { ".\($0)" }
 
   static let table = CommandTable.nacoscope.writing(formats: allCases.flatMap(\.words))
 
-  /// Hands over the report piece by piece, until `write` says that nobody takes them any more.
+  /// Renders the report in chunks, stopping when `write` returns false.
   /// - Complexity: O(size of the report)
   func render(_ report: Report, _ options: RenderOptions, to write: ([UInt8]) -> Bool) {
     switch self {
@@ -93,7 +93,7 @@ struct Output: Sendable, Equatable {
     self.kind = kind ?? (format == .json ? .reportData : .report)
   }
 
-  /// The same for what `verify`, `diff` and `fleet` say; a page of it is one like any other.
+  /// This output with its kind adjusted for `verify`, `diff` and `fleet`; HTML pages keep the kind of a report.
   var ofReview: Output {
     var output = self
     switch format {
@@ -108,19 +108,19 @@ struct Output: Sendable, Equatable {
   func file(forces: Bool) -> OutputFile? { path.map { OutputFile($0, kind, forces: forces) } }
 }
 
-/// Turns what was found into text.
+/// Renders findings, traces and explanations with the user's output options.
 ///
 /// One value serves a whole run.
 struct Rendering {
-  /// Those of files, which have no colours.
+  /// The render options for files, which have no colours.
   var options = RenderOptions()
-  /// Those of stdout.
+  /// The render options for stdout.
   private var shown = RenderOptions()
   /// A report with the nodes alone: `follow` prints times in their zone.
   var zones = Report()
   private let writesJSONLines: Bool
 
-  /// By the redaction, masking and colours of the options, and the language and terminal of the surroundings.
+  /// Combines the redaction, masking and colour options with the language and terminal of the process.
   init(_ options: Options, _ surroundings: Surroundings) {
     self.options.language = surroundings.language
     self.options.redacts = options.redacts
@@ -132,7 +132,7 @@ struct Rendering {
     writesJSONLines = options.writesJSONLines
   }
 
-  /// Those of what goes to `output`; nil is stdout.
+  /// The render options for an output path, or for stdout if it is nil.
   func options(for output: String?) -> RenderOptions { output == nil ? shown : options }
 
   /// One finding as `follow` prints it: a line or two, or an object for programs.
@@ -144,7 +144,7 @@ struct Rendering {
       : TerminalLine.render(finding, change: change, evidence: evidence, zones: zones, shown)
   }
 
-  /// One finding as other receivers than stdout are told of it.
+  /// Converts a change of a finding to an alert.
   func alert(
     _ finding: Report.Finding, _ change: TerminalLine.Change, _ evidence: [Report.Evidence],
     withLine: Bool
@@ -155,7 +155,7 @@ struct Rendering {
     return alert
   }
 
-  /// The table of `trace`, behind the answer about the same.
+  /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)
   func table(_ trace: Trace, _ answer: Report?, of what: String, for output: Output) -> [UInt8] {
     let text = TraceReport.render(
@@ -177,7 +177,7 @@ struct Rendering {
 struct ReportWriting {
   private let options: Options
   private let surroundings: Surroundings
-  /// Places that could not be written the last time: who writes again and again tells it once.
+  /// The last write error of each path, so that repeated writes report it only once.
   private var failed: [String: String] = [:]
   var rendering: Rendering
 
@@ -187,21 +187,22 @@ struct ReportWriting {
     rendering = Rendering(options, surroundings)
   }
 
-  /// Writes what `render` makes for each output.
-  /// - Returns: as `write` of a report.
+  /// Writes the result of `render` to each output.
+  /// - Returns: Whether all outputs were written.
   mutating func write(_ render: @escaping (Rendering, Output) -> [UInt8]) -> Bool {
     let rendering = rendering
     return writePieces { output, write in _ = write(render(rendering, output)) }
   }
 
-  /// Writes what `verify`, `diff` or `fleet` say.
+  /// Writes the result of `verify`, `diff` or `fleet` to each output.
   mutating func write(_ make: @escaping (RenderOptions) -> Review) -> Bool {
     write { rendering, output in output.format.render(make(rendering.options(for: output.path))) }
   }
 
-  /// Writes a report to every output; pages of one that is kept up to date say when they were written, and load themselves anew.
+  /// Writes a report to every output.
   ///
-  /// One that fails is told and does not stop the others.
+  /// With `isKept`, HTML pages show when they were written and reload themselves. A failed output is reported and does
+  /// not stop the others.
   /// - Returns: Whether all were written; a stdout that nobody reads counts as written.
   mutating func write(
     _ report: Report, toStandardOutput: Bool = true, isKept: Bool = false

@@ -5,10 +5,10 @@ import Reports
 import Synchronization
 
 enum StandardOutput {
-  /// Writes all of it.
+  /// Writes all bytes to stdout.
   ///
-  /// False once nobody reads any more (a closed pipe, a terminal that went away): the run then ends as if it
-  /// had been read. Any other failure, a full disk, ends the process with a message, since the result would be lost.
+  /// Returns false if the pipe or terminal is closed; the run then ends normally. Any other failure, such as a full
+  /// disk, exits with a message, since the result would be lost.
   static func write(_ bytes: [UInt8]) -> Bool {
     do throws(SystemError) {
       try System.write(STDOUT_FILENO, bytes)
@@ -21,17 +21,17 @@ enum StandardOutput {
     }
   }
 
-  /// A pipe that can be written to takes so much at once.
+  /// The number of bytes that a writable pipe accepts without blocking.
   ///
   /// Source: pipe(7), PIPE_BUF.
   private static let pipeful = 4096
-  /// How long a reader may take for the rest of what he has begun, in ms, once the end is asked for.
+  /// How long to wait for the reader to accept the rest of a partial write during shutdown, in ms.
   private static let grace: Int32 = 1_000
 
-  /// Writes all of it if its reader takes it now.
+  /// Writes all bytes if stdout is ready to accept data now.
   ///
-  /// What is longer than a pipe takes at once is waited for, unless the end is asked for: then half a line is left, and it counts
-  /// as not delivered.
+  /// A write larger than PIPE_BUF may then block. If shutdown is requested meanwhile, a partial line remains and counts
+  /// as undelivered.
   static func offer(_ bytes: [UInt8]) -> Surroundings.Delivery {
     var rest = bytes[...]
     while !rest.isEmpty {
@@ -56,7 +56,7 @@ enum StandardOutput {
   }
 }
 
-/// The line on stderr that says how far a run is; only where it was asked for.
+/// The progress line on stderr, shown only if enabled.
 struct ProgressLine: Sendable {
   private let isOn: Bool
   private let surroundings: Surroundings
@@ -77,15 +77,15 @@ struct ProgressLine: Sendable {
     if isOn { surroundings.progress(nil) }
   }
 
-  /// So long nothing is said of the time left: the first logs tell little of the others, in ms.
+  /// The delay before the remaining time is shown, in ms, since early estimates are unreliable.
   private static let earliest: Int64 = 2_000
 
-  /// `26 KB`, `4 MB`.
+  /// Formats a byte count, such as `26 KB` or `4 MB`.
   static func size(_ bytes: Int64) -> String {
     bytes < 1_000_000 ? "\((bytes + 999) / 1_000) KB" : "\(bytes / 1_000_000) MB"
   }
 
-  /// What the line says after so many ms: bytes, the share of all, and how long the rest will take at this pace.
+  /// Formats the bytes read, the percentage done and the estimated time left after `elapsed` ms.
   static func text(
     _ progress: BatchRun.Progress, after elapsed: Int64, _ language: Language
   ) -> String {
@@ -99,7 +99,7 @@ struct ProgressLine: Sendable {
   }
 }
 
-/// The pager's end of our standard output; -1 where there is none.
+/// The descriptor of the pipe to the pager; -1 if no pager is running.
 ///
 /// A signal handler reads it.
 private let pipe = Atomic<Int32>(-1)
@@ -108,10 +108,10 @@ private let pipe = Atomic<Int32>(-1)
 enum Pager {
   typealias Screen = (rows: Int, columns: Int)
 
-  /// The text that waits until it is known whether it fits; nil where nothing waits.
+  /// Output buffered until it is known whether it fits on the screen; nil when not buffering.
   private static let held = Mutex<(bytes: [UInt8], command: String, screen: Screen)?>(nil)
 
-  /// The size of the terminal; nil also for one that a program made for another one: nobody presses a key there.
+  /// The terminal size; nil without a terminal or for a zero-sized one, which is not interactive.
   static var screen: Screen? {
     var size = winsize()
     guard unsafe ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_row > 0,
@@ -120,15 +120,15 @@ enum Pager {
     return (Int(size.ws_row), Int(size.ws_col))
   }
 
-  /// Less ends with a text that fits on the screen, shows colours and leaves the text there, whatever `LESS` says.
+  /// Options that make `less` quit if the text fits, show colours and leave the text on screen, regardless of `LESS`.
   ///
   /// Source: git-config(1), core.pager.
   private static let lessOptions = " -FRX"
 
-  /// What a shell is to run; nil where nobody wants a pager.
+  /// The shell command that starts the pager; nil if paging is disabled.
   static func command(_ environment: (String) -> String?) -> String? {
     if environment("TERM") == "dumb" { return nil }
-    // Somebody who has no less would lose what is printed.
+    // Fall back to cat, so that output is not lost if less is missing.
     guard let chosen = environment("PAGER") else {
       return "if command -v less >/dev/null 2>&1; then exec less\(lessOptions); else exec cat; fi"
     }
@@ -140,7 +140,7 @@ enum Pager {
 
   /// From here on `write` holds text back until it is longer than the screen, or `finish` is called.
   static func hold(for command: String, on screen: Screen) {
-    // Without a locale less would show each letter that is no ASCII as a number.
+    // Without a locale, less would show non-ASCII characters as numbers.
     unsafe setenv("LESSCHARSET", "utf-8", 0)
     held.withLock { $0 = ([], command, screen) }
   }
@@ -168,13 +168,13 @@ enum Pager {
     return StandardOutput.write(due)
   }
 
-  /// Shows what was held back, or waits for the pager.
+  /// Prints any buffered output, or waits for the pager to exit.
   static func finish() {
     if let text = held.withLock({ $0.take() }) { _ = StandardOutput.write(text.bytes) }
     wait()
   }
 
-  /// Starts it: from here on it gets what is written to standard output.
+  /// Starts the pager and redirects stdout to it.
   private static func start(_ command: String) {
     guard let stream = unsafe popen(command, "w") else { return }
     let end = unsafe fileno(stream)
@@ -183,7 +183,7 @@ enum Pager {
     pipe.store(end, ordering: .relaxed)
   }
 
-  /// Waits until the reader has seen enough; else he and the shell would both read the keys.
+  /// Waits for the pager to exit, so that it does not compete with the shell for keyboard input.
   ///
   /// May be called by a signal handler.
   static func wait() {

@@ -3,26 +3,26 @@ import Glibc
 import Reports
 import Synchronization
 
-/// What the process says to its caller.
+/// The exit status of the process.
 enum ExitStatus: Int32, Sendable {
   /// Nothing at or above `--fail-on`.
   case finished = 0
-  /// Tasks or findings at or above `--fail-on`; for `patterns check`: a sample that does not hold.
+  /// Tasks or findings at or above `--fail-on`, or a failing sample in `patterns check`.
   case findings = 1
   /// Some input could not be read, or nothing in it was recognised, or a result could not be written.
   case incomplete = 2
-  /// The words, or a file of patterns, are wrong; nothing was done.
+  /// The arguments or a pattern file are invalid; nothing was done.
   case usage = 64
   case defect = 70
   case interrupted = 130
 
-  /// The status of a finished run: 2 wins over 1.
+  /// The status of a finished run; `incomplete` takes precedence over `findings`.
   init(of report: Report, _ options: Options) {
     self.init(of: report, failOn: options.failOn, ignoresHealed: options.ignoresHealed)
   }
 
   init(of report: Report, failOn: Report.Severity?, ignoresHealed: Bool = false) {
-    // A record may be known by its reason alone.
+    // A logged error counts as recognised even if no line pattern matched.
     let recognised =
       report.findings.contains(where: \.isLoggedError)
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
@@ -44,10 +44,9 @@ private func handle(_ signals: [Int32], by handler: @convention(c) (Int32) -> Vo
   for number in signals { _ = unsafe sigaction(number, &action, nil) }
 }
 
-/// Ends that no code can go on from: a broken invariant of ours (a Swift trap ends the process by SIGILL or SIGTRAP), and memory
-/// that the system refuses.
+/// Handles unrecoverable failures: Swift traps (SIGILL or SIGTRAP) and running out of memory.
 enum Defect {
-  /// Makes of each an exit with 70 and one line on stderr.
+  /// Installs handlers that print one line to stderr and exit with status 70.
   static func install() {
     handle([SIGILL, SIGTRAP]) { _ in
       Defect.end(
@@ -61,29 +60,29 @@ enum Defect {
     end("error: out of memory; allow more memory, or read fewer logs at a time\n")
   }
 
-  /// Asks for no memory.
+  /// Prints a message and exits without allocating memory.
   private static func end(_ words: StaticString) -> Never {
     _ = unsafe write(STDERR_FILENO, words.utf8Start, words.utf8CodeUnitCount)
     _exit(ExitStatus.defect.rawValue)
   }
 }
 
-/// The signal that asked for the end, and whether the run may still finish what it began.
+/// The termination signal received, or 0.
 ///
-/// Both are only atomics: a signal handler may touch nothing else.
+/// This and the following flags are atomics, since a signal handler may touch nothing else.
 private let received = Atomic<Int32>(0)
 private let graceful = Atomic<Bool>(false)
-/// Whether SIGHUP came since somebody asked.
+/// Whether SIGHUP arrived since the last check.
 private let reload = Atomic<Bool>(false)
 
-/// SIGINT and SIGTERM, and SIGHUP for who runs on and on.
+/// Handles SIGINT and SIGTERM, and SIGHUP for `follow`.
 enum Interruption {
-  /// The signal that asked for the end; 0 is none.
+  /// The termination signal received, or 0.
   static var signal: Int32 { received.load(ordering: .relaxed) }
 
-  /// Lets both signals end the process at once, with 130 and 143, as a shell would count it.
+  /// Makes SIGINT and SIGTERM exit immediately with the conventional statuses 130 and 143.
   static func install() {
-    // Globals are made at their first use, which must not happen inside the handler.
+    // Globals are initialised lazily, which must not happen inside the handler.
     received.store(0, ordering: .relaxed)
     graceful.store(false, ordering: .relaxed)
     handle([SIGINT, SIGTERM].filter { !isIgnored($0) }) { number in
@@ -96,7 +95,7 @@ enum Interruption {
     letThrough([SIGINT, SIGTERM])
   }
 
-  /// A parent that starts us from a thread of its own with signals held back hands that on.
+  /// Unblocks signals, since the process inherits the signal mask of the thread that started it.
   private static func letThrough(_ numbers: [Int32]) {
     var signals = sigset_t()
     unsafe sigemptyset(&signals)
@@ -104,19 +103,19 @@ enum Interruption {
     unsafe pthread_sigmask(SIG_UNBLOCK, &signals, nil)
   }
 
-  /// Whether whoever started us wants the signal ignored, as a shell does for its background jobs.
+  /// Whether the signal was inherited as ignored, as in a shell's background job.
   private static func isIgnored(_ number: Int32) -> Bool {
     var present = sigaction()
     guard unsafe sigaction(number, nil, &present) == 0 else { return false }
     return unsafe unsafeBitCast(present.__sigaction_handler.sa_handler, to: Int.self) == 1
   }
 
-  /// From here on the first signal only shows in `signal`; the second still ends the process.
+  /// Makes the first termination signal only set `signal`; a second one still ends the process.
   static func endGracefully() { graceful.store(true, ordering: .relaxed) }
 
-  /// From here on SIGHUP only shows in `takeReload`, as a service has it.
+  /// Makes SIGHUP request a reload (see `takeReload`), as is usual for services.
   ///
-  /// At a terminal it stays what it is: the terminal has gone.
+  /// Does nothing on a terminal, where SIGHUP means that the terminal was closed.
   static func reloadOnHangup() {
     guard isatty(STDIN_FILENO) == 0, isatty(STDOUT_FILENO) == 0 else { return }
     reload.store(false, ordering: .relaxed)
@@ -124,10 +123,10 @@ enum Interruption {
     letThrough([SIGHUP])
   }
 
-  /// Whether SIGHUP came since this was asked last.
+  /// Whether SIGHUP arrived since the last call.
   static func takeReload() -> Bool { reload.exchange(false, ordering: .relaxed) }
 
-  /// Runs `body` with both signals held back, so that it is done wholly or not at all.
+  /// Runs `body` with SIGINT and SIGTERM blocked, so that they cannot interrupt it.
   static func heldBack<Value, Failure: Error>(
     _ body: () throws(Failure) -> Value
   ) throws(Failure) -> Value {

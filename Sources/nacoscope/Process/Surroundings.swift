@@ -2,17 +2,17 @@ import Analysis
 import Arguments
 import Glibc
 
-/// What a run sees of the process around it.
+/// The arguments, environment variables, standard streams and signals of the process.
 ///
-/// A value of closures, so that a test can hold the other ends.
+/// They are accessed through closures so that tests can replace them.
 struct Surroundings: Sendable {
-  /// The words behind the program's name.
+  /// The command-line arguments, without the program name.
   var words: [String]
-  /// The language in which people are spoken to.
+  /// The language of messages and reports.
   let language: Language
   var environment: @Sendable (String) -> String?
   var exists: @Sendable (String) -> Bool = { _ in false }
-  /// The directory it runs in; nil when the system does not say.
+  /// The working directory; nil if it cannot be determined.
   var directory: String?
   /// The time the run began, in seconds since the epoch.
   var now: Int64 = 0
@@ -23,28 +23,26 @@ struct Surroundings: Sendable {
   var errIsTerminal = false
   /// Writes to stdout; false once nobody reads it any more.
   var out: @Sendable ([UInt8]) -> Bool
-  /// Writes to stdout what its reader takes now: `follow` must not stand still because he does.
+  /// Writes to stdout only if it is ready, so that a stalled reader cannot block `follow`.
   var offer: @Sendable ([UInt8]) -> Delivery
-  /// Writes to stderr; nothing that quotes a word, a name or a line may go there but by `complain` and `remark`.
+  /// Writes raw bytes to stderr; text that quotes input must go through `complain` or `remark`.
   private let err: @Sendable ([UInt8]) -> Void
-  /// Which signal asks for the end; 0 is none.
-  ///
-  /// Only where `endGracefully` was called.
+  /// Returns the termination signal received since `endGracefully` was called, or 0.
   var signal: @Sendable () -> Int32 = { 0 }
-  /// From here on SIGINT and SIGTERM are told by `signal` instead of ending the process at once.
+  /// Makes SIGINT and SIGTERM set `signal` instead of ending the process.
   var endGracefully: @Sendable () -> Void = {}
 
-  /// Whether what is told on stderr is without secrets; false once `--no-redact` is known to stand there.
+  /// Whether secrets are removed from stderr messages; false once `--no-redact` has been parsed.
   var redacts = true
 
-  /// Whether it is known, without writing, that nobody reads stdout any more.
+  /// Checks, without writing, whether the reader of stdout has gone.
   var isOutClosed: @Sendable () -> Bool = { false }
 
-  /// From here on what is written to stdout is shown page by page, where that is a terminal.
+  /// Sends further output through the pager if stdout is a terminal.
   var pages: @Sendable () -> Void = {}
-  /// Returns when the reader has seen all that was written to stdout.
+  /// Flushes stdout and waits for the pager to exit.
   var endPages: @Sendable () -> Void = {}
-  /// Whether something is piped into stdin; it may wait for that.
+  /// Whether input is piped into stdin; may block while waiting for the first bytes.
   var hasInput: @Sendable () -> Bool = { false }
   /// Columns of the terminal on stdout; nil where there is none, or it has no size.
   var terminalWidth: Int?
@@ -55,28 +53,28 @@ struct Surroundings: Sendable {
     return (given ?? terminalWidth).map { max($0, 40) }
   }
 
-  /// Whether nothing but the sources themselves may be read: an assistant chose the words.
+  /// Whether file access is restricted to the sources, because the arguments come from an MCP client.
   var isConfined = false
 
-  /// Where temporary files lie.
+  /// The location of temporary files.
   var keeping: KeptInput.Place {
     var place = KeptInput.Place()
     if let directory = environment("TMPDIR"), !directory.isEmpty { place.directories = [directory] }
     return place
   }
 
-  /// What became of something that was offered.
+  /// The result of a non-blocking write to stdout.
   enum Delivery: Sendable {
     case delivered
-    /// Whoever reads has not taken what came before.
+    /// The reader has not consumed the earlier output yet.
     case later
-    /// Nobody reads any more.
+    /// The reader has closed stdout.
     case closed
   }
 
-  /// From here on SIGHUP is told by `reloads` instead of ending the process.
+  /// Makes SIGHUP request a reload (see `reloads`) instead of ending the process.
   var reloadOnHangup: @Sendable () -> Void = {}
-  /// Whether SIGHUP came since this was asked last.
+  /// Whether SIGHUP arrived since the last call.
   var reloads: @Sendable () -> Bool = { false }
 
   init(
@@ -91,7 +89,7 @@ struct Surroundings: Sendable {
     self.err = err
   }
 
-  /// A path from the root on; standard input and addresses stay as they are.
+  /// Makes a path absolute; `-` and remote addresses are returned unchanged.
   func whole(_ path: String) -> String {
     if RemoteSource.isAddress(path) { return path }
     let path = Path(path).tidy.text
@@ -107,12 +105,10 @@ struct Surroundings: Sendable {
   /// Writes an error to stderr, whatever `-q` says.
   func complain(_ message: Bilingual) { remark(RunWords.error(message: message)) }
 
-  /// Writes a remark of ours to stderr.
+  /// Writes a message to stderr in the user's language.
   func remark(_ message: Bilingual) { remark(language.pick(message)) }
 
-  /// Writes a remark to stderr.
-  ///
-  /// Neither secrets nor control characters of what it quotes reach the terminal.
+  /// Writes a message to stderr, with secrets redacted and control characters escaped.
   func remark(_ message: String) {
     let told = redacts ? Redaction.apply(message) : message
     err(Array("\(Surroundings.harmless(told))\n".utf8))
@@ -135,11 +131,12 @@ struct Surroundings: Sendable {
     err(Array(language.pick(RunWords.wrote(name: name, size: size)).utf8))
   }
 
-  /// Writes how far a run is over the line that says it; nil takes the line away.
+  /// Overwrites the progress line on stderr; nil clears it.
   func progress(_ text: String?) { err(Array("\r\(text ?? "")\u{1B}[K".utf8)) }
 
-  /// Shows what could act on a terminal or hide text (control characters but line feeds, bidirectional controls, zero-width
-  /// characters) as `\u{…}`.
+  /// Escapes characters that could control a terminal or hide text as `\u{…}`.
+  ///
+  /// These are control characters except line feeds, bidirectional controls and zero-width characters.
   static func harmless(_ text: String) -> String {
     var result = ""
     for scalar in text.unicodeScalars {
@@ -153,10 +150,10 @@ struct Surroundings: Sendable {
     return result
   }
 
-  /// Where the zone data lie.
+  /// The directory of the time zone database.
   var zoneDirectory: String { environment("TZDIR") ?? ZoneWord.directory }
 
-  /// Those of this process.
+  /// Sets up signal handling and the heap, and returns the environment of the real process.
   ///
   /// SIGPIPE is ignored from here on: a closed pipe shows as a failed write. SIGINT and SIGTERM end the
   /// process at once with 130 and 143, until `endGracefully` is called. All threads share one heap (1 MiB less of 64 at 3 GB).
@@ -200,10 +197,12 @@ struct Surroundings: Sendable {
     return surroundings
   }
 
-  /// How long `kubectl logs … | nacoscope` may take to say something, in ms.
+  /// How long to wait for the first piped input, as in `kubectl logs … | nacoscope`, in ms.
   private static let patience: Int32 = 5_000
 
-  /// Whether something is on standard input, from a pipe or a file; an open pipe in which nothing is may belong to whoever started this.
+  /// Whether stdin is a file or pipe with data.
+  ///
+  /// An open but empty pipe may just be inherited from the parent process.
   private static var isPipedInto: Bool {
     var status = stat()
     guard unsafe fstat(STDIN_FILENO, &status) == 0 else { return false }
@@ -213,7 +212,7 @@ struct Surroundings: Sendable {
     return unsafe poll(&entry, 1, patience) > 0 && Int32(entry.revents) & POLLIN != 0
   }
 
-  /// Takes what follows the host of a web address out of the list of processes: that of a chat robot is its password.
+  /// Hides everything after the host of URL arguments from the process list, since webhook URLs contain credentials.
   private static func hideAddresses() {
     for i in 1..<max(1, Int(CommandLine.argc)) {
       guard let word = unsafe CommandLine.unsafeArgv[i] else { continue }
@@ -234,13 +233,13 @@ struct Surroundings: Sendable {
     return unsafe String(cString: path)
   }
 
-  /// Cores this process may run on: those of a container or of `taskset`, not those of the machine; 1 when the kernel does not say.
+  /// The number of cores that the process may use, respecting containers and `taskset`; 1 if unknown.
   private static var cores: Int {
     guard let status = SmallFile.bytes(of: Path("/proc/self/status")) else { return 1 }
     return allowedCores(String(decoding: status, as: UTF8.self))
   }
 
-  /// The cores of the hexadecimal mask `Cpus_allowed`, words of it apart by commas; at least 1.
+  /// Counts the cores in the comma-separated hexadecimal mask `Cpus_allowed`; at least 1.
   ///
   /// Source: proc_pid_status(5).
   static func allowedCores(_ status: String) -> Int {
@@ -255,11 +254,11 @@ func exitProcess(_ status: ExitStatus) -> Never {
   exit(status.rawValue)
 }
 
-/// A clock that only goes on.
+/// A clock that never goes backwards.
 enum MonotonicClock {
   static var milliseconds: Int64 { read(CLOCK_MONOTONIC) }
 
-  /// What a clock of clock_gettime(2) says, in ms.
+  /// Reads a clock with clock_gettime(2), in ms.
   fileprivate static func read(_ clock: clockid_t) -> Int64 {
     var now = timespec()
     unsafe clock_gettime(clock, &now)
@@ -268,7 +267,7 @@ enum MonotonicClock {
 }
 
 enum WallClock {
-  /// Now, in ms since the epoch; it may be set.
+  /// The current time in ms since the epoch, which jumps if the system clock is set.
   static var milliseconds: Int64 { MonotonicClock.read(CLOCK_REALTIME) }
 
   /// Now, to the second, with its zone: `2026-11-23 07:12:45 +0800`.
@@ -282,13 +281,13 @@ enum WallClock {
   }
 }
 
-/// A file of settings that an option names.
+/// Reads a YAML settings file given in an option.
 enum SettingsFile {
-  /// The longest that is taken, in bytes; more is no file of ours.
+  /// The size limit in bytes; no real settings file is this large.
   private static let longest = 4 * 1024 * 1024
 
-  /// What `make` makes of its text, whatever its encoding.
-  /// - Throws: that it cannot be read, or the first thing that is wrong in it, with its place.
+  /// Reads the file, detects its encoding and parses the text with `make`.
+  /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func read<Value>(
     _ path: String, of option: String, _ make: (String) throws(YamlFileError) -> Value
   ) throws(UsageError) -> Value {
