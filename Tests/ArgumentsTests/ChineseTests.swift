@@ -5,7 +5,7 @@ import Testing
 
 @testable import nacoscope
 
-@Suite("Where the language is Chinese, the tool speaks Chinese")
+@Suite("Chinese command-line output")
 struct ChineseTests {
   private static func isChinese(_ text: some StringProtocol) -> Bool {
     text.unicodeScalars.contains { 0x4E00...0x9FFF ~= $0.value }
@@ -19,7 +19,7 @@ struct ChineseTests {
   }
 
   @Test(
-    "the language is known before the words are understood",
+    "the language is selected before the arguments are parsed",
     arguments: [
       (["--lang", "zh"], [:], Language.zh), (["--lang=zh_CN.UTF-8", "--nonsense"], [:], .zh),
       (["--lang", "en"], ["LANG": "zh_CN"], .en), (["--lang", "de"], ["LC_ALL": "zh_CN"], .zh),
@@ -30,14 +30,14 @@ struct ChineseTests {
     #expect(Language(words) { environment[$0] } == expected)
   }
 
-  @Test("help, and the hint where nothing is typed") func help() {
+  @Test("help and the hint for an empty command line are translated") func help() {
     #expect(run(["--help"]).out.hasPrefix("nacoscope 读取 Nacos 集群的日志"))
     #expect(run(["help", "diff"]).out.contains("\n比较两份 JSON 报告"))
     #expect(run([]).err.contains("每个子目录是一个节点"))
     #expect(run(["--help", "--lang", "en"]).out.hasPrefix("nacoscope reads Nacos logs"))
   }
 
-  @Test("lists stand in columns, where a Chinese character takes two cells") func list() throws {
+  @Test("list columns count a Chinese character as two cells") func list() throws {
     #expect(run(["rules", "list"]).out == "sync-delay  警告  迟到\nlog-gap     提示  文件提前结束\n")
     let rules = PipelineEngine().rules
     for rule in rules { #expect(Self.isChinese(rule.says.zh) && Self.isChinese(rule.group.zh)) }
@@ -51,7 +51,7 @@ struct ChineseTests {
     #expect(starts.count == rules.count && Set(starts).count == 1)
   }
 
-  @Test("the card of a rule is wholly in one language, but for names") func cards() {
+  @Test("rule descriptions are fully translated, except for names") func cards() {
     for rule in PipelineEngine().rules {
       let lines = rule.text(.zh).split(separator: "\n").map { $0.drop { $0 == " " } }
       let others = lines.filter { !Self.isChinese($0) && !$0.hasPrefix("https://") }
@@ -61,7 +61,7 @@ struct ChineseTests {
   }
 
   @Test(
-    "what is wrong with the words is told with the remedy",
+    "usage errors and their suggestions are translated",
     arguments: [
       ("--formt json logs", "未知选项 '--formt'；是否想写 '--format'？"),
       ("-node2", "未知选项 '-node2'；若是文件或目录，请写 './-node2'"),
@@ -92,7 +92,7 @@ struct ChineseTests {
     #expect(desk.err == "错误：\(message)\n" && desk.out.isEmpty)
   }
 
-  @Test("a time in which there are no logs") func otherTime() {
+  @Test("the error for a time range without logs is translated") func otherTime() {
     var report = ToyEngine.recognised()
     report.otherTime = Report.OtherTime(from: 0, to: 60_000, zoneMinutes: 480, offset: 0)
     let desk = run(["logs", "--since", "2026-05-20"], ToyEngine(report: report))
@@ -100,7 +100,7 @@ struct ChineseTests {
     #expect(desk.err.hasSuffix("（时区 +08:00）\n"))
   }
 
-  @Test("a result in the place of a source") func ownSource() {
+  @Test("the error for overwriting an input is translated") func ownSource() {
     let file = #filePath
     #expect(
       throws: UsageError.refused(
@@ -112,11 +112,11 @@ struct ChineseTests {
     }
   }
 
-  @Test("an option without effect") func ineffective() {
+  @Test("the warning about an ineffective option is translated") func ineffective() {
     #expect(run(["rules", "list", "-v"]).err == "'-v' 不起作用：'rules' 没有更多可说明的内容\n")
   }
 
-  @Test("what does not hold in a pattern file") func patterns() {
+  @Test("failures of patterns check are translated") func patterns() {
     let engine = ToyEngine(failures: [("a.yml:9:7: no sample", "a.yml:9:7: 没有样例")])
     let desk = run(["patterns", "check"], engine)
     #expect(desk.out == "a.yml:9:7: 没有样例\n" && desk.err == "2 个中有 1 个不成立\n")

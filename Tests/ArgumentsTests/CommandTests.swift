@@ -7,7 +7,7 @@ import Testing
 @testable import nacoscope
 @testable import Reports
 
-@Suite("A command answers on stdout, talks on stderr, and ends with a status")
+@Suite("Commands write results to stdout and messages to stderr, and set the exit status")
 struct CommandTests {
   let desk = Desk()
 
@@ -33,7 +33,7 @@ struct CommandTests {
   }
 
   @Test(
-    "findings at or above --fail-on make 1",
+    "findings at or above --fail-on exit with 1",
     arguments: [
       ([], Report.Severity.notice, Status.finished), ([], .warning, .findings),
       ([], .critical, .findings), (["--fail-on", "critical"], .warning, .finished),
@@ -44,7 +44,7 @@ struct CommandTests {
   }
 
   @Test(
-    "a task makes 1, and what healed only without --ignore-healed",
+    "a task exits with 1; a healed finding does so only without --ignore-healed",
     arguments: [
       ([], true, Status.findings), (["--ignore-healed"], true, .findings),
       (["--fail-on", "never"], true, .finished), ([], false, .findings),
@@ -59,7 +59,7 @@ struct CommandTests {
     #expect(run(words + ["logs"], ToyEngine(report: found)) == expected)
   }
 
-  @Test("without a source what is piped in is read", arguments: [[], ["--brief"], ["trace", "x"]])
+  @Test("piped input is read if no source is given", arguments: [[], ["--brief"], ["trace", "x"]])
   func piped(_ words: [String]) {
     var around = desk.surroundings(words)
     #expect(Nacoscope.run(around, ToyEngine()) == .usage)
@@ -89,7 +89,7 @@ struct CommandTests {
     #expect(shown.err.hasSuffix(" KB)\nNothing to do now.\n"), "\(shown.err)")
   }
 
-  @Test("an input that could not be read makes 2, findings or not, and is told") func troubles() {
+  @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {
     var troubled = report(.critical)
     var trouble = Report.Trouble("", Report.Text())
     trouble.source = "n1/x\u{1b}[2J.gz"
@@ -103,17 +103,17 @@ struct CommandTests {
     #expect(status == .incomplete && quiet.err.isEmpty)
   }
 
-  @Test("nothing recognised makes 2") func unrecognised() {
+  @Test("unrecognised input exits with 2") func unrecognised() {
     #expect(run(["logs"], ToyEngine(report: Report())) == .incomplete)
   }
 
-  @Test("a refusal stops with 64 and one line") func refusal() {
+  @Test("a usage error from the engine prints one line and exits with 64") func refusal() {
     let engine = ToyEngine(refusal: UsageError(("patterns/raft.yml:12:12: no sample", "")))
     #expect(run(["logs"], engine) == .usage)
     #expect(desk.err == "error: patterns/raft.yml:12:12: no sample\n" && desk.out.isEmpty)
   }
 
-  @Test("wrong words stop with 64") func usage() {
+  @Test("invalid arguments exit with 64") func usage() {
     #expect(run(["--lang", "de", "logs"]) == .usage)
     #expect(desk.err == "error: option '--lang': 'de' is not one of en, zh\n")
   }
@@ -125,12 +125,12 @@ struct CommandTests {
     #expect(desk.err.isEmpty)
   }
 
-  @Test("nothing typed: a hint and 64") func nothing() {
+  @Test("an empty command line prints a hint and exits with 64") func nothing() {
     #expect(run([]) == .usage)
     #expect(desk.err.hasPrefix("nacoscope reads Nacos logs") && desk.out.isEmpty)
   }
 
-  @Test("--help and --version win over what is missing") func help() {
+  @Test("--help and --version need no operands") func help() {
     #expect(run(["trace", "--help"]) == .finished)
     #expect(desk.out.hasPrefix("Usage:\n  nacoscope trace [OPTION…] WHAT SOURCE…\n"))
     let version = Desk()
@@ -156,7 +156,7 @@ struct CommandTests {
     #expect(wrong.err == "error: there is no rule 'log-gup'; did you mean 'log-gap'?\n")
   }
 
-  @Test("patterns check says what does not hold") func check() {
+  @Test("patterns check lists the failing samples") func check() {
     #expect(run(["patterns", "check"]) == .finished)
     #expect(desk.out == "1 patterns, 2 samples and counterexamples: all passed\n")
     let failing = Desk()
@@ -166,7 +166,7 @@ struct CommandTests {
     #expect(failing.err == "1 of 2 failed\n")
   }
 
-  @Test("follow prints what it is told, and the report only where -o - asks for it")
+  @Test("follow prints findings, and the report only with -o -")
   func follow() {
     var finding = Report.Finding()
     finding.rule = "sync-delay"
@@ -204,7 +204,7 @@ struct CommandTests {
     #expect(run(["follow", "logs"]) == .finished)
   }
 
-  @Test("a follow that is stopped before the logs are read writes no report of a part of them")
+  @Test("follow writes no partial report if stopped before the logs are read")
   func stoppedEarly() throws {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Arguments
 
-@Suite("Completion offers what the table allows there")
+@Suite("Shell completion follows the command table")
 struct CompletionTests {
   private static let names: [NameKind: [String]] = [
     .rules: ["log-gap", "sync-delay"], .patterns: ["raft.leader"], .limits: ["sync-delay.late="],
@@ -63,7 +63,7 @@ struct CompletionTests {
     #expect(complete("follow", "--state", "").text == "\tdirectories\n")
   }
 
-  @Test("second words, and what they take") func verbs() {
+  @Test("subcommands and their operands are completed") func verbs() {
     #expect(words(complete("rules", "")) == ["list", "show"])
     #expect(words(complete("rules", "show", "l")) == ["log-gap"])
     #expect(words(complete("rules", "show", "log-gap", "")).isEmpty)
@@ -71,8 +71,8 @@ struct CompletionTests {
     #expect(words(complete("help", "fo")) == ["follow"])
   }
 
-  @Test("every value in the table that has names, paths or words is offered") func whole() {
-    // What people make up themselves.
+  @Test("every text option except free-form ones has completions") func whole() {
+    // Free-form values.
     let free = ["WHAT"]
     for option in CommandTable.sample.options {
       guard case .text(let placeholder) = option.value, !free.contains(placeholder) else {

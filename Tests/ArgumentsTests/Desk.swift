@@ -10,7 +10,7 @@ import Synchronization
 /// Swift Testing has a type of the same name.
 typealias Status = nacoscope.ExitStatus
 
-/// Holds the other ends of `Surroundings`, and keeps what was written there.
+/// Provides a fake `Surroundings` and records its stdout and stderr.
 final class Desk: Sendable {
   private let text = Mutex((out: "", err: ""))
   let interrupted = Atomic<Int32>(0)
@@ -37,7 +37,7 @@ final class Desk: Sendable {
     return around
   }
 
-  /// Options as the tool would see them.
+  /// Parses and validates arguments as the program does.
   func options(
     _ words: [String], environment: [String: String] = [:], terminal: Bool = false, cores: Int = 1
   ) throws(UsageError) -> Options {
@@ -53,7 +53,7 @@ struct ToyEngine: Engine {
   var report = ToyEngine.recognised()
   var failures: [Bilingual] = []
   var refusal: UsageError?
-  /// What `follow` does with its session before it ends.
+  /// Called by `follow` with its session before it returns.
   var following: @Sendable (FollowSession) -> Void = { _ in }
 
   var rules: [Card] {

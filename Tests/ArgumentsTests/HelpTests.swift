@@ -3,9 +3,9 @@ import Testing
 
 @testable import Arguments
 
-@Suite("Help says what the table says")
+@Suite("Help is generated from the command table")
 struct HelpTests {
-  @Test("the general help, to the letter") func general() {
+  @Test("the exact text of the general help") func general() {
     #expect(
       CommandTable.sample.help(in: .en) == """
         nacoscope reads Nacos logs and explains what happened to an instance, and why
@@ -155,7 +155,7 @@ struct HelpTests {
         """)
   }
 
-  @Test("the help of a command of one word, to the letter") func follow() {
+  @Test("the exact help text of a simple command") func follow() {
     #expect(
       CommandTable.sample.help(of: ["follow"], in: .en) == """
         Usage:
@@ -245,7 +245,7 @@ struct HelpTests {
         """)
   }
 
-  @Test("the help of a command of two words, to the letter") func rules() {
+  @Test("the exact help text of a command with subcommands") func rules() {
     #expect(
       CommandTable.sample.help(of: ["rules"], in: .en) == """
         Usage:
@@ -276,7 +276,7 @@ struct HelpTests {
         """)
   }
 
-  @Test("no help for what does not exist") func none() {
+  @Test("an unknown command has no help") func none() {
     #expect(CommandTable.sample.help(of: ["explode"], in: .en) == nil)
     #expect(CommandTable.sample.help(of: [], in: .en) == nil)
   }
@@ -348,7 +348,8 @@ struct HelpTests {
     }
   }
 
-  @Test("an option that leaves the table leaves the help and the parser") func removal() throws {
+  @Test("removing an option from the table removes it from help and parsing") func removal() throws
+  {
     var table = CommandTable.sample
     table.options.removeAll { $0.name == "mask" }
     #expect(!table.help(in: .en).contains("--mask"))

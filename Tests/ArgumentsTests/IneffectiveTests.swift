@@ -2,7 +2,7 @@ import Testing
 
 @testable import nacoscope
 
-@Suite("An option without effect is told and not refused")
+@Suite("An option without effect causes a warning, not an error")
 struct IneffectiveTests {
   private func talk(_ line: String, _ quiet: [String] = []) -> (status: Status, err: String) {
     let desk = Desk()

@@ -3,12 +3,12 @@ import Testing
 
 @testable import Arguments
 
-@Suite("The manual page says what the table says")
+@Suite("The manual page is generated from the command table")
 struct ManualPageTests {
   private let page = CommandTable.sample.manualPage(version: "1.2.3", in: .en)
   private let chinese = CommandTable.sample.manualPage(version: "1.2.3", in: .zh)
 
-  @Test("every command and option stands in it") func whole() {
+  @Test("every command and option is listed") func whole() {
     for command in CommandTable.sample.commands {
       #expect(chinese.contains(".TP\n\\fB\(command.name)\\fR"), "\(command.name)")
       #expect(page.contains(".TP\n\\fB\(command.name)\\fR"), "\(command.name)")
@@ -23,15 +23,16 @@ struct ManualPageTests {
     #expect(chinese.contains(".SH 退出状态\n.nf\n0 ") && chinese.contains("\n.SH 名称\nnacoscope \\- "))
   }
 
-  @Test("what several commands share stands once") func shared() {
+  @Test("text shared by several commands appears once") func shared() {
     #expect(page.split(separator: "SOURCE is [NODE=]LOCATION").count == 2)
   }
 
-  @Test("lines break between Chinese characters, and never before a mark") func broken() {
+  @Test("lines break between Chinese characters, but not before closing punctuation") func broken()
+  {
     #expect(Roff.filled("读取 a.log，写（新）\n行") == "读\\:取 a.log，\\:写\\:（新）\n行")
   }
 
-  @Test("no text is taken for a request of troff") func escaped() {
+  @Test("troff control characters are escaped") func escaped() {
     #expect(
       Roff.text(".TH 'x'\n.so /etc/passwd \\n") == "\\&.TH \\(aqx\\(aq\n\\&.so /etc/passwd \\en")
     #expect(Roff.text("a-b … 中") == "a\\-b \\[u2026] 中")

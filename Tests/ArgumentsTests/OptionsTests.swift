@@ -5,7 +5,7 @@ import Testing
 
 @testable import nacoscope
 
-@Suite("Options are what was typed, typed")
+@Suite("Arguments are validated and converted to typed options")
 struct OptionsTests {
   let desk = Desk()
 
@@ -65,7 +65,7 @@ struct OptionsTests {
     #expect(options.outputs.map(\.format.rawValue) == expected)
   }
 
-  @Test("node, zone and clock are cut apart") func nodes() throws {
+  @Test("--zone and --clock are split into node and value") func nodes() throws {
     let options = try desk.options([
       "logs", "--zone", "Asia/Shanghai", "--zone=n2=+08:00", "--clock", "n2=+1.5s", "--clock",
       "n3=-200ms",
@@ -123,13 +123,13 @@ struct OptionsTests {
     #expect(desk.surroundings(["logs", "--lang", word]).language == expected)
   }
 
-  @Test("never is no severity") func failOn() throws {
+  @Test("--fail-on never removes the threshold") func failOn() throws {
     #expect(try desk.options(["logs", "--fail-on", "never"]).failOn == nil)
     #expect(try desk.options(["logs", "--fail-on=info"]).failOn == .info)
   }
 
   @Test(
-    "what cannot be meant is refused",
+    "invalid and conflicting options are rejected",
     arguments: [
       (
         "--only sync-dely",

@@ -53,10 +53,10 @@ struct OutputFileTests {
     return String(decoding: bytes.prefix(max(count, 0)), as: UTF8.self)
   }
 
-  /// How a report begins.
+  /// The first line of a Markdown report.
   let heading = "# Nacos cluster report\n"
 
-  @Test("new, then over what was there; nothing else is left") func replace() throws {
+  @Test("a file is created, then replaced, and no temporary file remains") func replace() throws {
     try inDirectory { directory in
       let file = OutputFile(directory + "/r.md", .report)
       #expect(file.obstacle == nil)
@@ -70,7 +70,7 @@ struct OutputFileTests {
     }
   }
 
-  @Test("a report is known by its title, or by the schema that a remark names") func known() {
+  @Test("a report is recognised by its title or schema comment") func known() {
     for head in ["Nacos cluster report\n=====\n", "<!doctype html>\n<!-- nacoscope.report/1 -->\n"]
     {
       #expect(OwnOutput(head: Array(head.utf8)[...]) == .report)
@@ -78,7 +78,7 @@ struct OutputFileTests {
     #expect(OwnOutput(head: Array("Nacos cluster report\nof May\n".utf8)[...]) == nil)
   }
 
-  @Test("what somebody put there since the run began stays") func appeared() throws {
+  @Test("a file created by someone else during the run is preserved") func appeared() throws {
     try inDirectory { directory in
       let file = OutputFile(directory + "/r.md", .report)
       #expect(file.obstacle == nil)
@@ -106,7 +106,7 @@ struct OutputFileTests {
     }
   }
 
-  @Test("a device is written to as it is") func device() throws {
+  @Test("a device is written directly") func device() throws {
     try OutputFile("/dev/null", .report).replace(with: Array("x".utf8))
     #expect(OutputFile("/dev/null", .report).obstacle == nil)
     #expect(throws: OutputError(path: "/dev/full", number: ENOSPC)) {
@@ -114,7 +114,7 @@ struct OutputFileTests {
     }
   }
 
-  @Test("what stands in the way is said") func obstacles() throws {
+  @Test("an unwritable target is reported with the reason") func obstacles() throws {
     try inDirectory { directory in
       #expect(OutputFile(directory, .report).obstacle?.en == "is a directory")
       let gone = OutputFile(directory + "/gone/r.md", .report)

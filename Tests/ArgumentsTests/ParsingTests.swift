@@ -1,7 +1,7 @@
 import Arguments
 import Testing
 
-/// Words, and what they should come to.
+/// A command line and its expected parse result.
 struct Line: Sendable, CustomTestStringConvertible {
   var words: [String]
   var command: String
@@ -15,10 +15,10 @@ func parse(_ words: [String]) throws(UsageError) -> Parsed {
   try CommandTable.sample.parse(words) { $0 == "logs" || $0 == "trace.d" }
 }
 
-@Suite("Words become a command, operands and options")
+@Suite("Arguments are parsed into a command, operands and options")
 struct ParsingTests {
   @Test(
-    "as typed",
+    "valid command lines are parsed",
     arguments: [
       Line(words: ["logs"], command: "analyze", operands: ["logs"]),
       Line(words: ["./follow"], command: "analyze", operands: ["./follow"]),
@@ -74,13 +74,13 @@ struct ParsingTests {
     }
   }
 
-  @Test("a negated option is off, its absence is not") func negation() throws {
+  @Test("an option is off only if it was negated") func negation() throws {
     #expect(try parse(["--no-redact", "logs"]).isOff("redact"))
     #expect(try !parse(["--no-redact", "--redact", "logs"]).isOff("redact"))
     #expect(try !parse(["logs"]).isOff("redact"))
   }
 
-  @Test("values come typed") func typed() throws {
+  @Test("values are converted to their types") func typed() throws {
     let parsed = try parse(["follow", "logs", "--until-idle", "1.5", "--since", "-2h", "-vv"])
     #expect(parsed.milliseconds("until-idle") == 1500)
     #expect(parsed.time("since") == .before(7_200_000))
@@ -90,13 +90,13 @@ struct ParsingTests {
     #expect(limits.map(\.key) == ["sync-delay.ms"] && limits.map(\.value) == ["4000"])
   }
 
-  @Test("whether the command was named is known") func named() throws {
+  @Test("an explicit command is distinguished from the default") func named() throws {
     #expect(try parse(["analyze", "logs"]).named)
     #expect(try !parse(["logs"]).named)
   }
 }
 
-@Suite("Lengths of time and moments are read as people type them")
+@Suite("Duration and time arguments")
 struct TimeTests {
   @Test(
     arguments: [
@@ -110,7 +110,7 @@ struct TimeTests {
     #expect(DurationWord.milliseconds(word) == expected)
   }
 
-  @Test("a sign only where one is asked for") func signs() {
+  @Test("a sign is accepted only for signed durations") func signs() {
     #expect(DurationWord.milliseconds("+1.5s", signed: true) == 1500)
     #expect(DurationWord.milliseconds("-200ms", signed: true) == -200)
     #expect(DurationWord.milliseconds("+1.5s") == nil)

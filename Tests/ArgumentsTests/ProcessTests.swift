@@ -4,11 +4,11 @@ import Testing
 
 @Suite("The built tool behaves as a process should")
 struct ProcessTests {
-  /// The tool lies beside the test runner.
+  /// The built executable, next to the test runner.
   static let tool = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("nacoscope")
 
-  /// Runs the tool with stdout going to `out`; answers the status and stderr.
+  /// Runs the executable with stdout redirected to `out`, and returns its status and stderr.
   func run(_ words: [String], out: FileHandle) throws -> (status: Int32, err: String) {
     let process = Process()
     process.executableURL = Self.tool
@@ -24,7 +24,7 @@ struct ProcessTests {
     return (process.terminationStatus, String(decoding: said, as: UTF8.self))
   }
 
-  @Test("help on stdout, 0") func help() throws {
+  @Test("help goes to stdout and exits with 0") func help() throws {
     let pipe = Pipe()
     let (status, err) = try run(["--help"], out: pipe.fileHandleForWriting)
     try pipe.fileHandleForWriting.close()
@@ -32,7 +32,7 @@ struct ProcessTests {
     #expect(status == 0 && err.isEmpty && text.hasPrefix("nacoscope reads Nacos logs"))
   }
 
-  @Test("wrong words: one line on stderr, nothing on stdout, 64") func usage() throws {
+  @Test("invalid arguments print one line to stderr and exit with 64") func usage() throws {
     let pipe = Pipe()
     let (status, err) = try run(["--colr"], out: pipe.fileHandleForWriting)
     try pipe.fileHandleForWriting.close()
@@ -41,14 +41,14 @@ struct ProcessTests {
     #expect(pipe.fileHandleForReading.readDataToEndOfFile().isEmpty)
   }
 
-  @Test("a closed pipe ends it quietly, as if all had been read") func closedPipe() throws {
+  @Test("a closed pipe causes no error") func closedPipe() throws {
     let pipe = Pipe()
     try pipe.fileHandleForReading.close()
     let (status, err) = try run(["--help"], out: pipe.fileHandleForWriting)
     #expect(status == 0 && err.isEmpty)
   }
 
-  @Test("a full disk is told, 2") func fullDisk() throws {
+  @Test("a full disk is reported and exits with 2") func fullDisk() throws {
     let full = try #require(FileHandle(forWritingAtPath: "/dev/full"))
     let (status, err) = try run(["--help"], out: full)
     #expect(status == 2)
@@ -69,7 +69,7 @@ struct ProcessTests {
     try process.run()
     let line = "2026-11-23 07:20:58,084 INFO Client connection 10.9.0.2:8080#true connect\n"
     try input.fileHandleForWriting.write(contentsOf: Data(line.utf8))
-    // Once the line is taken the tool has begun to read, and so has its handlers in place.
+    // Once the line is consumed, the signal handlers must be installed.
     var left: Int32 = 1
     for _ in 0..<10_000 where left > 0 {
       _ = unsafe ioctl(input.fileHandleForWriting.fileDescriptor, UInt(FIONREAD), &left)

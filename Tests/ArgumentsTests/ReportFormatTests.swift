@@ -4,9 +4,9 @@ import Testing
 @testable import nacoscope
 @testable import Reports
 
-@Suite("Every format of a report is safe to show, and knows its own files again")
+@Suite("Every report format is safe to display and is recognised as nacoscope output")
 struct ReportFormatTests {
-  /// A report whose one finding says this, on a node of that name.
+  /// A report with one finding that uses `text` as its title, text and node name.
   private static func report(_ text: String) -> Report {
     var finding = Report.Finding()
     finding.severity = .warning
@@ -39,7 +39,7 @@ struct ReportFormatTests {
     #expect(!text.unicodeScalars.contains { $0 != "\n" && ($0.value < 0x20 || $0.value == 0x9B) })
   }
 
-  @Test("what is written is recognised, in both languages", arguments: ReportFormat.allCases)
+  @Test("written reports are recognised in both languages", arguments: ReportFormat.allCases)
   func recognised(_ format: ReportFormat) {
     for report in [Report(), Self.report("node1 was cut off")] {
       for language in Language.allCases {

@@ -1,7 +1,7 @@
 import Arguments
 
 extension CommandTable {
-  /// The table with formats that stay as they are, whatever the tool learns to write.
+  /// The command table with a fixed list of formats, so that new formats do not affect the tests.
   static let sample = nacoscope.writing(
     formats: ["json", "md", "markdown", "txt", "brief"])
 }

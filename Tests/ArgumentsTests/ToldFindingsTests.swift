@@ -6,7 +6,7 @@ import Testing
 @Suite("A restart of follow repeats nothing")
 struct ToldFindingsTests {
   @Test(
-    "what the former run took back at its end is not taken back again",
+    "a finding that the previous run retracted is not retracted again",
     arguments: [(true, []), (false, [TerminalLine.Change.takenBack])])
   func takenBackOnce(hadEnded: Bool, expected: [TerminalLine.Change]) {
     var finding = Report.Finding()

@@ -2,7 +2,7 @@ import Analysis
 import Arguments
 import Testing
 
-@Suite("What is typed wrongly is told with the remedy")
+@Suite("Usage errors suggest a fix")
 struct UsageTests {
   @Test(arguments: [
     ("--formt json logs", "unknown option '--formt'; did you mean '--format'?"),
@@ -75,7 +75,7 @@ struct UsageTests {
     }
   }
 
-  @Test("an empty word is no question", arguments: [["explain", ""], ["trace", "", "logs"]])
+  @Test("an empty subject is rejected", arguments: [["explain", ""], ["trace", "", "logs"]])
   func empty(_ words: [String]) {
     do {
       _ = try parse(words)
@@ -86,7 +86,7 @@ struct UsageTests {
     }
   }
 
-  @Test("errors the tool itself finds have the same words") func refused() {
+  @Test("validation errors are worded like parser errors") func refused() {
     #expect(
       UsageError.refused(
         "--only", "sync-dely", ("is not a rule", "不是规则"),
@@ -110,7 +110,7 @@ struct UsageTests {
   }
 }
 
-@Suite("The table is sound")
+@Suite("The command table is consistent")
 struct TableTests {
   let table = CommandTable.sample
 
@@ -128,13 +128,13 @@ struct TableTests {
     }
   }
 
-  @Test("options of one group stand together") func groups() {
+  @Test("options of one group are adjacent") func groups() {
     var seen: [OptionGroup] = []
     for option in table.options where seen.last != option.group { seen.append(option.group) }
     #expect(Set(seen).count == seen.count)
   }
 
-  @Test("every synonym leads to something that can be typed") func synonyms() {
+  @Test("every synonym maps to an existing command or option") func synonyms() {
     let names = table.commandNames + table.options.map { "--" + $0.name }
     for meant in table.synonyms.values {
       #expect(names.contains(String(meant.prefix { $0 != " " })))
@@ -147,7 +147,7 @@ struct TableTests {
 }
 
 extension UsageError: Equatable {
-  /// Two are the same that say the same.
+  /// Compares errors by their messages.
   static func == (one: UsageError, other: UsageError) -> Bool {
     one.message == other.message
   }

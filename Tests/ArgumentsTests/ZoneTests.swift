@@ -3,7 +3,7 @@ import Testing
 
 @testable import nacoscope
 
-@Suite("Zones are read as people type them")
+@Suite("Time zone arguments")
 struct ZoneTests {
   /// 2026-07-01T00:00:00Z and 2026-01-01T00:00:00Z.
   static let summer: Int64 = 1_782_864_000
@@ -22,14 +22,14 @@ struct ZoneTests {
     #expect(ZoneWord.minutes(word, at: ZoneTests.summer) == expected)
   }
 
-  @Test("an offset is that of the time") func seasons() {
+  @Test("the offset depends on the date") func seasons() {
     #expect(ZoneWord.minutes("Europe/Berlin", at: ZoneTests.winter) == 60)
     #expect(ZoneWord.minutes("Asia/Shanghai", at: -2_500_000_000) == 485)
     // Shanghai had summer time in 1990.
     #expect(ZoneWord.minutes("Asia/Shanghai", at: 646_000_000) == 540)
   }
 
-  @Test("without zone data a zone is known if one rule has held since Nacos exists") func bare()
+  @Test("zones with a stable rule work without system zone data") func bare()
     throws
   {
     let nowhere = "/nonexistent"
@@ -49,7 +49,7 @@ struct ZoneTests {
     #expect(ZoneWord.names(in: nowhere).contains("Asia/Shanghai"))
   }
 
-  @Test("no cut of a file is read as another zone, and none traps") func cuts() throws {
+  @Test("truncated or corrupt zone files are rejected without a crash") func cuts() throws {
     let whole = try #require(SmallFile.bytes(of: Path(ZoneWord.directory + "/Europe/Berlin")))
     for count in 0..<whole.count {
       #expect(ZoneFile(Array(whole[..<count])) == nil)
@@ -60,7 +60,7 @@ struct ZoneTests {
   }
 
   @Test(
-    "Behind the last change that a file lists, the rule at its end counts",
+    "The footer rule applies after the last listed transition",
     arguments: [
       // Slim data, as zic writes them: no change is listed at all.
       ("CET-1CEST,M3.5.0,M10.5.0/3", 60, 120), ("EST5EDT,M3.2.0,M11.1.0", -300, -240),
@@ -89,13 +89,13 @@ struct ZoneTests {
   }
 
   @Test(
-    "A rule that cannot be read is no zone data",
+    "A zone file with an invalid rule is rejected",
     arguments: ["X", "CET", "CET-1CEST", "A1", "CET-1CEST,M13.1.0,M1.1.0"])
   func unread(_ rule: String) {
     #expect(ZoneFile(ZoneTests.slim(rule)) == nil)
   }
 
-  /// A file with one local time, as the rule has it in winter, and no change.
+  /// Builds a TZif file with one local time type, no transitions and the given footer rule.
   private static func slim(_ rule: String) -> [UInt8] {
     func header(_ types: UInt8) -> [UInt8] {
       var header = Array("TZif2".utf8) + [UInt8](repeating: 0, count: 39)
@@ -107,7 +107,7 @@ struct ZoneTests {
     return header(0) + header(1) + offset + [0, 0, 0] + Array("\n\(rule)\n".utf8)
   }
 
-  @Test("names for the nearest one come from the system") func names() {
+  @Test("suggested zone names come from the system") func names() {
     let names = ZoneWord.names()
     #expect(names.contains("Asia/Shanghai") && names.contains("Europe/Berlin"))
   }
