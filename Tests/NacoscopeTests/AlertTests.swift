@@ -2,12 +2,14 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("nacoscope follow --alert tells others what it told")
+@Suite("follow --alert sends reported findings to receivers")
 struct AlertTests {
   private static let fixture = Fixture("offline-one-node-behind").directory.path
   private static let words = ["follow", "--until-idle", "0", "--fail-on", "never", fixture]
 
-  /// A receiver with several manners, by path; each request is a line of a file: path, `Content-Type`, body.
+  /// A mock HTTP receiver whose behaviour depends on the path.
+  ///
+  /// It logs the path, `Content-Type` and body of each request to a file.
   private static let server = """
     import http.server, json, socket, sys, threading, time
     class Receiver(http.server.BaseHTTPRequestHandler):
@@ -33,7 +35,7 @@ struct AlertTests {
     server.serve_forever()
     """
 
-  /// Starts the receiver, and hands over its port, one at which nobody answers, and what it was sent so far.
+  /// Starts the mock receiver and passes `body` its port, a closed port and a reader of the requests received.
   private func withReceiver(
     _ body: (
       _ folder: URL, _ ports: (open: Int, closed: Int), _ sent: () throws -> [JsonValue]
@@ -49,7 +51,7 @@ struct AlertTests {
       process.standardOutput = out
       try process.run()
       defer {
-        // Threads of the tests hold back SIGTERM, and hand that on.
+        // Child processes inherit a blocked SIGTERM from the test threads.
         kill(process.processIdentifier, SIGKILL)
         process.waitUntilExit()
       }
@@ -64,7 +66,7 @@ struct AlertTests {
     }
   }
 
-  @Test("a command gets the lines of --format jsonl, one digest for all that was told")
+  @Test("a command receives all findings as one batch of JSON lines")
   func command() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("got").path
@@ -81,7 +83,7 @@ struct AlertTests {
     }
   }
 
-  @Test("web receivers get their form; who refuses, redirects or answers an errcode is told once")
+  @Test("each web receiver gets its format, and each delivery failure is reported once")
   func web() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("ding.yml")
@@ -127,7 +129,7 @@ struct AlertTests {
     }
   }
 
-  @Test("messages bear the name of --cluster")
+  @Test("alerts include the name from --cluster")
   func cluster() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("cluster.yml")
@@ -146,7 +148,7 @@ struct AlertTests {
   }
 
   @Test(
-    "a slow and a dead receiver hold up nothing; with --state the next run delivers what waited")
+    "with --state, the next run delivers the alerts that an unreachable receiver missed")
   func state() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("hook.yml")
@@ -168,13 +170,13 @@ struct AlertTests {
       #expect(try sent().count == 1)
       let body = try #require(try sent().first?[2]?.string)
       #expect(body.split(separator: "\n").count == 3)
-      // Nothing is left for a third one.
+      // A third run has nothing to send.
       _ = try Tool.run(words)
       #expect(try sent().count == 1)
     }
   }
 
-  @Test("SIGHUP reads the receiver's file again: what waited goes to the new address")
+  @Test("SIGHUP reloads a receiver's file, and pending alerts go to the new address")
   func hangup() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("hook.yml")
@@ -200,7 +202,7 @@ struct AlertTests {
     }
   }
 
-  @Test("what is told does not wait for a slow receiver")
+  @Test("a slow receiver does not delay stdout")
   func slow() throws {
     try withReceiver { folder, ports, sent in
       let process = Process()
@@ -217,7 +219,7 @@ struct AlertTests {
       let began = Date()
       while try sent().isEmpty, began.timeIntervalSinceNow > -20 { usleep(20_000) }
       #expect(try sent().count == 1)
-      // The list of processes has no key, neither of the tool nor of curl.
+      // The key must not appear in the command line of nacoscope or curl.
       let own = "/proc/\(process.processIdentifier)"
       let children = try String(
         contentsOfFile: own + "/task/\(process.processIdentifier)/children", encoding: .utf8)
@@ -233,7 +235,7 @@ struct AlertTests {
     }
   }
 
-  @Test("what is no receiver is refused before anything is read, without its address")
+  @Test("an invalid receiver is rejected at startup without revealing its address")
   func refused() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("a.yml")

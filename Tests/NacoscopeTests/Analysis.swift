@@ -4,22 +4,22 @@ import Reports
 
 @testable import Pipeline
 
-/// `nacoscope SOURCE…` within the test, as `PipelineEngine` does it.
+/// Runs `nacoscope SOURCE…` in the test process, as `PipelineEngine` does.
 struct Analysis {
   var readSize = Plan().readSize
   var threads = 1
-  /// What is shown as typed; nothing of the machine's own paths.
+  /// The arguments to show in the report, free of machine-specific paths.
   var typed: [String] = []
 
-  /// How the lines of some files are written.
+  /// Custom log layouts, as given by `--layout`.
   var layouts: LayoutFile?
 
-  /// Other patterns than the shipped ones.
+  /// Patterns to use instead of the shipped ones.
   var plan: ExtractionPlan?
-  /// Whether everything that is only remembered for speed is forgotten after each read.
+  /// Whether all caches are cleared after each read.
   var forgets = false
 
-  /// Whether the JSON report is asked for.
+  /// Whether to list every cause considered, as the JSON report does.
   var listsAllCauses = true
 
   /// The shipped patterns, loaded once.
@@ -38,16 +38,16 @@ struct Analysis {
     plan.listsAllCauses = listsAllCauses
     var run = BatchRun(plan, self.plan ?? Self.patterns)
     var report = forgets ? run.runForgetting() : run.run()
-    // What changes with every release is no part of a golden.
+    // Keep values that change with each release out of the goldens.
     report.tool.version = "test"
     report.tool.pcre2 = "test"
     report.tool.patterns = String(repeating: "0", count: 64)
-    // Nor is that the goldens lie beside the logs.
+    // Ignore the golden files stored next to the logs.
     report.ownOutputs = []
     return report
   }
 
-  /// The same for whole directories.
+  /// Analyses whole directories and returns the report.
   func report(_ directories: [URL]) -> Report {
     var analysis = self
     if typed.isEmpty { analysis.typed = directories.map { "fixtures/\($0.lastPathComponent)" } }
@@ -56,7 +56,7 @@ struct Analysis {
 }
 
 extension SourceArgument {
-  /// `NODE=LOCATION` or `LOCATION`: a name is not empty and has no slash.
+  /// Parses `NODE=LOCATION` or `LOCATION`, where a node name is non-empty and has no slash.
   init(_ text: String) {
     if let cut = text.firstIndex(of: "="), cut != text.startIndex, !text[..<cut].contains("/") {
       self.init(node: String(text[..<cut]), path: String(text[text.index(after: cut)...]))
@@ -67,7 +67,7 @@ extension SourceArgument {
 }
 
 extension JSONReport {
-  /// The whole document at once.
+  /// Renders the whole JSON report into one buffer.
   static func bytes(_ report: Report, _ options: RenderOptions = .init()) -> [UInt8] {
     var bytes: [UInt8] = []
     write(report, options) { piece in
@@ -79,11 +79,11 @@ extension JSONReport {
 }
 
 extension Report.Totals {
-  /// Whether nothing is missing from the sum.
+  /// Whether the byte counts of all categories add up to the total.
   var isBalanced: Bool { bytes == parsed + unparsed + separators + cut + skipped + unreadable }
 }
 
 extension JsonValue {
-  /// The element at that place; nil when this is no array or too short.
+  /// The element at `index`; nil if this is not an array or the index is out of range.
   subscript(index: Int) -> JsonValue? { elements.indices.contains(index) ? elements[index] : nil }
 }

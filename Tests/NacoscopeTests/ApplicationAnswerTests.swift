@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("What the answer for applications puts first, and how it proves it")
+@Suite("Ordering and evidence in the answer for applications")
 struct ApplicationAnswerTests {
   private typealias Logs = ApplicationLogs
 
@@ -12,7 +12,7 @@ struct ApplicationAnswerTests {
   }
 
   @Test(
-    "The advice names the server of the line, and leaves out what is for servers",
+    "Advice names the server from the log line and omits server-side steps",
     arguments: [
       Logs.noNacos + "\njava.net.NoRouteToHostException: No route to host",
       "[NACOS ConnectException httpPost] currentServerAddr: http://10.0.0.7:9848, err : Connection refused",
@@ -23,7 +23,8 @@ struct ApplicationAnswerTests {
   }
 
   @Test(
-    "Servers that are lost at once may have one cause", arguments: [Logs.noRabbit, Logs.noNacos])
+    "Simultaneous outages of different servers suggest a common cause",
+    arguments: [Logs.noRabbit, Logs.noNacos])
   func together(_ other: String) throws {
     let answer = try Logs.answer([
       "shop/spring.log": Logs.runs() + Logs.errors(5, Logs.noNacos),
@@ -43,14 +44,14 @@ struct ApplicationAnswerTests {
     #expect(!answer.contains("shelf.path"))
   }
 
-  @Test("A trace below a debug line is no fault", arguments: ["DEBUG", "INFO "])
+  @Test("A stack trace logged at DEBUG level is not an error", arguments: ["DEBUG", "INFO "])
   func debug(_ level: String) throws {
     let trace = "no such provider\njava.lang.ClassNotFoundException: com.shop.Spare"
     let answer = try Logs.answer(behindStart: Logs.line("09:20:00", level, "c.s.Shelf", trace))
     #expect(answer.contains("Spare") == (level != "DEBUG"))
   }
 
-  @Test("An error is placed in the code that called the library")
+  @Test("An error is attributed to the code that called the library")
   func place() throws {
     let trace =
       "no price\njava.lang.IllegalStateException: no label\n\tat org.shelves.Check.that(Check.java:1)\n\tat com.shop.Till.sell(Till.java:2)"
@@ -59,7 +60,7 @@ struct ApplicationAnswerTests {
   }
 
   @Test(
-    "Ten quiet minutes do not mend a mistake in the code",
+    "Ten quiet minutes do not resolve a programming error",
     arguments: ["NullPointerException", "RuntimeException"])
   func bug(_ exception: String) throws {
     let trace = "no price\njava.lang.\(exception): null\n\tat com.shop.Till.sell(Till.java:2)"
@@ -68,7 +69,7 @@ struct ApplicationAnswerTests {
     #expect(answer.contains("TO CHECK") == (exception == "NullPointerException"))
   }
 
-  @Test("The latest error that is over is told, beside graver ones")
+  @Test("The latest resolved error is shown alongside more severe ones")
   func latest() throws {
     let answer = try Logs.answer(
       behindStart: Logs.error(at: "09:10:00", "the door stuck")
@@ -77,7 +78,7 @@ struct ApplicationAnswerTests {
     #expect(answer.contains("the shelf fell. The report has 1 earlier error"))
   }
 
-  @Test("What fails today comes before a start that failed weeks ago")
+  @Test("A current error is listed before a start that failed weeks ago")
   func order() throws {
     let answer = try Logs.answer([
       "shop/spring.log": Logs.runs() + Logs.launches(at: "10:00:00") + Logs.fails(at: "10:00:05"),
@@ -88,7 +89,7 @@ struct ApplicationAnswerTests {
   }
 
   @Test(
-    "A caller may miss a service for a moment after that registered",
+    "A caller may briefly fail to find a newly registered service",
     arguments: ["09:19:50", "09:10:00"])
   func cached(_ time: String) throws {
     let answer = try Logs.answer([
@@ -100,7 +101,7 @@ struct ApplicationAnswerTests {
   }
 
   @Test(
-    "A bean that no server has is of an application",
+    "A bean that Nacos does not have identifies an application log",
     arguments: ["", " defined in URL [jar:file:/opt/nacos-server.jar]"])
   func bean(_ place: String) throws {
     let paste = """
@@ -114,7 +115,7 @@ struct ApplicationAnswerTests {
         == place.isEmpty)
   }
 
-  @Test("follow says that it does not read them")
+  @Test("follow warns that it does not read application logs")
   func follow() throws {
     try Scratch.with { folder in
       let lines = Logs.connects(at: "09:00:00") + Logs.runs() + Logs.errors(5, Logs.noNacos)

@@ -15,7 +15,8 @@ struct ApplicationDirectoryTests {
   }
 
   @Test(
-    "The name of a file tells the day, and a later start ends the error", arguments: [false, true])
+    "The file name supplies the date, and a later start resolves the error",
+    arguments: [false, true])
   func days(_ isStartLater: Bool) throws {
     let day = isStartLater ? "2024-05-03" : "2024-05-01"
     let answer = try Logs.answer([
@@ -26,7 +27,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("LEFT TO DO") != isStartLater)
   }
 
-  @Test("An application whose start ends before its client says much is no server")
+  @Test("An application with few Nacos client lines is not mistaken for a server")
   func noServer() throws {
     let lines = [
       (
@@ -43,7 +44,9 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("1 application") && answer.contains("shelf.path has no value"))
   }
 
-  /// A start that fails, one that works, and business behind it; `%t` is the time, `%l` the level, `%c` the logger, `%m` the message.
+  /// Builds a log with a failed start, a successful start and normal activity.
+  ///
+  /// In `layout`, `%t` is the time, `%l` the level, `%c` the logger and `%m` the message.
   private static func mended(in layout: String) -> String {
     let lines = [
       ("09:00:00", "INFO", "com.shop.ShopApplication", "No active profile set"),
@@ -87,7 +90,7 @@ struct ApplicationDirectoryTests {
   }
 
   @Test(
-    "Applications are told apart by directories or by the names of their files",
+    "Applications are distinguished by directory or file name",
     arguments: [
       ["shop/debug.log", "shop/2024-05/error.2024-05-03.0.log", "till/debug.log"],
       ["logs/shop.log", "logs/shop_error.log", "logs/till.log"],
@@ -113,7 +116,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("logged 2 times"))
   }
 
-  @Test("What came back after a start that worked has not lasted since the first time")
+  @Test("An error that recurs after a successful start is dated from its recurrence")
   func cameBack() throws {
     let log =
       Logs.connects(at: "09:00:00") + Logs.fails(at: "09:00:05") + Logs.starts(at: "10:00:00")
@@ -121,7 +124,7 @@ struct ApplicationDirectoryTests {
     #expect(try Logs.answer(["shop/spring.log": log]).contains("since 15:00:05"))
   }
 
-  @Test("A start that fails with an unknown exception is told by that exception")
+  @Test("A start that fails with an unknown exception is reported with that exception")
   func unknownException() throws {
     let log =
       Logs.connects(at: "09:00:00")
@@ -132,7 +135,7 @@ struct ApplicationDirectoryTests {
     #expect(!answer.contains("start.out"))
   }
 
-  @Test("The log of a server beside one of an application is still a server's")
+  @Test("A server log next to an application log is still recognised")
   func besideServer() throws {
     let server =
       "2024-05-03 09:00:00,123 INFO Nacos started successfully in stand alone mode. use embedded storage\n"
@@ -142,7 +145,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("1 node of Nacos"))
   }
 
-  /// A start that gets no answer from `host` and ends, within the ten seconds that begin with `tens`.
+  /// The log of a start that fails because `host` does not answer; `tens` is the time without its last digit.
   private static func misses(_ host: String, in tens: String) -> String {
     let check = "Server check fail, please check server \(host) ,port 9848 is available , error ={}"
     return Logs.launches(at: tens + "0")
@@ -161,7 +164,7 @@ struct ApplicationDirectoryTests {
     #expect(!left.contains("10.0.0.7"))
   }
 
-  @Test("What a start logs before it names its profiles is of that start")
+  @Test("Errors logged before the active profiles line belong to that start")
   func bootstrap() throws {
     let log =
       Logs.connects(at: "09:00:00")
@@ -172,7 +175,7 @@ struct ApplicationDirectoryTests {
     #expect(try !Logs.answer(["shop/spring.log": log]).contains("Nothing to do"))
   }
 
-  @Test("A client that tells of a lost connection after it has made the next one is connected")
+  @Test("A disconnect logged after the reconnect leaves the client connected")
   func reconnected() throws {
     let log = [
       ("09:00:00", "ERROR", "[17_10.0.0.1_5]Request stream error, switch server,error={}"),
@@ -184,7 +187,9 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("The errors are over") && !answer.contains("TO CHECK"))
   }
 
-  @Test("The empty list of a Go program is over when it gets instances", arguments: [false, true])
+  @Test(
+    "A Go client's empty list error is resolved when it receives instances",
+    arguments: [false, true])
   func goList(_ isFilled: Bool) throws {
     let empty = (0...5).map {
       "2024-05-03T09:0\($0):00.000+0800\tERROR\tnaming_client/host_reactor.go:87\t"
@@ -198,7 +203,7 @@ struct ApplicationDirectoryTests {
   }
 
   @Test(
-    "A date in the name of a file makes no application of it",
+    "A date in a file name does not create another application",
     arguments: ["2024-0502", "2024_05_02", "2024.05.02", "20240502", "2024-05-02-17", "2024050217"])
   func dates(_ date: String) throws {
     let answer = try Logs.answer([
@@ -208,7 +213,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("1 application") && answer.contains("2024-05-02 17:00:05"))
   }
 
-  @Test("Files of one day that overlap keep the times that they have")
+  @Test("Overlapping files of one day keep their timestamps")
   func overlap() throws {
     let day = { (hour: Int) in (10..<50).map { Logs.connects(at: "\(hour):\($0):00") }.joined() }
     let answer = try Logs.answer([
@@ -218,7 +223,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("since 19:10:11"))
   }
 
-  @Test("A level that sticks to other columns is a level", arguments: ["", "2024-05-03 "])
+  @Test("A level attached to other columns is recognised", arguments: ["", "2024-05-03 "])
   func stuckLevel(_ date: String) throws {
     let log = [
       ("INFO", "c.a.n.client.naming", Self.registered), ("ERROR", "c.s.Shelf", "nacos leans"),
@@ -228,7 +233,7 @@ struct ApplicationDirectoryTests {
   }
 
   @Test(
-    "A file gets the day of another log that was written at its moments",
+    "An undated file gets the date of another log with matching times",
     arguments: ["17:00:04", "17:00:30"])
   func foundDay(_ time: String) throws {
     let answer = try Logs.answer([
@@ -240,7 +245,7 @@ struct ApplicationDirectoryTests {
     #expect(answer.contains("TO CHECK") == (time != "17:00:04"))
   }
 
-  @Test("A day that fits by chance, or no better than another, is not taken", arguments: [1, 2])
+  @Test("A coincidental or ambiguous date match is rejected", arguments: [1, 2])
   func noDay(_ days: Int) throws {
     let busy = (0..<600).map { Logs.connects(at: "17:\($0 / 12 + 10):\($0 % 12 * 4 + 10)") }
     let log = days == 1 ? busy.joined() : Logs.connects(at: "17:20:10")
@@ -249,7 +254,7 @@ struct ApplicationDirectoryTests {
     #expect(try Logs.answer(files).contains("since 17:20:10"))
   }
 
-  @Test("Times of day are not moved by the epoch in the id of a connection")
+  @Test("The timestamp in a connection id does not shift times of day")
   func noZone() throws {
     let connected =
       "[a1] Success to connect a server [10.0.0.7:8848], connectionId = 1714611600123_10.0.0.1_5"

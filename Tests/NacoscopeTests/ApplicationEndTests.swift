@@ -1,18 +1,18 @@
 import Testing
 
-@Suite("How applications stand when their logs end")
+@Suite("The state of applications at the end of their logs")
 struct ApplicationEndTests {
   private typealias Logs = ApplicationLogs
 
   private static let failsToStart = Logs.launches(at: "10:00:00") + Logs.fails(at: "10:00:05")
 
-  @Test("The id of a connection tells the day, if its clock fits", arguments: [0, 900_000])
+  @Test("A connection id supplies the date if its time matches the log", arguments: [0, 900_000])
   func day(_ skew: Int) throws {
     let answer = try Logs.answer(["shop/spring.log": Logs.runs(skew: skew)])
     #expect(answer.contains("2024-05-02 09:00") == (skew == 0))
   }
 
-  @Test("What an application logged that was given up weeks ago is to check", arguments: [0, 20])
+  @Test("An error of an application unused for weeks is only a task to check", arguments: [0, 20])
   func givenUp(_ days: Int) throws {
     let answer = try Logs.answer([
       "shop/spring.log": Logs.runs() + Self.failsToStart,
@@ -23,7 +23,9 @@ struct ApplicationEndTests {
     #expect(answer.contains("end more than a day before the others") == (days > 0))
   }
 
-  @Test("So is what it logged hours before the logs of the nodes end", arguments: ["10", "15"])
+  @Test(
+    "An application error hours before the server logs end is not left to do",
+    arguments: ["10", "15"])
   func besideNodes(_ hour: String) throws {
     let server = ["09", hour].map {
       "2024-05-02 \($0):01:00,000 INFO Client connection 10.0.0.1:80#true connect\n"
@@ -43,14 +45,14 @@ struct ApplicationEndTests {
     #expect(answer.contains("1 application") && !answer.contains("The last start"))
   }
 
-  @Test("A start that breaks off with the log mends nothing")
+  @Test("An unfinished start does not resolve an earlier failure")
   func breaksOff() throws {
     let answer = try Logs.answer(
       behindStart: Self.failsToStart + Logs.stops(at: "10:00:05") + Logs.launches(at: "12:00:00"))
     #expect(answer.contains("TO CHECK since 10:00:05 The setting shelf.path"))
   }
 
-  @Test("The only task is named, also where its advice has no room")
+  @Test("The only task is shown even if its advice does not fit")
   func noRoom() throws {
     let refused = Logs.noNacos + " Connection refused: localhost/127.0.0.1:9848"
     let name = String(repeating: "shop", count: 60)
@@ -74,7 +76,7 @@ struct ApplicationEndTests {
   }
 
   @Test(
-    "A connection to the same kind of server ends it",
+    "Connecting to the same kind of server resolves a connection error",
     arguments: [
       ("Created new connection: a#1 [delegate=amqp://shop@10.0.0.3:5672/]", true),
       ("Reconnected to 10.0.0.3:6379", false),
@@ -94,7 +96,7 @@ struct ApplicationEndTests {
     #expect(answer.contains("1 thing left to do.") && answer.contains("10.0.0.7 does not answer"))
   }
 
-  @Test("It is over when another application comes up later", arguments: [0, 1])
+  @Test("A Nacos outage is resolved when another application starts later", arguments: [0, 1])
   func others(_ days: Int) throws {
     let answer = try Logs.answer([
       "shop/spring.log": Logs.runs() + Logs.errors(6, Logs.noNacos),
@@ -103,7 +105,7 @@ struct ApplicationEndTests {
     #expect(answer.contains("10.0.0.7") && answer.contains("Nothing to do now") == (days == 1))
   }
 
-  @Test("The trace of a failed start says why, also behind a warning without one")
+  @Test("A failed start's stack trace gives the cause even after a warning without one")
   func warnedFirst() throws {
     let warning = "cancelling refresh attempt: Error creating bean with name 'shelf'"
     let answer = try Logs.answer(
@@ -113,14 +115,14 @@ struct ApplicationEndTests {
     #expect(answer.contains("did not start: ShelfException: it leans"))
   }
 
-  @Test("A slight error that fills the log up to its end is to check", arguments: [5, 300])
+  @Test("A minor error that floods the end of the log is a task to check", arguments: [5, 300])
   func filling(_ count: Int) throws {
     let lines = (0..<count).map { Logs.error(at: "09:20:00", "com.shop.BizException: no \($0)") }
     let answer = try Logs.answer(behindStart: lines.joined())
     #expect(answer.contains("BizException") && answer.contains("TO CHECK") == (count == 300))
   }
 
-  @Test("An unknown error is to check, also where a refused connection is its reason")
+  @Test("An unknown error is a task to check, even if caused by a refused connection")
   func refused() throws {
     let answer = try Logs.answer(
       behindStart: Logs.error(at: "09:20:00", "No word from the till")
@@ -128,13 +130,13 @@ struct ApplicationEndTests {
     #expect(answer.contains("TO CHECK since 09:20:00 shop logged an error: No word"))
   }
 
-  @Test("Requests that fail are to check, however long they do")
+  @Test("Failing requests are only a task to check, however long they fail")
   func requests() throws {
     let answer = try Logs.answer(behindStart: Logs.errors(6, "Data too long for column 'label'"))
     #expect(answer.contains("1 thing to check.") && answer.contains("(label)"))
   }
 
-  @Test("An error of its own code gets no advice about namespaces")
+  @Test("An error in application code gets no advice about namespaces")
   func ownWork() throws {
     let answer = try Logs.answer(
       behindStart: Logs.error(at: "09:20:00", "Servlet.service() for servlet [a] threw exception")
@@ -142,7 +144,9 @@ struct ApplicationEndTests {
     #expect(answer.contains("error: ShelfNotFoundException: 7") && !answer.contains("namespace"))
   }
 
-  @Test("Advice for servers is not given for its own errors", arguments: ["shop", "alibaba.nacos"])
+  @Test(
+    "An application's own error gets no advice meant for servers",
+    arguments: ["shop", "alibaba.nacos"])
   func forServers(_ package: String) throws {
     let text =
       "com.\(package).LoginException: JWT signature does not match locally computed signature"

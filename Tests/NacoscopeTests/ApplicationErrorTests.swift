@@ -1,6 +1,6 @@
 import Testing
 
-@Suite("What is left of the errors of an application")
+@Suite("Which application errors become tasks")
 struct ApplicationErrorTests {
   private typealias Logs = ApplicationLogs
 
@@ -17,7 +17,7 @@ struct ApplicationErrorTests {
       + "\(exception)\n\tat com.shop.Shelf.\(method)(Shelf.java:7)\n"
   }
 
-  @Test("An unknown error of its own code is told, also beside one that is known")
+  @Test("An unknown error in application code is reported alongside a known one")
   func own() throws {
     let answer = try Self.answer(
       behindStart: Logs.error(at: "09:20:00", "No mapping for GET /till")
@@ -25,7 +25,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("TO CHECK") && answer.contains("It failed in com.shop.Shelf.load"))
   }
 
-  @Test("Errors with one message are told apart by where they failed")
+  @Test("Errors with the same message are distinguished by code location")
   func places() throws {
     let answer = try Self.answer(
       behindStart: Self.failure(at: "09:20:00", "java.lang.NullPointerException: a", in: "load")
@@ -33,14 +33,14 @@ struct ApplicationErrorTests {
     #expect(answer.contains("since 10:20:00 shop logged an error: Request failed: ClassCast"))
   }
 
-  @Test("A request that it refuses by a rule of its own is told, and is no task")
+  @Test("A business exception is reported but is not a task")
   func refusal() throws {
     let answer = try Self.answer(
       behindStart: Self.failure(at: "09:20:00", "com.shop.BusinessException: sold out", in: "sell"))
     #expect(!answer.contains("TO CHECK") && answer.contains("BusinessException: sold out"))
   }
 
-  @Test("The footer of Dubbo makes no failure of a warning", arguments: [false, true])
+  @Test("Dubbo's message footer does not turn a warning into a failure", arguments: [false, true])
   func dubboFooter(_ hasFailed: Bool) throws {
     let text =
       " [DUBBO] The shelf \(hasFailed ? "failed" : "is idle"), dubbo version: 3.2.1, "
@@ -49,7 +49,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("The shelf") == hasFailed)
   }
 
-  @Test("Silence does not end a grave fault, but a new start does", arguments: [false, true])
+  @Test("A severe error is resolved by a restart, not by silence", arguments: [false, true])
   func untried(_ isRestarted: Bool) throws {
     let later =
       isRestarted
@@ -60,7 +60,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("The errors are over") == isRestarted)
   }
 
-  @Test("The stop of a start that fails does not excuse the error just before it")
+  @Test("The shutdown after a failed start does not suppress the preceding error")
   func failedStart() throws {
     let log =
       Logs.launches(at: "09:00:00") + Logs.connects(at: "09:00:01")
@@ -85,7 +85,8 @@ struct ApplicationErrorTests {
   }
 
   @Test(
-    "A Go program that registers offline is told until it does better", arguments: [false, true])
+    "A Go client that registers as disabled is a task until it registers as enabled",
+    arguments: [false, true])
   func offline(_ isMended: Bool) throws {
     let lines = [("09:00", "till", false), ("10:00", isMended ? "till" : "shelf", true)].map {
       "2024-05-03T\($0):00.000+0800\tINFO\tnaming_grpc/naming_grpc_proxy.go:95\t"
@@ -97,7 +98,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("LEFT TO DO") != isMended)
   }
 
-  @Test("An error without a day, behind the last stop, is of an earlier day")
+  @Test("An undated error later than the last shutdown belongs to an earlier day")
   func earlierDay() throws {
     let stop = Logs.stops(at: "10:00:00")
     let answer = try Logs.answer([
@@ -108,7 +109,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("not HTTP") && !answer.contains("TO CHECK"))
   }
 
-  @Test("Two addresses that it cannot reach are not told as one")
+  @Test("Two unreachable addresses are both named")
   func addresses() throws {
     let lines = [("09:20:00", 8090), ("10:20:00", 8092)].map {
       Logs.error(
@@ -118,7 +119,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("10.0.0.3:8090") && answer.contains("also 10.0.0.3:8092"))
   }
 
-  @Test("Earlier starts that failed are told by their reasons alone")
+  @Test("Earlier failed starts are reported only by their causes")
   func earlierStarts() throws {
     let starts = ["07", "08"].map { hour in
       Logs.launches(at: "\(hour):00:00")
@@ -135,7 +136,7 @@ struct ApplicationErrorTests {
   }
 
   @Test(
-    "A service that it misses is back when that registers, not by silence",
+    "A missing service is resolved by its registration, not by silence",
     arguments: ["till", "shelf"])
   func missed(_ service: String) throws {
     let told =
@@ -147,7 +148,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("TO CHECK") == (service != "till"))
   }
 
-  @Test("The reason that it gave most often is not hidden by a rare one that says more")
+  @Test("The most frequent reason wins over a rare, more specific one")
   func outnumbered() throws {
     let check =
       "Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}"
@@ -172,7 +173,7 @@ struct ApplicationErrorTests {
     #expect(answer.contains("the last start in the logs worked") && !answer.contains("LEFT TO DO"))
   }
 
-  @Test("In the layout of Spring Boot any name is that of a logger")
+  @Test("The Spring Boot layout accepts any logger name")
   func logger() throws {
     let log = [
       ("INFO", "c.a.n.c.r.client", "[RpcClientFactory] create a new rpc client of shelf_config-0"),

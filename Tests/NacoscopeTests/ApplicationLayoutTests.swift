@@ -3,7 +3,7 @@ import Testing
 @Suite("The answer for an application is the same in every layout")
 struct ApplicationLayoutTests {
   @Test(
-    "Its starts and its errors are found",
+    "Starts and errors are recognised",
     arguments: [
       "-------> DAY TIME [main] LEVEL LOGGER - ", "shop- DAY TIME [main] LEVEL LOGGER - ",
       "[shop] [dev] DAY TIME.123 LEVEL [main] LOGGER : ", "[LEVEL] [main] 05-20 TIME,123 LOGGER - ",

@@ -1,7 +1,7 @@
 import Foundation
 import Reports
 
-/// Lines of applications in the layout of RuoYi, and the answer for a directory of them.
+/// Builds application logs in the RuoYi layout and analyses them.
 enum ApplicationLogs {
   static func line(_ time: String, _ level: String, _ logger: String, _ text: String)
     -> String
@@ -42,7 +42,7 @@ enum ApplicationLogs {
       "Started ShopApplication in 9.5 seconds (JVM running for 10.1)")
   }
 
-  /// A start at nine that works, on the day so many days behind 2024-05-02, and more lines than an excerpt has.
+  /// The log of a successful start at 09:00, `day` days after 2024-05-02, long enough not to count as an excerpt.
   static func runs(day: Int = 0, skew: Int = 0) -> String {
     let moment = 1_714_611_601_000 + day * 86_400_000 + skew
     let connected =
@@ -65,7 +65,7 @@ enum ApplicationLogs {
   static let noNacos =
     "Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}"
 
-  /// The answer for the directory, or for that one of its files.
+  /// Writes the files to a directory and returns the short answer for it, or only for the file `name`.
   static func answer(_ files: [String: String], of name: String? = nil) throws -> String {
     try Scratch.with { folder in
       for (name, text) in files {

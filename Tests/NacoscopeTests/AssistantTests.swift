@@ -7,7 +7,7 @@ import Testing
 struct AssistantTests {
   private static let fixture = Fixture("offline-one-node-behind")
 
-  @Test("every answer fits 4 KB and its schema, and proves its tasks")
+  @Test("every answer fits in 4 KB, matches the schema and cites evidence for its tasks")
   func compact() throws {
     try Scratch.with { folder in
       var files: [String] = []
@@ -30,7 +30,7 @@ struct AssistantTests {
     }
   }
 
-  @Test("so does one of very many long tasks, and it counts what it leaves out")
+  @Test("an answer with many long tasks fits in 4 KB and counts the omitted ones")
   func crowded() throws {
     var report = Self.fixture.report
     let text = String(repeating: "\u{1}", count: 5_000)
@@ -47,7 +47,7 @@ struct AssistantTests {
     #expect(answer["more"]?["tasks"]?.integer == 50 - Int64(answer["tasks"]?.elements.count ?? 0))
   }
 
-  /// What the server in `directory` answers to these lines.
+  /// Sends request lines to an MCP server for `directory` and returns its responses.
   private func talk(_ lines: [String], in directory: URL) throws -> [JsonValue] {
     let script = #"d=$1; shift; printf '%s\n' "$@" | "$0" mcp "$d""#
     let answer = try Tool.run("/bin/sh", ["-c", script, Tool.path, directory.path] + lines)
@@ -67,7 +67,7 @@ struct AssistantTests {
     }
   }
 
-  @Test("the server greets, lists its tools, and answers what it does not know with an error")
+  @Test("the server initialises, lists its tools and rejects unknown requests")
   func greeting() throws {
     let answers = try talk(
       [
@@ -85,7 +85,7 @@ struct AssistantTests {
     #expect(answers[2...].map { $0["error"]?["code"]?.integer } == [-32601, -32700, -32602])
   }
 
-  @Test("its tools answer as the commands do, and mark log text as data")
+  @Test("MCP tools answer like the commands and mark log text as data")
   func tools() throws {
     let directory = Self.fixture.directory
     let results = try call(
@@ -104,13 +104,13 @@ struct AssistantTests {
     }
   }
 
-  @Test("a name that the logs do not have gets no answer about something else")
+  @Test("an unknown subject is an error, not an answer about the whole cluster")
   func unknownName() throws {
     let results = try call([("analyze", #""about":"nope""#)], in: Self.fixture.directory)
     #expect(results.map(\.isError) == [true] && results[0].text.contains("check the name"))
   }
 
-  @Test("nothing outside of its directory is read, by no path, link, address or option")
+  @Test("no path, link, address or option reads outside the allowed directory")
   func confined() throws {
     try Scratch.with { folder in
       let outside = Self.fixture.directory.path

@@ -32,7 +32,7 @@ struct BadInputTests {
     }
   }
 
-  @Test("a file that may not be read is named")
+  @Test("an unreadable file is reported")
   func unreadable() throws {
     let fixture = Fixture("delete-had-no-effect")
     try fixture.withCopy { copy in
@@ -46,7 +46,7 @@ struct BadInputTests {
     }
   }
 
-  @Test("no access log at all: what cannot be judged is said, with the line that would change it")
+  @Test("without access logs, the report names the skipped rules and the setting to enable")
   func withoutAccessLogs() throws {
     try Fixture("heartbeat-after-offline").withCopy { copy in
       for node in Fixture.names(in: copy) {

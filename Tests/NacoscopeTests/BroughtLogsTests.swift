@@ -5,7 +5,7 @@ import Testing
 
 @testable import Pipeline
 
-@Suite("Logs are read however people bring them")
+@Suite("Logs in different encodings, archives and file arrangements")
 struct BroughtLogsTests {
   private static let fixture = Fixture("offline-inherited")
   private static let line =
@@ -65,7 +65,7 @@ struct BroughtLogsTests {
   }
 
   @Test(
-    "an archive is the directory that was packed, and nothing is written under its members' names")
+    "an archive is read like a directory, without extracting its members by name")
   func archive() throws {
     try Scratch.with { folder in
       let archive = folder.appendingPathComponent("logs.tar")
@@ -79,12 +79,12 @@ struct BroughtLogsTests {
       #expect(report.nodes.map(\.id) == ["n1", "n2"])
       #expect(report.troubles.isEmpty, "\(report.troubles)")
       #expect(Fixture.names(in: folder) == ["logs.tar"])
-      // A report that was packed with them, in front of them.
+      // The archive has a report before the logs.
       let written = Array("{\n  \"schema\": \"nacoscope.report/1\",\n}\n".utf8)
       let packed = Tar.member("a/report.json", written) + Tar.member("a/nacos.log", contents[0])
       try Data(packed + Tar.end).write(to: archive)
       #expect(Analysis().report(words: [archive.path]).nodes.count == 1)
-      // Cut in a member: what stands before is read, and that is told.
+      // Truncated within a member: earlier members are read and the problem is reported.
       try Data((Tar.member(members[0], bytes) + Tar.member("n2/x.log", bytes)).prefix(1_560)).write(
         to: archive)
       let cut = Analysis().report(words: [archive.path])
@@ -93,7 +93,7 @@ struct BroughtLogsTests {
   }
 
   @Test(
-    "logs of one kind at one time are of several nodes, by what their names have beside the log's")
+    "concurrent logs of one kind are assigned to nodes by their file name prefixes")
   func prefixes() throws {
     try Scratch.with { folder in
       for (name, second) in [("n1-naming-server.log", "48"), ("n2-naming-server.log", "49")] {
@@ -105,7 +105,7 @@ struct BroughtLogsTests {
     }
   }
 
-  @Test("lines without a date are understood, and it is said that they have none")
+  @Test("undated lines are recognised, and the missing date is reported")
   func undated() throws {
     try Scratch.with { folder in
       for line in [

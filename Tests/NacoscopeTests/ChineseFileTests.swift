@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-@Suite("What is wrong in a file that somebody wrote is told in his language, with its place")
+@Suite("Errors in settings files are localised and include their location")
 struct ChineseFileTests {
   private static let logs = Fixture("offline-one-node-behind").directory.path
 
   @Test(
-    "in Chinese",
+    "errors are reported in Chinese",
     arguments: [
       (
         ["--known"], "- rule: cutoff\n  because: x\n",
@@ -34,7 +34,7 @@ struct ChineseFileTests {
       let isAlert = words.last == "--alert"
       var all = words + [(isAlert ? "@" : "") + file.path, "--lang", "zh"]
       if words.first != "patterns" { all.append(Self.logs) }
-      // `--cluster` stands in the place of SOURCE.
+      // `--cluster` replaces SOURCE.
       if words == ["--cluster"] { all.removeLast() }
       let answer = try Tool.run(all)
       #expect(answer.status == 64 && answer.out.isEmpty)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("--cluster names a cluster and its nodes")
 struct ClusterFileTests {
-  /// What the tool says with a file beside the logs of a fixture, of which `DIR` is the directory.
+  /// Runs the program on a fixture with `yaml` as its cluster file; `DIR` in `words` stands for the fixture directory.
   private func analyze(_ yaml: String, _ words: [String] = []) throws -> Tool.Answer {
     try Fixture("heartbeat-after-offline").withCopy { folder in
       let file = folder.appendingPathComponent("cluster.yml")
@@ -23,7 +23,7 @@ struct ClusterFileTests {
       - {name: c, sources: node3}
     """
 
-  @Test("the report is that of the same nodes typed one by one, with the cluster's name")
+  @Test("the report equals that for sources on the command line, plus the cluster name")
   func same() throws {
     let named = try analyze(three, ["--format", "json"])
     #expect(named.status == 0 && named.err.isEmpty, "\(named.err)")
@@ -31,7 +31,7 @@ struct ClusterFileTests {
     #expect(document["cluster"]?.string == "pay-eu")
     #expect(document["nodes"]?.elements.compactMap { $0["id"]?.string } == ["a", "b", "c"])
     #expect(document["nodes"]?[0]?["zone"]?[0]?["basis"]?.string == "option")
-    // What the logs say of a node counts more than the file.
+    // Addresses from the logs take precedence over the file.
     #expect(document["nodes"]?[0]?["addresses"]?[0]?.string == "10.77.0.1:8848")
     try Fixture("heartbeat-after-offline").withCopy { folder in
       let typed = try Tool.run(
@@ -45,7 +45,7 @@ struct ClusterFileTests {
     #expect(try analyze(three, ["--brief"]).out.contains(" · pay-eu · "))
   }
 
-  @Test("an address that no log says, and a zone that was typed")
+  @Test("the file supplies missing addresses, and --zone still applies")
   func rest() throws {
     let yaml =
       "name: x\nnodes: [{name: a, sources: node1/naming-server.log, addresses: 10.9.9.9:8848}]"
@@ -56,7 +56,7 @@ struct ClusterFileTests {
   }
 
   @Test(
-    "what is wrong in the file is told with its place",
+    "errors in the file are reported with their location",
     arguments: [
       ("nodes: []", "cluster.yml:1:1: the key 'name' is missing"),
       ("name: x", "cluster.yml:1:1: the key 'nodes' must be a list"),
@@ -76,7 +76,7 @@ struct ClusterFileTests {
     #expect(answer.status == 64 && answer.err.contains(says), "\(answer.err)")
   }
 
-  @Test("a result does not take the place of a source that the file names")
+  @Test("an output cannot overwrite a source listed in the file")
   func places() throws {
     let yaml = "name: x\nnodes: [{name: a, sources: new.md}]"
     let answer = try analyze(yaml, ["-o", "DIR/new.md"])

@@ -1,29 +1,29 @@
 import Reports
 import Testing
 
-/// Conclusions that lie near and that the truth of a fixture contradicts.
-@Suite("What the truth contradicts is not said")
+/// Checks for plausible conclusions that a fixture's ground truth contradicts.
+@Suite("Plausible but false findings are not reported")
 struct ContradictedTests {
   @Test(
-    "an old leader that was cut off stepping down is no leaderless group: another led it by then")
+    "a cut-off leader that steps down after being replaced does not cause raft-no-leader")
   func oldLeader() {
     #expect(Fixture("offline-one-node-behind").findings("raft-no-leader").isEmpty)
   }
 
   @Test(
-    "stop and start between offline and online, with another port of the client alive, undoes nothing"
+    "a rolling deployment with another client port alive does not cause undone-by-peer"
   )
   func rollingDeploy() {
     #expect(
       Fixture("rolling-deploy").findings("undone-by-peer").filter { $0.severity > .notice }.isEmpty)
   }
 
-  @Test("a node without its access log is quiet, not silent")
+  @Test("a missing access log does not cause node-silent")
   func withoutAccess() {
     #expect(Fixture("log-missing").findings("node-silent").isEmpty)
   }
 
-  @Test("a client that said goodbye, though refused, beats no more")
+  @Test("a client whose deregistration was refused no longer counts as sending heartbeats")
   func refusedGoodbye() {
     let found = Fixture("expired-while-beating").findings("expired-while-beating")
     #expect(!found.contains { $0.subject.service == "slow-5" })

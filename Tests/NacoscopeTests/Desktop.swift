@@ -1,6 +1,6 @@
 import Reports
 
-/// The logs of a single server of 1.1, by the second of each line.
+/// Builds logs of a standalone Nacos 1.1 server from pairs of a time in seconds and a message.
 enum Desktop {
   static let begin = "INFO Starting Nacos v1.1.4 on desk with PID 7 (/a.jar)"
   static let up = "INFO Nacos started successfully in stand alone mode."

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Reports
 
-@Suite("nacoscope diff says whether it is over")
+@Suite("nacoscope diff shows whether problems are resolved")
 struct DiffTests {
   /// A finding about an instance, on a day in May at that minute.
   private func finding(
@@ -38,7 +38,7 @@ struct DiffTests {
     return report
   }
 
-  /// What the tool says of two reports.
+  /// Runs `nacoscope diff` on two reports.
   private func diff(_ old: Report, _ new: Report, _ words: [String] = []) throws -> Tool.Answer {
     try Scratch.with { folder in
       let files = try [("old", old), ("new", new)].map { name, report in
@@ -50,7 +50,7 @@ struct DiffTests {
     }
   }
 
-  @Test("the first line answers, and the status tells whether something is new")
+  @Test("the first line gives the verdict, and the exit status indicates new problems")
   func answers() throws {
     let late = finding("f-1", .warning, healed: false)
     let healed = finding("f-1", .warning, healed: true)
@@ -74,7 +74,7 @@ struct DiffTests {
     #expect(chinese.out.hasPrefix("已恢复"))
   }
 
-  @Test("findings are the same by their id, else by rule and subject")
+  @Test("findings are matched by id, or else by rule and subject")
   func matching() throws {
     let old = [
       finding("f-1", .warning, healed: false),
@@ -94,7 +94,7 @@ struct DiffTests {
       try JSONLine.one(answer.out), "nacoscope.diff-1.schema.json", lines: 1)
   }
 
-  @Test("what the new logs cannot tell is said")
+  @Test("gaps in the coverage of the new report are pointed out")
   func limits() throws {
     let late = finding("f-1", .warning, healed: false)
     let later = try diff(report([late]), report([], from: 20, to: 30))
@@ -106,7 +106,7 @@ struct DiffTests {
     #expect(backwards.out.contains("OLD NEW"))
   }
 
-  @Test("what an older release could not tell is not new")
+  @Test("a problem that an older release could not report is not new")
   func older() throws {
     var new = report([finding("f-1", .warning, healed: true)])
     var cut = Report.Disturbance()
@@ -141,7 +141,7 @@ struct DiffTests {
     #expect(answer.out.contains("[2J"))
   }
 
-  @Test("a result takes the place of a former one, never of a report that was read")
+  @Test("the output may replace an earlier diff, but never an input report")
   func places() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("old.json").path

@@ -2,7 +2,7 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("nacoscope events writes what every record tells, in one order")
+@Suite("nacoscope events exports the merged timeline")
 struct EventsTests {
   static let fixture = Fixture("offline-one-node-behind").directory.path
 
@@ -24,7 +24,7 @@ struct EventsTests {
     #expect(times == times.sorted())
   }
 
-  @Test("an event is of the pattern and at the place it names")
+  @Test("an event names its pattern and source location correctly")
   func places() throws {
     let row = try #require(try rows(["--kind", "push"]).first)
     let place = "\(Self.fixture)/" + text(row, "file")
@@ -36,7 +36,7 @@ struct EventsTests {
     #expect(text(row, "written").hasPrefix(line.prefix(10) + "T" + line.dropFirst(11).prefix(8)))
   }
 
-  @Test("what is left out is counted: with --routine it is there")
+  @Test("omitted events are counted, and --routine includes them")
   func routine() throws {
     let answer = try Tool.run(["events", Self.fixture])
     let told = answer.out.split(separator: "\n").count
@@ -50,7 +50,7 @@ struct EventsTests {
     #expect(beats.allSatisfy { !text($0, "instance").isEmpty && !text($0, "service").isEmpty })
   }
 
-  @Test("filters leave what they name, and together all of it")
+  @Test("filters select the matching events, and complementary filters cover all")
   func filters() throws {
     let all = try rows([])
     var sum = 0
@@ -79,7 +79,7 @@ struct EventsTests {
     #expect(first.count + last.count >= all.count && first.count < all.count)
   }
 
-  @Test("an SQLite file holds the same rows, and is never written over")
+  @Test("an SQLite export has the same rows as CSV and can replace an earlier export")
   func database() throws {
     try Scratch.with { folder in
       let (db, csv) = (folder.path + "/e.db", folder.path + "/e.csv")
@@ -116,7 +116,7 @@ struct EventsTests {
   }
 
   @Test(
-    "hostile names act in no format",
+    "hostile names are escaped in every format",
     arguments: HostileNameTests.names.indices)
   func hostile(_ index: Int) throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
@@ -136,7 +136,7 @@ struct EventsTests {
     }
   }
 
-  @Test("wrong words stop before any work")
+  @Test("invalid arguments are rejected before any work")
   func usage() throws {
     for words in [
       ["--format", "md"], ["--format", "sqlite"], ["--kind", "pusch"], ["-o", "x.pdf"],

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("nacoscope explain answers as a person would read it")
+@Suite("nacoscope explain")
 struct ExplainTests {
   static let pasted = Fixture.root.appendingPathComponent("explain/pasted.txt").path
 
@@ -19,7 +19,7 @@ struct ExplainTests {
     try Golden.expect(answer.out, is: Fixture.root.appendingPathComponent("explain/\(name)"))
   }
 
-  @Test("on a terminal cause and remedy are broken below their first word")
+  @Test("cause and remedy wrap with a hanging indent on a terminal")
   func wraps() throws {
     let command = "COLUMNS=70 \(Tool.path) explain --color never 'no available server'"
     let answer = try Tool.run("/usr/bin/script", ["-qec", command, "/dev/null"])
@@ -28,7 +28,7 @@ struct ExplainTests {
     #expect(lines.contains { $0.hasPrefix(String(repeating: " ", count: 12)) }, "\(answer.out)")
   }
 
-  @Test("a line that was typed anew is known in any case, as analyze knows it")
+  @Test("a retyped line is recognised regardless of letter case, as in analyze")
   func anyCase() throws {
     let answer = try Tool.run(["explain", "ACCESS DENIED FOR USER 'shop'@'10.0.0.9'"])
     #expect(answer.out.contains("reasons.database-login"), "\(answer.out)")
@@ -40,7 +40,7 @@ struct ExplainTests {
     try JSONLines.validate(answer.out, "nacoscope.explain-1.schema.json", lines: 7)
   }
 
-  @Test("a line of a file, plain or .gz, is the record that covers it")
+  @Test("FILE:LINE explains the record containing that line, also in a .gz file")
   func place() throws {
     let file = Fixture("offline-one-node-behind").directory.path + "/node1/naming-push.log"
     let answer = try Tool.run(["explain", file + ":3"])
@@ -53,7 +53,7 @@ struct ExplainTests {
     #expect(beyond.status == 2 && beyond.err.contains("line 999999 does not exist"))
   }
 
-  @Test("a file alone is all of its records; one that is not there is told, not explained")
+  @Test("FILE explains all its records, and a missing file is an error")
   func files() throws {
     let file = Fixture("offline-one-node-behind").directory.path + "/node1/naming-push.log"
     let all = try Tool.run(["explain", file])
@@ -82,7 +82,7 @@ struct ExplainTests {
     }
   }
 
-  @Test("nothing recognised is 2; words that are no file are one line")
+  @Test("unrecognised text exits with 2, and non-file operands are joined into one line")
   func status() throws {
     #expect(try Tool.run(["explain", "the quick brown fox"]).status == 2)
     let words = "Client connection 10.0.1.21:8080#true connect".split(separator: " ").map(

@@ -4,7 +4,7 @@ import Reports
 
 @testable import Pipeline
 
-/// A small cut of the logs of a real cluster with what was done to it, `fixtures/NAME` (fixtures/README.md).
+/// An excerpt of a real cluster's logs with its ground truth, in `fixtures/NAME` (see fixtures/README.md).
 struct Fixture: Sendable, CustomStringConvertible {
   let name: String
   var description: String { name }
@@ -15,12 +15,12 @@ struct Fixture: Sendable, CustomStringConvertible {
     .deletingLastPathComponent().deletingLastPathComponent()
   static let root = package.appendingPathComponent("fixtures")
 
-  /// All of them: the directories with a truth.
+  /// All fixtures: the directories that contain a truth.jsonl.
   static let all: [Fixture] = names(in: root).filter {
     FileManager.default.fileExists(atPath: root.appendingPathComponent("\($0)/truth.jsonl").path)
   }.map(Fixture.init)
 
-  /// What each gives, made once for all tests.
+  /// The report of each fixture by name, computed once for all tests.
   private static let reports: [String: Report] = Dictionary(
     uniqueKeysWithValues: all.map { fixture in
       var report = Analysis().report([fixture.directory])
@@ -38,10 +38,10 @@ struct Fixture: Sendable, CustomStringConvertible {
     return report
   }
 
-  /// The findings of one rule, or of one severity and above.
+  /// The findings of one rule.
   func findings(_ rule: String) -> [Report.Finding] { report.findings.filter { $0.rule == rule } }
 
-  /// A copy that a test may spoil; `body` gets its directory, which is removed afterwards.
+  /// Passes `body` a temporary copy of the fixture that it may modify.
   func withCopy<T>(_ body: (URL) throws -> T) throws -> T {
     try Scratch.with { folder in
       for node in nodes {

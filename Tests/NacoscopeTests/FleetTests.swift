@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("nacoscope fleet says which of many clusters need somebody")
+@Suite("nacoscope fleet shows which clusters need attention")
 struct FleetTests {
-  /// The report of a fixture as it is kept, with all its times later by so many minutes.
+  /// A fixture's golden JSON report, with all times shifted later by `minutes`.
   private func report(_ fixture: String, later minutes: Int = 0) throws -> String {
     let file = Fixture(fixture).directory.appendingPathComponent("expected/report.json")
     let text = String(decoding: try Data(contentsOf: file), as: UTF8.self)
@@ -17,7 +17,7 @@ struct FleetTests {
     }
   }
 
-  /// What the tool says of reports in a directory, by their paths in it.
+  /// Writes the reports, keyed by relative path, to a directory and runs `nacoscope fleet` on it.
   private func fleet(
     _ reports: [String: String], _ words: [String] = [], of place: String = ""
   ) throws -> Tool.Answer {
@@ -32,7 +32,7 @@ struct FleetTests {
     }
   }
 
-  /// Calm clusters, hours apart.
+  /// Reports of `count` healthy clusters, one hour apart, keyed by file name.
   private func calm(_ count: Int) throws -> [String: String] {
     var reports: [String: String] = [:]
     for number in 0..<count {
@@ -58,7 +58,7 @@ struct FleetTests {
     #expect(quiet.status == 0 && quiet.out.hasPrefix("Nothing is left to do in 2 clusters."))
   }
 
-  @Test("a terminal gets lines that it can show, a pipe one for each cluster")
+  @Test("lines wrap on a terminal; a pipe gets one line per cluster")
   func terminal() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("pay.json")
@@ -74,11 +74,11 @@ struct FleetTests {
     }
   }
 
-  @Test("the same fault in many clusters within a minute is one event, any other is none")
+  @Test("the same fault in many clusters is one event only if it occurs within a minute")
   func events() throws {
     var reports = try calm(8)
     for number in 0..<6 { reports["hit-\(number).json"] = try report("expired-while-beating") }
-    // The same fault, each at a time of its own.
+    // The same fault at different times.
     for number in 1...3 {
       reports["alone-\(number).json"] = try report("expired-while-beating", later: number * 45)
     }
@@ -97,7 +97,7 @@ struct FleetTests {
     #expect(text.contains("one network problem"))
   }
 
-  @Test("what cannot be read is named, and the rest goes on")
+  @Test("unreadable reports are named, and the others are still read")
   func broken() throws {
     let whole = try report("healthy-2.3.2")
     var reports = try calm(1)
@@ -125,7 +125,7 @@ struct FleetTests {
     #expect(try Tool.run(["fleet"]).status == 64)
   }
 
-  @Test("a time that is none is not known, and clusters of one name are told apart")
+  @Test("invalid times are ignored, and clusters with the same name are distinguished")
   func odd() throws {
     let text = try report("heartbeat-after-offline")
     let times = [
@@ -141,7 +141,7 @@ struct FleetTests {
     #expect(answer.out.contains("/0/pay.json: ") || answer.out.contains("/0/pay.json 10.0.1.21"))
   }
 
-  @Test("logs that a report could not read are told with its name")
+  @Test("unreadable logs are listed with their cluster's name")
   func missing() throws {
     let trouble =
       "{\"source\": \"node2/x.gz\", \"says\": {\"en\": \"is damaged\", \"zh\": \"已损坏\"}}"
@@ -152,7 +152,7 @@ struct FleetTests {
     #expect(answer.out.contains("1 looks healthy, but some logs could not be read"))
   }
 
-  @Test("reports on stdin are read one by one: one a line, or as they were written")
+  @Test("stdin accepts a sequence of single-line and pretty-printed reports")
   func stream() throws {
     let reports = try ["heartbeat-after-offline", "healthy-2.3.2"].map { try report($0) }
     let line = try JSONLine.one(reports[0])
@@ -204,7 +204,7 @@ struct FleetTests {
     }
   }
 
-  @Test("a result takes the place of a former one, and is no report among the reports")
+  @Test("the output may replace an earlier one and is not read as a report")
   func places() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("a.json")

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-@Suite("nacoscope follow --state remembers what was told")
+@Suite("follow --state remembers reported findings")
 struct FollowStateTests {
   private static let fixture = Fixture("offline-one-node-behind").directory.path
   private static let words = ["follow", "--until-idle", "0", "--fail-on", "never", fixture]
 
-  /// `nacoscope.state` as a build of 0.1.0 wrote it after it had followed the fixture: findings alone.
+  /// The base64-encoded `nacoscope.state` that version 0.1.0 wrote for the fixture, which holds only findings.
   private static let formerState = """
     bmFjb3Njb3BlIHN0YXRlCgEAAAABAAAADwAAAHRvbGQtZmluZGluZ3MvMUEBAABmLTE5ZmNiY2Y2MzljYjEyNGYgMiAxCmYtMWI0
     NmUwMDdjMDI0ZjIzYSAyIDEKZi0xZWM3M2RiNmFmNzVjNzlhIDIgMApmLTFmZmQyMWY5ZTQ4ZjFjMjYgMiAxCmYtM2YwM2FlOTcz
@@ -20,7 +20,7 @@ struct FollowStateTests {
     answer.out.split(separator: "\n").filter { $0.first?.isNumber == true }
   }
 
-  @Test("a second run says nothing again; a damaged state is set aside, told, and begun anew")
+  @Test("a second run repeats nothing; a damaged state is reported, set aside and rebuilt")
   func damaged() throws {
     try Scratch.with { folder in
       let words = Self.words + ["--state", folder.path]
@@ -39,7 +39,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("a state of an earlier version opens whole: what it names is not told again")
+  @Test("findings in an earlier version's state are not repeated")
   func former() throws {
     try Scratch.with { folder in
       let lines = Self.formerState.split(separator: "\n").joined()
@@ -56,7 +56,7 @@ struct FollowStateTests {
     }
   }
 
-  /// Follows the fixture, lets `change` do something to its logs, and expects that a second run has nothing to tell.
+  /// Follows the fixture, modifies its logs with `change`, and expects a second run to report nothing.
   private func expectNothing(after change: (_ logs: URL) throws -> Void) throws {
     try Scratch.with { folder in
       let logs = folder.appendingPathComponent("logs")
@@ -72,7 +72,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("findings that have another name because the oldest logs were deleted are not told again")
+  @Test("findings whose ids change when old logs are deleted are not repeated")
   func deletedLogs() throws {
     try expectNothing { logs in
       for name in ["node3/protocol-distro.log", "node1/nacos-cluster.log"] {
@@ -81,7 +81,8 @@ struct FollowStateTests {
     }
   }
 
-  @Test("nor what has lost its explanation with them", arguments: [0.5, 0.7, 0.9])
+  @Test(
+    "findings whose explanation was in deleted lines are not reported", arguments: [0.5, 0.7, 0.9])
   func shortened(gone: Double) throws {
     try expectNothing { logs in
       for node in ["node1", "node2", "node3"] {
@@ -99,7 +100,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("what an earlier release wrote down of its memory is passed over and removed")
+  @Test("an earlier release's memory snapshot is ignored and removed")
   func formerMemory() throws {
     try Scratch.with { folder in
       let memory = folder.appendingPathComponent("nacoscope.resume")
@@ -110,7 +111,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("a start reads the last hours; rotated files of before are named, and read when asked for")
+  @Test("startup reads the last hours, and older rotated files only with --since")
   func lastHours() throws {
     try Scratch.with { folder in
       let logs = folder.appendingPathComponent("logs")
@@ -138,7 +139,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("one process at a time: the second is refused and says why; a stop ends with status 0")
+  @Test("a second process cannot use the same state, and SIGTERM exits with 0")
   func lock() throws {
     try Scratch.with { folder in
       let state = folder.appendingPathComponent("state").path
@@ -146,7 +147,7 @@ struct FollowStateTests {
       let process = Process()
       process.executableURL = URL(fileURLWithPath: Tool.path)
       process.arguments = ["follow", Self.fixture, "--state", state, "-o", report.path]
-      // Nobody reads it: more than it holds does not keep the run from ending.
+      // Nobody reads this pipe: a full pipe must not prevent shutdown.
       process.standardOutput = Pipe()
       process.standardError = FileHandle.nullDevice
       try process.run()

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-/// A text that is kept beside what it was made from.
+/// Compares output with golden files stored next to their inputs.
 enum Golden {
-  /// `RECORD_GOLDEN=1` writes what is there now, and fails.
+  /// Whether `RECORD_GOLDEN=1` is set, which rewrites the golden files and fails the tests.
   static let isRecording = ProcessInfo.processInfo.environment["RECORD_GOLDEN"] == "1"
 
-  /// Holds `text` against the file and tells the first line that differs.
+  /// Compares `text` with a golden file and reports the first line that differs.
   static func expect(
     _ text: String, is file: URL, _ location: SourceLocation = #_sourceLocation
   ) throws {

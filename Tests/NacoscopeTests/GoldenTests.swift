@@ -3,9 +3,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("The reports on the fixtures are those that were read and found right")
+@Suite("Fixture reports match their golden files")
 struct GoldenTests {
-  @Test("as JSON and as markdown", arguments: Fixture.all)
+  @Test("JSON and Markdown reports match", arguments: Fixture.all)
   func golden(_ fixture: Fixture) throws {
     let expected = fixture.directory.appendingPathComponent("expected")
     try Golden.expect(
@@ -15,7 +15,7 @@ struct GoldenTests {
   }
 
   @Test(
-    "what people read is the same, though fewer causes are put into words for it",
+    "rendering fewer causes does not change the human-readable reports",
     arguments: ["rolling-deploy", "healthy-2.3.2"])
   func brief(name: String) {
     let fixture = Fixture(name)
@@ -27,7 +27,7 @@ struct GoldenTests {
     #expect(causes[0] < causes[1])
   }
 
-  @Test("in Chinese too")
+  @Test("the Chinese report matches")
   func chinese() throws {
     let fixture = Fixture("offline-one-node-behind")
     var options = RenderOptions()
@@ -37,7 +37,7 @@ struct GoldenTests {
       is: fixture.directory.appendingPathComponent("expected/report.zh.md"))
   }
 
-  @Test("no path of this machine in them", arguments: Fixture.all)
+  @Test("reports contain no machine-specific paths", arguments: Fixture.all)
   func independent(_ fixture: Fixture) {
     let json = JSONReport.render(fixture.report)
     #expect(!json.contains(Fixture.package.path))

@@ -2,10 +2,11 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("Hostile names in logs never act in a report")
+@Suite("Hostile names in logs are escaped in reports")
 struct HostileNameTests {
-  /// What is put in place of a service's or an agent's name, as bytes that a log may hold; none has a blank or a quote, which
-  /// would end the field.
+  /// Malicious replacements for a service or user agent name.
+  ///
+  /// None contains a space or quote, which would end the field.
   static let names: [(what: String, bytes: [UInt8])] = [
     ("a terminal's colour", Array("ord\u{1B}[31mers".utf8)),
     ("a terminal's title", Array("ord\u{1B}]0;owned\u{07}ers".utf8)),
@@ -21,7 +22,7 @@ struct HostileNameTests {
     ("broken UTF-8", [0x6F, 0xFF, 0xC0, 0xAF, 0x78]),
   ]
 
-  @Test("service and agent", arguments: names.indices)
+  @Test("service and user agent names are escaped", arguments: names.indices)
   func harmless(_ index: Int) throws {
     let (what, name) = Self.names[index]
     try Fixture("delete-had-no-effect").withCopy { copy in
@@ -36,7 +37,7 @@ struct HostileNameTests {
       expectNothingActs(MarkdownReport.render(report), "markdown, \(what)")
       expectNothingActs(lines(report), "a terminal's lines, \(what)")
       expectNoMarkup(MarkdownReport.render(report), what)
-      // In the tool's own run as well, on stdout and stderr.
+      // Also check stdout and stderr of the executable.
       let answer = try Tool.run(["--lang", "en", copy.path])
       expectNothingActs(answer.out, "stdout, \(what)")
       expectNothingActs(answer.err, "stderr, \(what)")
@@ -52,7 +53,7 @@ struct HostileNameTests {
     }.joined(separator: "\n")
   }
 
-  /// Outside code a text that is markup is escaped: neither raw tag, nor link, nor picture.
+  /// Expects no injected HTML tags, links or images outside code in the Markdown.
   private func expectNoMarkup(_ markdown: String, _ what: String) {
     var isFenced = false
     for line in markdown.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -61,7 +62,7 @@ struct HostileNameTests {
         continue
       }
       guard !isFenced else { continue }
-      // Code spans first: what stands in them is shown as it is.
+      // Skip code spans, whose content is displayed literally.
       let prose = line.split(separator: "`", omittingEmptySubsequences: false).enumerated()
         .filter { $0.offset % 2 == 0 }.map(\.element).joined()
       #expect(!prose.contains("<img"), "\(what): \(line)")
@@ -75,7 +76,7 @@ struct HostileNameTests {
     #expect(found == nil, "\(what): U+\(String(found?.value ?? 0, radix: 16))")
   }
 
-  /// Whether a character acts on a terminal or hides text; the line feed is ours.
+  /// Whether a character other than a line feed controls a terminal or hides text.
   private func acts(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0x0A: false

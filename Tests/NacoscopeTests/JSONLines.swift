@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Lines of JSON against a schema of the tool.
+/// Validates JSON lines against one of the shipped schemas.
 enum JSONLines {
   private static let validator = """
     import json, sys

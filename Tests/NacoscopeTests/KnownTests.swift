@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("What somebody looked at is told apart and alarms nobody: --known")
+@Suite("--known issues are listed separately and raise no alerts")
 struct KnownTests {
-  /// Its logs end on 2026-11-23 in the nodes' zone; what stands out in it is that node3 was cut off.
+  /// A fixture in which node3 was cut off, whose logs end on 2026-11-23 in the nodes' zone.
   private static let fixture = Fixture("offline-one-node-behind").directory.path
 
   private func withFile(_ text: String, _ body: (String) throws -> Void) throws {
@@ -15,7 +15,7 @@ struct KnownTests {
     }
   }
 
-  @Test("reports name it with its reason, the exit status and follow are quiet about it")
+  @Test("a known issue is listed with its reason, but ignored by the exit status and follow")
   func known() throws {
     #expect(try Tool.run([Self.fixture]).status == 1)
     let text = """
@@ -65,7 +65,7 @@ struct KnownTests {
     }
   }
 
-  @Test("follow tells of it once it is known no more, also after a restart")
+  @Test("a restarted follow reports an issue that is no longer known")
   func over() throws {
     try withFile("- {rule: cut-off, because: x}\n") { file in
       let state = URL(fileURLWithPath: file).deletingLastPathComponent().appendingPathComponent("s")
@@ -80,7 +80,7 @@ struct KnownTests {
     }
   }
 
-  @Test("SIGHUP reads the file again: what is known now is not taken back, what is no more is told")
+  @Test("after SIGHUP, newly known issues are not retracted and removed ones are reported")
   func hangup() throws {
     try withFile("[]\n") { file in
       try RunningTool.with(["follow", Self.fixture, "--format", "jsonl", "--known", file]) { tool in
@@ -90,10 +90,10 @@ struct KnownTests {
         for (turn, text) in [entry, "- {rule: cutoff}\n", "[]\n"].enumerated() {
           try Data(text.utf8).write(to: URL(fileURLWithPath: file))
           tool.signal(SIGHUP)
-          // Each time of the patterns, and of this file.
+          // Each reload prints one message for the patterns and one for this file.
           try tool.wait { try tool.remarks().count == 2 * turn + 2 }
           if turn == 2 { try tool.wait { try cuts() == 2 } }
-          // A round in which it would be taken back.
+          // Allow enough time for a wrong retraction to appear.
           sleep(turn == 0 ? 3 : 0)
           #expect(try cuts() == (turn == 2 ? 2 : 1))
         }

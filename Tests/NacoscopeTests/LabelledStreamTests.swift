@@ -6,13 +6,14 @@ import Testing
 
 @testable import Pipeline
 
-/// Lines of several nodes on standard input, and in files that are followed: what a batch run says of the same bytes in a file.
-@Suite("Lines of several nodes that come on a pipe or grow are read as of several nodes")
+/// Checks that piped or followed multi-node input gives the same result as a batch run on a file.
+@Suite("Piped and growing input is demultiplexed by node")
 struct LabelledStreamTests {
   private static let nodes = ["node1", "node2", "node3"]
 
-  /// One log of all nodes of a fixture, in the order of the stamps as a collector would get the lines; `offset` is how many lines
-  /// later each next node begins to speak.
+  /// Interleaves one log of all fixture nodes, as a collector would.
+  ///
+  /// Each node starts `offset` lines after the previous one.
   private static func stream(
     _ name: String, _ log: String, offset: Int = 0, _ prefix: (String) -> String
   ) throws -> [Data] {
@@ -41,7 +42,7 @@ struct LabelledStreamTests {
     return plan
   }
 
-  /// Calls `body` with a descriptor from which the bytes of a file come in order.
+  /// Calls `body` with a descriptor open for reading `file`.
   private static func withInput<T>(_ file: URL, _ body: (Int32) throws -> T) throws -> T {
     let handle = try FileHandle(forReadingFrom: file)
     defer { try? handle.close() }
@@ -54,7 +55,7 @@ struct LabelledStreamTests {
   ]
 
   @Test(
-    "standard input: the report of the file", arguments: SeveralNodesTests.prefixes.indices)
+    "standard input gives the same report as a file", arguments: SeveralNodesTests.prefixes.indices)
   func standardInput(_ prefix: Int) throws {
     let (name, log) = LabelledStreamTests.cases[prefix % LabelledStreamTests.cases.count]
     let lines = try LabelledStreamTests.stream(
@@ -80,7 +81,7 @@ struct LabelledStreamTests {
     }
   }
 
-  /// All that a report says but for what depends on the run: findings, where they are written, where every byte went.
+  /// The parts of a report that must not depend on how the input was read: findings, evidence and byte counts.
   static func essence(_ report: Report, _ shown: String) -> [String] {
     func place(_ file: String) -> String { file == shown ? "-" : file }
     var all = report.findings.map {
@@ -103,7 +104,7 @@ struct LabelledStreamTests {
     return all
   }
 
-  @Test("a real pipe: batch and follow say what the file says, and end with it")
+  @Test("batch and follow read a pipe like a file, and exit when it closes")
   func pipes() throws {
     let lines = try LabelledStreamTests.stream("undone-by-peer", "protocol-distro.log") {
       "[pod/\($0)/nacos] "
@@ -131,7 +132,7 @@ struct LabelledStreamTests {
         #expect(text.contains("\"node1\"") && text.contains("\"node3\""))
         #expect(LabelledStreamTests.ids(text) == LabelledStreamTests.ids(whole.out))
       }
-      // What was kept had no name.
+      // The spool file was anonymous.
       #expect(Fixture.names(in: folder) == ["all.log", "live.json"])
     }
   }
@@ -140,7 +141,7 @@ struct LabelledStreamTests {
     json.matches(of: /"id": "(f-[0-9a-f]+)"/).map { String($0.1) }.sorted()
   }
 
-  /// A pipe whose reading end a run has.
+  /// A pipe whose read end serves as the input of a run.
   private final class Pipe {
     let reading: Int32
     private let writing: Int32
@@ -163,11 +164,11 @@ struct LabelledStreamTests {
   }
 
   @Test(
-    "a pipe that is followed: pods that speak later, in slices that cut lines",
+    "following a pipe handles pods that start late and writes that split lines",
     arguments: cases.indices)
   func followed(_ index: Int) throws {
     let (name, log) = LabelledStreamTests.cases[index]
-    // Nodes one after the other, as kubectl gives what was there before it was called: each begins far behind.
+    // kubectl prints existing logs pod by pod, so each node starts far back in time.
     for offset in [5, 5_000] {
       let lines = try LabelledStreamTests.stream(name, log, offset: offset) { "\($0)  | " }
       let whole = Data(lines.joined())
@@ -209,7 +210,7 @@ struct LabelledStreamTests {
     return "\(stamp)\(text),931 INFO Client connection 10.0.1.\(number):8080#true connect"
   }
 
-  @Test("a file that is followed: one node, then two; what says nothing of Nacos is none")
+  @Test("a followed file gains nodes as they appear, and ignores other programs")
   func grows() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("all.log")
@@ -247,7 +248,7 @@ struct LabelledStreamTests {
   }
 
   @Test(
-    "a file of one pod that two nodes list, one of which has a file of several: it is parted for both, and the run goes on"
+    "a single-pod file shared with a multi-pod source is demultiplexed for both sources"
   )
   func listedTwice() throws {
     try Scratch.with { folder in
@@ -274,7 +275,7 @@ struct LabelledStreamTests {
     }
   }
 
-  @Test("a file of several pods that is truncated and written again: the run goes on where it is")
+  @Test("following continues after a multi-pod file is truncated and rewritten")
   func truncated() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("all.log")
@@ -302,7 +303,7 @@ struct LabelledStreamTests {
     }
   }
 
-  @Test("lines in a layout of their own, which an entry for standard input says")
+  @Test("a custom layout applies to standard input")
   func layout() throws {
     let text = """
       layouts:
@@ -335,7 +336,7 @@ struct LabelledStreamTests {
     }
   }
 
-  @Test("a pod that is silent holds back nothing longer than what is late is waited for")
+  @Test("a silent pod delays analysis by no more than the wait for late records")
   func silent() throws {
     let pipe = Pipe()
     var plan = LabelledStreamTests.plan([SourceArgument("-")], input: pipe.reading)
@@ -349,7 +350,7 @@ struct LabelledStreamTests {
     var clock: Int64 = 0
     for node in ["n1", "n2"] { for second in 0..<3 { say(node, second) } }
     _ = run.look(now: clock)
-    // n2 says nothing more; n1 goes on for minutes, then what is no log of Nacos alone.
+    // n2 falls silent and n1 continues for minutes; then only non-Nacos lines arrive.
     for second in 3..<300 {
       say("n1", second)
       clock += 1_000
@@ -368,7 +369,7 @@ struct LabelledStreamTests {
     pipe.end()
   }
 
-  @Test("where nothing can be kept one pod is read, the other told; a limit is told as well")
+  @Test("a missing spool directory and an exceeded spool limit are reported")
   func noPlace() throws {
     let lines = try LabelledStreamTests.stream("undone-by-peer", "protocol-distro.log") {
       "\($0)  | "
@@ -398,7 +399,8 @@ struct LabelledStreamTests {
   }
 
   @Test(
-    "spoilt lines crash nothing and are accounted for, live as in batch", arguments: UInt64(1)...5)
+    "corrupt lines are counted equally in live and batch runs, without a crash",
+    arguments: UInt64(1)...5)
   func spoilt(_ seed: UInt64) throws {
     var random = Seed(seed)
     let prefix = SeveralNodesTests.prefixes[Int(seed) % SeveralNodesTests.prefixes.count].prefix

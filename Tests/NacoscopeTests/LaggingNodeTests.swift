@@ -19,7 +19,7 @@ struct LaggingNodeTests {
   }
 
   @Test(
-    "Asked about the instance meanwhile, it names the node problem first and offers no request",
+    "While a node lags, an instance query names the node problem first and offers no request",
     arguments: [("1.4.7", "cut-off"), ("3.0.3", "port-closed")])
   func whileItLags(version: String, problem: String) {
     let whole = Fixture("clicked-node-behind-\(version)").report

@@ -4,7 +4,7 @@ import Reports
 import Pipeline
 import Testing
 
-/// Logs that grow in time-ordered slices give what the same logs give at rest.
+/// Checks that logs appended in time-ordered slices give the same result as the complete files.
 @Suite("Following logs while they grow ends with the findings of a batch run")
 struct LiveEqualsBatchTests {
   @Test("for every fixture, in slices of two and of five seconds", arguments: Growth.fixtures)
@@ -28,7 +28,7 @@ struct LiveEqualsBatchTests {
     }
   }
 
-  @Test("a log that is called as another one is read as what it is, from its first lines on")
+  @Test("a misnamed log is identified by its content from the first lines")
   func misnamed() throws {
     try Scratch.with { folder in
       let log = Fixture("offline-one-node-behind").directory
@@ -51,7 +51,7 @@ struct LiveEqualsBatchTests {
     }
   }
 
-  /// Expects what a batch run finds in the same logs at rest.
+  /// Expects the same findings and operations as in a batch run on the complete logs.
   private func expectSame(_ live: Report, as growth: Growth, _ comment: Comment) {
     var batch = BatchRun(plan(growth, in: growth.plain), Analysis.patterns)
     let expected = batch.run()
@@ -85,7 +85,7 @@ struct LiveEqualsBatchTests {
   }
 }
 
-/// A fixture's records in the order of their stamps, to be written as a cluster writes them.
+/// Replays a fixture's records in timestamp order, as a running cluster would write them.
 private final class Growth {
   static let fixtures: [String] = {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
@@ -114,7 +114,7 @@ private final class Growth {
     nodes = try FileManager.default.contentsOfDirectory(atPath: source.path)
       .filter { $0.hasPrefix("node") }.sorted()
     for node in nodes {
-      // A node that logs in UTC among nodes at +08:00: written at the same time, stamped eight hours less.
+      // A node logging in UTC has timestamps eight hours earlier than the nodes at +08:00.
       shift = Growth.logsInUTC(source.appendingPathComponent(node)) ? 8 * 3_600_000 : 0
       try take(source.appendingPathComponent(node), node)
     }
@@ -165,7 +165,7 @@ private final class Growth {
     return bytes
   }
 
-  /// Lines with a stamp begin a record; those before the first go with it.
+  /// Splits a log into records at timestamped lines; any leading lines join the first record.
   private func cut(_ bytes: Data, _ path: String) {
     var at: Int64?
     var held = Data()
@@ -193,7 +193,7 @@ private final class Growth {
     "Oct": 10, "Nov": 11, "Dec": 12,
   ]
 
-  /// Milliseconds as if the stamp were of one zone; access stamps likewise, their zone left out.
+  /// Parses the timestamp of a server or access log line into milliseconds, ignoring any zone.
   private static func stamp(_ line: Data) -> Int64? {
     let text = String(decoding: line.prefix(200), as: UTF8.self)
     if text.count >= 23, text.dropFirst(4).first == "-", text.dropFirst(10).first == " " {
@@ -231,7 +231,7 @@ private final class Growth {
     return Int((calendar.date(from: parts)?.timeIntervalSince1970 ?? 0) / 86_400)
   }
 
-  /// An empty place to play into, configuration files laid.
+  /// Creates a directory to replay into, containing only the configuration files.
   func target() throws -> URL {
     let target = scratch.appendingPathComponent(UUID().uuidString)
     for node in nodes {

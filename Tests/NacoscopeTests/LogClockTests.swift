@@ -2,11 +2,11 @@ import Testing
 
 @testable import Pipeline
 
-@Suite("What time it is in growing logs does not hang on one wrong stamp")
+@Suite("The live log clock tolerates a single wrong timestamp")
 struct LogClockTests {
   private let minute: Int64 = 60_000
 
-  @Test("a stamp hours ahead waits until another confirms it")
+  @Test("a timestamp hours ahead is ignored until another confirms it")
   func leap() {
     var clock = LogClock()
     clock.begin([1_000, 5_000], now: 0, wall: nil)
@@ -14,12 +14,12 @@ struct LogClockTests {
     #expect(clock.time(now: 2_000) == 7_000)
     clock.note(9_000, now: 3_000, wall: nil)
     #expect(clock.time(now: 3_000) == 9_000)
-    // A night without a line, then life goes on.
+    // Logging resumes after a silent night.
     clock.note(8 * 60 * minute + 500, now: 4_000, wall: nil)
     #expect(clock.time(now: 4_000) == 8 * 60 * minute + 500)
   }
 
-  @Test("what is ahead of this machine's clock is not confirmed by its like")
+  @Test("timestamps ahead of the system clock do not confirm each other")
   func future() {
     var clock = LogClock()
     let wall = 100 * minute
@@ -31,7 +31,7 @@ struct LogClockTests {
     #expect(clock.time(now: 1_000) == wall)
   }
 
-  @Test("lines that come late twice are waited for, once is chance")
+  @Test("the wait grows only after lines arrive late twice")
   func lateness() {
     var lateness = Lateness()
     let asked = [(0, 0, 0), (5, 20_000, 1), (6, 20_000, 2), (9, 24_000, 30)].map {

@@ -4,7 +4,7 @@ import Testing
 
 // Single servers on the machines of developers, most of them old.
 extension LoggedErrorTests {
-  @Test("A shutdown of 1.1 is told, and a start that fails is no shutdown")
+  @Test("A 1.1 shutdown is reported and distinguished from a failed start")
   func oldStops() throws {
     let stopped = Desktop.run(until: 400) + [(410, Desktop.stop)]
     #expect(try Desktop.answer(["nacos.log": Desktop.log(stopped)]).contains("shut down"))
@@ -17,7 +17,7 @@ extension LoggedErrorTests {
     #expect(failed.contains("start failed") && failed.contains("could not open port 8858"))
   }
 
-  @Test("startup.sh that failed on Windows is no task beside a start that worked")
+  @Test("A failed startup.sh on Windows is not a task if another start succeeded")
   func gitBash() throws {
     let out =
       #"D:\my java/bin/java -jar nacos-server.jar"# + "\n"
@@ -28,7 +28,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "A slight error in the last line is a task only for whoever brings little else",
+    "A minor error in the last line is a task only in a short excerpt",
     arguments: [
       "ERROR Responding with unauthorized error. Message - no token",
       "WARN HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=2h1m5s40ms).",
@@ -50,7 +50,7 @@ extension LoggedErrorTests {
     #expect(try Desktop.answer(["access_log.2024-05-01.log": log]).contains("only access logs"))
   }
 
-  @Test("A node that got its copy at last has it", arguments: [false, true])
+  @Test("Loading the snapshot resolves a node's wait for initial data", arguments: [false, true])
   func copied(_ isLoaded: Bool) throws {
     let waits = stride(from: 100, through: 400, by: 5).map {
       ($0, "WARN data storage Shelf has not finished initial step, do not send verify data")
@@ -60,14 +60,14 @@ extension LoggedErrorTests {
     #expect(Self.errors(report).map(\.healed) == [isLoaded])
   }
 
-  @Test("Lines without a time let no time pass behind the others")
+  @Test("Lines without a timestamp do not extend the end of the logs")
   func noTimePasses() throws {
     let waiting = (10...400).map { ($0, "INFO waiting server list init...") }
     let logs = [
       "nacos.log": Desktop.log([
         (0, Desktop.begin), (6, "INFO Nacos started successfully in cluster mode."),
       ]),
-      // It tells the zone, which moves those lines too.
+      // The access log supplies the zone, which also shifts the undated lines.
       "access_log.2024-05-01.log": Self.request,
       "naming-distro.log": Desktop.log(waiting),
       "start.out": #"nohup: failed to run command 'D:\my': No such file or directory"# + "\n",
@@ -76,7 +76,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.contains { $0.asFinding(of: report).rule == "cluster-misconfigured" })
   }
 
-  @Test("A standalone server that does not reach a member does not reach itself")
+  @Test("A standalone server's unreachable member is identified as itself")
   func ownMember() throws {
     let lines = stride(from: 100, through: 400, by: 5).map {
       ($0, "ERROR unhealthIp:10.0.0.7:8848, unhealthCount:\($0)")
@@ -88,7 +88,7 @@ extension LoggedErrorTests {
       try Desktop.answer(logs).contains("10.0.0.7:8848, which is this standalone server itself"))
   }
 
-  @Test("A first start that takes long is no restart")
+  @Test("A slow first start is not a restart")
   func slowStart() throws {
     let report = try Self.report([
       "nacos.log": Desktop.log([(0, Desktop.begin), (900, Desktop.up)])
@@ -96,7 +96,7 @@ extension LoggedErrorTests {
     #expect(report.disturbances.isEmpty)
   }
 
-  @Test("A trace on the console began when the log with its own time says so")
+  @Test("An undated console stack trace gets its time from another log")
   func consoleTrace() throws {
     let trace =
       "org.springframework.dao.RecoverableDataAccessException: Communications link failure"
@@ -112,7 +112,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "What a node logged whose logs end days before the others is only to check",
+    "An error on a node whose logs end days early is only a task to check",
     arguments: [false, true])
   func endsEarlier(_ goesOn: Bool) throws {
     let lines = stride(from: 100, through: 900, by: 5).map {
@@ -132,7 +132,9 @@ extension LoggedErrorTests {
     #expect(report.tasks.map(\.isCertain) == [!goesOn])
   }
 
-  @Test("A few pushes to a subscriber that ended are no task in longer logs", arguments: [0, 600])
+  @Test(
+    "A few failed pushes to a stopped subscriber are not a task in longer logs",
+    arguments: [0, 600])
   func lastPushes(_ ran: Int) throws {
     let lost = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,50000,"
     let report = try Self.report([
@@ -142,7 +144,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.isEmpty == (ran > 0))
   }
 
-  @Test("A service whose instance left is said to be empty, also where nothing went wrong")
+  @Test("A service that lost its last instance is reported even without errors")
   func stillEmpty() throws {
     let naming = [(40, Self.naming("change", 1)), (100, Self.naming("remove", 1))]
     let answer = try Desktop.answer([
@@ -152,7 +154,7 @@ extension LoggedErrorTests {
     #expect(answer.contains("and still has none") && !answer.contains("Nothing went wrong"))
   }
 
-  @Test("Lines that do no harm are counted below a quiet answer")
+  @Test("Harmless lines are counted below an all-clear")
   func harmlessLines() throws {
     let harmless = (910, "WARN [ThreadPoolManager] Destruction of the end")
     let answer = try Desktop.answer(["nacos.log": Desktop.log(Desktop.run(until: 900) + [harmless])]
@@ -184,7 +186,7 @@ extension LoggedErrorTests {
   private static let service =
     "Service{namespace='public', group='G', name='shop', ephemeral=true, revision=1}"
 
-  @Test("A removal that nobody was pushed does not make the next instance a hidden one")
+  @Test("A removal without a push does not hide the next instance")
   func unpushedRemoval() throws {
     let push =
       "INFO [PUSH-SUCC] 9ms, all delay time 560ms, SLA 560ms, \(Self.service), DataSize=1, target=10.0.0.5"
@@ -199,7 +201,7 @@ extension LoggedErrorTests {
     #expect(report.findings.filter { $0.rule == "service-empty" }.map(\.healed) == [true])
   }
 
-  @Test("Behind a start whose naming log is missing, no service is said to be still empty")
+  @Test("After a start without a naming log, no service is reported as still empty")
   func unwitnessed() throws {
     let again = Desktop.run(until: 400).map { ($0.0 + 1_000, $0.1) }
     let report = try Self.report([
@@ -223,7 +225,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.isEmpty == (last == 43_100))
   }
 
-  @Test("A start that failed long ago for no known reason is no task beside the last one")
+  @Test("An old unexplained start failure is not a task alongside the latest one")
   func earlierFailure() throws {
     let failed = "ERROR Startup errors : \njava.lang.IllegalStateException: the context is broken"
     let tried = "ERROR [master-db] master db not found.\nUnknown database 'a'"
@@ -234,7 +236,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.count == 1 && Self.errors(report).count == 2)
   }
 
-  @Test("An error that came several times is not told as one long one")
+  @Test("A recurring error is not reported as continuous")
   func cameAndWent() throws {
     let error = "ERROR [master-db] master db not found.\nUnknown database 'a'"
     let answer = try Desktop.answer([
@@ -250,7 +252,7 @@ extension LoggedErrorTests {
   private static let databaseDown = "ERROR [db-error] master db  down."
 
   @Test(
-    "Logs that end in a start say so, also where it names no version", arguments: [" v1.1.4", ""])
+    "Logs that end during a start are reported, even without a version", arguments: [" v1.1.4", ""])
   func endsInStart(_ version: String) throws {
     let again = (2_000, "INFO Starting Nacos\(version) on desk with PID 9 (/a.jar)")
     let lines = Desktop.run(until: 900) + [again]
@@ -264,7 +266,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "A health check that never ends is a task, and a few late ones are none", arguments: [3, 60])
+    "A stuck health check is a task, but a few late ones are not", arguments: [3, 60])
   func checkHangs(_ times: Int) throws {
     let late =
       "WARN tcp check started before last one finished, service: G@@shop:DEFAULT:10.0.0.5:80"
@@ -275,14 +277,15 @@ extension LoggedErrorTests {
     #expect(report.tasks.count == (times == 60 ? 1 : 0))
   }
 
-  @Test("A process that ends while the next one starts is no failed start")
+  @Test("A shutdown that overlaps the next start is not a failed start")
   func overlappingRuns() throws {
     let next = [(901, Desktop.begin), (903, Desktop.stop), (908, Desktop.up)]
     let answer = try Desktop.answer(["nacos.log": Desktop.log(Desktop.run(until: 900) + next)])
     #expect(answer.contains("was restarted") && !answer.contains("failed"))
   }
 
-  @Test("A service that is back says when, unless it ran empty again", arguments: [false, true])
+  @Test(
+    "A service's recovery time is shown unless it became empty again", arguments: [false, true])
   func emptyAgain(_ leaves: Bool) throws {
     let naming =
       [(40, "change"), (100, "remove"), (200, "change")] + (leaves ? [(398, "remove")] : [])
@@ -295,7 +298,7 @@ extension LoggedErrorTests {
     #expect(answer.contains("still has none") == leaves)
   }
 
-  @Test("One failed check is no task in a shutdown, and is one from its own time on otherwise")
+  @Test("One failed database check is a task with its own start time, except during shutdown")
   func lastCheck() throws {
     func answer(_ end: [(Int, String)]) throws -> String {
       try Desktop.answer([
@@ -308,7 +311,7 @@ extension LoggedErrorTests {
     #expect(try answer([]).contains("since 12:33:23 The database failed a check of node1"))
   }
 
-  @Test("An error that is over does not hide the same line when it comes again for another reason")
+  @Test("A resolved error does not hide a recurrence with another cause")
   func comesAgain() throws {
     let first = "ERROR [db-error] java.sql.SQLException: Access denied for user 'shop'@'desk'"
     let later = (0..<30).map { (1_710 + 10 * $0, "ERROR [db-error] the shelf is upside down") }
@@ -319,7 +322,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.count == 1 && Self.errors(report).count == 2)
   }
 
-  @Test("An error that lasts from a start to the next stop is told")
+  @Test("An error that lasts from startup to shutdown is reported")
   func wholeRun() throws {
     let failing = stride(from: 10, through: 1_000, by: 15).map {
       ($0, "WARN [LOAD-ROLES] load failed")
@@ -333,7 +336,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "Advice names files and settings as the version that ran does",
+    "Advice uses the file and setting names of the running version",
     arguments: [("1.4.1", "conf/nacos-mysql.sql"), ("2.2.3", "conf/mysql-schema.sql")])
   func formerNames(_ version: String, _ file: String) throws {
     let failed = "ERROR Application run failed\njava.lang.IllegalStateException: No DataSource set"
@@ -344,7 +347,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "A configuration that was published under nearly the name that a client asks for is to check")
+    "A configuration published under almost the requested name is a task to check")
   func nearName() throws {
     func tasks(_ lines: [(Int, String)]) throws -> [String] {
       let log = lines.map { Self.line($0.0, "").dropLast(3) + "|1|\($0.1)|unknown\n" }.joined()

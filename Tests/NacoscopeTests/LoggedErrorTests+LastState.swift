@@ -1,7 +1,7 @@
 import Reports
 import Testing
 
-// How a single server and its services stand when the logs end.
+// The state of a standalone server and its services at the end of the logs.
 extension LoggedErrorTests {
   private static let listening = "INFO listen for service meta change"
 
@@ -13,14 +13,14 @@ extension LoggedErrorTests {
       + #"value: {"instanceList":[\#(isThere ? instance : "")]}"#
   }
 
-  /// The same as naming-event.log tells it.
+  /// The instance list line of naming-event.log, with one instance or none.
   private static func list(_ service: String, _ isThere: Bool) -> String {
     "INFO [IP-UPDATED] namespace: public, service: DEFAULT_GROUP@@\(service), ips: "
       + (isThere ? "10.0.0.5:8080_true," : "")
   }
 
   @Test(
-    "A service that does not register again behind a restart is told", arguments: [false, true])
+    "A service that does not register again after a restart is reported", arguments: [false, true])
   func forgotten(_ isBack: Bool) throws {
     let again = [(1_003, Self.listening)] + (isBack ? [(1_200, Self.datum("shop", true))] : [])
     let answer = try Desktop.answer([
@@ -32,7 +32,9 @@ extension LoggedErrorTests {
     #expect(answer.contains("Nothing to do now") && !answer.contains("was back"))
   }
 
-  @Test("Nobody misses a service whose address went to another one", arguments: [false, true])
+  @Test(
+    "A service is not reported missing if another one took over its address",
+    arguments: [false, true])
   func renamed(_ isRenamed: Bool) throws {
     let lists = [(50, Self.list("shop", true)), (100, Self.list("shop", false))]
     let answer = try Desktop.answer([
@@ -42,7 +44,7 @@ extension LoggedErrorTests {
     #expect(answer.contains("shop") != isRenamed)
   }
 
-  @Test("naming-event.log tells who left where naming-server.log has ended")
+  @Test("naming-event.log shows removals after naming-server.log has ended")
   func laterLists() throws {
     let answer = try Desktop.answer([
       "nacos.log": Desktop.log(Desktop.run(until: 1_400)),
@@ -55,7 +57,7 @@ extension LoggedErrorTests {
     #expect(answer.contains("shop has no instances left"))
   }
 
-  @Test("A service that was its own only subscriber runs empty without a list that says so")
+  @Test("A service that was its own only subscriber is found empty without a push")
   func lastSubscriber() throws {
     let service =
       "Service{namespace='public', group='DEFAULT_GROUP', name='shop', ephemeral=true, revision=1}"
@@ -73,7 +75,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "The last start failed, though its process was ended minutes later and an earlier one had failed alike"
+    "The last start counts as failed despite a late shutdown and a similar earlier failure"
   )
   func lastStartFailed() throws {
     func failing(at second: Int) -> [(Int, String)] {
@@ -94,7 +96,7 @@ extension LoggedErrorTests {
     #expect(ShortText.render(report).contains("start failed"))
   }
 
-  @Test("A fault that lasted is not in doubt because it paused just before the end")
+  @Test("A lasting error stays certain despite a pause just before the end")
   func paused() throws {
     let failing = (Array(stride(from: 100, through: 900, by: 15)) + [975, 990]).map {
       ($0, "WARN [LOAD-ROLES] load failed")
@@ -106,7 +108,7 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "An instance that misses its heartbeats in the last seconds is to check",
+    "Missed heartbeats in the last seconds are a task to check",
     arguments: [false, true])
   func lastHeartbeat(_ isBack: Bool) throws {
     let instance = "valid: 10.0.0.5:8080@DEFAULT@DEFAULT_GROUP@@shop, region: unknown, msg: client"

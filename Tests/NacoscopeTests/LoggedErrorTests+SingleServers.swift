@@ -14,7 +14,7 @@ extension LoggedErrorTests {
 
   private static func log(_ lines: [(Int, String)]) -> String { lines.map(line).joined() }
 
-  @Test("Without nacos.log a start counts where the node outlives it", arguments: [60, 400])
+  @Test("Without nacos.log, a start counts only if the node keeps running", arguments: [60, 400])
   func startWithoutItsLog(_ runs: Int) throws {
     let work = stride(from: 20, through: runs, by: 20).map { (620 + $0, "INFO a") }
     let lines = [(0, "INFO a"), (600, Self.closes), (620, Self.opens)] + work
@@ -22,13 +22,13 @@ extension LoggedErrorTests {
     #expect(report.disturbances.contains(where: \.isRestart) == (runs == 400))
   }
 
-  @Test("A line long after a start does not show that it came up")
+  @Test("A line long after a start does not prove that the start succeeded")
   func startAndNothing() throws {
     let lines = [(0, "INFO a"), (600, Self.opens), (9_000, "INFO b"), (9_005, "INFO c")]
     #expect(try Self.report(["remote.log": Self.log(lines)]).disturbances.isEmpty)
   }
 
-  @Test("A restart within a minute is one")
+  @Test("A restart within a minute is recognised")
   func quickRestart() throws {
     let lines = [(0, Self.begin), (6, Self.up), (30, Self.stop), (40, Self.begin), (46, Self.up)]
     #expect(try Self.report(["nacos.log": Self.log(lines)]).disturbances.map(\.isRestart) == [true])
@@ -41,7 +41,7 @@ extension LoggedErrorTests {
     #expect(report.disturbances.map(\.title.en) == ["node1 came up after it had failed to start"])
   }
 
-  @Test("What fails when retries are given up is told with what was tried")
+  @Test("A failure after exhausted retries is reported with the retried error")
   func givenUp() throws {
     let tried = "ERROR [master-db] master db not found."
     let failed = "ERROR Startup errors : \njava.lang.IllegalStateException: the context is broken"
@@ -52,7 +52,7 @@ extension LoggedErrorTests {
     #expect(Self.errors(report).map { $0.title.en.contains("does not exist") } == [true])
   }
 
-  @Test("Starts that fail for two reasons leave no failure without one")
+  @Test("Starts that fail for different reasons each get their own reason")
   func twoReasons() throws {
     let failed = "ERROR Startup errors : \njava.lang.IllegalStateException: the context is broken"
     let tried = "ERROR [master-db] master db not found."
@@ -64,7 +64,7 @@ extension LoggedErrorTests {
     #expect(Self.errors(report).map { $0.title.en.contains("no database") } == [true, true])
   }
 
-  @Test("A failed start without a date is to check beside a server that runs", arguments: [2, 3])
+  @Test("An undated failed start is only a task to check while the server runs", arguments: [2, 3])
   func undatedStart(_ count: Int) throws {
     let lines = [(0, Self.begin), (6, Self.up), (900, Self.stop)].prefix(count)
     let report = try Self.report([
@@ -79,7 +79,7 @@ extension LoggedErrorTests {
     #expect(report.span.to == report.span.from.map { $0 + Int64(lines[count - 1].0) * 1_000 })
   }
 
-  @Test("A server without members is told once, however often its machine sleeps")
+  @Test("A server without members is reported once, however often its machine sleeps")
   func aloneAndAsleep() throws {
     let waits = "INFO [DISTRO-INIT] waiting server list init..."
     let lines = [0, 9_000, 20_000].flatMap { start in (0..<100).map { (start + $0, waits) } }
@@ -87,7 +87,9 @@ extension LoggedErrorTests {
     #expect(report.disturbances.map(\.kind) == ["misconfigured"] && report.tasks.count == 1)
   }
 
-  @Test("Nobody misses an instance that ended before the night", arguments: [900, 30_000])
+  @Test(
+    "An instance removed before an overnight shutdown is not an unresolved issue",
+    arguments: [900, 30_000])
   func switchedOff(_ morning: Int) throws {
     let service = "Service{namespace='public', group='G', name='shop', ephemeral=true, revision=1}"
     let client = "1714564800000_10.0.0.5_40000"
@@ -106,7 +108,7 @@ extension LoggedErrorTests {
     #expect(report.open.map(\.kind) == (morning == 900 ? ["empty"] : []))
   }
 
-  @Test("A crash behind a routine line is quoted, not that line")
+  @Test("A crash is quoted instead of the routine line before it")
   func crashBehind() throws {
     let log = Self.line(0, "INFO request 7 ok") + "thread 'main' panicked at src/a.rs:4:2:\n"
     let titles = try Scratch.with { folder in
@@ -118,7 +120,8 @@ extension LoggedErrorTests {
   }
 
   @Test(
-    "A pause of hours is a sleep, and nothing that must be done", arguments: ["48s5ms", "6h3m2s"])
+    "A pause of hours means that the machine slept, and is not a task",
+    arguments: ["48s5ms", "6h3m2s"])
   func slept(_ pause: String) throws {
     let leap = "WARN HikariPool-1 - Thread starvation or clock leap detected"
     let lines = [(0, "INFO a"), (900, "\(leap) (housekeeper delta=\(pause)).")]
@@ -129,7 +132,9 @@ extension LoggedErrorTests {
 
   private static let alone = "INFO Current addressing mode selection : StandaloneMemberLookup"
 
-  @Test("What a standalone server did not remove itself deregistered", arguments: [true, false])
+  @Test(
+    "On a standalone server, a removal without an expiry is a deregistration",
+    arguments: [true, false])
   func deregistered(_ isStandalone: Bool) throws {
     let service = "Service{namespace='public', group='G', name='shop', ephemeral=true, revision=1}"
     let naming = [(40, "change"), (100, "remove")].map {
@@ -143,7 +148,7 @@ extension LoggedErrorTests {
     #expect(report.open.map(\.reason) == (isStandalone ? [] : ["vanished"]))
   }
 
-  @Test("A new address is the one task of a standalone server, whatever fails of it")
+  @Test("A standalone server's changed address is one task, whatever errors it causes")
   func newAddress() throws {
     func often(_ texts: String...) -> String {
       Self.log(stride(from: 300, to: 900, by: 5).flatMap { second in texts.map { (second, $0) } })
@@ -180,14 +185,15 @@ extension LoggedErrorTests {
     #expect(report.tasks.count == 1)
   }
 
-  @Test("A warning that has to last is over when it does not come again", arguments: [20, 120])
+  @Test(
+    "A warning that matters only if it persists is resolved when it stops", arguments: [20, 120])
   func once(_ runs: Int) throws {
     let warning = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,40000,1"
     let lines = [(0, "INFO a"), (60, warning), (60 + runs, "INFO b")]
     #expect(try Self.report(["naming-push.log": Self.log(lines)]).tasks.isEmpty == (runs == 120))
   }
 
-  @Test("What is over for more than a day gets no advice", arguments: ["01", "04"])
+  @Test("An error resolved more than a day ago gets no advice", arguments: ["01", "04"])
   func longAgo(_ day: String) throws {
     let last = Self.line(3_000, "INFO a").replacing("-05-01", with: "-05-\(day)")
     let failed = Self.line(0, "ERROR [master-db] master db not found.")
@@ -195,7 +201,7 @@ extension LoggedErrorTests {
     #expect(answer.contains("no database") && answer.contains("Log in") == (day == "01"))
   }
 
-  @Test("An error whose reason does no harm is told, and is no task")
+  @Test("An error with a harmless cause is reported but is not a task")
   func harmlessReason() throws {
     let failed =
       "ERROR [db-error] java.sql.SQLException\nbad SQL grammar [delete from his_config_info "
@@ -220,14 +226,16 @@ extension LoggedErrorTests {
     #expect(answer.ranges(of: "no database").count == 2 && !answer.contains("similar"))
   }
 
-  @Test("A job that fails every ten minutes fails until a run is left out", arguments: [500, 900])
+  @Test(
+    "A job that fails every ten minutes is unresolved until one run logs no error",
+    arguments: [500, 900])
   func periodic(_ runs: Int) throws {
     let lines = (0...4).map { (600 * $0, "ERROR [master-db] master db not found.") }
     let log = Self.log(lines + [(2_400 + runs, "INFO a")])
     #expect(try Self.report(["nacos-persistence.log": log]).tasks.isEmpty == (runs == 900))
   }
 
-  @Test("Of starts that fail only the last one says what is to do")
+  @Test("Only the last failed start determines the task")
   func lastFailure() throws {
     let lines = [
       (0, Self.begin), (10, "ERROR Startup errors : \njava.sql.SQLException: Unknown database 'a'"),
@@ -240,7 +248,7 @@ extension LoggedErrorTests {
     #expect(titles.map { $0.contains("port") } == [true], "\(titles)")
   }
 
-  @Test("Where naming-server.log ends before the last start, naming-event.log tells who is there")
+  @Test("naming-event.log supplies the instances if naming-server.log ends before the last start")
   func otherWitness() throws {
     func listed(_ ips: String) -> String {
       "INFO [IP-UPDATED] namespace: public, service: G@@shop, ips: \(ips)"
@@ -270,7 +278,7 @@ extension LoggedErrorTests {
     #expect(report.tasks.map(\.isCertain) == (isRead ? [] : [false]))
   }
 
-  @Test("An instance that registers again behind a restart is there, and missed when it goes")
+  @Test("An instance that registers again after a restart is tracked until it leaves")
   func sameDatum() throws {
     func datum(_ instances: String) -> String {
       "INFO [NACOS-RAFT] datum is changed, key: com.alibaba.nacos.naming.iplist.ephemeral.public##G@@shop, "
@@ -285,7 +293,7 @@ extension LoggedErrorTests {
     #expect(report.open.map(\.kind) == ["empty"])
   }
 
-  @Test("Services that are gone for days are no task, and the answer says that they are gone")
+  @Test("Services that have been gone for days are mentioned but are not tasks")
   func goneForDays() throws {
     let naming = [(40, "change"), (100, "remove")].flatMap { second, what in
       ["shop", "till"].map {

@@ -2,7 +2,7 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("What Nacos logs as a fault is told, unless the logs explain it")
+@Suite("Logged errors are reported unless the logs explain them")
 struct LoggedErrorTests {
   /// A line of a log; `second` counts from noon.
   static func line(_ second: Int, _ text: String) -> String {
@@ -11,7 +11,7 @@ struct LoggedErrorTests {
     return "2024-05-01 \(time),123 \(text)\n\n"
   }
 
-  /// The report on one node whose logs are these.
+  /// Analyses one node whose logs are given as contents by file name.
   static func report(_ logs: [String: String]) throws -> Report {
     try Scratch.with { folder in
       for (name, text) in logs {
@@ -26,7 +26,7 @@ struct LoggedErrorTests {
     report.findings.filter { $0.rule == "logged-error" }
   }
 
-  /// A node that tries to join its raft group every 4 s.
+  /// The log of a node that fails to join its raft group every 4 s.
   private static func joining(from: Int, to: Int) -> String {
     stride(from: from, through: to, by: 4).map {
       String(line($0, "ERROR Failed to join the cluster, retry...").dropLast())
@@ -34,7 +34,7 @@ struct LoggedErrorTests {
     }.joined()
   }
 
-  @Test("A start does not excuse what goes on long after the node is up", arguments: [40, 150])
+  @Test("Startup does not excuse an error that continues long after it", arguments: [40, 150])
   func behindStart(_ end: Int) throws {
     let report = try Self.report([
       "protocol-raft.log": Self.line(0, "INFO ========= The raft protocol is starting... =========")
@@ -45,7 +45,7 @@ struct LoggedErrorTests {
   }
 
   @Test(
-    "A request that was under way when a leader was elected is no new error", arguments: [1, 9])
+    "A request in flight during a leader election is not a new error", arguments: [1, 9])
   func underWay(_ later: Int) throws {
     let leader =
       "INFO This Raft event changes : RaftEvent{groupId='g1', leader='10.0.0.1:7848', term=2, raftClusterInfo=[10.0.0.1:7848]}"
@@ -54,7 +54,9 @@ struct LoggedErrorTests {
     #expect(Self.errors(try Self.report(["protocol-raft.log": log])).count == (later == 1 ? 0 : 1))
   }
 
-  @Test("What only a restart ends outlasts the start that it came with", arguments: [false, true])
+  @Test(
+    "An error that needs a restart is not resolved by the start that logged it",
+    arguments: [false, true])
   func withStart(_ startsAgain: Bool) throws {
     let begins = "INFO The server IP list of Nacos is [10.0.0.1:8848]"
     let log =
@@ -67,7 +69,7 @@ struct LoggedErrorTests {
       try Self.report(["nacos.log": log]).tasks.map(\.isCertain) == (startsAgain ? [] : [false]))
   }
 
-  @Test("The trace of a harmless error is harmless, but not a lack of memory behind it")
+  @Test("A harmless error's stack trace is harmless unless it shows an OutOfMemoryError")
   func harmless() throws {
     let error = Self.line(0, "ERROR failed to send metrics to influx")
     for (behind, count) in [
@@ -79,7 +81,7 @@ struct LoggedErrorTests {
     }
   }
 
-  @Test("What came with several disturbances and has ceased is to check", arguments: [10, 55])
+  @Test("An error that came in bursts and then stopped is a task to check", arguments: [10, 55])
   func bursts(_ silence: Int) throws {
     let error = "ERROR ReadIndex has error : read-index request timeout, go to Leader read."
     let log = [600, 601, 650, 651, 700].map { Self.line($0, error) }.joined()
@@ -89,7 +91,7 @@ struct LoggedErrorTests {
     #expect(report.tasks.map(\.isCertain) == [silence == 10])
   }
 
-  @Test("What only a restart ends is over after one, and to check where it ceased without one")
+  @Test("An error that needs a restart is resolved by one, and uncertain if it just stops")
   func endedByRestart() throws {
     let error =
       "WARN Node <g1/10.0.0.3:7848> can't do preVote as it is not in conf <ConfigurationEntry "
@@ -105,7 +107,7 @@ struct LoggedErrorTests {
     #expect(try tasks(until: 900, ["protocol-raft.log": start]).isEmpty)
   }
 
-  @Test("A second process that does not start has not stopped the first")
+  @Test("A second process that fails to start does not count as a stop of the first")
   func secondProcess() throws {
     let begin = "INFO Starting Nacos v2.2.2 using Java 1.8.0 on host with PID 7 (/opt/nacos.jar)"
     let up = "INFO Nacos started successfully in stand alone mode. use embedded storage"
@@ -116,7 +118,9 @@ struct LoggedErrorTests {
     #expect(report.disturbances.count == 1 && down.to == down.from.map { $0 + 306_000 })
   }
 
-  @Test("The timers of a process that did not start mend nothing", arguments: [0, 900])
+  @Test(
+    "Timer output from a process that failed to start does not resolve the failure",
+    arguments: [0, 900])
   func lingering(_ at: Int) throws {
     let lines = [
       (at, "INFO Starting Nacos v2.0.3 using Java 1.8.0 on host with PID 7 (/opt/nacos.jar)"),
@@ -131,7 +135,7 @@ struct LoggedErrorTests {
     let report = try Self.report([
       "nacos.log": lines.map(Self.line).joined(), "remote-digest.log": checks.joined(),
     ])
-    // Timers that ran before the start are of another process.
+    // Timers that ran before the start belong to another process.
     #expect(report.tasks.contains(where: \.isCertain) == (at == 0))
   }
 
@@ -151,7 +155,9 @@ struct LoggedErrorTests {
     #expect(failure.healed == (target == "10.0.0.5"))
   }
 
-  @Test("What a start may cause is over sooner in the first seconds of a log", arguments: [0, 600])
+  @Test(
+    "A possible startup error is resolved sooner in the first seconds of a log",
+    arguments: [0, 600])
   func atBeginning(_ at: Int) throws {
     let fault = "ERROR No corresponding Raft Group found : nacos_config"
     let log =
@@ -160,7 +166,8 @@ struct LoggedErrorTests {
     #expect((error.healed == true) == (at == 0))
   }
 
-  @Test("An empty list is told until that service has instances", arguments: ["orders", "stock"])
+  @Test(
+    "An empty list is reported until that service has instances", arguments: ["orders", "stock"])
   func emptyList(_ filled: String) throws {
     let log =
       Self.line(0, "INFO current ips:(0) service: DEFAULT_GROUP@@orders -> []")
@@ -169,7 +176,7 @@ struct LoggedErrorTests {
     #expect(found.count == (filled == "orders" ? 0 : 1))
   }
 
-  @Test("Lines of one kind are one finding with count, both ends, cause and remedy")
+  @Test("Similar lines form one finding with a count, time range, cause and remedy")
   func one() throws {
     let log = stride(from: 0, through: 200, by: 10).map {
       Self.line($0, "ERROR [db-error] master db 10.0.0.5 down.")
@@ -220,7 +227,7 @@ struct LoggedErrorTests {
     #expect(Self.errors(report).allSatisfy { $0.severity == (count > 1 ? .warning : .notice) })
   }
 
-  @Test("A warning of the database pool is no routine line")
+  @Test("A database pool warning is reported")
   func pool() throws {
     let broken =
       "WARN HikariPool-1 - Connection com.mysql.cj.jdbc.ConnectionImpl@5f3b marked as broken because of SQLSTATE(08S01), ErrorCode(0)"
@@ -230,14 +237,14 @@ struct LoggedErrorTests {
     #expect(Self.errors(report).count == 1)
   }
 
-  @Test("What another rule tells is not told twice")
+  @Test("An error covered by another rule is not reported twice")
   func once() throws {
     let report = try Self.report(["protocol-raft.log": Self.joining(from: 0, to: 200)])
     #expect(Self.errors(report).isEmpty)
     #expect(report.findings.map(\.rule) == ["raft-no-leader"])
   }
 
-  @Test("Those of a start are harmless, and listed as that")
+  @Test("Join retries during startup are listed as harmless")
   func start() throws {
     let log =
       Self.line(0, "INFO ========= The raft protocol is starting... =========")
@@ -247,7 +254,7 @@ struct LoggedErrorTests {
     #expect(report.harmless.map(\.pattern) == ["protocol-raft.join-retried"])
   }
 
-  @Test("A stack trace says why, in the title and in what is to be done")
+  @Test("The cause in a stack trace determines the title and advice")
   func reason() throws {
     let log =
       String(Self.line(0, "ERROR [db-load-error]load jdbc.properties error").dropLast())
@@ -259,7 +266,7 @@ struct LoggedErrorTests {
     #expect(error.advice.count == 1 && error.advice[0].en.contains("mysql client"))
   }
 
-  @Test("A version that writes a line by mistake makes it a notice")
+  @Test("An error that the running version logs spuriously is a notice")
   func mistaken() throws {
     let log = stride(from: 0, to: 100, by: 10).map {
       Self.line($0, "ERROR [db-error] master db 10.0.0.5 down.")
@@ -272,7 +279,7 @@ struct LoggedErrorTests {
     #expect(unknown.map(\.severity) == [.warning])
   }
 
-  @Test("What some versions write by mistake is to check where no line names the version")
+  @Test("A possibly spurious error is a task to check if the version is unknown")
   func versionUnknown() throws {
     let log = stride(from: 0, to: 400, by: 10).map {
       Self.line($0, "ERROR [db-error] master db 10.0.0.5 down.")
@@ -281,7 +288,7 @@ struct LoggedErrorTests {
   }
 
   @Test(
-    "A part of the logs leaves nothing to do that its own lines settle",
+    "Partial logs give no task for an error that they explain or resolve",
     arguments: [
       [
         "nacos-persistence.log": line(
@@ -311,7 +318,7 @@ struct LoggedErrorTests {
     #expect(try Self.report(logs).tasks.isEmpty)
   }
 
-  @Test("Peers that a node misses while it starts did not cut it off")
+  @Test("Unreachable peers during startup are not a network partition")
   func missedAtStart() throws {
     let missed = stride(from: 32, to: 50, by: 2).flatMap { second in
       [1, 2].map {
@@ -327,12 +334,12 @@ struct LoggedErrorTests {
     #expect(try Self.report(["naming-server.log": log]).disturbances.isEmpty)
   }
 
-  /// A line of the client in an application, whose stamp has a point.
+  /// A Nacos client log line, whose timestamp has a period before the milliseconds.
   private static func clientLine(_ second: Int, _ text: String) -> String {
     line(second, text).replacing(",123 ", with: ".123 ")
   }
 
-  /// An application that finds no server from second 10 to 60.
+  /// The log of an application that cannot reach a server from second 10 to 60.
   private static let disconnected =
     stride(from: 10, through: 60, by: 5).map {
       clientLine(
@@ -341,7 +348,7 @@ struct LoggedErrorTests {
       )
     }.joined()
 
-  @Test("What an application suffered is over once it has a connection again")
+  @Test("An application's connection error is resolved when it reconnects")
   func reconnected() throws {
     let again = Self.clientLine(
       70,
@@ -355,7 +362,7 @@ struct LoggedErrorTests {
     #expect(open.map(\.healed) == [false])
   }
 
-  @Test("Logs of applications beside those of nodes tell what these suffered, with their lines")
+  @Test("Application errors are reported with evidence alongside server logs")
   func besideNodes() throws {
     try Scratch.with { folder in
       for (name, text) in [
@@ -392,7 +399,7 @@ struct LoggedErrorTests {
     #expect(about.first?.subject.port == 80 && about.first?.subject.service == "a")
   }
 
-  @Test("Any other error is told as a notice, with what the line says and what that means")
+  @Test("An error without a definition is a notice with its text and meaning")
   func plain() throws {
     let log = Self.line(0, "ERROR Config health check fail.")
     let found = Self.errors(try Self.report(["nacos-cluster.log": log]))
@@ -401,7 +408,7 @@ struct LoggedErrorTests {
     #expect(found.first?.text.en.contains("another module speaks of the members") == true)
   }
 
-  @Test("So is one that no pattern knows, with its innermost exception; alike ones are one")
+  @Test("Similar unknown errors form one finding that quotes the innermost exception")
   func unknown() throws {
     let log = (1...3).map {
       String(Self.line($0, "ERROR No such thing as this, take \($0)").dropLast())
@@ -416,7 +423,7 @@ struct LoggedErrorTests {
   private static let unreached = line(
     0, "ERROR failed to report new info to target node : 10.0.0.2:8848, error : ")
 
-  @Test("What counts only as it lasts is to be checked where the logs end with it")
+  @Test("An error that matters only if it persists is a task to check if the logs end with it")
   func brief() throws {
     let report = try Self.report(["nacos-cluster.log": Self.unreached])
     #expect(Self.errors(report).map(\.severity) == [.notice])
@@ -425,7 +432,7 @@ struct LoggedErrorTests {
     #expect(answer.contains("too few lines") && !answer.contains("LEFT TO DO"))
   }
 
-  @Test("and over where the node writes on for minutes without it")
+  @Test("A transient error is resolved once the node logs for minutes without it")
   func mended() throws {
     let later = Self.line(400, "INFO [serverlist] membercount=3")
     let report = try Self.report(["nacos-cluster.log": Self.unreached + later])
@@ -434,7 +441,7 @@ struct LoggedErrorTests {
     #expect(ShortText.render(report).contains("WHAT HAPPENED"))
   }
 
-  @Test("Whether it goes on has to be checked where it should have been logged again by now")
+  @Test("A periodic error becomes a task to check when its next occurrence is overdue")
   func overdue() throws {
     let log = stride(from: 0, through: 60, by: 10).map {
       Self.line($0, "ERROR [db-error] master db 10.0.0.5 down.")
@@ -449,7 +456,7 @@ struct LoggedErrorTests {
     #expect(try answer(110).contains("TO CHECK"))
   }
 
-  @Test("What only a restart mends is not over because the log goes on")
+  @Test("An error that needs a restart is not resolved by further logging")
   func lasting() throws {
     let log =
       Self.line(0, "INFO Client connection 1_10.0.0.9_1 connect")
@@ -465,7 +472,7 @@ struct LoggedErrorTests {
   }
 
   @Test(
-    "An exception alone, without a time, is told",
+    "A bare exception without a timestamp is reported",
     arguments: [
       ("Caused by: java.lang.IllegalStateException: No DataSource set\n", "no database"),
       ("com.example.FooException: bar\n\tat com.example.A.b(A.java:1)\n", "FooException: bar"),

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("The manual says what is so")
+@Suite("The manual matches the program")
 struct ManualTests {
   /// The pages for users, which exist in both languages.
   private static let guide = [
@@ -15,15 +15,14 @@ struct ManualTests {
     try String(contentsOf: Fixture.package.appendingPathComponent(page), encoding: .utf8)
   }
 
-  /// What stands between fences of that kind.
+  /// The contents of a page's fenced code blocks in the language `kind`.
   private static func blocks(_ kind: String, of page: String) throws -> [String] {
     try text(page).components(separatedBy: "```\(kind)\n").dropFirst().compactMap {
       $0.components(separatedBy: "```").first
     }
   }
 
-  /// A folder in which the words of the manual mean something: the logs of a small incident, reports of it, and what stands for
-  /// other programs.
+  /// Creates a directory in which the manual's commands can run, with logs, reports and stubs of other programs.
   private func withPlaces(_ body: (URL) throws -> Void) throws {
     try Scratch.with { place in
       let files = FileManager.default
@@ -76,7 +75,7 @@ struct ManualTests {
     }
   }
 
-  /// The commands of a page, but for alerts, which would go to somebody.
+  /// The commands on a page, except those that would send alerts or need a cluster file.
   private func commands(of page: String) throws -> [String] {
     let begins = /^    (?:(?:kubectl|ls) .*\| *(?:xargs .*)?)?nacoscope (?!compared)/
     return try ManualTests.text(page).split(separator: "\n")
@@ -129,7 +128,7 @@ struct ManualTests {
   }
 
   @Test(
-    "the answer that a page shows is what the tool says",
+    "sample answers match the program's output",
     arguments: [("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline")])
   func sample(page: String, fixture: String) throws {
     for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {

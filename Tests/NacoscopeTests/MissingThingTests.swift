@@ -1,13 +1,13 @@
 import Foundation
 import Testing
 
-@Suite("What is asked for and is not there is told by its name")
+@Suite("Warnings name the missing node, event or file")
 struct MissingThingTests {
   private static let logs = Fixture("offline-one-node-behind").directory.path
   private static let there = "; the nodes are 'node1', 'node2', 'node3'; did you mean 'node2'?\n"
 
   @Test(
-    "a node",
+    "an unknown node is reported with a suggestion",
     arguments: [
       (["--zone", "noed2=UTC"], "'--zone' has no effect: no node is called 'noed2'"),
       (["--clock", "noed2=+1s"], "'--clock' has no effect: no node is called 'noed2'"),
@@ -24,13 +24,13 @@ struct MissingThingTests {
     #expect(try Tool.run(words + ["-q", Self.logs]).err.isEmpty)
   }
 
-  @Test("events that fit nothing") func events() throws {
+  @Test("filters that match no event are reported") func events() throws {
     let answer = try Tool.run(["events", "--about", "no-such", "--kind", "push", Self.logs])
     #expect(answer.status == 0 && answer.out.isEmpty)
     #expect(answer.err.hasPrefix("no event matches '--about no-such --kind push'\n"))
   }
 
-  @Test("a file that is empty, a word that is, a directory without patterns") func files() throws {
+  @Test("an empty file, path or pattern directory is reported") func files() throws {
     try Scratch.with { folder in
       let empty = folder.path + "/empty.log"
       try Data().write(to: URL(fileURLWithPath: empty))

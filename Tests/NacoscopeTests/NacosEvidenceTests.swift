@@ -35,7 +35,7 @@ struct NacosEvidenceTests {
     }
   }
 
-  @Test("explain gives it no cause")
+  @Test("explain gives no cause for unrelated errors")
   func explain() throws {
     let out = try Tool.run(["explain", "--format", "json", Self.file.path]).out
     #expect(out.contains("invoices"))

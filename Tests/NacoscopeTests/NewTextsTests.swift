@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("tools/new-texts lists what a new version of Nacos logs and no pattern knows")
+@Suite("tools/new-texts lists new Nacos log statements that no pattern matches")
 struct NewTextsTests {
   /// Files of two made-up versions, by their path.
   private static let old = [
@@ -76,7 +76,7 @@ struct NewTextsTests {
     return try Tool.run("/usr/bin/python3", [tool.path] + words + ["--tool", Tool.path])
   }
 
-  @Test("Only what is new, printed by a server or a client, and unknown is listed")
+  @Test("Only new, unmatched statements of servers and clients are listed")
   func lists() throws {
     try Scratch.with { folder in
       let old = try Self.write(Self.old, folder.appending(path: "old"))
@@ -96,7 +96,7 @@ struct NewTextsTests {
     }
   }
 
-  @Test("A folder that is none, or has no sources, is an error")
+  @Test("A missing directory or one without sources is an error")
   func refuses() throws {
     try Scratch.with { folder in
       let missing = try Self.run([folder.path, folder.appending(path: "none").path])

@@ -3,7 +3,7 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("Logs in a layout of somebody's own give the findings of the logs themselves")
+@Suite("Custom log layouts give the same findings as the default layout")
 struct OddLayoutTests {
   /// The parts of a line of Nacos' own layout.
   struct Line {
@@ -19,7 +19,7 @@ struct OddLayoutTests {
     var day: Substring { date.suffix(2) }
   }
 
-  /// Writes every line of a log that begins as Nacos writes it anew; others stay.
+  /// Rewrites each line in the default Nacos layout with `make`, leaving other lines unchanged.
   private static func write(_ log: URL, _ make: (Line) -> String) throws {
     let lines = [UInt8](try Data(contentsOf: log))
       .split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -111,7 +111,7 @@ struct OddLayoutTests {
   }
 
   @Test(
-    "told from the lines", arguments: odd.indices,
+    "the layout is inferred from the lines", arguments: odd.indices,
     ["offline-forgotten-3.1.0", "undone-by-peer", "offline-one-node-behind"])
   func inferred(_ index: Int, _ name: String) throws {
     let layout = OddLayoutTests.odd[index]
@@ -140,7 +140,7 @@ struct OddLayoutTests {
     }
   }
 
-  @Test("whole seconds: the same rules, as far as seconds decide")
+  @Test("timestamps without milliseconds trigger the same rules")
   func seconds() throws {
     try Fixture("undone-by-peer").withCopy { copy in
       let whole = Analysis().report([copy])
@@ -162,7 +162,7 @@ struct OddLayoutTests {
     """
 
   @Test(
-    "said by a layout file, access logs too",
+    "a layout file describes server and access logs",
     arguments: ["offline-forgotten-3.1.0", "undone-by-peer", "healthy-2.3.2"])
   func layoutFile(_ name: String) throws {
     let layouts = try LayoutFile(name: "l.yml", text: OddLayoutTests.file) { _ in nil }
@@ -189,7 +189,7 @@ struct OddLayoutTests {
     }
   }
 
-  /// `%h %l %u %t "%r" %s %b %D %{User-Agent}i %{Request-Source}i` in another order, with another date.
+  /// Rewrites a default Tomcat access log with another field order and date format.
   private static func writeAccess(_ log: URL) throws {
     let months = ["Nov": "11", "May": "05", "Jul": "07", "Jun": "06", "Oct": "10", "Dec": "12"]
     let text = String(decoding: try Data(contentsOf: log), as: UTF8.self)
@@ -207,7 +207,7 @@ struct OddLayoutTests {
     try Data(lines.joined(separator: "\n").utf8).write(to: log)
   }
 
-  @Test("evidence stands where it is in the file, and an entry that fits nothing is told")
+  @Test("a layout entry that is invalid or matches no line is reported with its location")
   func tool() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
@@ -231,7 +231,7 @@ struct OddLayoutTests {
     }
   }
 
-  @Test("a line of such a file is explained as the file's layout says")
+  @Test("explain uses the layout file")
   func explained() throws {
     try Scratch.with { folder in
       let log = folder.appendingPathComponent("naming-server.log")

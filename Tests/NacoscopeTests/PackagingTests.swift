@@ -2,7 +2,7 @@ import Analysis
 import Foundation
 import Testing
 
-@Suite("What is installed works where it lies")
+@Suite("Installation and deployment files")
 struct PackagingTests {
   private func script(_ name: String, _ words: [String], prefix: String, root: URL) throws
     -> Tool.Answer
@@ -19,7 +19,9 @@ struct PackagingTests {
       })
   }
 
-  @Test("what is installed is whole, names its place, and goes away again") func install() throws {
+  @Test("install writes all files under the prefix, and --remove deletes them") func install()
+    throws
+  {
     try Scratch.with { root in
       let made = try script("install", [Tool.path], prefix: "/opt/tools", root: root)
       #expect(made.status == 0, "\(made.err)")
@@ -43,7 +45,7 @@ struct PackagingTests {
     }
   }
 
-  @Test("the sidecar's words are words of 'follow'") func sidecar() throws {
+  @Test("the sidecar's arguments are valid for follow") func sidecar() throws {
     let reader = """
       import json, re, sys
       text = open(sys.argv[1]).read()
@@ -105,7 +107,7 @@ struct PackagingTests {
       let alone = try Tool.run(["--format", "json", logs.path + "/pay eu"]).out
       #expect(try String(contentsOf: report, encoding: .utf8) == alone)
 
-      // Only what changed since is done again.
+      // Only clusters whose logs changed are analysed again.
       try Data("kept".utf8).write(to: report)
       #expect(try run(commands[0]).status == 0)
       #expect(try String(contentsOf: report, encoding: .utf8) == "kept")

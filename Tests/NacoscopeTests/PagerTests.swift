@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("What does not fit on a terminal goes through a pager")
+@Suite("Long terminal output goes through a pager")
 struct PagerTests {
-  /// Runs the tool on a terminal of its own and prints what appears there, and its status.
+  /// A Python script that runs the program in a pseudo-terminal and prints its output and exit status.
   private static let terminal = """
     import fcntl, os, pty, struct, sys, termios
     process, end = pty.fork()
@@ -42,7 +42,7 @@ struct PagerTests {
   }
 
   @Test(
-    "PAGER gets all of a long text and nothing of a short one, and the status stays that of the run"
+    "PAGER receives only long output and does not change the exit status"
   )
   func chosen() throws {
     let fixture = Fixture("offline-one-node-behind").directory.path
@@ -53,7 +53,7 @@ struct PagerTests {
     #expect(try run(words, pager: "tr 0-9 x", rows: 50) == plain)
   }
 
-  @Test("on a terminal without a size there is none: nobody would press a key")
+  @Test("a terminal without a size gets no pager")
   func unseen() throws {
     #expect(try run(["--help"], pager: "tr a-z x", rows: 0).contains("nacoscope trace"))
   }
@@ -64,7 +64,7 @@ struct PagerTests {
     #expect(told.contains("nacoscope ") && told.hasSuffix("status 0\n"), "\(told)")
   }
 
-  @Test("What comes through a pipe is read without a word; nothing there is no reason to wait")
+  @Test("piped input needs no arguments, and empty stdin prints the usage hint")
   func piped() throws {
     let line = "java.net.UnknownHostException: jmenv.tbsite.net"
     let read = try Tool.run("/bin/sh", ["-c", "echo '\(line)' | '\(Tool.path)'"])

@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("A few pasted lines get the answer that helps whoever brings them")
+@Suite("A few pasted lines get a helpful answer")
 struct PastedTroubleTests {
-  /// One small paste of each kind: what was pasted, what the short answer says, what it must not say.
+  /// The test cases: a paste, text that the short answer must contain, and text that it must not contain.
   private static let pastes: [(text: String, says: String, not: String)] = [
     // The system's log, a proxy's, a program in another language: none of them is a log of Nacos.
     (
@@ -19,12 +19,12 @@ struct PastedTroubleTests {
       "(node:88) UnhandledPromiseRejectionWarning: SyntaxError: Unexpected token C in JSON\n    at JSON.parse (<anonymous>)\n    at Function.decode (/srv/shop/node_modules/nacos-config/x.js:86:26)",
       "Unexpected token C", "Nothing went wrong"
     ),
-    // A warning of a client is its whole trouble.
+    // A client warning may be the only sign of the problem.
     (
       "  8 2023-09-12T16:05:41.339+0800    WARN    rpc/rpc_client.go:226 [RpcClient.Start] 9d2f fail to connect to server on start up, error message=server check request failed , err:rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: reading server HTTP response: unexpected EOF\", start up retry times left=2",
       "NO_PROXY", "Nothing went wrong"
     ),
-    // The refusal in the line is the cause; that the client cannot parse it follows from it.
+    // The refusal is the cause; the client's parse error is a consequence.
     (
       "nacos_sdk::grpc: payload {\"errorCode\":403,\"message\":\"user not found!\"} missing field `hosts`",
       "refuses username or password", "Update the Nacos server"
@@ -32,7 +32,7 @@ struct PastedTroubleTests {
     // Known errors as people retype them, and as blogs print them.
     ("shop: code=403 msg=unknown user", "refuses username or password", "No pattern knows"),
     ("Unknown column ‘gray_name‘ in ‘field list‘", "column gray_name", "No Nacos server log"),
-    // The error that ends a program is not excused by that end, whichever line comes first.
+    // A shutdown does not suppress the error that caused it, whichever line comes first.
     (
       "2024-04-02 13:20:41.206 ERROR 7 --- [main] o.s.boot.SpringApplication : Application run failed\njava.lang.IllegalArgumentException: Could not resolve placeholder 'shop.key' in value \"x\"\n2024-04-02 13:20:41.300  WARN 7 --- [Thread-1] c.a.n.client.Holder : [NotifyCenter] Start destroying Publisher",
       "shop.key", "did not crash"
@@ -45,24 +45,24 @@ struct PastedTroubleTests {
       "2024-04-02 13:20:41,206 ERROR the basket is odd\n2024-04-02 13:20:41,300 WARN [WatchFileCenter] start close",
       "the basket is odd", "did not crash"
     ),
-    // An answer says "success", and further down what failed.
+    // A response says "success" but contains a failure.
     (
       "{\n  \"message\": \"success\",\n  \"data\": {\n    \"reason\": \"Unknown column 'basket' in 'field list'\"\n  }\n}",
       "column basket", "not understood"
     ),
-    // What does little harm hides no error beside it.
+    // A minor warning does not hide an adjacent error.
     (
       "SLF4J: Class path contains multiple SLF4J bindings.\nAttributeError: 'Shop' object has no attribute 'basket'",
       "basket", "Nothing went wrong"
     ),
-    // What a browser asks for by itself is no wrong route.
+    // A browser's automatic request is not a routing error.
     ("NoResourceFoundException: No static resource favicon.ico.", "harmless", "StripPrefix"),
-    // An option of Java names an error and is none.
+    // A JVM option that names an error is not an error.
     (
       "+ JAVA_OPT=' -Xmx2g -XX:+HeapDumpOnOutOfMemoryError'\n2023/02/20 01:17:08 lookup nacos-headless on 10.9.0.3:53: read udp 10.9.1.4:40518->10.9.0.3:53: read: connection refused",
       "DNS", "ran out of memory"
     ),
-    // What stands around a cause gives way to it, in another record too.
+    // The root cause wins over its wrapper, even in another record.
     (
       "2023-03-28 09:46:03,517 ERROR Startup errors :\n\norg.springframework.context.ApplicationContextException: Unable to start web server\nCaused by: java.lang.IllegalArgumentException: Could not resolve placeholder 'NACOS_AUTH_IDENTITY_KEY' in value \"x\"",
       "NACOS_AUTH_IDENTITY_KEY", "does not say why"
@@ -71,27 +71,27 @@ struct PastedTroubleTests {
       "org.springframework.context.ApplicationContextException: Unable to start web server",
       "does not say why", "Nothing went wrong"
     ),
-    // Nobody knows the error, but the frames say whose code it is.
+    // The error is unknown, but the stack frames identify the library.
     (
       "java.lang.IllegalStateException: odd end of Yg\n\tat java.base/java.util.Optional.get(Optional.java:668)\n\tat org.apache.dubbo.common.URLStrParser.parseURLBody(URLStrParser.java:162)\n\tat org.apache.dubbo.registry.nacos.NacosRegistryFactory.createRegistryCacheKey(NacosRegistryFactory.java:38)",
       "It failed in Dubbo (URLStrParser.parseURLBody)", "Nothing went wrong"
     ),
-    // What an application suffers from its own end is no trouble.
+    // Errors caused by an application's own shutdown are harmless.
     (
       "2024-04-02 13:20:41.206 [shop] [DubboShutdownHook] INFO  com.alibaba.nacos.client.naming - [] com.alibaba.nacos.client.naming.remote.NamingClientProxyDelegate do shutdown begin\n2024-04-02 13:20:46.945 [shop] [DubboShutdownHook] ERROR com.alibaba.nacos.common.remote.client - [] Send request fail, request = InstanceRequest{headers={}, requestId='null'}, retryTimes = 0, errorMessage = Client not connected, current status:SHUTDOWN",
       "shut down", "9848"
     ),
-    // A window that puts its own time in front of each line, those of stack traces too.
+    // A log viewer adds its own timestamp to every line, including stack traces.
     (
       "2025-02-06 09:31:21 2025-02-06 09:31:21,204 INFO HikariPool-1 - Starting...\n2025-02-06 09:31:24 2025-02-06 09:31:24,371 ERROR HikariPool-1 - Exception during pool initialization.\n2025-02-06 09:31:24 \n2025-02-06 09:31:24 java.sql.SQLException: Access denied for user 'shop'@'10.0.0.9' (using password: YES)",
       "refuses user or password", "Nothing went wrong"
     ),
-    // A shell says behind a harmless line why the program ended.
+    // After a harmless line, the shell reports why the program ended.
     (
       "2022-03-15 11:06:49,604 INFO Nacos started successfully in cluster mode. use external storage\nsh: line 17:    11 Killed                  bin/docker-startup.sh",
       "OOMKilled", "Nothing went wrong"
     ),
-    // An error by its tag alone.
+    // Only the tag marks this line as an error.
     (
       "[fixed-10.0.0.1_8848] [notify-error] dataId=shop.yaml, group=DEFAULT_GROUP, md5=5d41, listener=com.acme.Refresher$1@4c1f tx=",
       "notify-error", "Nothing went wrong"
@@ -112,7 +112,7 @@ struct PastedTroubleTests {
       "which clients need beside 8848. Run on the client host: nc -vz 10.0.0.2 8848",
       "No Nacos server log"
     ),
-    // Of one line the reason that stands first is told, though a graver and more general one fits too.
+    // The first listed reason wins, even if a more severe, general one also matches.
     (
       "java.lang.NoClassDefFoundError: ch/qos/logback/classic/spi/ThrowableProxy",
       "was replaced while it still ran", "LEFT TO DO"
@@ -127,37 +127,37 @@ struct PastedTroubleTests {
       "WARN odd com.acme.wire.FrameException: ended early",
       "ended early", "No Nacos server log"
     ),
-    // A page ran the records, or the lines of a trace, together.
+    // A web page joined several records or stack trace lines.
     (
       "2024-01-02 10:00:00,123 INFO Nacos is starting... 2024-01-02 10:00:01,123 ERROR java.sql.SQLException: Access denied for user 'shop'@'10.0.0.9'",
       "refuses user or password", "No Nacos server log"
     ),
-    // The same without any record.
+    // Joined lines without any timestamp.
     (
       "at a.b.C.d(C.java:1) Caused by: java.sql.SQLException: Access denied for user 'shop'@'10.0.0.9'",
       "refuses user or password", "logged an error"
     ),
-    // A page wrote blanks that do not break.
+    // A web page inserted no-break spaces.
     (
       "java.sql.SQLException:\u{A0}Access\u{A0}denied\u{A0}for\u{A0}user\u{A0}'shop'@'10.0.0.9'",
       "refuses user or password", "logged an error"
     ),
-    // What an API answered.
+    // An API response.
     (
       "{\"timestamp\":\"2024-01-02T10:00:00.123+08:00\",\"status\":500,\"message\":\"java.sql.SQLException: Access denied for user 'shop'@'10.0.0.9'\"}",
       "refuses user or password", "too few to show"
     ),
-    // The innermost exception is told, whichever reason is.
+    // The innermost exception is shown whichever reason matches.
     (
       "2024-01-02 10:00:01,123 ERROR HikariPool-1 - Exception during pool initialization.\n\ncom.mysql.cj.jdbc.exceptions.CommunicationsException: Communications link failure\nCaused by: java.net.UnknownHostException: shop-db",
       "The innermost exception is UnknownHostException: shop-db", "No pattern knows"
     ),
-    // Lines without a fault are too few to call all well.
+    // A few lines without errors do not justify an all-clear.
     (
       "2024-01-02 10:00:01,123 INFO Client connection 10.0.3.44:8081#true disconnect, remove instances and subscribers",
       "These lines say: a client is gone", "Nothing went wrong"
     ),
-    // An instance of 1.x that no removal takes away.
+    // A 1.x instance that survives repeated removals.
     (
       "2021-06-02 09:10:05,120 INFO [AUTO-DELETE-IP] service: DEFAULT_GROUP@@stock, ip: {\"ip\":\"10.0.3.44\",\"port\":8081,\"ephemeral\":true,\"clusterName\":\"DEFAULT\",\"lastBeat\":1622590000000}\n2021-06-02 09:10:20,120 INFO [AUTO-DELETE-IP] service: DEFAULT_GROUP@@stock, ip: {\"ip\":\"10.0.3.44\",\"port\":8081,\"ephemeral\":true,\"clusterName\":\"DEFAULT\",\"lastBeat\":1622590000000}",
       "the same old heartbeat", "Nothing went wrong"
@@ -167,32 +167,32 @@ struct PastedTroubleTests {
       "2024-03-11 10:02:11.520  INFO 18 --- [main] c.a.c.n.registry.NacosServiceRegistry    : nacos registry, DEFAULT_GROUP stock 192.168.56.1:8081 register finished",
       "virtual network card", "LEFT TO DO"
     ),
-    // A client that was closed has no trouble with a port.
+    // A closed client is not a port problem.
     (
       "com.alibaba.nacos.api.exception.NacosException: Client not connected, current status:SHUTDOWN",
       "after it had been shut down", "9848"
     ),
-    // An error that goes on is not over with a restart before it.
+    // An earlier restart does not resolve an ongoing error.
     (
       "2024-01-02 09:50:00,000 INFO Nacos started successfully in stand alone mode. use external storage\n2024-01-02 10:00:00,000 WARN [WatchFileCenter] start close\n2024-01-02 10:01:00,000 INFO Nacos started successfully in stand alone mode. use external storage\n2024-01-02 10:09:00,000 ERROR HikariPool-1 - Exception during pool initialization.\njava.sql.SQLException: Access denied for user 'shop'@'10.0.0.9'",
       "was restarted", "Over since"
     ),
-    // What only a restart ends is the reason for the timeout below it.
+    // An error that needs a restart explains the timeout after it.
     (
       "2024-06-03 08:12:40,118 ERROR dump failed\njava.lang.OutOfMemoryError: Java heap space\njava.net.SocketTimeoutException: Read timed out",
       "ran out of memory", "Nothing went wrong"
     ),
-    // A start excuses no error at which the log ends.
+    // Startup does not excuse an error at the end of the log.
     (
       "2024-05-14 18:40:02,117 INFO ========= The raft protocol is starting... =========\n2024-05-14 18:40:10,851 ERROR ReadIndex has error : read-index request timeout, go to Leader read.",
       "TO CHECK", "harmless"
     ),
-    // A symptom is not told as one of its causes.
+    // A symptom is not reported as one of its possible causes.
     (
       "com.alibaba.nacos.api.exception.NacosException: Client not connected, current status:STARTING",
       "cannot prove the cause", "9848 does not answer"
     ),
-    // A reason that knows replaces the guess of the line.
+    // A specific reason replaces the pattern's default guess.
     (
       "2024-03-11 10:02:11.520 ERROR 18 --- [main] c.a.n.c.a.i.process.HttpLoginProcessor   : [NacosClientAuthServiceImpl] login http request failed url: http://10.0.0.5:8848/nacos/v1/auth/users/login, params: {username=shop}, errorMsg: Read timed out",
       "did not answer in time", "password is wrong"
@@ -204,7 +204,7 @@ struct PastedTroubleTests {
     ),
     // Nobody knows who wrote a line without a time.
     ("exec bin/docker-startup.sh: exec format error", "Lines without a time", "1 application"),
-    // A shutdown has a sender.
+    // A shutdown is attributed to a stop signal.
     (
       "2024-01-02 10:00:00,000 WARN [NotifyCenter] Start destroying Publisher\n2024-01-02 10:00:00,010 WARN [WatchFileCenter] start close",
       "sent a stop signal", "normally"
@@ -220,12 +220,12 @@ struct PastedTroubleTests {
         + "the door is stuck",
       "the door is stuck", "Nothing went wrong"
     ),
-    // A frame is no exception.
+    // A stack frame is not an exception.
     (
       "java.lang.reflect.InaccessibleObjectException: module java.base does not \"opens java.util\" to unnamed module @1a\nat java.base/java.lang.reflect.AccessibleObject.throwInaccessibleObjectException(AccessibleObject.java:1)",
       "--add-opens=java.base/java.util", "innermost"
     ),
-    // Neither is what was suppressed, and a logger in brackets is no part of the message.
+    // Suppressed exceptions are ignored, and a bracketed logger is not part of the message.
     (
       "2024-01-02 10:00:01.100 ERROR [main] [ShopHelper:12] - The till jammed\nSuppressed: a.b.ShopHelperException: c",
       "error: The till jammed.", "innermost"
@@ -248,12 +248,12 @@ struct PastedTroubleTests {
       "java.lang.IllegalStateException: Cannot load driver class: org.shop.Driver",
       "-Dloader.path", "db.url.0"
     ),
-    // A command has the address of the line.
+    // The suggested command uses the address from the line.
     (
       "java.net.ConnectException: Connection refused: shop-nacos/10.0.0.7:19848",
       "nc -vz 10.0.0.7 19848", "HOST"
     ),
-    // A frame tells where something failed, not why.
+    // A stack frame shows where something failed, not why.
     (
       "java.lang.NullPointerException\n\tat com.alibaba.nacos.common.utils.VersionUtils.<clinit>(VersionUtils.java:47)\n\tat com.alibaba.nacos.core.cluster.ServerMemberManager.init(ServerMemberManager.java:150)",
       "nacos-version.txt", "cluster.conf"
@@ -267,7 +267,7 @@ struct PastedTroubleTests {
       "2025-01-02 10:00:01.123  WARN 1 --- [main] c.a.nacos.client.logging.NacosLogging : Load Logback Configuration of Nacos fail, message: Could not initialize Logback Nacos logging from classpath:nacos-logback.xml",
       "does no harm", "TO CHECK"
     ),
-    // An error is told though other lines match, a start goes on, or a harmless line stands beside it.
+    // An error is reported even next to matching, startup or harmless lines.
     (
       "shelf: cannot be opened\n2025-01-02 10:00:01,123 INFO Nacos Log files: /srv/logs",
       "logged an error: shelf: cannot be opened", "These lines say"
@@ -286,25 +286,25 @@ struct PastedTroubleTests {
       #"{"timestamp":"2025-01-02T10:00:01.123+08:00","status":500,"error":"Internal Server Error","message":"shelf is odd","path":"/nacos/v1/shelf"}"#,
       "shelf is odd", "not understood"
     ),
-    // The pieces of one error are one task, and a paste is not counted.
+    // Fragments of one error form one task, and a paste gets no occurrence count.
     (
       "caused: shelf error,\nrow=7\n];nested exception is org.shop.ShelfSQLException: no such shelf",
       "1 thing to check", "similar"
     ),
     ("java.lang.OutOfMemoryError: Metaspace", "Usual cause:", "logged 1 time"),
-    // The frames say who wrote it.
+    // The stack frames show that a server wrote the line.
     (
       "2025-01-02 10:00:01,123 ERROR shelf is closed\norg.shop.ShelfException: closed\n\tat com.alibaba.nacos.core.Shelf.open(Shelf.java:3)",
       "1 node of Nacos", "application"
     ),
-    // An error that no pattern knows gets the step of its family, also behind a message that wraps it.
+    // An unknown error gets the advice for its family, even inside a wrapper message.
     ("org.shop.ShelfSQLException: shelf 7 is odd", "datasource plugin", "first error before"),
     (
       "Error creating bean with name 'shelf': failed; nested exception is org.shop.ShelfException: bad certificate",
       "The innermost exception is ShelfException: bad certificate. The encrypted",
       "No pattern knows"
     ),
-    // Whoever has checked his settings is told what is left, and lines without an error get a next step too.
+    // Users whose settings are correct get a next step, as do lines without an error.
     (
       "NacosException: Client not connected, current status:STARTING",
       "If your settings are right and it still fails", "In Go"
@@ -313,7 +313,7 @@ struct PastedTroubleTests {
       "2025-01-02 10:00:01,123 INFO Nacos Log files: /srv/logs", "If something does not work",
       "suspect a bug"
     ),
-    // A bug is suggested where the cause is open, and neither beside a certain one nor twice.
+    // A bug is suggested only if the cause is unknown, and only once.
     ("org.shop.ShelfException: the door is stuck", "suspect a bug", "logs/nacos.log"),
     ("java.sql.SQLException: Access denied for user 'shop'@'10.0.0.9'", "mysql", "suspect a bug"),
     ("TypeError: shelf is no number", "upgrade it", "suspect a bug"),
@@ -322,7 +322,7 @@ struct PastedTroubleTests {
       "2025-01-02 10:00:01,123 ERROR Server check fail, please check server 10.0.0.9 ,port 9849 is available , error ={}\nio.grpc.StatusRuntimeException: UNAVAILABLE: Network closed for unknown reason",
       "tls.compatibility", "port 9848"
     ),
-    // The size of a message tells a large one from a garbled one.
+    // The size distinguishes a large message from a garbled one.
     ("gRPC message exceeds maximum size 10485760: 1819043176", "3.1.2", "Raise the limit"),
     ("gRPC message exceeds maximum size 10485760: 12000000", "Raise the limit", "3.1.2"),
     // A line without its exception gets the step for the work that failed.
@@ -332,22 +332,22 @@ struct PastedTroubleTests {
       "Execute listen config change error\njava.net.UnknownHostException: shop-nacos",
       "shop-nacos", "The exception below"
     ),
-    // The name of a pod is not mended with /etc/hosts.
+    // /etc/hosts is not suggested for a pod name.
     (
       "java.net.UnknownHostException: reg-0.reg-hs.shop.svc.cluster.local",
       "publishNotReadyAddresses", "/etc/hosts"
     ),
-    // A failure is no ordinary line, although it ends as the banner does or is a piece of a traceback.
+    // A failure is recognised even if it ends like the banner or is part of a traceback.
     (
       "The shelf is incompatible, replace it before you start Nacos", "An error was logged",
       "banner"
     ),
     ("  File \"/srv/shop/shelf.py\", line 7, in fill\n    shelf.fill()", "shelf.py", "all is well"),
-    // A fragment is answered: in another case, with a reason that is only a remark, or with a class of Nacos.
+    // Fragments get an answer: in other letter case, with a minor reason, or with a Nacos class.
     ("ACCESS DENIED FOR USER 'shop'@'10.0.0.9'", "mysql", "No pattern knows"),
     ("shop: Connection is unregistered", "long pauses", "No Nacos server log"),
     ("com.alibaba.nacos.shop.Shelf[12] is slow today", "first error", "No Nacos server log"),
-    // A guess is told as one, what is harmless is no bug, and a placeholder is no name.
+    // Guesses are marked as such, harmless lines are not bugs, and placeholders are not names.
     ("invalid shelf in aisle 4", "If the message names a value", "was refused"),
     (
       "shop: read cache file Config Encrypted Data Key failed. cause file doesn't exist", "no harm",
@@ -383,12 +383,12 @@ struct PastedTroubleTests {
       "2024-01-02 10:00:00.123  INFO 1 --- [main] com.alibaba.nacos.core.cluster : The shelf is ready\n2024-01-02 10:00:01.123 ERROR 1 --- [main] c.a.n.c.remote.client.grpc.GrpcClient : Server check fail, please check server 10.0.0.5 ,port 9849 is available , error ={}",
       "1 node of Nacos", "application with"
     ),
-    // A harmless warning is not the reason of the error behind it.
+    // A harmless warning is not the cause of the error after it.
     (
       "2025-01-02 10:00:01.123  WARN 1 --- [t] c.a.nacos.client.logging.NacosLogging : Load Logback Configuration of Nacos fail, message: Could not initialize Logback Nacos logging from classpath:nacos-logback.xml\n2025-01-02 10:00:01.223 ERROR 1 --- [t] c.a.nacos.client.config.impl.CacheData : [shop] [notify-error] dataId=shop.yaml, group=G, md5=1",
       "shop.yaml", "no certain fault"
     ),
-    // A server in an IDE writes the layout of applications: their lines behind its own do not hide these.
+    // A server in an IDE uses the application layout; later application lines must not hide its errors.
     (
       "2025-01-02 10:00:01.123  WARN 9 --- [ElectionTimer1] com.alipay.sofa.jraft.core.NodeImpl : Node <g1/10.0.0.7:7848> can't do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=6, term=6], conf=10.0.0.2:7848, oldConf=]>.\nCaused by: ErrCode:-401, ErrMsg:Client not connected, current status:STARTING\n\tat com.alibaba.cloud.nacos.registry.NacosServiceRegistry.register(NacosServiceRegistry.java:75)",
       "it now calls itself 10.0.0.7:7848", "1 application"
@@ -397,7 +397,7 @@ struct PastedTroubleTests {
       "2025-01-02 10:00:01.123  WARN 9 --- [ElectionTimer1] com.alipay.sofa.jraft.core.NodeImpl : Node <g1/10.0.0.7:7848> can't do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=6, term=6], conf=10.0.0.2:7848, oldConf=]>.\n2025-01-02 10:00:05.123 ERROR 3 --- [main] c.a.c.n.registry.NacosServiceRegistry : the shelf is upside down",
       "it now calls itself 10.0.0.7:7848", "Nothing went wrong"
     ),
-    // A mistake in the code is no failure of the database, whatever the message suggests.
+    // A programming error is not a database failure, whatever the message suggests.
     (
       "2025-01-02 10:00:01,123 ERROR Check changed configs error\njava.lang.NullPointerException: shelf\n\tat com.alibaba.nacos.config.server.Shelf.turn(Shelf.java:1)",
       "Shelf.turn", "db.url.0"
@@ -416,7 +416,7 @@ struct PastedTroubleTests {
       "com.alibaba.nacos.api.exception.NacosException: Client not connected, current status:STARTING\n2025-01-02 10:00:01.123  INFO 7 --- [main] o.s.s.c.ThreadPoolTaskScheduler : Shutting down ExecutorService 'shelves'",
       "1 application", "node of Nacos"
     ),
-    // Pages curl quotes.
+    // Web pages use curly quotes.
     (
       "java.sql.SQLSyntaxErrorException: Table ‘shelf.config_info‘ doesn‘t exist", "schema", "‘"
     ),
@@ -429,12 +429,12 @@ struct PastedTroubleTests {
       "ERROR [DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.0.0.2:8848 failed.",
       "9849", "your line has"
     ),
-    // A method behind the logger is a column, too.
+    // A method name after the logger is also a column.
     (
       "2025-01-02 10:00:01.123 [ERROR][nacos.client.task-0][com.shop.Shelf-turn][eu] - the shelf is upside down",
       "error: the shelf is upside down", "com.shop"
     ),
-    // A shell names a file as grep does.
+    // A shell error starts with a file name, like grep output.
     ("/srv/shop/shop.log: Permission denied", "A file could not be used", "grep"),
     // The start script guesses, and then gives up.
     (
@@ -448,7 +448,7 @@ struct PastedTroubleTests {
     ),
   ]
 
-  @Test("of each kind", arguments: pastes.indices)
+  @Test("Each kind of paste gets its expected answer", arguments: pastes.indices)
   func paste(_ number: Int) throws {
     let paste = Self.pastes[number]
     let answer = try Scratch.with { folder in
@@ -464,7 +464,7 @@ struct PastedTroubleTests {
     "Lines on standard input get the answer of a file",
     arguments: [
       "cat \"$1\" | \"$0\" -", "\"$0\" - < \"$1\"",
-      // As a terminal gives them.
+      // Delayed lines, as from a terminal.
       "(head -n 1 \"$1\"; sleep 0.3; tail -n +2 \"$1\") | \"$0\" -",
     ])
   func piped(_ command: String) throws {
@@ -483,7 +483,7 @@ struct PastedTroubleTests {
     }
   }
 
-  @Test("Lines of a server and of an application in one paste are each told of their writer")
+  @Test("Server and application lines in one paste are attributed separately")
   func bothSides() throws {
     let lines = [
       "2024-04-02 13:20:41,206 ERROR [master-db] master db not found.",
@@ -525,7 +525,7 @@ struct PastedTroubleTests {
     }
   }
 
-  @Test("A saved file is not named after its folder, and a known reason alone is no unread input")
+  @Test("A saved paste is not named after its folder, and a matched reason counts as recognised")
   func saved() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("error.log")
@@ -536,7 +536,7 @@ struct PastedTroubleTests {
     }
   }
 
-  @Test("A text that tells of nothing wrong is still no log")
+  @Test("Prose without an error is not treated as a log")
   func noLog() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("notes.txt")

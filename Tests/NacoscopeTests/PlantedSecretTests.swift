@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// Secrets in real logs, wherever Nacos, proxies in front of it and people write them: each output has to keep all to itself.
-@Suite("No secret that stands in a log leaves the tool")
+/// Plants secrets in real logs wherever Nacos, proxies or users might write them, and checks that no output leaks one.
+@Suite("Secrets in logs are redacted from all output")
 struct PlantedSecretTests {
-  /// Requests; `@` is the place of a secret.
+  /// Access log requests, with `@` as the placeholder for a secret.
   private static let requests = [
     "POST /nacos/v1/auth/users/login?username=nacos&password=@ HTTP/1.1\" 200 2 24 curl -",
     "PUT /nacos/v1/ns/instance?&accessToken=@ HTTP/1.1\" 200 2 24 Mozilla/5.0 (Windows NT 10.0) -",
@@ -23,7 +23,7 @@ struct PlantedSecretTests {
     "GET /nacos/;jsessionid=@?x=1 HTTP/1.1\" 200 2 24 curl -",
   ]
 
-  /// What servers and people log.
+  /// Server log messages, with `@` as the placeholder for a secret.
   private static let messages = [
     "nacos.core.auth.plugin.nacos.token.secret.key=@", "identity header serverIdentity: @",
     "request headers: {Authorization=[Basic @], User-Agent=[x]}",
@@ -40,7 +40,9 @@ struct PlantedSecretTests {
     "-----BEGIN RSA PRIVATE KEY----- @ -----END RSA PRIVATE KEY-----",
   ]
 
-  /// So many made-up secrets; with digits in every second one, since those are folded in shapes.
+  /// Generates `count` fake secrets.
+  ///
+  /// Every second one contains digits, since line shapes replace digits.
   private static func secrets(_ count: Int) -> [String] {
     (0..<count).map { i in
       let number =
@@ -50,7 +52,7 @@ struct PlantedSecretTests {
   }
 
   private static func filled(_ line: String, _ secret: String) -> String {
-    // `user:@@host`: the first sign is the place.
+    // In `user:@@host`, only the first `@` is the placeholder.
     guard let place = line.firstIndex(of: "@") else { return line }
     return line[..<place] + secret + line[line.index(after: place)...]
   }
@@ -84,7 +86,7 @@ struct PlantedSecretTests {
   }
 
   @Test(
-    "not in any output, nor on stderr",
+    "no secret appears on stdout or stderr",
     arguments: [
       ["-v"], ["--format", "json"], ["--brief"], ["--lang", "zh"], ["trace", "06:54"],
       ["trace", "10.0.9.1"], ["events", "--routine"], ["events", "--routine", "--format", "csv"],
@@ -101,7 +103,7 @@ struct PlantedSecretTests {
     }
   }
 
-  @Test("nor in a database, nor in what explain says of a line; --no-redact shows them all")
+  @Test("SQLite exports and explain are redacted, unless --no-redact is given")
   func others() throws {
     try Fixture("delete-had-no-effect").withCopy { folder in
       let planted = try Self.plant(folder)
@@ -119,7 +121,7 @@ struct PlantedSecretTests {
     }
   }
 
-  @Test("what is quoted on stderr has none either")
+  @Test("arguments quoted in errors are redacted")
   func refusals() throws {
     for words in [["logs/password: MadeUpNoWord"], ["--zone", "password: MadeUpNoWord", "."]] {
       let answer = try Tool.run(words)

@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-@Suite("With --mask addresses one address has one name, whichever command is asked")
+@Suite("--mask addresses gives an address the same pseudonym in every command")
 struct PseudonymTests {
   private static let logs = Fixture("offline-one-node-behind").directory.path
 
-  /// What the fixture's addresses are called: told by the events.
+  /// The pseudonym of each fixture address, found by comparing masked and unmasked events.
   private static let names = Result {
     func instances(_ words: [String]) throws -> [String] {
       try Tool.run(["events", "--routine"] + words + [logs]).out.split(separator: "\n")
@@ -19,7 +19,7 @@ struct PseudonymTests {
   }
 
   @Test(
-    "the same in every output, whatever it shows",
+    "pseudonyms do not depend on the format or filters",
     arguments: [
       ["--brief"], ["--format", "json"], ["--format", "json", "--threads", "1"],
       ["--format", "md", "--since", "2026-11-23 07:13"], ["trace", "10.0.4.1"],
@@ -35,15 +35,15 @@ struct PseudonymTests {
     #expect(plain.contains("10.0.4.1:8080") && !masked.contains("10.0.4.1"))
     #expect(masked.contains("\(name):8080"))
     let counts = (plain.split(separator: "\n").count, masked.split(separator: "\n").count)
-    // Whose clock is the reference depends on whose logs a live run reads first, and with it how much there is to tell; longer
-    // names leave the short answer room for less.
+    // The amount of output may differ: a live run's reference clock depends on the reading order, and longer names
+    // leave less space in the short answer.
     let mayDiffer = words.first == "follow" || words == ["--brief"]
     guard !mayDiffer || counts.0 == counts.1 else { return }
-    // Wherever the instance was named it has that name.
+    // Every occurrence of the instance uses that pseudonym.
     #expect(plain.ranges(of: "10.0.4.1:8080").count == masked.ranges(of: "\(name):8080").count)
   }
 
-  @Test("what a masked output shows can be asked for", arguments: ["", ":8080"])
+  @Test("pseudonyms can be used in queries", arguments: ["", ":8080"])
   func asked(_ port: String) throws {
     let name = try #require(try Self.names.get()["10.0.4.1"])
     let mask = ["--mask", "addresses", Self.logs]

@@ -3,7 +3,7 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("A report reads as somebody called at night needs it")
+@Suite("Reports are easy to read for an on-call engineer")
 struct ReadingTests {
   private func answer(_ fixture: Fixture) throws -> String {
     let text = MarkdownReport.render(fixture.report)
@@ -28,9 +28,9 @@ struct ReadingTests {
     }
   }
 
-  @Test("whatever the answer says happened cites its lines", arguments: Fixture.all)
+  @Test("every event in the answer cites its log lines", arguments: Fixture.all)
   func cited(_ fixture: Fixture) throws {
-    // What is counted or measured over many lines names none of them.
+    // Aggregates over many lines cite none of them.
     let ofMany = ["Successful operations: ", "The clock of "]
     for line in try answer(fixture).split(separator: "\n") where line.hasPrefix("- **") {
       let isOfMany = ofMany.contains { line.contains($0) }
@@ -38,7 +38,7 @@ struct ReadingTests {
     }
   }
 
-  @Test("no place is left open, no sentence ends twice", arguments: Fixture.all)
+  @Test("texts have no unfilled placeholders or doubled punctuation", arguments: Fixture.all)
   func sentences(_ fixture: Fixture) {
     for finding in fixture.report.findings {
       let texts = [finding.title, finding.text] + finding.alternatives.map(\.because)
@@ -54,7 +54,7 @@ struct ReadingTests {
     }
   }
 
-  @Test("the causes of one operation are listed once an incident", arguments: Fixture.all)
+  @Test("alternative causes are listed at most once per operation", arguments: Fixture.all)
   func once(_ fixture: Fixture) {
     let text = MarkdownReport.render(fixture.report)
     let lists = text.matches(of: /\n\*\*Other causes considered\*\*\n/).count

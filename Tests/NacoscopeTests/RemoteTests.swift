@@ -2,12 +2,14 @@ import Foundation
 import Reports
 import Testing
 
-/// Machines that are folders, and stand-ins for `ssh`, `kubectl` and `docker` that run their commands there.
+/// Simulates remote hosts as directories, with stubs for `ssh`, `kubectl` and `docker` that run commands there.
 private struct Hosts {
   let folder: URL
   static let fixture = Fixture("offline-one-node-behind")
 
-  /// `on HOST WORDS…` runs words where `/home/nacos` is the folder of that host; a host without one is down.
+  /// The shell function `on HOST WORDS…`, which runs a command with `/home/nacos` mapped to the host's directory.
+  ///
+  /// A host without a directory is down.
   private static let common = #"""
     on() {
       host=$1; shift
@@ -78,7 +80,7 @@ extension JsonValue {
   }
 }
 
-@Suite("Logs are fetched from where they are")
+@Suite("Fetching logs from remote sources")
 struct RemoteTests {
   private let findings = Hosts.fixture.report.findings.map(\.id)
 
@@ -120,7 +122,7 @@ struct RemoteTests {
     }
   }
 
-  @Test("only files that were written lately travel")
+  @Test("only recently modified files are fetched")
   func since() throws {
     try Hosts.with { hosts in
       try hosts.shell("find node1 -type f -exec touch -d '9 hours ago' {} +")
@@ -131,7 +133,7 @@ struct RemoteTests {
     }
   }
 
-  @Test("hostile names and paths stay names and paths")
+  @Test("hostile names and paths cannot inject commands or options")
   func hostile() throws {
     try Hosts.with { hosts in
       let name = "a b'; touch pwned; '$(touch pwned)`touch pwned`"

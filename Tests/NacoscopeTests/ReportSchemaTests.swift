@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Every report on a fixture validates against the schema that ships with the tool")
 struct ReportSchemaTests {
-  /// Prints one line for each violation.
+  /// A Python script that prints one line for each schema violation.
   static let validator = """
     import json, sys
     from jsonschema import Draft202012Validator
@@ -16,14 +16,14 @@ struct ReportSchemaTests {
     print('checked', len(sys.argv) - 2)
     """
 
-  /// Holds files against `schema/nacoscope.NAME-1.schema.json`.
+  /// Validates files against `schema/nacoscope.NAME-1.schema.json`.
   static func check(_ files: [String], against name: String) throws {
     let schema = Fixture.package.appendingPathComponent("schema/nacoscope.\(name)-1.schema.json")
     let answer = try Tool.run("/usr/bin/python3", ["-c", validator, schema.path] + files)
     #expect(answer.out == "checked \(files.count)\n", "\(answer.err)")
   }
 
-  @Test("and names evidence that exists, findings that exist")
+  @Test("reports are valid and refer only to existing evidence and findings")
   func valid() throws {
     try Scratch.with { folder in
       let files = try Fixture.all.map { fixture in

@@ -4,9 +4,9 @@ import Reports
 import Pipeline
 import Testing
 
-@Suite("A restart of follow reads only what its rules look back to")
+@Suite("A restarted follow reads only as far back as its rules need")
 struct RestartTests {
-  /// 2026-11-23 00:00:00, as written.
+  /// 2026-11-23 00:00:00 in log time, as milliseconds since the epoch.
   private static let midnight: Int64 = 1_795_392_000_000
 
   @Test("The older part of a long file is named, not read, and later lines keep their numbers")
@@ -38,7 +38,7 @@ struct RestartTests {
       let begins = run.begins(before: end, atMost: 3_600_000)
       #expect(begins == ["node1": Self.midnight + 7_200_000])
 
-      // A small log is read whole. That its lines are old makes the others grow no slower.
+      // A small log is read in full; its old lines must not lower the estimated growth rate.
       let small = folder.appendingPathComponent("nacos-cluster.log")
       try Data("2026-11-23 00:00:00,000 INFO [serverlist] updated to : []\n\n".utf8).write(
         to: small)

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("A result takes the place of nothing but a former result of its kind")
+@Suite("An output may overwrite only an earlier result of the same kind")
 struct ResultFileTests {
-  /// One node is enough, and quicker.
+  /// The logs of a single node, which are sufficient and faster to analyse.
   private static let logs = Fixture("offline-one-node-behind").directory.path + "/node1"
 
   /// A way to write a result: the words before `-o FILE SOURCE`, and the file's extension.
@@ -34,7 +34,7 @@ struct ResultFileTests {
     Writer(words: ["--brief"], ending: "json", kind: 0),
   ]
 
-  @Test("each writes over its own former result, and over no other", arguments: writers)
+  @Test("each command overwrites only its own kind of result", arguments: writers)
   func overResults(_ writer: Writer) throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("result." + writer.ending)
@@ -55,7 +55,7 @@ struct ResultFileTests {
   }
 
   @Test(
-    "a log is not written over, by whatever name it is reached",
+    "a log is never overwritten, even through a link",
     arguments: [writers[0], writers[8], writers[9], writers[13], writers[14]])
   func overSource(_ writer: Writer) throws {
     try Scratch.with { folder in
@@ -77,7 +77,7 @@ struct ResultFileTests {
     }
   }
 
-  @Test("a former result that is a source stays; a database is replaced like any other")
+  @Test("an earlier result used as input is preserved, and a database can be replaced")
   func formerResults() throws {
     try Scratch.with { folder in
       let table = folder.path + "/e.csv"
@@ -96,7 +96,7 @@ struct ResultFileTests {
     }
   }
 
-  @Test("two results of one run are two files") func twins() throws {
+  @Test("two outputs cannot share a file") func twins() throws {
     try Scratch.with { folder in
       let file = folder.path + "/r.md"
       try FileManager.default.createSymbolicLink(
@@ -114,7 +114,7 @@ struct ResultFileTests {
     }
   }
 
-  @Test("what follow keeps up to date is its own; notes in its place stay") func follow() throws {
+  @Test("follow overwrites its own report but not other files") func follow() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("r.md")
       let words = ["follow", "--until-idle", "0", "-o", file.path, Self.logs]

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Every rule fires on its fixture and stays quiet on its look-alike")
 struct RuleTests {
-  /// What the truth of a fixture demands (fixtures/README.md, the same rows).
+  /// A finding that a fixture's ground truth requires, as listed in fixtures/README.md.
   struct Row: Sendable, CustomStringConvertible {
     var rule: String
     var fixture: String
@@ -112,7 +112,7 @@ struct RuleTests {
       rule: "log-missing", fixture: "log-missing", severity: .notice, node: "node2", least: .proved),
   ]
 
-  @Test("fires: rule, subject, node, severity", arguments: rows)
+  @Test("each rule fires with the expected subject, node and severity", arguments: rows)
   func fires(_ row: Row) {
     let found = Fixture(row.fixture).findings(row.rule)
     let fitting = found.filter {
@@ -133,13 +133,13 @@ struct RuleTests {
     }
   }
 
-  /// No capture shows some rules; scenes made by hand do.
-  @Test("every rule there is has a row, a fixture of its name, or a scene")
+  /// Rules that no capture triggers are covered by synthetic scenarios.
+  @Test("every rule is covered by a fixture or a scenario")
   func complete() throws {
     let scenes = Fixture.package.appendingPathComponent("Tests/DetectorsTests")
     let text = try FileManager.default.contentsOfDirectory(atPath: scenes.path)
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
-    // What a logged error means stands in the patterns: `LoggedErrorTests` reads whole logs.
+    // Logged errors are defined by patterns and covered by `LoggedErrorTests`.
     for rule in Rule.allCases where !Self.hasFixture(rule) && rule != .loggedError {
       #expect(
         Self.rows.contains { $0.rule == rule.rawValue } || text.contains("findings(.\(rule))"),
@@ -151,7 +151,7 @@ struct RuleTests {
     Fixture.all.contains { $0.name == rule.rawValue }
   }
 
-  /// Rule, and a fixture that looks like it and is not.
+  /// Pairs of a rule and a look-alike fixture that must not trigger it.
   static let quiet: [(String, String)] = [
     ("heartbeat-after-offline", "healthy-1.4.1"), ("heartbeat-after-offline", "healthy-2.3.2"),
     ("heartbeat-after-offline", "offline-inherited"),
@@ -172,7 +172,7 @@ struct RuleTests {
     ("clock-skew", "zone-mixed"), ("zone-mixed", "clock-skew"), ("log-missing", "healthy-2.3.2"),
   ]
 
-  @Test("quiet: at most an info or a notice that explains", arguments: quiet)
+  @Test("a look-alike causes at most an info or an explanatory notice", arguments: quiet)
   func staysQuiet(_ rule: String, _ fixture: String) {
     let loud = Fixture(fixture).findings(rule).filter {
       $0.severity >= (Self.notices.contains(rule) ? .notice : .warning)
@@ -184,7 +184,7 @@ struct RuleTests {
     "a healthy cluster gives no warning",
     arguments: ["healthy-1.4.1", "healthy-2.3.2", "healthy-3.1.0", "zone-mixed"])
   func healthy(_ fixture: String) {
-    // Writes that are not forwarded are true of a healthy 3.x.
+    // A healthy 3.x cluster really does not forward writes.
     let loud = Fixture(fixture).report.findings.filter {
       $0.severity >= .warning && $0.rule != "write-not-forwarded"
     }
@@ -197,9 +197,9 @@ struct RuleTests {
     return "\(ip):\(port)"
   }
 
-  /// What rests on no single line.
+  /// Rules whose findings cite no individual log line.
   static let withoutLine: Set<String> = ["clock-skew", "zone-mixed", "log-missing"]
-  /// Rules that are notices where they are meant.
+  /// Rules for which even a notice counts as firing.
   static let notices: Set<String> = [
     "stale-read", "node-restarted", "instance-expired", "zone-mixed", "log-missing", "clock-skew",
   ]

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The built tool while it runs.
+/// A nacoscope process that runs in the background during a test.
 struct RunningTool {
   private let process: Process
   private let out: URL
@@ -37,7 +37,7 @@ struct RunningTool {
   /// The lines of stdout so far.
   func lines() throws -> [Substring] { try RunningTool.read(out) }
 
-  /// What it said to people so far, by line.
+  /// The lines of stderr so far.
   func remarks() throws -> [Substring] { try RunningTool.read(err) }
 
   private static func read(_ file: URL) throws -> [Substring] {
@@ -46,7 +46,7 @@ struct RunningTool {
 
   func signal(_ number: Int32) { kill(process.processIdentifier, number) }
 
-  /// Waits for something, a minute after the start at the longest.
+  /// Polls until the condition holds, or until a minute after the process started.
   func wait(until isSo: () throws -> Bool) throws {
     while try !isSo(), began.timeIntervalSinceNow > -60 { usleep(20_000) }
   }

@@ -65,14 +65,14 @@ struct SameResultTests {
     }
   }
 
-  /// What becomes of a late record hangs on how far the order was when it came, which no thread's pace may change.
+  /// The handling of a late record depends on the merged timeline's position, which thread timing must not affect.
   @Test("records that come late: the same bytes with any number of threads, each time")
   func lateRecords() throws {
     try Fixture("undone-by-peer").withCopy { copy in
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         var lines = try Data(contentsOf: log).split(
           separator: 0x0A, omittingEmptySubsequences: false)
-        // Every ninth line stands where the log is nearly over, some minutes late.
+        // Move every ninth line towards the end of the log, so that it is minutes late.
         for index in stride(from: 3, to: lines.count / 2, by: 9) {
           lines.insert(lines.remove(at: index), at: lines.count * 3 / 4)
         }
@@ -113,7 +113,7 @@ struct SameResultTests {
     }
   }
 
-  @Test("cut into rotated sets: the same findings and effects, positions apart", arguments: some)
+  @Test("rotated logs give the same report, except for file positions", arguments: some)
   func rotated(_ fixture: Fixture) throws {
     for seed in UInt64(1)...3 {
       try fixture.withCopy { copy in
@@ -134,7 +134,7 @@ struct SameResultTests {
     JSONReport.bytes(Analysis().report(words: words))
   }
 
-  /// Cuts a log at up to two line ends before a stamp into `x.log.1` and so on, as a size-based policy names them.
+  /// Splits a log at up to two record boundaries into `x.log.1` and so on, as size-based rotation does.
   private func rotate(_ log: URL, _ random: inout Seed) throws {
     let data = [UInt8](try Data(contentsOf: log))
     let isAccess = log.path.contains("/access/")
@@ -154,7 +154,7 @@ struct SameResultTests {
     }
   }
 
-  /// What a report says, without where it is written.
+  /// The lines of the JSON report, without the parts that depend on file names and positions.
   private func told(_ report: Report) -> [String] {
     var report = report
     report.evidence = []

@@ -2,14 +2,14 @@ import Foundation
 import Reports
 import Testing
 
-/// A copy of the logs of three nodes, of which one was cut off, to be saved in another way.
+/// Writes modified copies of the logs of a three-node fixture in which one node was cut off.
 struct SavedLogs {
   static let fixture = Fixture("offline-one-node-behind")
 
   struct Record {
     var node: String
     var text: String
-    /// `HH:mm:ss,SSS`.
+    /// The record's time of day, as `HH:mm:ss,SSS`.
     var time: String {
       let access = text.prefix(60).firstRange(of: "2026:")
       return access.map { text[$0.upperBound...].prefix(8) + ",000" }
@@ -37,7 +37,7 @@ struct SavedLogs {
     return (path.replacing(".gz", with: ""), records)
   }
 
-  /// Hands over an empty folder and the logs.
+  /// Calls `body` with the fixture's records and an empty temporary folder.
   static func with<T>(_ body: (SavedLogs) throws -> T) throws -> T {
     try Scratch.with { try body(SavedLogs(folder: $0, logs: original)) }
   }
@@ -49,7 +49,7 @@ struct SavedLogs {
     try ((try? Data(contentsOf: file)) ?? Data()).appending(text, encoding).write(to: file)
   }
 
-  /// Adds to each log what `make` makes of its records, at the path that `place` makes of its own.
+  /// Transforms each log's records with `make` and appends them to the path that `place` returns.
   func put(
     at place: (String) -> String, _ encoding: String.Encoding = .utf8,
     _ make: ([Record]) -> [Record] = { $0 }
@@ -59,7 +59,7 @@ struct SavedLogs {
     }
   }
 
-  /// The same, line by line.
+  /// Transforms each log's lines with `make` and appends them to the path that `place` returns.
   func putLines(at place: (String) -> String, _ make: (String, Substring) -> String) throws {
     for log in logs {
       try write(
@@ -68,7 +68,7 @@ struct SavedLogs {
     }
   }
 
-  /// The same two, each log where it was.
+  /// Transforms each log's records with `make` and appends them under the log's original path.
   func each(_ encoding: String.Encoding = .utf8, _ make: ([Record]) -> [Record] = { $0 }) throws {
     try put(at: { $0 }, encoding, make)
   }
@@ -220,7 +220,7 @@ struct SavedLogsTests {
     }
   }
 
-  @Test("one log of all nodes in one file is of three nodes")
+  @Test("the concatenated logs of three nodes are separated")
   func oneAfterTheOther() throws {
     try SavedLogs.with { saved in
       for log in saved.logs where log.path.hasSuffix("alipay-jraft.log") {
@@ -231,7 +231,7 @@ struct SavedLogsTests {
     }
   }
 
-  @Test("what grep found is of its nodes, and the answer says that lines are missing")
+  @Test("grep output is assigned to its nodes, with a warning that lines are missing")
   func grep() throws {
     try SavedLogs.with { saved in
       try saved.putLines(at: { _ in "found.txt" }) { $1.contains("10.0.4.1") ? "\($0):\($1)" : "" }
@@ -241,7 +241,7 @@ struct SavedLogsTests {
     }
   }
 
-  @Test("curled quotes and the colours of grep are no part of an address")
+  @Test("curly quotes and grep colours do not become part of an address")
   func typeset() throws {
     try SavedLogs.with { saved in
       try saved.eachLine { _, line in
@@ -272,7 +272,7 @@ struct SavedLogsTests {
     }
   }
 
-  @Test("the log of another program is no node, whatever it is called")
+  @Test("another program's log is not a node, whatever its file name")
   func stranger() throws {
     try SavedLogs.with { saved in
       try saved.each()
@@ -283,11 +283,11 @@ struct SavedLogsTests {
   }
 
   @Test(
-    "clusters side by side are named, and fleet takes them", arguments: ["10.77.0.", "10.99.0."])
+    "adjacent clusters are detected, and fleet analyses each", arguments: ["10.77.0.", "10.99.0."])
   func clusters(_ network: String) throws {
     try SavedLogs.with { saved in
       try saved.put(at: { "prod/" + $0 })
-      // The same story, with other milliseconds.
+      // The same events with different milliseconds.
       try saved.putLines(at: { "test/" + $0 }) { path, line in
         let other =
           path.contains("access")
@@ -313,7 +313,7 @@ struct SavedLogsTests {
     #expect(!commands.isEmpty && report.about("node1").open.compactMap(\.command) == commands)
   }
 
-  @Test("a line that many threads write at once is no sign that the log was written twice")
+  @Test("identical lines from many threads are not mistaken for a duplicated log")
   func manyAlike() throws {
     try SavedLogs.with { saved in
       try saved.each { $0.flatMap { Array(repeating: $0, count: 6) } }
@@ -329,7 +329,7 @@ struct SavedLogsTests {
     #expect(report.nodes.allSatisfy { $0.formerVersions.isEmpty })
   }
 
-  @Test("a node whose logs begin after it was cut off is not said to have stood still")
+  @Test("a node whose logs begin after it was cut off is not reported as paused")
   func tails() throws {
     try SavedLogs.with { saved in
       try saved.each {

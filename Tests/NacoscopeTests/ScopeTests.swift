@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("No all-clear is given for what was not looked at")
+@Suite("No all-clear is given for input that was not analysed")
 struct ScopeTests {
-  /// A cluster of three nodes, of which a test may spoil one.
+  /// A three-node cluster; tests damage a copy of one of its nodes.
   private static let cluster = Fixture("offline-inherited")
 
   private static func withCluster(_ body: (URL) throws -> Void) throws {
@@ -34,10 +34,10 @@ struct ScopeTests {
     return rest[..<(rest.range(of: "\n## ")?.lowerBound ?? rest.endIndex)]
   }
 
-  // MARK: a time without a line
+  // MARK: Empty time ranges
 
   @Test(
-    "a time in which no log has a line is refused, and said from when to when they go",
+    "a time range without log lines is rejected, and the available range is shown",
     arguments: ["analyze", "events", "trace 10.0.1.21:8080", "follow --until-idle 1"],
     ["--since 2030-01-01", "--until 2000-01-01", "--since 2030-01-01T00:00:00Z"])
   func noLine(command: String, time: String) throws {
@@ -48,13 +48,13 @@ struct ScopeTests {
     #expect(answer.err.contains("there are no log lines in that time"))
     let stamps = answer.err.matches(of: /'([0-9-]{10} [0-9:.]{12})'/).map { String($0.1) }
     #expect(stamps.count == 2, "\(answer.err)")
-    // As it is printed it can be typed.
+    // The printed times are valid arguments.
     for stamp in stamps where command == "analyze" {
       #expect(try Tool.run(["--since", stamp, Self.cluster.directory.path]).status != 64)
     }
   }
 
-  @Test("a quiet moment within the logs is one as well")
+  @Test("an empty range between two log lines is rejected")
   func quietMoment() throws {
     try Scratch.with { folder in
       let lines = ["07:00:00,000", "08:00:00,000"].map {
@@ -69,7 +69,7 @@ struct ScopeTests {
     }
   }
 
-  @Test("a time without a day is of the last day on which it lies within the logs")
+  @Test("a time without a date refers to its last occurrence in the logs")
   func timeOfDay() throws {
     try Scratch.with { folder in
       let log = folder.appendingPathComponent("naming-server.log")
@@ -104,7 +104,7 @@ struct ScopeTests {
     }
   }
 
-  @Test("A word that is no file asks for the answer about that alone")
+  @Test("an operand that is not a file limits the answer to that subject")
   func about() throws {
     try Self.withCluster { folder in
       let all = try Self.services([folder.path]).compactMap(\.self)
@@ -118,7 +118,7 @@ struct ScopeTests {
     }
   }
 
-  @Test("a report names what leaves something out of it, and how to make it again")
+  @Test("a report lists its filters and the command to reproduce it")
   func filters() throws {
     let folder = Self.cluster.directory.path
     let words = [
@@ -146,7 +146,7 @@ struct ScopeTests {
   // MARK: nodes that cannot be read
 
   @Test(
-    "of a node whose logs are damaged or say nothing it is said that it is missing",
+    "a node with damaged or empty logs is reported as missing",
     arguments: ["xz", "empty", "other lines", "no file"])
   func unreadNode(how: String) throws {
     try Self.withCluster { folder in
@@ -167,7 +167,7 @@ struct ScopeTests {
     }
   }
 
-  @Test("so it is of one that is still an archive, or was named on the command line")
+  @Test("a node in an unreadable archive is reported as missing, also if named explicitly")
   func packedNode() throws {
     try Self.withCluster { folder in
       let node = folder.appendingPathComponent("node2")
@@ -187,7 +187,7 @@ struct ScopeTests {
     let answer = try Tool.run([folder.path])
     #expect(answer.status == 2)
     #expect(answer.err.contains("\(node): ") || answer.err.contains("the node \(node)"))
-    // It follows the verdict.
+    // The warning follows the verdict.
     let first = section("Answer", of: answer.out).split(separator: "\n").dropFirst().first ?? ""
     #expect(first.contains("No logs of \(node) were read"), "\(first)")
     #expect(first.contains("covers only node1, node3."), "\(first)")
@@ -197,9 +197,9 @@ struct ScopeTests {
     #expect(try Tool.run(["--brief", folder.path]).out.contains("No logs of \(node) were read"))
   }
 
-  // MARK: what lies beside the nodes
+  // MARK: Stray files
 
-  @Test("a note, an archive, a copy, an excerpt beside the nodes changes nothing but a note")
+  @Test("stray notes, archives, copies and excerpts are listed but change no finding")
   func strays() throws {
     try Self.withCluster { folder in
       let before = try Self.conclusions(folder)
@@ -226,7 +226,8 @@ struct ScopeTests {
   }
 
   @Test(
-    "nor does the archive that they were unpacked from", arguments: ["x.tar.gz", "incident.tar.gz"])
+    "the original archive next to its unpacked logs changes no finding",
+    arguments: ["x.tar.gz", "incident.tar.gz"])
   func ownArchive(name: String) throws {
     try Self.withCluster { folder in
       let before = try Self.conclusions(folder)
@@ -239,7 +240,7 @@ struct ScopeTests {
   }
 
   @Test(
-    "what nacoscope wrote is no log, beside the nodes and among their logs",
+    "nacoscope's own output is never read as a log",
     arguments: [
       "analyze", "analyze --format json", "analyze --lang zh", "trace 10.0.1.21:8080",
       "trace --lang zh 10.0.1.21:8080", "events", "events --format csv", "explain",
@@ -266,7 +267,7 @@ struct ScopeTests {
     }
   }
 
-  @Test("the logs of one installation with older ones below are one node")
+  @Test("subdirectories with older logs belong to the same node")
   func installation() throws {
     try Self.withCluster { folder in
       let node = folder.appendingPathComponent("node1")
@@ -284,7 +285,7 @@ struct ScopeTests {
 
   // MARK: copies
 
-  @Test("a copied directory of a node is no node of its own")
+  @Test("a copy of a node's directory is not another node")
   func copiedNode() throws {
     try Self.withCluster { folder in
       let before = try Self.conclusions(folder)
@@ -302,7 +303,7 @@ struct ScopeTests {
 
   // MARK: other times
 
-  @Test("logs of long before are left out and named, with the way to ask for them")
+  @Test("much older logs are skipped and listed with the options to read them")
   func olderLogs() throws {
     try Scratch.with { folder in
       func write(_ name: String, _ day: String) throws {
@@ -314,17 +315,17 @@ struct ScopeTests {
       #expect(
         report.contains("--since '2025-11-23 07:00:10.000' --until '2025-11-23 07:00:40.000'"))
       #expect(!report.contains("· 2025-"))
-      // Whoever asks for a time gets it.
+      // An explicit time range is honoured.
       let asked = try Tool.run(["--since", "2025-11-23", "--until", "2025-11-24", folder.path])
       #expect(asked.status != 64)
       #expect(asked.out.contains("· 2025-"))
-      // Over a few days it is one story.
+      // Logs a few days apart are analysed together.
       try write("naming-server.log.1", "2026-11-20")
       #expect(try Tool.run([folder.path]).out.contains("· 2026-11-20"))
     }
   }
 
-  @Test("of logs that are not understood it is not said that nothing went wrong")
+  @Test("mostly unrecognised logs get no all-clear")
   func notUnderstood() throws {
     try Scratch.with { folder in
       let lines = (10..<40).map { "2026-11-23 07:00:\($0),000 INFO words that nobody knows\n" }

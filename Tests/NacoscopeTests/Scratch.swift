@@ -1,8 +1,8 @@
 import Foundation
 
-/// A directory of its own for one test.
+/// A temporary directory for one test.
 enum Scratch {
-  /// Makes it, hands it over and removes it.
+  /// Creates a directory, passes it to `body` and removes it afterwards.
   static func with<T>(_ body: (URL) throws -> T) throws -> T {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
       "nacoscope-e2e-\(UUID().uuidString)")

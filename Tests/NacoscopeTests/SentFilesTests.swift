@@ -3,7 +3,7 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("What is no log, or more than can be read, is named with its cause")
+@Suite("Unsupported and oversized input is reported with the reason")
 struct SentFilesTests {
   private static let line =
     "2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect\n"
@@ -101,7 +101,7 @@ struct SentFilesTests {
     }
   }
 
-  @Test("more directories than a cluster has nodes")
+  @Test("too many node directories are reported")
   func manyNodes() throws {
     try SavedLogs.with { saved in
       for node in 1...300 {
@@ -114,7 +114,7 @@ struct SentFilesTests {
     }
   }
 
-  @Test("more records in one second than a log has")
+  @Test("too many records in one second are reported")
   func oneMoment() throws {
     let line = "2026-11-23 07:30:48,931 INFO x\n"
     let report = try report(Data((Self.line + String(repeating: line, count: 510_000)).utf8))
@@ -135,7 +135,7 @@ struct SentFilesTests {
   }
 
   @Test(
-    "settings that went through a chat",
+    "settings mangled by a chat program get a specific error",
     arguments: [
       ("```yaml\na: b\n```", "1:1: the ```"), ("- a: b\n  c:\u{A0}d\n  e: f", "2:5: this blank"),
       ("a: b\nc：d\ne: f", "2:2: this colon"),
@@ -145,7 +145,7 @@ struct SentFilesTests {
     #expect(error?.message.en.hasPrefix("k.yml:" + cause) == true)
   }
 
-  @Test("newer words of logback and log4j2")
+  @Test("newer conversion words of logback and log4j2 are supported")
   func words() throws {
     let format = try LineFormat(
       logback: "%d{yyyy-MM-dd HH:mm:ss,SSS}%micros %traceId %prefix(%thread) %level %msg%n")

@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("A clock that was set, or summer time that ended, changes no finding")
+@Suite("Clock adjustments and the end of daylight saving time change no finding")
 struct SetClockTests {
-  /// The logs with other times of day, in seconds, and with other zones in the access logs.
+  /// Analyses the fixture after `move` has changed each record's time of day (in seconds) and access log zone.
   private func report(_ move: (_ node: String, _ second: Int) -> (Int, zone: String)) throws
     -> Report
   {
@@ -27,7 +27,7 @@ struct SetClockTests {
   /// 07:13:20, while node3 is cut off.
   private static let moment = 7 * 3600 + 13 * 60 + 20
 
-  @Test("the hour that comes twice")
+  @Test("the repeated hour is ordered correctly")
   func summerTime() throws {
     let report = try report { _, second in
       let since = second - SetClockTests.moment
@@ -39,7 +39,7 @@ struct SetClockTests {
     #expect(report.nodes.allSatisfy { $0.zone.map(\.offset) == ["+02:00", "+01:00"] })
   }
 
-  @Test("one clock is set", arguments: [-37, 37])
+  @Test("a clock step on one node is detected", arguments: [-37, 37])
   func set(by change: Int) throws {
     let report = try report { node, second in
       (node == "node2" && second >= SetClockTests.moment + 40 ? second + change : second, "+0800")

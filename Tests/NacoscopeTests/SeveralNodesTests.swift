@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("Lines of several nodes in one file are read as of several nodes")
+@Suite("A file with lines of several nodes is demultiplexed")
 struct SeveralNodesTests {
-  /// How a collector names the node in front of a line.
+  /// The line prefixes with which log collectors identify a node.
   static let prefixes: [(name: String, prefix: @Sendable (String) -> String)] = [
     ("kubectl", { "[pod/\($0)/nacos] " }), ("compose", { "\($0)  | " }),
     ("stern", { "\($0) nacos " }),
@@ -12,7 +12,7 @@ struct SeveralNodesTests {
     ("kubectl --timestamps", { "[pod/\($0)/nacos] 2026-11-23T07:30:48.123456789Z " }),
   ]
 
-  /// Writes the logs of all nodes of a fixture into one file a log, a few lines of each node in turn.
+  /// Merges the nodes' logs into one file per log name, alternating between nodes every few lines.
   ///
   /// - Returns: the bytes of the logs.
   private static func merge(
@@ -24,7 +24,7 @@ struct SeveralNodesTests {
       let node = log.pathComponents.first { $0.hasPrefix("node") && $0.count == 5 } ?? ""
       var data = try Data(contentsOf: log)
       bytes += data.count
-      // A last line without an end would run into the next node's.
+      // An unterminated last line would run into the next node's line.
       if let last = data.last, last != 0x0A { data.append(0x0A) }
       var cut = data.split(separator: 0x0A, omittingEmptySubsequences: false)
       cut.removeLast()
@@ -52,12 +52,12 @@ struct SeveralNodesTests {
   }
 
   @Test(
-    "the findings of the nodes' own files", arguments: prefixes.indices,
+    "merged files give the same findings as separate ones", arguments: prefixes.indices,
     ["undone-by-peer", "offline-forgotten-3.1.0"])
   func same(_ index: Int, _ name: String) throws {
     let collector = SeveralNodesTests.prefixes[index]
     try Fixture(name).withCopy { copy in
-      // What is compressed or no log of its own is not merged, and so is no part of either.
+      // Compressed and non-log files are not merged, so exclude them from both runs.
       for file in Fixture.logs(in: copy) where file.pathExtension != "log" {
         try FileManager.default.removeItem(at: file)
       }
@@ -85,7 +85,7 @@ struct SeveralNodesTests {
     "\(stamp) Client connection 10.0.1.\(number):8080#true connect"
   }
 
-  @Test("who speaks first behind thousands of lines is a node; who says nothing of Nacos is none")
+  @Test("a node is found after thousands of lines, and other programs are ignored")
   func late() throws {
     try Scratch.with { folder in
       var text =
@@ -112,7 +112,7 @@ struct SeveralNodesTests {
     }
   }
 
-  @Test("what journalctl exports over several lines an entry is of the hosts that it names")
+  @Test("multi-line journalctl entries are assigned to their hosts")
   func journal() throws {
     try Scratch.with { folder in
       var export = ""

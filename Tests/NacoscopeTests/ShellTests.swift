@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("Shells and man read what help writes for them")
+@Suite("Completion scripts and the manual page work in real shells and man")
 struct ShellTests {
-  /// Types a line with a tab at its end into a shell on a terminal of its own, and prints what the shell then shows.
+  /// A Python script that types a line and a tab into a shell in a pseudo-terminal, and prints the output.
   private static let typist = """
     import os, pty, re, select, sys, time
     setup, typed, wanted = sys.argv[1:4]
@@ -30,7 +30,7 @@ struct ShellTests {
     FileManager.default.isExecutableFile(atPath: "/usr/bin/\(program)")
   }
 
-  /// The script for a shell, in a file.
+  /// Writes a shell's completion script to a temporary file and passes it to `body`.
   private func withScript<T>(_ shell: String, _ body: (URL) throws -> T) throws -> T {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("_nacoscope")
@@ -42,7 +42,7 @@ struct ShellTests {
   }
 
   @Test(
-    "a shell reads its script without a complaint",
+    "each completion script has valid syntax",
     arguments: ["bash", "zsh", "fish"].filter(exists))
   func parses(_ shell: String) throws {
     try withScript(shell) { file in

@@ -5,9 +5,9 @@ import Testing
 
 @testable import Pipeline
 
-@Suite("What is found and not read as a log is counted and named")
+@Suite("Skipped files are counted and listed")
 struct SkippedFilesTests {
-  @Test("beside the logs of a node, and beside the nodes")
+  @Test("non-log files inside and next to node directories are listed")
   func beside() throws {
     let fixture = Fixture("delete-had-no-effect")
     try fixture.withCopy { copy in
@@ -56,7 +56,7 @@ struct SkippedFilesTests {
     }
   }
 
-  @Test("a log of Nacos by its name without one of its lines is a trouble")
+  @Test("a file named like a Nacos log without any Nacos line is an input problem")
   func spoilt() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       let log = copy.appendingPathComponent("node2/naming-raft.log")
@@ -71,7 +71,7 @@ struct SkippedFilesTests {
     }
   }
 
-  @Test("a file given by name is a trouble and the exit status 2", arguments: [true, false])
+  @Test("an explicitly named unrecognised file exits with 2", arguments: [true, false])
   func explicit(_ isStamped: Bool) throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("application.log")
@@ -85,7 +85,7 @@ struct SkippedFilesTests {
     }
   }
 
-  @Test("bytes that are there twice count once, and both files are named")
+  @Test("duplicate content counts once, and both files are named")
   func duplicate() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       let log = copy.appendingPathComponent("node1/nacos-cluster.log")
@@ -102,7 +102,7 @@ struct SkippedFilesTests {
     }
   }
 
-  @Test("while following, too")
+  @Test("follow skips the same files as a batch run")
   func following() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       try Data("Booting Derby 17\n".utf8)
@@ -123,13 +123,13 @@ struct SkippedFilesTests {
 
 @Suite("Records that come later than the wait are counted and named")
 struct LateRecordsTests {
-  @Test("by node and file")
+  @Test("late records are listed by node and file")
   func late() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       let node = copy.appendingPathComponent("node1")
       let log = try #require(
         Fixture.logs(in: node).first { $0.lastPathComponent.hasPrefix("naming-server") })
-      // The second half comes when the order has passed it.
+      // The second half arrives after the merged timeline has passed its time.
       let whole = try Data(contentsOf: log)
       let middle = try #require(
         whole.range(of: Data("\n2026-".utf8), in: whole.count / 2..<whole.count)?.lowerBound)

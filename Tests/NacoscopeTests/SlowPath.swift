@@ -3,7 +3,7 @@ import Reports
 @testable import Analysis
 @testable import Pipeline
 
-/// The same analysis without what makes it fast: what it gives is what the fast one has to give.
+/// An unoptimised reference analysis whose results the optimised one must match.
 ///
 ///     fast   first bytes → one candidate → program → memo of requests, heartbeats, names → 32 KiB at a time
 ///     slow   every pattern of the log, by PCRE2, in order of preference → nothing remembered → 64 bytes at a time
@@ -17,7 +17,7 @@ enum SlowPath {
       programs: fast.programs.none, words: fast.words)
   }
 
-  /// A table without keys: each log's patterns are its candidates, and none is asked for a literal.
+  /// Builds a dispatch table without keys or literal filters, so that every pattern of a log is tried.
   private static func dispatch(_ fast: PatternSet) -> Dispatch {
     var dispatch = Dispatch()
     dispatch.slots = [Dispatch.Slot()]
@@ -35,7 +35,7 @@ enum SlowPath {
     return dispatch
   }
 
-  /// The patterns of a log: those with the longest literal beginning first, equal ones in the order of the files.
+  /// The pattern indices of a log kind, sorted by longest literal prefix and then by file order.
   private static func preferred(_ set: PatternSet, _ kind: Int) -> [Int] {
     var found: [(pattern: Int, length: Int)] = []
     for (index, definition) in set.definitions.enumerated() {
@@ -52,7 +52,7 @@ enum SlowPath {
 }
 
 extension BatchRun {
-  /// As `run`, but each read is judged at once, and behind it everything that was kept for speed alone is forgotten.
+  /// Like `run`, but analyses each read immediately and then clears all caches.
   mutating func runForgetting() -> Report {
     let portion = Portion()
     var order = conclusions.timeline.readingOrder

@@ -3,24 +3,26 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("The fast way through the logs ends where the slow one does, to the byte")
+@Suite("Optimised and unoptimised analysis give identical reports")
 struct SlowPathTests {
   @Test("PCRE2 alone, every pattern of a log, 64 KiB at a time", arguments: Fixture.all)
   func patterns(_ fixture: Fixture) {
     expectSame(fixture, readSize: 65_536, forgets: false)
   }
 
-  @Test("and nothing remembered, less than a record at a time", arguments: Fixture.all)
+  @Test("without caches, reading less than a record at a time", arguments: Fixture.all)
   func records(_ fixture: Fixture) {
     expectSame(fixture, readSize: 64, forgets: true)
   }
 
-  @Test("and a byte at a time", arguments: ["offline-inherited", "raft-no-leader"])
+  @Test(
+    "without caches, reading one byte at a time",
+    arguments: ["offline-inherited", "raft-no-leader"])
   func bytes(_ name: String) {
     expectSame(Fixture(name), readSize: 1, forgets: true)
   }
 
-  @Test("The slow one is slow: no program is left, and every pattern of a log is tried")
+  @Test("the slow path uses no compiled programs and tries every pattern of a log")
   func slow() throws {
     let set = SlowPath.plan.patterns
     let expressions = set.definitions.filter {

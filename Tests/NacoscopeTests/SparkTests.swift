@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite("packaging/nacoscope-spark.py gives each of many clusters the report of a run of its own")
+@Suite("packaging/nacoscope-spark.py analyses each cluster separately")
 struct SparkTests {
-  /// Runs the script with something in the place of Spark that does one task after the other here; ends with its status.
+  /// Python code that loads the script and defines a Spark substitute that runs tasks locally in sequence.
   private static let here = """
     import importlib.util, os, sys
     spec = importlib.util.spec_from_file_location("script", sys.argv[1])
@@ -32,7 +32,7 @@ struct SparkTests {
       try? Data(contentsOf: reports.appendingPathComponent("\(name).json"))
     }
 
-    /// What a run of its own gives.
+    /// The JSON report from running nacoscope directly on one cluster.
     func alone(_ entry: String) throws -> Data {
       let source = logs.appendingPathComponent(entry).path
       return Data(
@@ -40,7 +40,7 @@ struct SparkTests {
     }
   }
 
-  /// `late` as a directory, `pay` as an archive and one that is broken.
+  /// Creates three clusters for `body`: the directory `late`, the archive `pay` and a truncated archive.
   private func withClusters(_ body: (Place) throws -> Void) throws {
     try Scratch.with { folder in
       let place = Place(
@@ -71,7 +71,7 @@ struct SparkTests {
       ] + words)
   }
 
-  @Test("each report is that of a run of its own, and a second run does only what changed")
+  @Test("reports match direct runs, and a second run analyses only changed clusters")
   func reports() throws {
     try withClusters { place in
       let first = try run(place)
@@ -97,7 +97,7 @@ struct SparkTests {
     }
   }
 
-  @Test("a cluster that fails or takes too long is told, and tried again; the others go on")
+  @Test("a failed or timed-out cluster is reported and retried, without stopping the others")
   func failures() throws {
     try withClusters { place in
       #expect(try run(place).err.contains("; without a report: 0\n"))
@@ -118,14 +118,14 @@ struct SparkTests {
       #expect(answer.err.contains("clusters: 3; new or changed: 3; without a report: 2\n"))
       #expect(answer.err.contains("/logs/pay.tar.gz: no memory\n"), "\(answer.err)")
       #expect(answer.err.contains("/logs/late: took longer than 20 s\n"), "\(answer.err)")
-      // A report of before would be taken for that of these logs.
+      // A stale report would be mistaken for a current one.
       #expect(place.report("pay") == nil && place.report("late") == nil)
       #expect(try place.report("cut") == place.alone("cut.tar.gz"))
       #expect(try run(place).err.hasPrefix("clusters: 3; new or changed: 3; without a report: 0"))
     }
   }
 
-  @Test("two clusters of one name are told, wrong words and a missing directory are refused")
+  @Test("duplicate cluster names, invalid arguments and a missing directory are errors")
   func refusals() throws {
     try withClusters { place in
       let twin = place.logs.appendingPathComponent("late.zip")
@@ -144,7 +144,7 @@ struct SparkTests {
     }
   }
 
-  @Test("a file that describes a cluster is one, and is read again in every run")
+  @Test("a cluster file counts as a cluster and is analysed in every run")
   func described() throws {
     try withClusters { place in
       for name in Fixture.names(in: place.logs) where name != "late" {
@@ -165,7 +165,7 @@ struct SparkTests {
     }
   }
 
-  @Test("what does not fit the disk of its task is not copied")
+  @Test("a cluster too large for its task's disk is not copied")
   func large() throws {
     let cluster = #"{"name": "a", "place": "s3a://b/a", "bytes": 1 << 60}"#
     let job = #"{"tool": None, "options": [], "seconds": 9, "hadoop": ""}"#
@@ -178,7 +178,7 @@ struct SparkTests {
     #expect(answer.out.hasPrefix("too large for the disk of its task: 1099511627776 MB"))
   }
 
-  /// A Python with PySpark, and whether there is a Java for it.
+  /// The path of a Python with PySpark; nil if PySpark or Java is missing.
   private static let python: String? = {
     let asked = try? Tool.run(
       "/usr/bin/env",
@@ -191,7 +191,7 @@ struct SparkTests {
   }()
 
   @Test(
-    "on Spark, mounted logs and those of another storage give the reports of runs of their own",
+    "on Spark, mounted and remote logs give the same reports as direct runs",
     .enabled(if: python != nil, "no PySpark with a Java"))
   func spark() throws {
     let python = try #require(SparkTests.python)
@@ -210,7 +210,7 @@ struct SparkTests {
           ])
         #expect(answer.out.hasPrefix("1 of 3 clusters needs attention."), "\(answer)")
         for (name, entry) in [("pay", "pay.tar.gz"), ("late", "late"), ("cut", "cut.tar.gz")] {
-          // The place of the logs is their own.
+          // The report names the original location of the logs.
           let made = place.report(name).map { String(decoding: $0, as: UTF8.self) }
           let alone = String(decoding: try place.alone(entry), as: UTF8.self)
           #expect(made?.replacing("viewfs://store/logs", with: place.logs.path) == alone, "\(name)")

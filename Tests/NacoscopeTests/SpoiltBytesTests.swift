@@ -4,7 +4,7 @@ import Testing
 
 @testable import Pipeline
 
-@Suite("Spoilt bytes crash nothing, and every byte is accounted for")
+@Suite("Corrupt input causes no crash, and every byte is accounted for")
 struct SpoiltBytesTests {
   @Test("flipped, cut, doubled and inserted bytes", arguments: UInt64(1)...5)
   func fuzz(_ seed: UInt64) throws {
@@ -19,7 +19,7 @@ struct SpoiltBytesTests {
         try Data(bytes).write(to: log)
       }
       let report = Analysis().report([copy])
-      // Of lines that look as if a terminal had changed them less is read than lies there.
+      // Bytes that look like terminal artefacts are stripped before counting.
       expectAddsUp(report, copy, "seed \(seed)", within: 1_000)
       #expect(!JSONReport.bytes(report).isEmpty)
       #expect(!MarkdownReport.render(report).isEmpty)
@@ -27,7 +27,8 @@ struct SpoiltBytesTests {
   }
 
   @Test(
-    "what was not spoilt adds up too", arguments: Fixture.all.filter { $0.name.hasPrefix("he") })
+    "the byte counts of intact logs add up",
+    arguments: Fixture.all.filter { $0.name.hasPrefix("he") })
   func whole(_ fixture: Fixture) throws {
     expectAddsUp(fixture.report, fixture.directory, fixture.name)
   }
@@ -45,7 +46,7 @@ struct SpoiltBytesTests {
     }
   }
 
-  /// Every byte of every log is in one of the sums: understood or not, between records, in a file that is named.
+  /// Expects the report's byte counts to add up to the size of the logs on disk, within a tolerance.
   private func expectAddsUp(
     _ report: Report, _ directory: URL, _ what: String, within bytes: Int64 = 0
   ) {

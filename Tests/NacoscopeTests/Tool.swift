@@ -1,20 +1,20 @@
 import Foundation
 import Glibc
 
-/// Runs the built tool, or another program, as a person would.
+/// Runs the built executable, or another program, as a subprocess.
 enum Tool {
-  /// It lies beside the test runner.
+  /// The path of the built executable, next to the test runner.
   static let path = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("nacoscope").path
 
-  /// What a program did.
+  /// The exit status, stdout and stderr of a finished process.
   struct Answer {
     var status: Int32
     var out: String
     var err: String
   }
 
-  /// `nacoscope WORDS`, in English.
+  /// Runs nacoscope with these arguments and English output.
   static func run(_ words: [String]) throws -> Answer { try run(path, words) }
 
   /// Runs a program to its end; stdin is empty.
@@ -25,7 +25,7 @@ enum Tool {
     process.environment = ["LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin", "TZ": "UTC", "PAGER": ""]
     process.standardInput = FileHandle.nullDevice
     return try Scratch.with { folder in
-      // Files, not pipes: whoever fills a pipe that nobody reads stands still.
+      // Use files, since the process would block on a full pipe.
       let (out, err) = (folder.appendingPathComponent("out"), folder.appendingPathComponent("err"))
       for file in [out, err] { try Data().write(to: file) }
       process.standardOutput = try FileHandle(forWritingTo: out)

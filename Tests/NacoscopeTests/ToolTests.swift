@@ -6,16 +6,16 @@ import Testing
 struct ToolTests {
   static let good = Fixture("delete-had-no-effect").directory.path
 
-  @Test("a path that does not exist: told, 2")
+  @Test("a missing path is reported and exits with 2")
   func missing() throws {
     let answer = try Tool.run(["/nonexistent/nacos"])
     #expect(answer.status == 2)
     #expect(answer.err.contains("/nonexistent/nacos"), "\(answer.err)")
   }
 
-  @Test("out of memory: one line, 70, no stack trace", arguments: ["1", "2"])
+  @Test("running out of memory prints one line and exits with 70", arguments: ["1", "2"])
   func exhausted(_ threads: String) throws {
-    // How much is enough is the system's: the first limit that is not decides.
+    // The memory needed depends on the system, so lower the limit until the run fails.
     for megabytes in stride(from: 120, to: 0, by: -4) {
       let limit = "--as=\(megabytes)000000"
       let answer = try Tool.run(
@@ -28,14 +28,14 @@ struct ToolTests {
     }
   }
 
-  @Test("beside a good one the rest is analysed, 2")
+  @Test("a missing path exits with 2, but the other sources are analysed")
   func missingBeside() throws {
     let answer = try Tool.run([Self.good, "/nonexistent/nacos"])
     #expect(answer.status == 2 && answer.err.contains("/nonexistent/nacos"))
     #expect(answer.out.contains("delete-had-no-effect"))
   }
 
-  @Test("a directory without logs of Nacos, an empty directory, an empty file: 2")
+  @Test("unrelated logs, an empty directory and an empty file exit with 2")
   func foreign() throws {
     try Scratch.with { folder in
       #expect(try Tool.run([folder.path]).status == 2)
@@ -49,7 +49,7 @@ struct ToolTests {
     }
   }
 
-  @Test("what was not recognised is said in words")
+  @Test("unrecognised input gets a message")
   func foreignWords() throws {
     try Scratch.with { folder in
       try Data("Nov 24 20:36:01 host sshd[1]: hello\n".utf8).write(
@@ -59,7 +59,7 @@ struct ToolTests {
     }
   }
 
-  @Test("a truncated gz: named, the rest analysed, 2")
+  @Test("a truncated gzip file is reported and exits with 2, but the rest is analysed")
   func truncatedGzip() throws {
     try Fixture("undone-by-peer").withCopy { copy in
       let gzip = try #require(Fixture.logs(in: copy).first { $0.pathExtension == "gz" })
@@ -72,7 +72,7 @@ struct ToolTests {
     }
   }
 
-  @Test("binary rubbish under a log's name: 2, no crash")
+  @Test("binary data named like a log exits with 2 without a crash")
   func rubbish() throws {
     try Scratch.with { folder in
       var random = Seed(3)
@@ -95,7 +95,7 @@ struct ToolTests {
       try handle.close()
       let answer = try Tool.run(
         "/bin/sh", ["-c", "\"$0\" --lang en \"$1\"; s=$?; exit $s", Tool.path, copy.path])
-      // What was cut off the line is input that was not read: 2, the rest analysed.
+      // The truncated part of the line counts as unread input, hence status 2.
       #expect(answer.status == 2, "\(answer.err)")
       #expect(answer.out.contains("delete-had-no-effect"))
       let peak = try memory([copy.path])
@@ -103,7 +103,7 @@ struct ToolTests {
     }
   }
 
-  @Test("0 without findings, 1 with, 2 wins over 1, 64 for wrong words")
+  @Test("the status is 0 if healthy, 1 for findings, 2 for unread input, 64 for bad usage")
   func statuses() throws {
     #expect(try Tool.run([Fixture("healthy-2.3.2").directory.path]).status == 0)
     #expect(try Tool.run([Self.good]).status == 1)
@@ -113,7 +113,7 @@ struct ToolTests {
   }
 
   @Test(
-    "--fail-on sets from where on it is 1",
+    "--fail-on sets the minimum severity for status 1",
     arguments: [
       ("never", "undone-by-peer", 0), ("critical", "delete-had-no-effect", 0),
       ("critical", "undone-by-peer", 1), ("warning", "delete-had-no-effect", 1),
@@ -124,7 +124,7 @@ struct ToolTests {
     #expect(try Tool.run(["--fail-on", level, path]).status == status)
   }
 
-  @Test("a closed pipe ends it quietly")
+  @Test("a closed pipe causes no error")
   func closedPipe() throws {
     let answer = try Tool.run(
       "/bin/bash",
@@ -136,7 +136,7 @@ struct ToolTests {
     #expect(["0\n", "1\n"].contains(answer.out))
   }
 
-  @Test("every format of -o, one run, and the JSON is that of the library")
+  @Test("one run writes several -o files in different formats")
   func outputs() throws {
     try Scratch.with { folder in
       let (json, markdown) = (folder.path + "/r.json", folder.path + "/r.md")

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Pipeline
 
-@Suite("A trace shows what every node wrote about one thing, and what was done to it")
+@Suite("trace shows the lines and operations of all nodes about one subject")
 struct TraceTests {
   private func rows(_ what: String, _ name: String) throws -> [Report.TraceRow] {
     var plan = Plan()
@@ -16,7 +16,7 @@ struct TraceTests {
   }
 
   @Test(
-    "a minute is one as the logs are written, with its day or without",
+    "a minute in log time can be traced with or without its date",
     arguments: ["07:12", "7:12", "2026-11-23 07:12", "2026-11-23T7:12"])
   func minute(_ what: String) throws {
     let rows = try rows(what, "offline-one-node-behind")
@@ -25,19 +25,19 @@ struct TraceTests {
     #expect(rows.allSatisfy { $0.written.contains("07:12:") }, "\(rows.map(\.written))")
   }
 
-  @Test("a second is one too") func second() throws {
+  @Test("a single second can be traced") func second() throws {
     let rows = try rows("07:12:48", "offline-one-node-behind")
     #expect(!rows.isEmpty && rows.allSatisfy { $0.written.contains("07:12:48") })
   }
 
   @Test(
-    "whatever the lines name is found: who asked, a server, a group, a service with its group",
+    "clients, servers, groups and qualified service names can be traced",
     arguments: ["10.77.0.104", "10.77.0.2", "DEFAULT_GROUP", "DEFAULT_GROUP@@cut-0", "public"])
   func anyName(_ what: String) throws {
     #expect(try rows(what, "offline-one-node-behind").count > 3)
   }
 
-  @Test("a word that no event is about is looked for in every line, by itself")
+  @Test("a word that matches no event is searched for in all lines")
   func anyWord() throws {
     let rows = try rows("NACOS-DISTRO", "offline-one-node-behind")
     #expect(!rows.isEmpty && rows.allSatisfy { $0.says.en.contains("[NACOS-DISTRO]") })
@@ -46,7 +46,7 @@ struct TraceTests {
   }
 
   @Test(
-    "where nothing is called so, parts of names are found, in any case",
+    "without an exact match, substrings match regardless of case",
     arguments: ["nacos-dist", "Cut-"])
   func part(_ what: String) throws {
     let rows = try rows(what, "offline-one-node-behind")
@@ -82,7 +82,7 @@ struct TraceTests {
           $0.state != $1.state && $0.to == $1.from && ($0.from ?? 0) < ($1.from ?? 0)
         }
       })
-    // The node that was cut off goes on showing what is offline on the others.
+    // The cut-off node still lists an instance that is offline on the others.
     let moment = try #require(timeline.nodes[0].stretches.first { $0.state == .offline }?.from)
     #expect(
       timeline.nodes[2].stretches.contains {
@@ -93,16 +93,16 @@ struct TraceTests {
     #expect(text.contains("!!!!!"))
   }
 
-  @Test("it begins with the answer about the same thing") func answer() throws {
+  @Test("a trace begins with the short answer about its subject") func answer() throws {
     let logs = Fixture("offline-one-node-behind").directory.path
     let answer = try Tool.run([logs, "10.0.4.1:8080", "--brief"]).out.split(separator: "\n")
     let trace = try Tool.run(["trace", "10.0.4.1:8080", logs]).out.split(separator: "\n")
     #expect(trace[1] == answer[0] && trace.contains { $0.contains("node3 was cut off") })
-    // The answer ends with the picture of that instance.
+    // The answer ends with the chart of that instance.
     #expect(answer.contains("10.0.4.1:8080 cut-0") && answer.contains { $0.contains("!!!!!") })
   }
 
-  @Test("bounds hold for it as for a report") func bounds() throws {
+  @Test("--since and --until limit a trace") func bounds() throws {
     let logs = Fixture("offline-one-node-behind").directory.path
     func count(_ words: [String]) throws -> Int {
       try Tool.run(["trace", "10.0.4.1:8080"] + words + [logs]).out
@@ -116,7 +116,7 @@ struct TraceTests {
   }
 
   @Test(
-    "a word is found by itself, not as a part of another",
+    "an exact search matches only whole words",
     arguments: [
       ("10.0.1.21", "10.0.1.21:8080#true", true), ("10.0.1.21", "17_10.0.1.21_38766", true),
       ("10.0.1.21", "10.0.1.210", false), ("10.0.1.21", "110.0.1.21", false),
@@ -131,7 +131,7 @@ struct TraceTests {
   }
 
   @Test(
-    "as a part it may stand anywhere, but no number is cut",
+    "a substring matches anywhere, but never splits a number",
     arguments: [
       ("HelloServ", "providers:com.example.HELLOService::", true), ("orders", "my.orders-v2", true),
       ("10.0.1.2", "10.0.1.21", false), ("0.1.21", "10.0.1.21", true),
@@ -143,7 +143,7 @@ struct TraceTests {
   }
 
   @Test(
-    "an address is found where its parts stand apart",
+    "an address matches when IP and port are separate fields",
     arguments: [
       ("port=8056&clusterName=DEFAULT&ip=10.0.2.88&x=1", true),
       (#"{"ip":"10.0.2.88","port":8056}"#, true),
@@ -160,7 +160,7 @@ struct TraceTests {
     #expect(try rows(what, "offline-one-node-behind").isEmpty)
   }
 
-  @Test("the offline whose body is not logged stands among the lines about its instance")
+  @Test("an offline request without a logged body appears in its instance's trace")
   func hiddenBody() throws {
     let rows = try rows("10.0.4.1:8080", "offline-one-node-behind")
     let offline = rows.firstIndex { $0.says.en.hasPrefix("offline, ") }

@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("nacoscope verify opens every line again that a report cites")
+@Suite("nacoscope verify rechecks every line that a report cites")
 struct VerifyTests {
-  /// A copy of a fixture and the report on it; `body` may do with the logs what time does.
+  /// Passes `body` a copy of a fixture, which it may modify, and the report on that copy.
   private func withReport(
     in place: String = "incident", _ body: (URL, _ logs: URL, _ report: String) throws -> Void
   ) throws {
@@ -23,7 +23,7 @@ struct VerifyTests {
     }
   }
 
-  /// How many lines are in each state, and the whole answer.
+  /// Runs `verify` and returns its output and the number of cited lines in each state.
   private func states(_ words: [String]) throws -> (Tool.Answer, [String: Int]) {
     let answer = try Tool.run(["verify", "--format", "json"] + words)
     let document = try JsonValue(reading: answer.out)
@@ -33,7 +33,7 @@ struct VerifyTests {
     return (answer, Dictionary(uniqueKeysWithValues: counts))
   }
 
-  @Test("all lines hold where nothing happened")
+  @Test("unchanged logs verify completely")
   func untouched() throws {
     try withReport { _, _, report in
       let (answer, counts) = try states([report])
@@ -47,7 +47,7 @@ struct VerifyTests {
     }
   }
 
-  @Test("rotated and packed logs are found, deleted ones are gone, a line that was edited changed")
+  @Test("rotated and compressed lines are found; deleted and edited ones are reported")
   func later() throws {
     try withReport { _, logs, report in
       let files = FileManager.default
@@ -74,7 +74,7 @@ struct VerifyTests {
     }
   }
 
-  /// Lines that the packed file holds.
+  /// The number of lines that the report cites from the log that the test compresses.
   private func movedOfDistro(_ report: String) -> Int {
     let text = (try? String(contentsOfFile: report, encoding: .utf8)) ?? ""
     return text.split(separator: "\n").count {
@@ -95,7 +95,7 @@ struct VerifyTests {
     }
   }
 
-  @Test("moved logs are found with --root, by the directory itself or one around it")
+  @Test("moved logs are found if --root names their directory or a parent")
   func moved() throws {
     try withReport { folder, logs, report in
       let backup = folder.appendingPathComponent("backup")
@@ -114,7 +114,7 @@ struct VerifyTests {
     }
   }
 
-  @Test("what is no report is told, with status 2")
+  @Test("a file that is not a report exits with 2")
   func noReport() throws {
     try Scratch.with { folder in
       let file = folder.appendingPathComponent("x.json")
@@ -131,7 +131,7 @@ struct VerifyTests {
   }
 }
 
-/// A JSON document on one line.
+/// Reformats a JSON document as a single line.
 enum JSONLine {
   static func one(_ text: String) throws -> String {
     let value = try JSONSerialization.jsonObject(with: Data(text.utf8))

@@ -2,9 +2,9 @@ import Foundation
 import Reports
 import Testing
 
-@Suite("Logs that collectors wrapped give the report of the logs themselves")
+@Suite("Logs wrapped by collectors give the same report as the originals")
 struct WrappedTests {
-  /// A line as a collector writes it; the bytes of the line are kept.
+  /// Wraps a log line as a collector would, preserving its bytes.
   typealias Wrapping = @Sendable ([UInt8]) -> [UInt8]
 
   private static func before(_ prefix: String) -> Wrapping { { Array(prefix.utf8) + $0 } }
@@ -33,7 +33,7 @@ struct WrappedTests {
   private static let docker = json(
     #"{"log":"%\n","stream":"stdout","time":"2026-11-23T07:30:48.123456789Z"}"#)
 
-  /// An object of JSON with the line in the place of the only `%`.
+  /// A wrapper that substitutes the escaped line for the `%` in a JSON template.
   private static func json(_ object: String) -> Wrapping {
     let parts = object.split(separator: "%").map { Array($0.utf8) }
     return { line in parts[0] + escaped(line) + parts[1] }
@@ -84,7 +84,7 @@ struct WrappedTests {
     return "\(String(decoding: a, as: UTF8.self)) | \(String(decoding: b, as: UTF8.self))"
   }
 
-  /// Layouts that people configure, by the date, the time with its milliseconds, the level and the message.
+  /// Common custom layouts, as functions of the date, time with milliseconds, level and message.
   static let layouts: [@Sendable (String, String, String, String) -> String] = [
     {
       "\($0)T\($1.replacing(",", with: "."))+08:00  \($2) 4711 --- [  main] c.a.n.n.c.Service : \($3)"
@@ -127,7 +127,9 @@ struct WrappedTests {
     }
   }
 
-  /// Every finding as it is told; of equal rank they stand by what is cited, which is other text here.
+  /// A sorted summary of each finding.
+  ///
+  /// The report orders equal ranks by cited text, which differs between layouts.
   private static func told(_ report: Report) -> [String] {
     report.findings.map { "\($0.rule) \($0.verdict) \($0.severity) \($0.text.en)" }.sorted()
   }
@@ -149,7 +151,7 @@ struct WrappedTests {
     }
   }
 
-  @Test("spoilt wrappers crash nothing and are accounted for", arguments: UInt64(1)...6)
+  @Test("corrupt wrappers are accounted for without a crash", arguments: UInt64(1)...6)
   func spoilt(_ seed: UInt64) throws {
     var random = Seed(seed)
     try Fixture("undone-by-peer").withCopy { copy in
