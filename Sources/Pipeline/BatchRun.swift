@@ -1,29 +1,31 @@
 package import Analysis
 package import Reports
 
-/// Reads everything once and writes the report.
+/// Analyses a fixed set of logs from start to end and builds the report.
 package struct BatchRun {
   private let plan: Plan
   private let patterns: ExtractionPlan
   private let input: KeptInput
   private(set) var sources: [FileSource] = []
   private(set) var discovery: Discovery
-  /// The sources before they were sorted, and what is traced: for a second reading.
+  /// The sources as discovered, before sorting.
+  ///
+  /// Kept, like `subject`, for a second pass.
   private let found: Discovery
   private let subject: TraceSubject?
-  /// What a first reading showed; nil in the first.
+  /// The result of the first pass, or nil during the first pass.
   private let hindsight: Hindsight?
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
-  /// Whether there is no log of a server: then those of applications are read.
+  /// True if there are no server logs, in which case application logs are read instead.
   private let readsClients: Bool
   var conclusions: Conclusions
-  /// By node number; the first is of none.
+  /// Node names indexed by node id; index 0 is unused.
   package private(set) var nodeNames: [String]
 
-  /// Finds the sources and decides what each is.
+  /// Discovers the sources and determines the log kind of each.
   ///
-  /// With a subject, the events about it are kept for `traced`; `eventLog` takes them all as they pass.
+  /// Events about `subject` are collected for `traced`. `eventLog` receives every event in timeline order.
   package init(
     _ plan: Plan, _ patterns: ExtractionPlan, tracing subject: TraceSubject? = nil,
     telling eventLog: EventLog? = nil
@@ -59,7 +61,7 @@ package struct BatchRun {
     let given = Set(plan.sources.compactMap(\.node))
     let logs = SourceSorting.sort(
       &discovery, given: given, hindsight ?? Hindsight(), &probe, patterns.patterns)
-    // An empty error.log is of whoever wrote the others.
+    // An empty file, such as error.log, does not show whether a server or an application wrote the logs.
     let written = logs.joined().filter {
       $0.stream.files.contains { $0.size > 0 || $0.isStandardInput }
     }
@@ -67,7 +69,7 @@ package struct BatchRun {
       $0.kind.isOfServer || $0.kind == .unknown
     }
     if readsClients {
-      // What somebody called the file with a few lines is not the name of the application.
+      // The file name of a short paste is not the name of the application.
       let isPasted =
         given.isEmpty && discovery.nodes.count == 1
         && discovery.nodes[0].streams.allSatisfy(\.isAsked)
@@ -78,7 +80,7 @@ package struct BatchRun {
     }
     var setup = Setup(plan, discovery)
     setup.options.deliversAll = isShown
-    // A time of day alone is not compared with an epoch.
+    // Timestamps without a date cannot be compared with epoch times to infer a zone.
     let isDated = !logs.joined().contains { $0.stream.files.contains(where: \.reading.isUndated) }
     setup.options.guessesZones =
       !readsClients || discovery.nodes.count == 1 && isDated
@@ -119,7 +121,7 @@ package struct BatchRun {
     eventLog?.begin(nodeNames: nodeNames, files: sources.map(\.stream.files))
   }
 
-  /// Routine requests that were absorbed: heartbeats, list reads, and what servers ask each other every few seconds.
+  /// Counts of routine requests: heartbeats, list reads, and periodic requests between servers.
   package var routine: (beats: Int, reads: Int, requests: Int) {
     var found = (beats: 0, reads: 0, requests: 0)
     for source in sources {
@@ -132,18 +134,18 @@ package struct BatchRun {
     return found
   }
 
-  /// What a read brought, named and not yet in the order.
+  /// Events from one read, with interned names, not yet merged into the timeline.
   ///
-  /// A class, because an array cannot hold what is not copyable.
+  /// This is a class because an array cannot hold noncopyable values.
   final class Slice {
     var source = SourceID(0)
     var events = EventBatch()
-    /// As `Timeline.add` wants it.
+    /// The newest timestamp of the read, as written in the log.
     var newest = Record.noStamp
     var isLast = false
   }
 
-  /// The timeline, while another thread prepares it.
+  /// Holds the timeline while another thread prepares it.
   private final class Lent: @unchecked Sendable {
     private var timeline = Timeline(nodes: [])
     private var isThere = false
@@ -162,19 +164,19 @@ package struct BatchRun {
     }
   }
 
-  /// Reads of a round; in each the order is brought up to date once, which looks at every source.
+  /// The number of reads between two timeline updates, each of which visits every source.
   private static let readsPerRound = 4
-  /// Events that a read lets pass after its round though it brought none.
+  /// The number of events that each read adds to a round's delivery budget, even if it produced none.
   private static let leastPerRead = 64
 
-  /// Reads to the end.
+  /// Reads all sources to the end and returns the report.
   ///
-  /// What comes of it depends neither on how many threads there are nor on which of them is when done with what: each round names
-  /// so many reads, while the order of those before is brought up to date, then lets about as many events pass as came, and only
-  /// then adds what was named to the order. `progress` is told how far it is, and may stop the run by returning false.
+  /// The result does not depend on the number or timing of threads. Each round extracts the events of a fixed number of
+  /// reads while another thread prepares the timeline. It then delivers about as many events as were read, and only
+  /// then adds the new events to the timeline. `progress` is called periodically and can return false to stop the run.
   ///
-  ///     this thread:   name ─ name ─ … ─ name ─┬─ due events ──────────────── add ─┐ name …
-  ///     another:       order ─ read ─ read ────┴ read ─ read ─ read ─ read ─ read ─┴ order …
+  ///     this thread:   extract ─ … ─ extract ─┬─ deliver events ───── add ─┐ extract …
+  ///     a worker:      prepare ─ read ─ read ─┴ read ─ read ─ read ─ read ─┴ prepare …
   package mutating func run(progress: (Progress) -> Bool = { _ in true }) -> Report {
     let ahead = ReadAhead(
       sources, order: conclusions.timeline.readingOrder, threads: plan.threads - 1)
@@ -187,7 +189,7 @@ package struct BatchRun {
       while count < round.count, let next = ahead.next() {
         name(next.portion, of: next.source, into: round[count])
         ahead.giveBack(next.portion)
-        // About half of what comes is told to nobody but the order.
+        // About half of the events are used only by the timeline.
         owed += round[count].events.count + BatchRun.leastPerRead
         count += 1
       }
@@ -219,9 +221,9 @@ package struct BatchRun {
     return report
   }
 
-  /// A run that reads the logs otherwise, where this one showed that they are tangled or that a clock was set.
+  /// Returns a second pass if this one found logs out of order or a clock change, otherwise nil.
   private func revised() -> BatchRun? {
-    // Applications are started and stopped one by one: who writes on after a pause has not set its clock.
+    // Applications start and stop independently, so a pause in one of their logs does not imply a clock change.
     guard !readsClients || discovery.nodes.count == 1 else { return nil }
     guard hindsight == nil, conclusions.eventLog == nil, onDisk > 0,
       sources.allSatisfy(\.run.isOver),
@@ -236,13 +238,13 @@ package struct BatchRun {
     return isSame ? nil : again
   }
 
-  /// The logs of applications that lie beside those of the nodes, to be read by themselves; nil where there are none.
+  /// Returns a separate run for the application logs found next to the server logs, or nil if there are none.
   private func applications() -> BatchRun? {
     guard let first = conclusions.firstAt, let last = conclusions.lastAt, first <= last else {
       return nil
     }
     var found = discovery
-    // Containers often write UTC beside hosts that do not.
+    // Containers often log in UTC even when their hosts do not.
     let zones = [conclusions.timeline.zones(of: NodeID(1)).last?.minutes, 0].compactMap { $0 }
     found.readClientsAlone(in: zones, during: first.milliseconds - 3_600_000...last.milliseconds)
     guard !found.nodes.isEmpty else { return nil }
@@ -250,7 +252,7 @@ package struct BatchRun {
     return BatchRun(plan, patterns, found, input, &probe)
   }
 
-  /// Names what one read of a source brought.
+  /// Extracts the events of one chunk into `slice` and interns their names.
   mutating func name(_ portion: Portion, of source: SourceID, into slice: Slice) {
     let index = Int(source.rawValue)
     let run = sources[index].run
@@ -264,7 +266,7 @@ package struct BatchRun {
 
   package struct Progress: Equatable, Sendable {
     package var bytes: Int64
-    /// The part of all bytes on disk that they stand for, 0 to 1; nil where there is standard input, whose end nobody knows.
+    /// The fraction of the bytes on disk read so far, from 0 to 1, or nil if standard input makes the total unknown.
     package var share: Double?
 
     package init(bytes: Int64, share: Double?) {
@@ -279,10 +281,9 @@ package struct BatchRun {
     return Progress(bytes: sources.reduce(0) { $0 + $1.run.bytes }, share: share)
   }
 
-  /// What was written about the traced subject and what was done to it, in order, and what each node showed of it; empty without
-  /// one.
+  /// Returns the log lines and operations about the traced subject in time order, and its visibility on each node.
   ///
-  /// Where nothing is called so, what has it as a part of its name.
+  /// Falls back to substring matches if no name matches exactly. Both lists are empty if nothing is traced.
   package func traced(_ report: Report) -> (rows: [Report.TraceRow], timelines: [Report.Timeline]) {
     for (place, trace) in conclusions.traces.enumerated() {
       let rows = rows(of: trace, report)
@@ -303,7 +304,7 @@ package struct BatchRun {
     return rows.filter { plan.window.holds($0.at, end: end) }
   }
 
-  /// Both in one order; rows without a time follow the row before them.
+  /// Merges two sorted lists by time; a row without a time stays after its predecessor.
   private static func merged(
     _ rows: [Report.TraceRow], _ others: [Report.TraceRow]
   ) -> [Report.TraceRow] {
@@ -318,7 +319,9 @@ package struct BatchRun {
     return all + rest
   }
 
-  /// The lines about it that became no event, heartbeats among them, by time and node; `told` are the places of the others.
+  /// Returns the lines about `subject` that produced no event, such as heartbeats, sorted by time and node.
+  ///
+  /// Lines whose `file:line` is in the given set are skipped.
   private func searchedRows(
     _ subject: TraceSubject, beside told: Set<String>
   ) -> [Report.TraceRow] {

@@ -1,34 +1,35 @@
 import Analysis
 
-/// From events to conclusions: the order, the world, the rules.
+/// Merges events into one timeline and feeds them to the cluster state and the rules.
 ///
-/// Batch and live are the same here; only who feeds it and when
-/// differs.
+/// Batch and live runs share this class and differ only in when they supply events.
 final class Conclusions {
   var timeline: Timeline
   let world: World
   var detectors: Detectors
-  /// What is kept for `trace`; a second one takes parts of names, for when the first finds nothing.
+  /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
   private(set) var traces: [TraceLog] = []
-  /// The same, for what nodes showed of it; it remembers the names that it judged.
+  /// Selects the traced instances for the visibility history, and caches the result for each name.
   private var wishes = TraceWishes([])
-  /// What nodes showed of what was taken away, and of what is traced.
+  /// The visibility of removed and traced instances on each node over time.
   private var showings = Showings()
-  /// Judgements of operations that it took.
+  /// The number of operation results already added to the visibility history.
   private var shown = 0
-  /// Who takes every event, for `events`: then the order is all there is, and neither the world nor the rules see it.
+  /// Receives every event for the `events` command.
+  ///
+  /// When it is set, events bypass the cluster state and the rules.
   var eventLog: EventLog?
   private(set) var late = LateRecords()
   private(set) var firstAt: Instant?
   private var lastDelivered: Instant?
   var lastAt: Instant? { lastDelivered?.moved(to: timeline.lastSkipped) }
-  /// What nodes said of their versions: (who says it, whom it names, version, banner).
+  /// The distinct Nacos versions seen in startup banners and user agents.
   private(set) var versions: [VersionClaim] = []
   private(set) var events = 0
 
   struct VersionClaim: Hashable, Sendable {
     var node: NodeID
-    /// The sender that an agent names; none for a banner.
+    /// The address of the server that sent the user agent; none for a banner.
     var sender: NameID
     var version: NameID
   }
@@ -45,7 +46,7 @@ final class Conclusions {
     }
   }
 
-  /// What the stamps of a node are ahead of UTC by its zone and by its clock, in ms, as far as is known; nil without a zone.
+  /// Returns a node's zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
   func ahead(_ node: NodeID) -> (zone: Int64, clock: Int64)? {
     timeline.zones(of: node).last.map {
       (Int64($0.minutes) * 60_000, Int64(timeline.latestClock(of: node)?.applied ?? 0))
@@ -56,10 +57,10 @@ final class Conclusions {
     timeline.add(events, source: source, newest: newest, names: world.names)
   }
 
-  /// Lets what is due pass by the world and the rules: all of it, or about as many events as `budget` says.
+  /// Delivers up to `budget` ready events to the cluster state and the rules.
   ///
-  /// What comes of it depends neither on a budget nor on what is read when, but for records that come later than the wait and for
-  /// names that are told later: so who drains does so at places that are the same in every run.
+  /// The result is independent of the budget and the read order, except for late records and names that are learned
+  /// later. Callers must therefore drain at the same points in every run.
   func drain(budget: Int = .max) {
     var budget = budget
     var event = Event.nothing
@@ -80,16 +81,16 @@ final class Conclusions {
       eventLog.observe(
         event, clock: timeline.clock(of: event.node),
         zoneMinutes: Int(timeline.zones(of: event.node).last?.minutes ?? 0), world.names)
-      // What is only shown changes no conclusion.
+      // Routine events are only displayed and do not affect the analysis.
       if event.flags.contains(.routine) { return }
     }
     events &+= 1
-    // One that is out of its place in its file may come before all others.
+    // A record that is out of order in its file may be earlier than all others.
     if firstAt.map({ event.at < $0 && !event.flags.contains(.late) }) ?? true { firstAt = event.at }
     lastDelivered = (lastDelivered ?? event.at).moved(to: event.at)
     if event.flags.contains(.late) {
       late.note(event, now: lastAt ?? event.at)
-      // Those that come in time are told to nobody either.
+      // Timeline-only events are not delivered when they are on time either.
       if event.kind.isForTimelineOnly, traces.isEmpty { return }
     }
     if event.kind == .version, !event.name.isNone {
@@ -111,7 +112,7 @@ final class Conclusions {
 
   private func advance(to second: Instant) {
     guard eventLog == nil else {
-      // Nobody asks for heartbeats: what is shown of them are events.
+      // The `events` command shows heartbeats as events, so the routine tables are not needed.
       for index in world.routines.indices {
         world.routines[index].expire(before: Instant(Int64.max))
       }
@@ -134,7 +135,7 @@ final class Conclusions {
     wishes = TraceWishes(logs)
   }
 
-  /// Asks what nodes showed before the world forgets it.
+  /// Updates the visibility history before the cluster state expires the data.
   private func show(at second: Instant) {
     let judgements = detectors.operations.judgements
     if shown < judgements.count {
@@ -144,7 +145,7 @@ final class Conclusions {
     showings.advance(to: second, world, &wishes)
   }
 
-  /// What nodes showed, with the judgements of operations that are still open.
+  /// Returns the visibility history, including the results of operations that are still pending.
   func shown(_ pending: [Judgement]) -> (strips: [Showings.Strips], leftOut: Int) {
     var showings = showings
     let rest = detectors.operations.judgements[shown...] + pending
@@ -153,7 +154,7 @@ final class Conclusions {
     return (showings.finish(world, &wishes), showings.leftOut)
   }
 
-  /// Everything was read: what is still open is judged.
+  /// Delivers the remaining events at the end of the input and evaluates everything still pending.
   func finish() {
     timeline.finish()
     drain()
@@ -161,14 +162,14 @@ final class Conclusions {
       eventLog.finish()
       return
     }
-    // What the rules do at the end needs room of its own.
+    // Free memory for the final evaluation of the rules.
     timeline.forgetEvents()
     for node in world.allNodes { world.setClock(node, timeline.latestClock(of: node)) }
     world.nodeNames = timeline.names
     if let last = lastAt { world.advance(to: last) }
     world.finish()
     detectors.finish(world)
-    // So does the report.
+    // Free memory for the report.
     for index in world.routines.indices {
       let table = world.routines[index]
       world.routines[index] = RoutineTable(source: table.source, node: table.node)

@@ -1,11 +1,11 @@
 package import Analysis
 package import Export
 
-/// The events of a run as they pass in order, for `nacoscope events`: filtered, and as rows.
+/// Filters the events of a run and writes them as rows in timeline order, for `nacoscope events`.
 ///
-/// A class: the run holds it in its conclusions and at each of its sources; one task uses it.
+/// This is a class because several parts of a run share it. Only one thread uses it.
 package final class EventLog {
-  /// Which events are wanted; nil and empty are all.
+  /// Selects the events to write; a nil or empty field matches everything.
   package struct Filter: Sendable {
     package var subject: TraceSubject?
     package var nodes: Set<String> = []
@@ -13,7 +13,7 @@ package final class EventLog {
     package var log = LogKind.unknown
     package var since: Plan.Bound?
     package var until: Plan.Bound?
-    /// Heartbeats, list reads and what servers ask each other every few seconds as well.
+    /// Whether to include heartbeats, list reads and periodic requests between servers.
     package var withRoutine = false
 
     package init() {}
@@ -27,14 +27,14 @@ package final class EventLog {
   private var nodeNames: [String] = []
   private var files: [[DiscoveredFile]] = []
   private var watchers: [RecordWatcher] = []
-  /// Rows that a bound before the end decides upon, oldest first.
+  /// Rows buffered until a time bound relative to the end of the logs can be evaluated, oldest first.
   private var held: ArraySlice<EventRow> = []
   private var newest = Int64.min
   package private(set) var isStopped = false
-  /// Routine requests between servers of which the extractor made an event.
+  /// The number of routine requests between servers for which the extractor produced an event.
   package private(set) var toldRequests = 0
 
-  /// A log that hands each wanted row to `write`, until that says that nobody takes them any more.
+  /// Creates a log that passes each matching row to `write` until `write` returns false.
   package init(_ plan: ExtractionPlan, _ filter: Filter, _ write: @escaping (EventRow) -> Bool) {
     self.plan = plan
     self.filter = filter
@@ -43,7 +43,7 @@ package final class EventLog {
     self.write = write
   }
 
-  // MARK: before and beside the order
+  // MARK: setup
 
   func watcher(node: NodeID) -> RecordWatcher {
     let watcher = RecordWatcher(plan, node: node, withRoutine: filter.withRoutine)
@@ -56,12 +56,12 @@ package final class EventLog {
     self.files = files
   }
 
-  // MARK: in order
+  // MARK: events in timeline order
 
   func observe(_ event: Event, clock: ClockBound?, zoneMinutes: Int, _ names: Names) {
     guard !event.kind.isPulse else { return }
     let source = Int(event.evidence.source.rawValue)
-    // Asked for every event: what is known of a record is forgotten with its last one.
+    // Must be called for every event: the watcher frees a record's entry at the record's last event.
     let pattern = watchers[source].pattern(of: event)
     if let pattern, !event.flags.contains(.routine), plan.isRoutineRequest(pattern) {
       toldRequests += 1
@@ -108,7 +108,7 @@ package final class EventLog {
 
   private func hand(_ row: EventRow) { isStopped = isStopped || !write(row) }
 
-  // MARK: bounds before the end
+  // MARK: bounds relative to the end
 
   private var sinceBeforeEnd: Int64? {
     if case .beforeEnd(let length) = filter.since { length } else { nil }
@@ -118,7 +118,7 @@ package final class EventLog {
   }
   private var waits: Bool { sinceBeforeEnd != nil || untilBeforeEnd != nil }
 
-  /// Decides upon what can be decided: a row may be too old already, or old enough not to be too new at any end to come.
+  /// Writes or drops the buffered rows whose outcome no longer depends on when the logs end.
   private func settle(isOver: Bool) {
     while let row = held.first {
       let age = newest - row.at
@@ -131,13 +131,15 @@ package final class EventLog {
   }
 }
 
-/// The span that `--since` and `--until` leave.
+/// The time range selected by `--since` and `--until`.
 struct TimeWindow: Sendable {
-  /// Open where a bound is nil.
+  /// The start of the range, or nil if it is unbounded.
   let since: Plan.Bound?
   let until: Plan.Bound?
 
-  /// Whether the bounds that are times hold a moment: `local` is the same by its node's own clock, in ms as if in UTC.
+  /// Whether a time lies within the absolute bounds.
+  ///
+  /// `local` is the same time on the node's own clock, in ms as if it were UTC.
   func holds(_ at: Instant, local: Int64) -> Bool {
     func distance(_ bound: Plan.Bound?) -> Int64 {
       switch bound {
@@ -149,7 +151,7 @@ struct TimeWindow: Sendable {
     return distance(since) >= 0 && distance(until) <= 0
   }
 
-  /// Whether the bounds before the end hold a moment; nil is one that is not known.
+  /// Whether a time lies within the bounds that are relative to the end of the logs; true for an unknown time.
   func holds(_ at: Int64?, end: Instant) -> Bool {
     func distance(_ bound: Plan.Bound?) -> Int64 {
       guard case .beforeEnd(let length) = bound, let at else { return 0 }

@@ -1,14 +1,16 @@
 package import Analysis
 package import Explaining
 
-/// Brings to `Explainer` what a person asks about: a text, standard input, or one line of a file.
+/// Runs `Explainer` on a text, standard input, a file, or one line of a file.
 package struct ExplainRun {
   private let plan: ExtractionPlan
   private let log: LogKind
   private let layouts: LayoutFile?
 
-  /// A run with these patterns, which have to hold their samples; `log` is which log the lines are from, `unknown` tries all;
-  /// `layouts` says how the lines of some files are written; lines that are from no file may be written as any of them says.
+  /// Creates a run with patterns that must have been loaded with their samples.
+  ///
+  /// `log` is the log kind of the lines; `unknown` tries all kinds. `layouts` gives custom line formats by file; all of
+  /// them are tried for lines that do not come from a file.
   package init(_ plan: ExtractionPlan, log: LogKind, layouts: LayoutFile? = nil) {
     self.plan = plan
     self.log = log
@@ -21,18 +23,19 @@ package struct ExplainRun {
     explainer.finish(body)
   }
 
-  /// Explains what comes on standard input until it ends or `body` says that nobody listens any more; it may still be
-  /// called for what was read by then.
+  /// Explains standard input until it ends or `body` returns false.
+  ///
+  /// `body` may still be called for records that were already read.
   package func explainStandardInput(_ body: (Explanation) -> Bool) throws(Trouble) {
     let stream = DiscoveredStream(
       directory: Path("-"), name: "stdin", files: [DiscoveredFile.standardInput])
-    // The explainer tells what was around each line, so it has to see it.
+    // The explainer describes the collector's wrapping of each line, so the wrapping must be kept.
     try explain(
       StreamReader(stream, source: SourceID(0), peels: false),
       Explainer(plan, log: log, formats: layouts?.formats ?? []), body)
   }
 
-  /// The same for every record of a file, plain or `.gz`.
+  /// Explains every record of a plain or `.gz` file until `body` returns false.
   package func explain(file: String, _ body: (Explanation) -> Bool) throws(Trouble) {
     let stream = try stream(file)
     var probe = KindProbe(plan.patterns)
@@ -63,8 +66,7 @@ package struct ExplainRun {
     }
   }
 
-  /// Explains the record that line `line` of a file, plain or `.gz`, belongs to; nil when the file has no such line, or a
-  /// blank one.
+  /// Explains the record that contains a line of a plain or `.gz` file, or returns nil if the line is missing or blank.
   /// - Complexity: O(bytes of the file up to the line)
   package func explain(file: String, line: Int) throws(Trouble) -> Explanation? {
     let stream = try stream(file)
@@ -83,7 +85,7 @@ package struct ExplainRun {
     return answer
   }
 
-  /// The record that covers a line: its first line and its bytes.
+  /// Returns the first line number and the bytes of the record that contains `line`.
   private func record(
     _ stream: DiscoveredStream, _ line: Int
   ) throws(Trouble) -> (first: Int, bytes: [UInt8])? {
@@ -106,12 +108,13 @@ package struct ExplainRun {
   }
 }
 
-/// Looks at the records of one source beside its extractor, for `events`: which pattern each event is of, and, where it is
-/// wanted, the routine that the extractor absorbs.
+/// Tracks which pattern produced each event of one source, for the `events` command.
+///
+/// On request it also adds the routine requests that the extractor only counts.
 final class RecordWatcher {
   private struct Note {
     var patterns: [PatternIndex]
-    /// Events of the record that have not passed yet.
+    /// The number of the record's events that have not been delivered yet.
     var left: Int
   }
 
@@ -133,7 +136,7 @@ final class RecordWatcher {
     return note.patterns.first { plan.kind(of: $0) == event.kind } ?? note.patterns.first
   }
 
-  /// Looks at a batch, what was found in it, and the events that were made of it.
+  /// Records the patterns that matched in a batch, and adds routine requests to `events` if they were requested.
   func watch(
     _ batch: borrowing RecordBatch, _ found: borrowing ScannedBatch, _ kind: LogKind,
     names: Names, events: inout [Event]
@@ -149,7 +152,7 @@ final class RecordWatcher {
       let matches = found.matches(of: i, from: next)
       next = matches.upperBound
       let made = counts[record.ref] ?? 0
-      // The events of a record without a stamp come with a later batch, one for each of its patterns.
+      // A record without a timestamp produces its events in a later batch, one per pattern.
       guard made > 0 || record.stamp == Record.noStamp else { continue }
       let patterns =
         kind == .access
@@ -171,7 +174,7 @@ final class RecordWatcher {
     _ record: Record, _ matches: Range<Int>, _ found: borrowing ScannedBatch
   ) -> [PatternIndex] {
     let isStamped = record.stamp != Record.noStamp
-    // Each line of a banner may be a pattern; with a time of day alone it becomes no event.
+    // Each line of a banner may match a pattern. A line with only a time of day produces no event.
     guard isStamped || record.message.start == record.bytes.start else { return [] }
     var patterns: [PatternIndex] = []
     for match in matches {
@@ -182,7 +185,7 @@ final class RecordWatcher {
     return patterns
   }
 
-  /// Puts the routine requests where they stand among the other events, in file order.
+  /// Inserts events for routine requests among the other events, in file order.
   private func addRoutine(_ batch: borrowing RecordBatch, names: Names, events: inout [Event]) {
     var merged: [Event] = []
     var next = 0

@@ -1,12 +1,13 @@
 import Analysis
 
-/// Finds the day of the last file of a log whose lines have only a time of day: the files before it have theirs in their names.
+/// Infers the date of the newest file of a log whose lines have only a time of day.
 ///
-/// A log is rotated only when it is written again, so files that lie side by side may be weeks apart:
+/// Rotated files have the date in their names. A log is rotated only on its next write, so files in one directory may
+/// be weeks apart:
 ///
-///     info.log               08:00:00 INFO  … connectionId = 1714953600000_…     this number is the moment, with its day
+///     info.log               08:00:00 INFO  … connectionId = 1714953600000_…     the epoch time gives the date
 ///     error.log              17:25:10 ERROR Application run failed
-///     info.2024-05-02.log    17:25:09 INFO  Stopping service                     written at that moment: the day of error.log
+///     info.2024-05-02.log    17:25:09 INFO  Stopping service                     the same time, so it dates error.log
 enum LastDays {
   /// The seconds of a day in which a log was written.
   private typealias Seconds = Set<Int64>
@@ -14,11 +15,13 @@ enum LastDays {
   private struct Log {
     let node: Int
     let stream: Int
-    /// The last day in the names of its files.
+    /// The latest date in the log's file names, as midnight in ms.
     let rotated: Int64
-    /// By midnight, when it was written; what has no day yet stands at `Undated.day` and behind.
+    /// The seconds in which the log was written, keyed by midnight.
+    ///
+    /// Days without a date yet are counted from `Undated.day`.
     var written: [Int64: Seconds] = [:]
-    /// The day on which its last file begins, once that is found.
+    /// The date on which the log's last file begins, once it is known.
     var day: Int64?
 
     var lacksDay: Bool { written[Undated.day] != nil }
@@ -30,7 +33,7 @@ enum LastDays {
     }
   }
 
-  /// Gives the last file of each log of these applications its day, where that is found.
+  /// Sets the date of the last file of each application log, where it can be inferred.
   /// - Complexity: O(bytes) of logs without dates where a file lacks a day, else O(files)
   static func find(of nodes: inout [DiscoveredNode]) {
     let places = nodes.indices.flatMap { node in
@@ -38,7 +41,7 @@ enum LastDays {
     }
     guard places.contains(where: { $2.files.last?.day == nil && !$2.isAsked }) else { return }
     var logs = places.map { read($2, node: $0, place: $1) }
-    // The day that one log gets from other applications may tell that of the log beside it.
+    // A date inferred from other applications may in turn date another log of the same application.
     for isOwn in [true, false, true] {
       for i in logs.indices {
         let others = logs.indices.filter { $0 != i && (logs[$0].node == logs[i].node) == isOwn }
@@ -49,7 +52,7 @@ enum LastDays {
     }
     for log in logs {
       let own = logs.filter { $0.node == log.node }
-      // What has no day counts as the latest, and must not seem later than the last lines of its application.
+      // Undated files sort last, and must not appear later than the last lines of their application.
       guard let day = log.day,
         !own.contains(where: \.lacksDay) || own.contains(where: { day <= $0.rotated })
       else { continue }
@@ -58,16 +61,16 @@ enum LastDays {
     }
   }
 
-  /// Whether its lines have no date, and all its files but the last have one in their names.
+  /// Whether the stream's lines have no date, and all files but the last have one in their names.
   private static func isDatedByNames(_ stream: DiscoveredStream) -> Bool {
     stream.files.contains(where: \.reading.isUndated)
       && stream.files.allSatisfy { $0.reading.isUndated || $0.size == 0 }
       && stream.files.dropLast().allSatisfy { $0.day != nil }
   }
 
-  // MARK: by its own lines
+  // MARK: inference from the log's own lines
 
-  /// When a log was written, with the day of its last file if all lines that tell one agree.
+  /// Collects the times at which a log was written, and dates its last file if all epoch times in it agree.
   private static func read(_ stream: DiscoveredStream, node: Int, place: Int) -> Log {
     var log = Log(node: node, stream: place, rotated: stream.files.compactMap(\.day).max() ?? .min)
     var told: Set<Int64> = []
@@ -88,16 +91,18 @@ enum LastDays {
     return log
   }
 
-  /// What has just been stamped, in ms since the epoch: the id of a new connection, a request, and a list that is pushed over UDP.
+  /// Matches a current epoch time in ms in a new connection's id, a request header, or a list pushed over UDP.
   private static let epoch = LineExpression(
     known: #"(?|\[[^\]]*+\] ?[Ss]uccess to connect .*connectionId ?= ?(\d{13})_"#
       + #"|Send request fail, .*?Client-RequestTS=(\d{13})\b"#
       + #"|received push data: .*?lastRefTime\\":(\d{13})\b)"#)
   private static let hour: Int64 = 3_600_000
-  /// A server whose clock differs by more than this, beside the zone, may have another day too, in ms.
+  /// The maximum clock skew in ms, ignoring the zone.
+  ///
+  /// A server with a larger skew may have the wrong date too.
   private static let mostSkew: Int64 = 180_000
 
-  /// The day that a message tells which was written at this time of day, in a zone between −10:00 and +14:00.
+  /// Returns the local date implied by an epoch time in a message, assuming a zone between −10:00 and +14:00.
   private static func day(in message: ArraySlice<UInt8>, at time: Int64) -> Int64? {
     guard let digits = epoch.match(message)?[1],
       let moment = Int64(String(decoding: message[digits], as: UTF8.self)),
@@ -106,16 +111,16 @@ enum LastDays {
     return (moment - time + 14 * hour) / Civil.day * Civil.day
   }
 
-  // MARK: by other logs
+  // MARK: inference from other logs
 
-  /// Lines so many seconds apart are of one moment.
+  /// Lines at most this many seconds apart count as simultaneous.
   private static let near: Int64 = 2
-  /// People work at the same hours each day: lines fall into so many seconds by chance.
+  /// The length of a working day in seconds, used to estimate how likely lines are to coincide by chance.
   private static let workingDay = 8.0 * 3_600
-  /// A day is taken only if it is less likely than this that it fits by chance.
+  /// A date is accepted only if the probability of a chance match is below this value.
   private static let mostChance = 0.05
 
-  /// The day that `others` tell of the last file of a log.
+  /// Infers the date of a log's last file from simultaneous lines in `others`.
   private static func day(of log: Log, beside others: [Log]) -> Int64? {
     guard log.lacksDay else { return nil }
     let later = others.flatMap(\.written).filter { $0.key >= log.rotated }
@@ -129,7 +134,7 @@ enum LastDays {
     return Set(told).count == 1 ? told[0] : nil
   }
 
-  /// The one of `days` on which something was written in most of the minutes of `own`, at the same moment.
+  /// Returns the single best day that has simultaneous lines in most of the minutes of `own`, or nil.
   private static func day(of own: Seconds, among days: [Int64: Seconds]) -> Int64? {
     func widened(_ seconds: Seconds) -> Seconds { Set(seconds.flatMap { $0 - near...$0 + near }) }
     func minutes(_ seconds: Seconds) -> Int { Set(seconds.map { $0 / 60 }).count }

@@ -1,22 +1,25 @@
 import Analysis
 
-/// Whether lines come so late again and again that findings should wait longer for them: logs that are copied here every half
-/// minute, a network file system that remembers what was there.
+/// Detects that lines repeatedly arrive late, and computes a longer wait for them.
+///
+/// Typical causes are logs that are copied every half minute, and caching in a network file system.
 struct Lateness {
-  /// Nobody waits longer than that, in ms: what is later is of a clock that was set, or a log that was forgotten.
+  /// The maximum delay to wait for, in ms.
+  ///
+  /// A longer one points to a clock change or a forgotten log.
   static let longest: Int64 = 5 * 60_000
 
-  /// What is waited for since it was seen, in ms; nil before.
+  /// The increased wait in ms, or nil if the wait has not been increased.
   private(set) var wait: Int64?
-  /// Late records when it was looked at last, and how often there were more.
+  /// The number of late records at the last check; `times` counts the occasions on which it grew.
   private var count = 0
   private var times = 0
-  /// When that was last, on the caller's clock.
+  /// When the number of late records last grew, on the caller's clock.
   private var last = Int64.min / 2
-  /// What comes within this is one occasion, in ms.
+  /// Late records that arrive within this many ms count as one occasion.
   private static let occasion: Int64 = 5_000
 
-  /// Takes what came late; true where that asks for a longer `wait` than there is.
+  /// Checks the late records and returns true if it increased `wait`.
   mutating func wantsMore(_ late: LateRecords, wait present: Int64, now: Int64) -> Bool {
     var (records, latest) = (0, Int64(0))
     for row in late.byFile.values where row.latest <= Lateness.longest {
@@ -26,9 +29,9 @@ struct Lateness {
     return wantsMore(records: records, latest: latest, wait: present, now: now)
   }
 
-  /// The same: so many records came late up to now, the worst of them `latest` ms behind the order.
+  /// Returns true if it increased `wait`, given the number of late records so far and their longest delay in ms.
   ///
-  /// Once is chance, twice is how these logs come.
+  /// One occasion may be chance, so the wait increases only on the second.
   mutating func wantsMore(records: Int, latest: Int64, wait present: Int64, now: Int64) -> Bool {
     guard records > count else { return false }
     count = records
@@ -43,7 +46,9 @@ struct Lateness {
   }
 }
 
-/// Records that came later than the wait: counted by file, since they may add to findings and never change an order.
+/// Counts by file the records that arrived after the wait had expired.
+///
+/// Such records can add to findings but never reorder the timeline.
 struct LateRecords: Sendable {
   struct Key: Hashable, Sendable {
     var node: NodeID
@@ -53,17 +58,17 @@ struct LateRecords: Sendable {
 
   struct Count: Sendable {
     var records = 0
-    /// The earliest and the latest of them, corrected.
+    /// The corrected time of the earliest late record.
     var first: Instant
     var last: Instant
-    /// How far behind the order the worst came, in ms.
+    /// The longest delay relative to the merged timeline, in ms.
     var latest: Int64 = 0
   }
 
   private(set) var byFile: [Key: Count] = [:]
   private var newest: RecordRef?
 
-  /// Takes note of a late event, when the order had reached the event time `now`; several events of one record are one.
+  /// Counts a late event that arrived when the timeline had reached `now`; several events of one record count once.
   mutating func note(_ event: Event, now: Instant) {
     let key = Key(node: event.node, source: event.evidence.source, file: event.evidence.file)
     var count = byFile[key] ?? Count(first: event.at, last: event.at)
@@ -76,30 +81,32 @@ struct LateRecords: Sendable {
   }
 }
 
-/// What time it is in logs that grow: the newest stamp that can be believed, and what has gone by since it came.
+/// Estimates the current time in growing logs: the newest trusted timestamp plus the time since it arrived.
 ///
-/// A machine whose clock was wrong for a moment writes stamps of the future. Who believed them would take all that others write
-/// for late. So a stamp that is far ahead waits until another confirms it, and one ahead of this machine's clock until nobody
-/// writes anything nearer.
+/// A machine whose clock is briefly wrong writes future timestamps, and trusting them would make all other records
+/// late. A timestamp far ahead is therefore ignored until a second one confirms it. One ahead of this machine's clock
+/// is ignored as long as the logs have a more plausible time.
 ///
-/// All values are ms; stamps are UTC.
+/// All values are in ms, and timestamps are UTC.
 struct LogClock {
-  /// How far ahead of what is expected a stamp is believed by itself.
+  /// How far a timestamp may be ahead of the expected time and still be trusted without confirmation, in ms.
   static let leap: Int64 = 10 * 60_000
 
-  /// The newest that is believed, and when it came on the caller's clock.
+  /// The newest trusted timestamp, and its arrival time on the caller's clock.
   private var newest: (stamp: Int64, at: Int64)?
-  /// One that nothing confirms yet.
+  /// A timestamp far ahead of the expected time that has not been confirmed yet.
   private var doubted: Int64?
 
-  /// Begins with the newest stamps of all logs as they lay there.
+  /// Initialises the clock from the newest timestamp of each existing log.
   mutating func begin(_ stamps: [Int64], now: Int64, wall: Int64?) {
     let past = stamps.filter { stamp in wall.map { stamp <= $0 + LogClock.leap } ?? true }
     newest = (past.max() ?? stamps.max()).map { ($0, now) }
     doubted = nil
   }
 
-  /// Takes the newest stamp of a read; `wall` is what this machine takes for the time, nil where that means nothing.
+  /// Updates the clock with the newest timestamp of a read.
+  ///
+  /// `wall` is this machine's time, or nil if it is unrelated to the logs.
   mutating func note(_ stamp: Int64, now: Int64, wall: Int64?) {
     guard let expected = time(now: now) else {
       newest = (stamp, now)
@@ -120,6 +127,6 @@ struct LogClock {
     doubted = nil
   }
 
-  /// The time now; nil before the first stamp.
+  /// Returns the estimated log time, or nil before the first timestamp.
   func time(now: Int64) -> Int64? { newest.map { $0.stamp + max(0, now - $0.at) } }
 }

@@ -1,34 +1,40 @@
 package import Analysis
 package import Reports
 
-// Which sources there are, and which of them are logs to be read.
+// Tracks the sources and decides which of them to read.
 extension LiveRun {
   struct Source {
     var run: SourceRun
     let node: String
-    /// Whether it is what one of several wrote into its files.
+    /// Whether the source is one writer's share of a file that has several writers.
     let isParted: Bool
     var lastGrowth: Int64
     var isFlushed = true
-    /// Newest stamp read, as written; `Record.noStamp` before the first.
+    /// The newest timestamp read, as written in the log; `Record.noStamp` before the first.
     var newest = Record.noStamp
-    /// Whether it is read: what no name and no line tells to be a log of Nacos waits for lines that do.
+    /// Whether the source is being read.
+    ///
+    /// An unrecognised source waits until its lines identify it as a Nacos log.
     var isRead = false
-    /// Whether it is known for good which log it is, and else how many bytes there were when that was last looked at.
+    /// Whether the log kind is final.
+    ///
+    /// Until then, `probedCount` is the source's size at the last probe.
     var isDecided: Bool
     var probedCount: Int64
-    /// How many bytes there were at the last look, where it is not read.
+    /// The size in bytes at the last poll, for a source that is not being read.
     var seenCount: Int64 = 0
-    /// The last stamp of its files at the beginning, as written, where somebody asks for a time before the end.
+    /// The last timestamp in the source's files at startup, as written.
+    ///
+    /// Set only if a time bound is relative to the end of the logs.
     var end: Int64?
-    /// Until then lines that are older than those of others are expected, on the caller's clock.
+    /// The time on the caller's clock until which this source is expected to deliver older lines than the others.
     var catchesUpUntil = Int64.min
 
-    /// Whether it is left out: of those who write into one file some are not of Nacos.
+    /// Whether the source is skipped because it is an unrecognised writer in a shared file.
     var isLeftOut: Bool { isParted && !isRead }
   }
 
-  /// Whether there is more than at the last look of what is not read.
+  /// Whether a source that is not being read has changed size since the last poll.
   mutating func hasMoreUnread(_ grown: [SourceID]) -> Bool {
     var hasMore = false
     for index in grown.map({ Int($0.rawValue) }) where !sources[index].isRead {
@@ -39,7 +45,7 @@ extension LiveRun {
     return hasMore
   }
 
-  /// Takes note of new streams; gives those that have something to be read.
+  /// Opens new streams, records input errors, and returns the sources that have grown.
   @discardableResult
   mutating func take(_ events: [FollowEvent], now: Int64) -> [SourceID] {
     var grown: [SourceID] = []
@@ -77,10 +83,9 @@ extension LiveRun {
     conclusions.timeline.addSource(run.id, node: run.node, log: run.kind)
   }
 
-  /// Looks again which log a source is where that was not certain, as often as it has become twice as long, so that in the end
-  /// it is what the whole of it says.
+  /// Probes the log kind of each undecided source again whenever its size has doubled, and at the end.
   ///
-  /// - Returns: whether that, or a node that nobody knew, makes everything otherwise than it was taken for.
+  /// - Returns: True if a changed log kind or a new node requires a restart of the analysis.
   mutating func decide(_ grown: [SourceID], isLast: Bool) -> Bool {
     for index in grown.map({ Int($0.rawValue) }) where !sources[index].isDecided {
       let count = follow.byteCount(sources[index].run.id)
@@ -98,7 +103,7 @@ extension LiveRun {
       } else if sources[index].isDecided, !sources[index].isLeftOut, !sources[index].isRead,
         !old.node.isNone
       {
-        // It is read to be counted.
+        // Read it only so that its bytes are counted.
         start(index)
       }
     }
@@ -106,9 +111,9 @@ extension LiveRun {
   }
 }
 
-// What is known as things stand, and at the end.
+// Intermediate and final results.
 extension LiveRun {
-  /// Ends the run as `BatchRun` ends.
+  /// Reads the remaining input, finishes the analysis and returns the final report.
   package mutating func finish(now: Int64) -> Report {
     _ = look(Moment(now: now), isLast: true, isPressed: { false })
     conclusions.timeline.hold(at: nil)
@@ -120,14 +125,14 @@ extension LiveRun {
     conclusions.finish()
     troubles += follow.unrecognised
     let report = report(isLast: true)
-    // Nothing came since: all of it was concluded by then.
+    // Nothing was written after the checkpoint, so the final report is also the checkpoint's report.
     if mark != nil { marked = report }
     mark = nil
     return report
   }
 
-  /// A number that changes when a finding comes, goes, worsens or heals: much cheaper than a report.
-  /// - Complexity: O(operations of the last minutes, and findings about none)
+  /// A hash that changes when a finding appears, disappears, worsens or is resolved; much cheaper than a report.
+  /// - Complexity: O(recent operations + findings unrelated to an operation)
   package var outline: Int {
     let detectors = conclusions.detectors
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
@@ -136,13 +141,13 @@ extension LiveRun {
       .reduce(detectors.operations.outline(conclusions.world)) { $0 &+ $1.outline }
   }
 
-  /// Whether the moment that somebody waited for has passed.
+  /// Whether the checkpoint has been reached, or none was set.
   package var isUnmarked: Bool { mark == nil }
 
-  /// Whether a source itself is another file or directory than at the last look.
+  /// Whether a source path refers to a different file or directory than at the last poll.
   package var hasOtherSources: Bool { follow.hasOtherSources }
 
-  /// The report as things stand.
+  /// Builds a report of the current state.
   /// - Complexity: O(operations and findings so far)
   package func report(isLast: Bool = false) -> Report {
     let readBack = follow.readBack
@@ -161,20 +166,23 @@ extension LiveRun {
     return facts.report(CitedTexts(readBack: readBack, kept: kept))
   }
 
-  /// Records that came later than the wait so far; while there are none, a batch run gives the same findings.
+  /// The number of records that arrived after the wait had expired.
+  ///
+  /// While it is 0, a batch run gives the same findings.
   package var lateCount: Int { conclusions.timeline.lateCount }
 
   package var judgedCount: Int { conclusions.events }
 
-  /// Up to where (UTC, ms) all that was written has been judged.
+  /// The time (UTC, ms) up to which all records have been analysed.
   package var reached: Int64 { conclusions.timeline.reached }
 
-  /// So many bytes take about a second to read.
+  /// The number of bytes to read again after a restart, which takes about a second.
   private static let bytesAtRestart = 800e6
 
-  /// From when on a restart must read each node's logs when all up to `position` was told, in ms as written.
+  /// Returns each node's local time in ms from which a restart must read, given that findings up to `position` were
+  /// reported.
   ///
-  /// It looks back `longest` ms. Where the logs grow so fast that this would take long, it looks back less, but never less than an
+  /// The lookback is `longest` ms. It is shortened for fast-growing logs, but never below the time for which an
   /// operation is watched.
   package func begins(before position: Int64, atMost longest: Int64) -> [String: Int64] {
     guard let firstAt = conclusions.firstAt, let last = conclusions.lastAt else { return [:] }
@@ -182,7 +190,7 @@ extension LiveRun {
     for node in conclusions.world.allNodes {
       aheads[nodeNames[Int(node.rawValue)]] = conclusions.ahead(node).map { $0.zone + $0.clock }
     }
-    // Small logs are read whole, the others from where this run began: that is the time which the bytes stand for.
+    // The bytes read cover the time since this run's start position; only small logs are read in full.
     let began = aheads.compactMap { name, ahead in begins?[name].map { $0 - ahead } }.min()
     let span = last.milliseconds - max(firstAt.milliseconds, began ?? .min)
     let bytes = sources.reduce(1) { $0 + $1.run.bytes }
@@ -195,11 +203,11 @@ extension LiveRun {
 
   package var directories: Set<Path> { follow.directories }
 
-  /// What is to be waited on for more of standard input; nil when nothing more comes of it.
+  /// The file descriptor to poll for standard input, or nil if no more input is expected from it.
   package var descriptor: Int32? {
     plan.sources.contains { $0.path == "-" } ? input.descriptor : nil
   }
 
-  /// Whether nothing more can come: standard input is all there is, and has ended.
+  /// Whether standard input is the only source and has ended.
   package var isOver: Bool { input.isOver && plan.sources.allSatisfy { $0.path == "-" } }
 }

@@ -1,14 +1,15 @@
 package import Analysis
 package import Reports
 
-/// Follows growing logs: the same run as `BatchRun` over other sources, so that it ends with the same findings when no
-/// record comes later than the wait.
+/// Analyses growing logs.
 ///
-/// Time and waiting are the caller's: it calls `look` when something may have happened, with a monotonic clock's reading, and
-/// asks for the `report` when it wants one.
+/// It ends with the same findings as `BatchRun` unless a record arrives after the wait has expired. The caller controls
+/// time: it calls `look` with a monotonic clock reading when the logs may have changed, and `report` when it needs a
+/// result.
 package struct LiveRun: ~Copyable {
-  /// A terminated record that nothing follows is taken as complete after this, in ms: appenders write a record at once, its
-  /// stack trace included; a torn write is mended within some milliseconds.
+  /// The idle time in ms after which a log's last newline-terminated record counts as complete.
+  ///
+  /// Appenders write a record and its stack trace at once, and a partial write completes within milliseconds.
   package static let quiet: Int64 = 250
 
   var plan: Plan
@@ -17,35 +18,39 @@ package struct LiveRun: ~Copyable {
   var follow: Follow
   var probe: KindProbe
   var sources: [Source] = []
-  /// What every source is read into, one after the other.
+  /// The read buffer that all sources share.
   let portion = Portion()
-  /// What the portion at hand tells; kept for its room.
+  /// Events of the current chunk.
+  ///
+  /// Reused to avoid allocations.
   private let slice = BatchRun.Slice()
   var conclusions: Conclusions
-  /// By node number; the first is of none.
+  /// Node names indexed by node id; index 0 is unused.
   package private(set) var nodeNames: [String]
-  /// Nodes whose configuration was found when the order began.
+  /// The nodes whose configuration files were known when the timeline was created.
   private var configured: Set<String> = []
   var troubles: [Trouble] = []
   private var wait: Int64 { conclusions.timeline.wait }
   private var clock = LogClock()
-  /// Sources that have more to be read than the last look could.
+  /// Indices of the sources that the last poll did not read to the end.
   private var unread: Set<Int> = []
-  /// Whether what lay there at the beginning was read.
+  /// Whether the content that existed at startup has been read.
   package private(set) var hasCaughtUp = false
-  /// Where (UTC, ms) the report is kept as it stands: nothing written from then on is in it.
+  /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
   var mark: Int64?
-  /// That report, once the logs are read up to there, or at the latest when what lay there was read and more comes.
+  /// The checkpoint report.
+  ///
+  /// It is set when the analysis reaches `mark`, or at the latest when new data arrives after the initial content.
   package var marked: Report?
   private var lateness = Lateness()
-  /// From when on each node's logs are read, in ms as written; nil for all of them.
+  /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
   let kept = CitedTexts.Kept()
 
-  /// Looks at the sources once; what exists is read by the first `look`.
+  /// Discovers the sources; the first `look` reads their existing content.
   ///
-  /// `begins` are those of a former run whose findings are to be found again; nil for `plan.lookback`. `input` and `nodes` are known
-  /// to who begins anew.
+  /// `begins` holds the start times of an earlier run whose findings should be reproduced; nil uses `plan.lookback`.
+  /// `input` and `nodes` are carried over when the analysis restarts.
   package init(
     _ plan: Plan, _ patterns: ExtractionPlan, mark: Int64? = nil, begins: [String: Int64]? = nil,
     input: KeptInput? = nil, nodes: [String] = []
@@ -64,7 +69,7 @@ package struct LiveRun: ~Copyable {
     }
     if let begins { follow.leaveOutOlder(than: begins, withinFiles: plan.resumed != nil) }
     self.begins = begins
-    // A node whose files are parted is no node, but those who write into them are.
+    // A demultiplexed source is not a node itself; each of its writers is.
     var names = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.parted)
     for case .newStream(_, let node, let stream) in events
     where !stream.isParted || probe.verdict(on: stream).kind != .unknown {
@@ -73,7 +78,7 @@ package struct LiveRun: ~Copyable {
     let confFiles = follow.confFiles
     let setup = Setup(plan, nodes: names.sorted().map { ($0, confFiles[$0] ?? []) })
     var options = setup.options
-    // Whether access logs will appear nobody knows beforehand: their wait is taken.
+    // Access logs may appear later, so use their longer wait.
     options.expectsAccess = true
     nodeNames = setup.nodeNames
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
@@ -92,13 +97,13 @@ package struct LiveRun: ~Copyable {
     var wall: Int64?
   }
 
-  /// Looks for what is new, reads it, and lets pass what is due.
+  /// Reads new data and analyses the events that are ready.
   /// - Parameters:
-  ///   - now: a monotonic clock's reading in ms.
-  ///   - wall: what this machine takes for the time, in ms since the epoch; nil where that says nothing of the logs.
-  ///   - written: files that were written to, where nothing else happened since the last look; nil to look at everything.
-  ///   - isPressed: whether reading has to stop for now; `hasMore` tells then that the next look goes on.
-  /// - Returns: whether anything had come.
+  ///   - now: A monotonic clock reading in ms.
+  ///   - wall: This machine's time in ms since the epoch, or nil if it is unrelated to the logs.
+  ///   - written: The modified files, if nothing else changed since the last poll; nil checks everything.
+  ///   - isPressed: Returns true to pause reading. `hasMore` is then true, and the next poll continues.
+  /// - Returns: Whether any data arrived.
   package mutating func look(
     now: Int64, wall: Int64? = nil, written: Set<Path>? = nil,
     isPressed: () -> Bool = { false }
@@ -106,10 +111,12 @@ package struct LiveRun: ~Copyable {
     look(Moment(now: now, wall: wall), written: written, isLast: false, isPressed: isPressed)
   }
 
-  /// Whether the next look has something to read without anything new.
+  /// Whether data remains for the next poll even if no log grows.
   package var hasMore: Bool { !unread.isEmpty }
 
-  /// `mayBeginAnew`: what a fresh beginning finds is read as it is, however it changed in between.
+  /// Polls the sources, and restarts the analysis if that is needed and allowed.
+  ///
+  /// The poll that follows a restart may not restart again, even if the sources changed in between.
   mutating func look(
     _ moment: Moment, written: Set<Path>? = nil, isLast: Bool, mayBeginAnew: Bool = true,
     isPressed: () -> Bool
@@ -142,7 +149,7 @@ package struct LiveRun: ~Copyable {
     return hasRead || hasMoreUnread
   }
 
-  /// The order knows its nodes, their members and its wait from the start: with others it begins anew.
+  /// Restarts the analysis, because a timeline's nodes, member lists and wait are fixed at its creation.
   private mutating func beginAnew() {
     let (marked, lateness) = (marked, lateness)
     self = LiveRun(
@@ -152,10 +159,10 @@ package struct LiveRun: ~Copyable {
     self.lateness = lateness
   }
 
-  /// How long is waited for late lines since they were seen to come later than that; nil while they do not.
+  /// The wait in ms after it was increased because of late lines, or nil if it is unchanged.
   package var raisedWait: Int64? { lateness.wait }
 
-  /// Whether a log appears whose lines should have been read before others were judged.
+  /// Whether a newly discovered log has lines older than the time already analysed.
   private func hasPast(_ events: [FollowEvent]) -> Bool {
     guard hasCaughtUp else { return false }
     return events.contains { event in
@@ -168,20 +175,20 @@ package struct LiveRun: ~Copyable {
     }
   }
 
-  /// The sources of files that were written to, where it is enough to know that.
+  /// Polls only the `written` files and returns the indices of the sources that grew, or nil if a full poll is needed.
   private mutating func grownAlone(_ written: Set<Path>) -> [Int]? {
     guard let events = follow.poll(written: written) else { return nil }
     var grown: [Int] = []
     for case .grew(let id) in events {
       let index = Int(id.rawValue)
-      // Which log it is a look at everything may still correct: there is one every few minutes.
+      // The full poll that runs every few minutes may still correct the log kind.
       guard sources[index].isRead, !sources[index].run.node.isNone else { return nil }
       grown.append(index)
     }
     return grown
   }
 
-  /// Reads what has grown and lets pass what is due; gives whether there was anything.
+  /// Reads the grown sources, analyses the ready events, and returns whether there was anything to read.
   private mutating func read(_ grown: [Int], _ moment: Moment, _ isPressed: () -> Bool) -> Bool {
     unread.formUnion(grown)
     let hasWork = !unread.isEmpty
@@ -199,7 +206,7 @@ package struct LiveRun: ~Copyable {
     return hasWork
   }
 
-  /// Makes moments of times before the end: that of the logs as they lay at the beginning, since the end moves.
+  /// Converts bounds relative to the end of the logs into absolute times, using the end at startup.
   private mutating func settleBounds(_ time: Int64?) {
     let ends = sources.compactMap { source in
       source.end.flatMap { end in conclusions.ahead(source.run.node).map { end - $0.zone } }
@@ -209,7 +216,7 @@ package struct LiveRun: ~Copyable {
     plan.until = plan.until?.settled(end)
   }
 
-  /// Reads every grown stream to its present end, always the one that is furthest behind, so that what is held stays little.
+  /// Reads every grown source to its current end, the most lagging one first, to keep few events buffered.
   private mutating func readAll(_ moment: Moment, _ isPressed: () -> Bool) {
     while let index = unread.min(by: { (behind($0), $0) < (behind($1), $1) }), !isPressed() {
       let source = sources[index]
@@ -218,7 +225,7 @@ package struct LiveRun: ~Copyable {
       }
       if case .end = portion.outcome {
         unread.remove(index)
-        // Nothing comes behind a record that has been the last for long.
+        // The file has been idle long enough for its last record to be complete.
         if let wall = moment.wall, let last = follow.lastWrite(source.run.id),
           wall - last >= LiveRun.quiet
         {
@@ -228,12 +235,12 @@ package struct LiveRun: ~Copyable {
       }
       let (count, newest) = (source.run.bytes, source.newest)
       deliver(index)
-      // Of a record that waits for its end nothing is counted yet.
+      // The bytes of an incomplete record are not counted yet.
       sources[index].isFlushed = false
-      // Line ends that stand for lines of others are no growth.
+      // Newlines that replace the lines of other writers do not count as growth.
       guard source.run.bytes > count else { continue }
       noteGrowth(index, from: newest, moment)
-      // Others that are still being read may have older records.
+      // Sources that are still being read may have older records.
       if let least = unread.map({ utc($0) }).min() {
         let limit = min(least, heldBack, believable(moment))
         pass(until: limit == Int64.min ? nil : limit - wait)
@@ -241,11 +248,13 @@ package struct LiveRun: ~Copyable {
     }
   }
 
-  /// So long a source that catches up may pause, in ms.
+  /// How long a source that is catching up may pause, in ms.
   private static let pause: Int64 = 2_000
 
-  /// Several may write what they wrote long ago into one file or pipe, one after the other: whose stamps go on much faster than
-  /// time is still at that.
+  /// Records that a source grew, and detects whether it is still catching up.
+  ///
+  /// Several writers may replay old lines into one file or pipe in turn. A writer whose timestamps advance much faster
+  /// than real time is still replaying.
   private mutating func noteGrowth(_ index: Int, from newest: Int64, _ moment: Moment) {
     let now = moment.now
     let source = sources[index]
@@ -257,14 +266,14 @@ package struct LiveRun: ~Copyable {
     }
   }
 
-  /// Lets the clock know a stamp of a source that is newer than its former ones.
+  /// Updates the log clock if the source's newest timestamp has advanced.
   private mutating func noteStamp(_ index: Int, from newest: Int64, _ moment: Moment) {
     let stamp = utc(index)
     guard hasCaughtUp, sources[index].newest > newest, stamp != Int64.min else { return }
     clock.note(stamp, now: moment.now, wall: moment.wall)
   }
 
-  /// No stamp behind this lets others pass for late: it may be of a clock that is wrong.
+  /// The upper bound of the watermark, so that a fast clock cannot make other records late.
   private func believable(_ moment: Moment) -> Int64 {
     let time = hasCaughtUp ? clock.time(now: moment.now) : moment.wall
     return time.map { $0 + LogClock.leap } ?? Int64.max
@@ -277,7 +286,7 @@ package struct LiveRun: ~Copyable {
     run.take(
       portion, names: conclusions.world.names, routine: &conclusions.world.routines[index],
       into: &slice.events)
-    // What is no log of a server takes no part in the order; it is counted.
+    // Only server logs enter the merged timeline; other logs are just counted.
     guard run.kind.isOfServer else { return }
     conclusions.take(slice.events, source: run.id, newest: run.newest)
     if let newest = conclusions.timeline.newest(of: run.id) { sources[index].newest = newest }
@@ -298,9 +307,9 @@ package struct LiveRun: ~Copyable {
     noteStamp(index, from: newest, moment)
   }
 
-  // MARK: what may pass
+  // MARK: watermark
 
-  /// Newest stamp of a source in UTC by its node's clock as far as known, a clock that is ahead taken back.
+  /// Returns a source's newest timestamp in UTC, corrected if its node's clock is fast; `Int64.min` if unknown.
   private func utc(_ index: Int) -> Int64 {
     let newest = sources[index].newest
     guard newest != Record.noStamp, let ahead = conclusions.ahead(sources[index].run.node) else {
@@ -309,7 +318,9 @@ package struct LiveRun: ~Copyable {
     return newest - ahead.zone - max(0, ahead.clock)
   }
 
-  /// Up to where logs were read whose last record waits for its end: it may be hours younger, but not older.
+  /// The earliest UTC time reached by any source whose last record is still incomplete.
+  ///
+  /// That record may be hours newer, but not older.
   private var heldBack: Int64 {
     sources.indices.reduce(.max) {
       let waits = !sources[$1].isFlushed && sources[$1].run.kind.isOfServer && !unread.contains($1)
@@ -317,7 +328,7 @@ package struct LiveRun: ~Copyable {
     }
   }
 
-  /// Everything written before this is believed to have arrived: what time it is in the logs, less the wait.
+  /// Returns the time before which all records are assumed to have arrived: the current log time minus the wait.
   private func limit(now: Int64) -> Int64? {
     guard var limit = clock.time(now: now) else { return nil }
     for index in sources.indices where now < sources[index].catchesUpUntil || unread.contains(index)

@@ -1,18 +1,18 @@
 import Analysis
 
-/// Tells the lines of several logs in one file apart: logs put one behind the other, the console of a container.
+/// Splits a file that contains several logs, such as concatenated logs or a container's console output.
 ///
-/// Each record is of the log whose pattern knows it; what no pattern knows is of the log before it. Who pastes lines of a server and
-/// of an application together has them told apart by their layouts and loggers.
+/// A record belongs to the log whose pattern matches it, or else to the log of the previous record. Server and
+/// application lines that were pasted together are distinguished by layout and logger.
 struct LogSorter: ~Copyable {
   private var matcher: Matcher
   private static let kinds = LogKind.allCases.filter { $0.isOfServer && $0 != .access }
 
   init(_ patterns: PatternSet) { matcher = Matcher(patterns) }
 
-  /// The logs in a stream that was taken for one of `kind`: itself, or one stream for each.
+  /// Returns one stream for each log in a stream that was classified as `kind`.
   ///
-  /// A file that is called as Nacos calls its logs is one.
+  /// A file with a standard Nacos log name is never split.
   /// - Complexity: O(1) for a stream of one log, else O(bytes)
   mutating func parts(of stream: DiscoveredStream, _ kind: LogKind) -> [SortedLog] {
     let whole = [SortedLog(stream: stream, kind: kind)]
@@ -32,9 +32,10 @@ struct LogSorter: ~Copyable {
     }
   }
 
-  /// Whether it has a line of an application, and one that only servers write.
+  /// Whether the stream contains both application lines and server lines.
   ///
-  /// Servers use the code of the client too: its logger tells of an application only beside lines in a server's own layout.
+  /// Servers also use the client library, so a client logger indicates an application only next to lines in the
+  /// server's own layout.
   private mutating func hasBothSides(_ stream: DiscoveredStream) -> Bool {
     var sides: Set<Bool> = []
     var (hasClient, hasOwnLayout) = (false, false)
@@ -53,15 +54,15 @@ struct LogSorter: ~Copyable {
     return sides.count == 2 || hasOwnLayout && (hasClient || sides.contains(false))
   }
 
-  /// Whether a thread or a logger stands in front of its message.
+  /// Whether a thread or logger name precedes the record's message.
   private static func hasColumns(_ record: Record, in buffer: Span<UInt8>) -> Bool {
     Layout(ofLine: buffer.extracting(Int(record.bytes.start)..<Int(record.message.end))) == .columns
   }
 
-  /// Bytes looked at from the beginning of a stream.
+  /// The number of bytes sampled at the start of a stream.
   private static let reach = 256 * 1024
 
-  /// Whether lines at the beginning or the end of a stream are of another log.
+  /// Whether lines at the start or end of a stream belong to a log other than `kind`.
   private mutating func isMixed(_ stream: DiscoveredStream, _ kind: LogKind) -> Bool {
     var isMixed = false
     var read = 0
@@ -81,7 +82,7 @@ struct LogSorter: ~Copyable {
       return end.count
     }
     framer.cut(file: 0, offset: 0, endsFile: true)
-    // What the first line is cannot be said: it may be a half.
+    // Skip the first record, which may be truncated.
     for record in framer.batch.records.dropFirst() {
       let log = log(of: record, in: framer.batch.buffer.span, among: kind)
       if log != .unknown, log != kind { return true }
@@ -89,7 +90,7 @@ struct LogSorter: ~Copyable {
     return false
   }
 
-  /// The log that a record is of, `kind` where that knows it; `unknown` where no pattern does.
+  /// Returns the log kind whose patterns match a record, preferring `kind`, or `unknown` if none match.
   private mutating func log(
     of record: Record, in buffer: Span<UInt8>, among kind: LogKind
   ) -> LogKind {
@@ -111,15 +112,15 @@ struct LogSorter: ~Copyable {
     return .unknown
   }
 
-  /// Which lines of each file are of which log, and which logs there are.
+  /// Assigns the lines of each file to logs, and returns the assignments and the log kinds found.
   private mutating func sort(
     _ stream: DiscoveredStream, _ kind: LogKind, hasBothSides: Bool
   ) -> (shares: [LineShares], logs: Set<LogKind>) {
     var runs = [[(log: UInt8, line: UInt32)]](repeating: [], count: stream.files.count)
     var logs: Set<LogKind> = []
-    // What no pattern knows follows the last message, not the last request.
+    // An unmatched record belongs to the log of the last server message, never to the access log.
     var last = kind == .access || kind == .client ? LogKind.unknown : kind
-    // Whose the last line with a logger was.
+    // Whether the last line with a logger came from a server.
     var isOfServer = false
     BareRecords.read(stream) { batch in
       for record in batch.records {
@@ -144,17 +145,20 @@ struct LogSorter: ~Copyable {
   }
 }
 
-/// Tells nodes of several clusters apart: their lists of members have nothing in common, or they have the same addresses and lie in
-/// directories side by side.
+/// Groups nodes into clusters.
 ///
-/// A run follows one cluster, since the same service may be registered in both; the others are named, to be analysed by themselves.
+/// Clusters are distinct if their member lists are disjoint, or if they use the same addresses in sibling directories.
+/// A run analyses one cluster, since the same service may be registered in several. The others are reported so that the
+/// user can analyse them separately.
 enum ClusterParting {
-  /// Fewer nodes of one cluster are no cluster: members that never found each other have lists of their own, too.
+  /// The minimum size of a cluster.
+  ///
+  /// An isolated member also has a member list of its own.
   private static let fewestNodes = 2
-  /// Bytes of a log in which a list of members is looked for: a server writes one when it starts, and whenever it changes.
+  /// The number of bytes searched for a member list, which a server logs at startup and on every change.
   private static let reach = 256 * 1024
 
-  /// Leaves out the nodes of other clusters than the largest; of equal ones the first by name stays.
+  /// Keeps only the nodes of the largest cluster; ties go to the first by name.
   /// - Complexity: O(nodes)
   static func leaveOutOthers(_ nodes: inout [SortedNode], _ discovery: inout Discovery) {
     guard nodes.count >= 2 * fewestNodes else { return }
@@ -171,7 +175,7 @@ enum ClusterParting {
     nodes = order[0]
   }
 
-  /// The clusters, where nodes of two directories have one address.
+  /// Groups node indices by directory if nodes in different directories share an address, otherwise returns nil.
   private static func byDirectory(_ nodes: [SortedNode]) -> [[Int]]? {
     let alike = Dictionary(grouping: nodes.filter { $0.address != nil }, by: \.address)
     guard alike.values.contains(where: { Set($0.map(\.found.cluster)).count > 1 }) else {
@@ -184,7 +188,7 @@ enum ClusterParting {
     var clusters: [(nodes: [Int], members: Set<String>)] = []
     for (index, node) in nodes.enumerated() {
       var members = members(of: node)
-      // Who says nothing of its members may be of any, unless it lies beside others.
+      // A node without a member list could belong to any cluster, unless it shares a directory with others.
       let beside = nodes.filter {
         $0.found.cluster != nil && $0.found.cluster == node.found.cluster
       }
@@ -201,7 +205,7 @@ enum ClusterParting {
     return clusters.map(\.nodes)
   }
 
-  /// What has to be given to read these nodes alone.
+  /// Returns the paths to pass on the command line to analyse only these nodes.
   private static func places(of nodes: [SortedNode]) -> [String] {
     let clusters = Set(nodes.map(\.found.cluster))
     if clusters.count == 1, case let cluster?? = clusters.first { return [cluster.text] }
@@ -234,7 +238,7 @@ enum ClusterParting {
     }
   }
 
-  /// What stands in a list and ends in a port.
+  /// Returns the `host:port` addresses in a line.
   private static func addresses(in line: ArraySlice<UInt8>) -> [String] {
     let words = line.split { byte in
       !(byte.isDigit || (byte | 0x20).isLetter || ".:-".utf8.contains(byte))

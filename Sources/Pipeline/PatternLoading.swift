@@ -1,7 +1,8 @@
 package import Analysis
 
-/// The patterns in use: those inside the binary and those of `--patterns` directories, later ones winning with
-/// `override: true`.
+/// Loads the built-in patterns and those of `--patterns` directories.
+///
+/// A later pattern replaces an earlier one if it sets `override: true`.
 package enum PatternLoading {
   package enum Failure: Error {
     /// A directory that cannot be listed, with the reason.
@@ -9,10 +10,10 @@ package enum PatternLoading {
     case file(PatternFileError)
   }
 
-  /// Loads and compiles nothing yet: an expression is compiled when it is first used.
+  /// Loads the patterns; each expression is compiled on first use.
   ///
-  /// Without `whole`, samples, classes and versions of the shipped patterns may be missing: only commands that show or prove
-  /// patterns need them, and reading them takes 25 ms.
+  /// Unless `whole` is set, the built-in patterns may lack samples, classes and versions. These are slow to parse, and
+  /// only commands that show or check patterns need them.
   /// - Returns: the plan and the SHA-256 of all pattern files' texts.
   package static func load(
     directories: [String], files extra: [String] = [], whole: Bool = false
@@ -55,12 +56,13 @@ package enum PatternLoading {
   }
 }
 
-/// Decides which log a stream is from its first records, before it is read in earnest; one stream after the other, in the same
-/// memory.
+/// Determines a stream's log kind from its first records, reusing one buffer for all streams.
 struct KindProbe: ~Copyable {
-  /// Bytes looked at, at the most.
+  /// The maximum number of bytes sampled per file.
   static let reach = 256 * 1024
-  /// Bytes of a read: most logs are known by their first dozens of records.
+  /// The size of one read in bytes.
+  ///
+  /// A few dozen records identify most logs.
   private static let readSize = 16 * 1024
 
   private var matcher: Matcher
@@ -68,17 +70,17 @@ struct KindProbe: ~Copyable {
 
   init(_ patterns: PatternSet) { matcher = Matcher(patterns) }
 
-  /// The kind of a stream; `.unknown` when nothing in it is recognised and its name says nothing.
+  /// Returns a stream's log kind, or `.unknown` if neither its content nor its name is recognised.
   mutating func kind(of stream: DiscoveredStream) -> LogKind { verdict(on: stream).kind }
 
-  /// What a stream is as it lies now.
+  /// The classification of a stream, based on its current content.
   struct Verdict {
     var kind: LogKind
-    /// Whether it stays that however much is written behind it.
+    /// Whether the log kind is certain to stay the same as the stream grows.
     var isFinal = true
-    /// Whether its name alone says it.
+    /// Whether the log kind was derived from the file name alone.
     var isByName = false
-    /// Who wrote it, where that is sure.
+    /// Whether a server or an application wrote the stream, or nil if that is uncertain.
     var writer: Discovery.Writer?
   }
 
@@ -111,7 +113,7 @@ struct KindProbe: ~Copyable {
     let isByName = vote.isByName && kind != .client
     let writer: Discovery.Writer? =
       kind == .client ? .application : kind.isOfServer && vote.showsServer ? .server : nil
-    // Only what tells of a failure is read without a date: an application, a proxy or a system wrote it.
+    // Undated text is read only if it reports a failure, which comes from an application, a proxy or the system.
     if kind == .unknown, stream.files.contains(where: \.reading.isUndated) { kind = .client }
     return Verdict(
       kind: kind, isFinal: isFinal || vote.decision != nil, isByName: isByName, writer: writer)

@@ -2,48 +2,48 @@ package import Analysis
 import Explaining
 package import Reports
 
-/// What a run is to do, worked out of the options before anything is read.
+/// The settings of a run, derived from the command-line options before any log is read.
 package struct Plan: Sendable {
   package var sources: [SourceArgument] = []
   /// Zones by node name, in minutes east of UTC; "" is every node.
   package var zones: [String: Int16] = [:]
-  /// The offsets of the same zones in the order of time, where they are not always the same.
+  /// Offset changes (daylight saving time) of the configured zones, by node name and in time order.
   package var zoneChanges: [String: [ZoneChange]] = [:]
   /// Clocks by node name: ms ahead of the reference.
   package var clocks: [String: Int32] = [:]
-  /// The machine's own zone, minutes east of UTC: the last resort for a node's.
+  /// This machine's zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZone: Int16 = 0
-  /// How long a late record is waited for, ms; nil is the tool's own choice.
+  /// How long to wait for late records, in ms; nil uses the default.
   package var wait: Int64?
-  /// Nothing that ended before is reported.
+  /// Findings that ended before this time are not reported.
   package var since: Bound?
-  /// Nothing that began after is reported.
+  /// Findings that began after this time are not reported.
   package var until: Bound?
-  /// Whether logs that end long before the others begin are left out, unless a time is asked for.
+  /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
   package var leavesOutOlder = false
   /// How long before the newest line `follow` begins to read, in ms; nil reads all.
   package var lookback: Int64?
-  /// From when on a former `follow` said that each node's logs must be read again, in ms as written; it replaces `lookback`.
+  /// The local time in ms from which to read each node's logs, as saved by an earlier `follow`; overrides `lookback`.
   package var resumed: [String: Int64]?
   /// Whether a JSON report is written, which lists the causes that were ruled out.
   package var listsAllCauses = true
-  /// Rules to judge; empty is all.
+  /// The ids of the rules to evaluate; empty means all.
   package var only: Set<String> = []
   package var skip: Set<String> = []
   package var limits: [(rule: String, key: String, value: Int64)] = []
-  /// How the lines of some files are written; nil to tell it from the lines.
+  /// Custom line formats for some files; nil detects the format from the content.
   package var layouts: LayoutFile?
-  /// Where standard input comes from, and where it is kept.
+  /// Where standard input is read from and where it is spooled.
   package var input = KeptInput.Place()
-  /// False where secrets are to be shown.
+  /// Whether secrets are redacted in the output.
   package var redacts = true
-  /// Threads: one that names, orders and judges, the others read ahead of it.
+  /// The number of threads: one runs the analysis, and the others read ahead.
   package var threads = 1
-  /// Bytes a read asks for.
+  /// The size of one read in bytes.
   package var readSize = 128 * 1024
-  /// What is to be typed to get the same result: options that change it, and the sources.
+  /// The command-line arguments that reproduce the result: the sources and the options that affect it.
   package var typed: [String] = []
-  /// Where the sources lie, for whoever opens them again from elsewhere.
+  /// The locations of the sources, so that they can be reopened from another directory.
   package var places: [Report.Source] = []
   /// Options that leave something out of the report, as typed.
   package var filters: [Report.Filter] = []
@@ -53,32 +53,32 @@ package struct Plan: Sendable {
 
   package init() {}
 
-  /// What opens archives and mends what is no plain log, for files at rest.
+  /// Returns the normaliser that unpacks archives and converts other formats to plain logs, for batch input.
   func mender(_ patterns: ExtractionPlan) -> Mender { Mender(input, KnownRecords(patterns)) }
 
-  /// The files of the sources, for who reads none of their lines.
+  /// Discovers the files of all sources except standard input, without analysing them.
   package func discovery(_ patterns: ExtractionPlan) -> Discovery {
     Discovery(
       sources.filter { $0.path != "-" }, layouts: layouts, zones: zones, mender: mender(patterns))
   }
 
-  /// A moment on the command line.
+  /// A time given to `--since` or `--until`.
   package enum Bound: Sendable {
     case instant(Instant)
-    /// As the logs are written: ms since the epoch if that were UTC.
+    /// A local time as written in the logs, in ms since the epoch as if it were UTC.
     case local(Int64)
-    /// So many ms before the last record.
+    /// A number of ms before the last record.
     case beforeEnd(Int64)
-    /// So many ms after midnight, of the day that the logs are of; `settleTimes` makes it `local`.
+    /// A time without a date, in ms after midnight; `settleTimes` converts it to `local`.
     case timeOfDay(Int64)
   }
 }
 
 extension Plan {
-  /// Gives times without a day that of the logs: the last one on which it lies within them.
+  /// Adds a date to bounds that have only a time of day: the last day on which that time lies within the logs.
   ///
-  /// A time to end with is the first one behind that to begin with.
-  /// - Returns: false when no file tells the day.
+  /// An end time resolves to its first occurrence after the start time.
+  /// - Returns: False if no file has a date.
   /// - Complexity: O(files found), only where there is such a time
   package mutating func settleTimes(_ patterns: ExtractionPlan) -> Bool {
     guard [since, until].contains(where: { if case .timeOfDay = $0 { true } else { false } }) else {
@@ -100,7 +100,7 @@ extension Plan {
     return true
   }
 
-  /// That time of the last day on which it lies between two moments; of the latter's day where there is none.
+  /// Returns the last occurrence of a time of day between `first` and `last`, or else that time on the day of `last`.
   private static func within(_ first: Int64, _ last: Int64, _ time: Int64) -> Int64 {
     let onLast = last - last % Civil.day + time
     let latest = onLast <= last ? onLast : onLast - Civil.day
@@ -109,9 +109,9 @@ extension Plan {
 }
 
 extension Plan {
-  /// The oldest lines of the logs, at most 64 KiB, for the key of `--mask addresses`.
+  /// Returns up to 64 KiB of the oldest log lines, from which `--mask addresses` derives its key.
   ///
-  /// All commands see the same ones, also when the logs have grown. `patterns` are those of the run.
+  /// Every command gets the same lines, even after the logs have grown.
   package func oldestLines(_ patterns: ExtractionPlan) -> [UInt8] {
     let most = 64 * 1024
     let input = KeptInput(input)
@@ -133,22 +133,22 @@ extension Plan {
 
   var window: TimeWindow { TimeWindow(since: since, until: until) }
 
-  /// Whether a time counts from the end of the logs.
+  /// Whether either time bound is relative to the end of the logs.
   var asksForEnd: Bool {
     [since, until].contains { if case .beforeEnd = $0 { true } else { false } }
   }
 }
 
 extension Plan.Bound {
-  /// The moment it is when the logs end at `end` (UTC, ms).
+  /// Converts a relative bound to an absolute one, given the end of the logs (UTC, ms).
   func settled(_ end: Int64) -> Plan.Bound {
     if case .beforeEnd(let length) = self { .instant(Instant(end - length)) } else { self }
   }
 }
 
-/// What is known before the first record: node numbers, zones and clocks given, members of `cluster.conf`.
+/// The timeline's initial configuration: node ids, configured zones and clocks, and the members in `cluster.conf`.
 struct Setup {
-  /// By node number; index 0 is unused.
+  /// Node names indexed by node id; index 0 is unused.
   var nodeNames: [String] = [""]
   var nodes: [NodeFacts] = []
   var options = TimelineOptions()
@@ -182,9 +182,9 @@ struct Setup {
     options.machineZoneMinutes = plan.machineZone
   }
 
-  /// The members a `cluster.conf` names: one `ip[:port]` a line, `#` begins a comment, `?` options.
+  /// Parses the members in `cluster.conf`: one `ip[:port]` per line, where `#` starts a comment and `?` starts options.
   ///
-  /// None where an entry can be no address: who is who is then told from the lists of the other nodes.
+  /// A file with an invalid address is ignored, and the node is then identified from the other nodes' lists.
   static func members(_ files: [Path]) -> [String] {
     for file in files where file.lastComponent.text == "cluster.conf" {
       guard let bytes = SmallFile.bytes(of: file) else { continue }

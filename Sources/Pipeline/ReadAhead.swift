@@ -2,17 +2,17 @@ import Analysis
 import Glibc
 import Synchronization
 
-/// Threads that read sources ahead of who takes what they read, and do in between what they are given to do.
+/// A thread pool that reads sources ahead of the analysis and also runs one background task at a time.
 ///
-/// What is taken, and in which order, does not depend on the threads: each source's portions come in its own order, and who needs
-/// one that nobody has begun to read reads it himself.
+/// The sequence of chunks does not depend on the threads. Each source's chunks arrive in order, and the consumer reads
+/// a chunk itself if no worker has started on it.
 ///
-///     spare ─▶ a thread reads the source that will be needed first ─▶ ready ─▶ next() ─▶ SourceRun.take ─▶ giveBack ─▶ spare
+///     spare ─▶ a thread reads the source that will be needed first ─▶ ready ─▶ next() ─▶ analysis ─▶ spare
 ///
-/// The spare portions bound how far ahead is read, whatever the number of sources.
+/// The number of spare chunks limits the read-ahead, regardless of the number of sources.
 final class ReadAhead: @unchecked Sendable {
   private struct State {
-    /// What was read and not taken, oldest first.
+    /// Chunks that have been read but not consumed, oldest first.
     var ready: [Portion] = []
     var isBeingRead = false
   }
@@ -25,42 +25,46 @@ final class ReadAhead: @unchecked Sendable {
 
   private let sources: [FileSource]
   private let lock = Lock()
-  // Behind the lock, all of it.
+  // Protected by `lock`.
   private var states: [State]
-  /// Of what was taken, and of what was read.
+  /// The consumer's progress through the sources; `reading` tracks that of the workers.
   private var taking: ReadingOrder
   private var reading: ReadingOrder
   private var task = Task.none
   private var spare: [Portion]
   private var isStopped = false
   private var idle = 0
-  // Not behind it.
-  /// What gives the threads work, and what they have done, so far.
+  // Not protected by `lock`.
+  /// Counts the times that new work became available; `done` counts completed work.
   private let offers = Atomic<Int>(0)
   private let done = Atomic<Int>(0)
-  /// Of who made this; they do not see it.
+  /// The worker threads; accessed only by the thread that created the pool.
   private var threads: [pthread_t] = []
 
-  /// Portions that may be read and not taken.
+  /// The maximum number of chunks read ahead.
   private static let portions = 12
-  /// Wake a sleeping reader only when this many portions are free: waking it costs more than reading one.
+  /// Wake a sleeping reader only when this many chunks are free: waking it costs more than reading one.
   private static let worthWaking = 4
-  /// So often a thread looks for what it needs before it sleeps, which is some tenths of a millisecond; waking a virtual core can
-  /// take as long as a dozen portions (measured: a third of them were read by who took them, while the thread woke).
+  /// How many times a thread spins before it sleeps, which takes a few tenths of a millisecond.
+  ///
+  /// Waking a virtual core can take as long as reading a dozen chunks (measured: the consumer read a third of the
+  /// chunks itself while the worker woke up).
   private static let looks = 2_000
 
-  /// Starts `threads` threads that read `sources` in `order`; none where a thread cannot be made, which costs nothing but time.
+  /// Starts worker threads that read `sources` in `order`.
+  ///
+  /// Failure to create a thread only makes the run slower.
   init(_ sources: [FileSource], order: ReadingOrder, threads count: Int) {
     self.sources = sources
     states = sources.map { _ in State() }
     taking = order
     reading = order
-    // One is for who takes and finds nothing.
+    // The consumer needs one chunk for its own reads.
     spare = (0..<(count > 0 ? ReadAhead.portions : 1)).map { _ in Portion() }
     for _ in 0..<count { start() }
   }
 
-  /// What the next read of the source brought that is needed first; nil when all are over.
+  /// Returns the next chunk of the source that the timeline needs first, or nil when all sources have ended.
   func next() -> (source: SourceID, portion: Portion)? {
     lock.lock()
     defer { lock.unlock() }
@@ -78,7 +82,7 @@ final class ReadAhead: @unchecked Sendable {
     return (source, portion)
   }
 
-  /// Tells the order of reading what is known by now.
+  /// Updates the read order with the zones that the timeline has inferred so far.
   func tell(_ timeline: borrowing Timeline) {
     lock.lock()
     timeline.tell(&taking)
@@ -86,7 +90,9 @@ final class ReadAhead: @unchecked Sendable {
     lock.unlock()
   }
 
-  /// Gives the threads something to do before they read on; `finish` comes before the next.
+  /// Schedules a task that takes priority over reading.
+  ///
+  /// Call `finish` before scheduling another.
   func begin(_ task: @escaping () -> Void) {
     lock.lock()
     self.task = .given(task)
@@ -95,7 +101,7 @@ final class ReadAhead: @unchecked Sendable {
     lock.unlock()
   }
 
-  /// Returns when what was begun is done: who asks does it himself where no thread has come to it.
+  /// Waits for the scheduled task, or runs it on the calling thread if no worker has started it.
   func finish() {
     lock.lock()
     perform()
@@ -111,7 +117,7 @@ final class ReadAhead: @unchecked Sendable {
     lock.unlock()
   }
 
-  /// Ends the threads, each behind the read it is at.
+  /// Stops the workers and waits for their current reads to finish.
   func stop() {
     lock.lock()
     isStopped = true
@@ -121,7 +127,7 @@ final class ReadAhead: @unchecked Sendable {
     threads = []
   }
 
-  /// Reads a source once, not holding the lock meanwhile.
+  /// Reads one chunk of a source, releasing the lock during the read.
   private func read(_ source: SourceID, into portion: Portion) {
     let index = Int(source.rawValue)
     states[index].isBeingRead = true
@@ -134,7 +140,7 @@ final class ReadAhead: @unchecked Sendable {
     done.add(1, ordering: .relaxed)
   }
 
-  /// Does what was given and nobody has begun, not holding the lock meanwhile; false when there is nothing.
+  /// Runs the scheduled task with the lock released, or returns false if none is waiting.
   @discardableResult
   private func perform() -> Bool {
     guard case .given(let body) = task else { return false }
@@ -149,7 +155,7 @@ final class ReadAhead: @unchecked Sendable {
 
   private func offer() { offers.add(1, ordering: .relaxed) }
 
-  /// Returns, holding the lock, when `isSo`; meanwhile reads what will be needed soon.
+  /// Reads ahead or waits until the condition is true, and returns with the lock held.
   private func wait(until isSo: () -> Bool) {
     while !isSo() {
       if readOn() { continue }
@@ -157,7 +163,7 @@ final class ReadAhead: @unchecked Sendable {
     }
   }
 
-  /// Reads the source that will be needed first, of those that nobody is reading; false when there is none, or no room.
+  /// Reads one chunk of the most urgent idle source, or returns false if there is no such source or no spare chunk.
   private func readOn() -> Bool {
     guard !spare.isEmpty, let source = neediest() else { return false }
     read(source, into: spare.removeLast())
@@ -167,7 +173,7 @@ final class ReadAhead: @unchecked Sendable {
   // MARK: the threads
 
   private func start() {
-    // Signals are for the thread that the process began with.
+    // Only the main thread handles signals.
     var all = sigset_t()
     var before = sigset_t()
     unsafe sigfillset(&all)
@@ -192,7 +198,7 @@ final class ReadAhead: @unchecked Sendable {
       if perform() || readOn() {
         lock.wakeAll(.ready)
       } else if !look({ offers.load(ordering: .relaxed) }), !isStopped, !hasWork {
-        // What changed while nobody held the lock was seen before sleeping.
+        // The state was checked again after spinning without the lock, so no wake-up is missed.
         idle += 1
         lock.wait(.work)
         idle -= 1
@@ -206,7 +212,7 @@ final class ReadAhead: @unchecked Sendable {
     return !spare.isEmpty && neediest() != nil
   }
 
-  /// Looks whether `count` grows, for a while and without holding the lock.
+  /// Spins briefly with the lock released, and returns whether `count` changed.
   private func look(_ count: () -> Int) -> Bool {
     let before = count()
     lock.unlock()
@@ -218,22 +224,22 @@ final class ReadAhead: @unchecked Sendable {
     return false
   }
 
-  /// The source that will be needed first, of those that nobody is reading.
+  /// Returns the most urgently needed source that no thread is reading.
   /// - Complexity: O(sources)
   private func neediest() -> SourceID? {
     reading.next { !states[Int($0.rawValue)].isBeingRead }
   }
 }
 
-/// A source of files at rest.
+/// A log source in a batch run.
 ///
-/// Its first half, `read`, may be called on another thread than the rest, by one thread at a time (`ReadAhead`).
+/// `ReadAhead` may call `read` on a worker thread, but only on one thread at a time.
 final class FileSource: @unchecked Sendable {
   let run: SourceRun
   let stream: DiscoveredStream
   private var bytes: StreamReader
 
-  /// `input` is standard input, of which the first bytes were read.
+  /// Creates a source for `stream`; `input` supplies standard input, including the bytes already read from it.
   init(_ stream: DiscoveredStream, _ run: SourceRun, input: KeptInput) {
     self.stream = stream
     self.run = run
@@ -242,7 +248,7 @@ final class FileSource: @unchecked Sendable {
 
   var descriptors: [Int: Descriptor] { bytes.descriptors }
 
-  /// Reads once more and leaves what came of it in `portion`; at the end the source is over.
+  /// Reads and scans the next chunk, and finishes the source at the end of its files.
   func read(into portion: Portion) {
     unsafe run.reader.read(into: portion) { (free) -> ReadResult in unsafe bytes.read(into: free) }
     if case .end = portion.outcome { run.reader.finish(into: portion) }
@@ -250,32 +256,31 @@ final class FileSource: @unchecked Sendable {
   }
 }
 
-/// What one read of a source brought, on its way from `SourceReader`, which needs the source's bytes alone, to `SourceRun`, which
-/// names what it finds.
+/// The records and pattern matches of one read, passed from `SourceReader` to `SourceRun`.
 ///
-/// One owner at a time: whoever fills it hands it over whole, and gets another.
+/// A chunk has one owner at a time.
 final class Portion: @unchecked Sendable {
   var batch = RecordBatch()
   var found = ScannedBatch()
-  /// Of the last read that brought anything; behind a failure the next read goes on.
+  /// The result of the last read that returned data or an error.
+  ///
+  /// Reading continues after an error.
   var outcome = ReadResult.end
   var kind = LogKind.unknown
-  /// Whether nothing comes behind it: the source has ended.
+  /// Whether this is the source's last chunk.
   var isLast = false
-  /// The newest stamp of the source by then, as written; `Record.noStamp` when none had one.
+  /// The source's newest timestamp so far, as written; `Record.noStamp` if there is none.
   var newest = Record.noStamp
-  /// Uncompressed bytes of the source read by then.
+  /// The number of uncompressed bytes read from the source so far.
   var bytes: Int64 = 0
-  /// Bytes on disk that the source's files were read to by then; 0 of standard input.
+  /// The number of bytes read from the source's files on disk so far; 0 for standard input.
   var fromDisk: Int64 = 0
 }
 
-/// A mutex with two reasons to wait.
+/// A mutex with two condition variables.
 ///
-/// Of pthread, which the thread sanitizer understands, unlike `Synchronization.Mutex` (house rule). Its memory does not move, which
-/// pthread asks for.
-///
-/// - Note: `@unchecked Sendable`: that is what it is for.
+/// It uses pthread because the thread sanitizer does not understand `Synchronization.Mutex`. The pthread objects are on
+/// the heap because their addresses must not change.
 @safe
 final class Lock: @unchecked Sendable {
   enum Reason: Int {
@@ -303,7 +308,9 @@ final class Lock: @unchecked Sendable {
 
   func unlock() { unsafe pthread_mutex_unlock(mutex) }
 
-  /// Unlocks, waits until woken for `reason` (or for nothing, so look again), and locks.
+  /// Unlocks, waits for a signal for `reason`, and locks again.
+  ///
+  /// Wake-ups can be spurious, so the caller must recheck its condition.
   func wait(_ reason: Reason) { unsafe pthread_cond_wait(conditions + reason.rawValue, mutex) }
 
   func wake(_ reason: Reason) { unsafe pthread_cond_signal(conditions + reason.rawValue) }

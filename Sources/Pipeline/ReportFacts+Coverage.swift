@@ -1,9 +1,9 @@
 import Analysis
 import Reports
 
-/// Where every byte went.
+/// Accounts for every input byte as parsed, unparsed, skipped or unreadable.
 extension ReportFacts {
-  /// What was found and not read, or read and not recognised, sorted by reason and file.
+  /// Returns the files that were skipped or not recognised, sorted by reason and name.
   func skippedFiles() -> [(row: Report.Skipped, troubles: [Trouble])] {
     var made = skipped.filter { $0.reason != .ownOutput }.map { count($0) }
     for source in sources where !source.isLog {
@@ -25,11 +25,11 @@ extension ReportFacts {
     return made.sorted { key($0.row) < key($1.row) }
   }
 
-  /// What the logs span that were left out for their age.
+  /// Returns the time range of the logs that were skipped as too old.
   func older() -> Report.Interval? {
     let files = skipped.filter { $0.reason == .older }.map(\.file)
     guard let first = files.compactMap(\.firstStamp).min() else { return nil }
-    // A report on growing logs is made every few seconds, and looks at the end of the last one alone.
+    // Live reports are built every few seconds, so they read the end of the newest file only.
     let last = files.filter { !$0.isPacked }.max { ($0.firstStamp ?? 0) < ($1.firstStamp ?? 0) }
     let ends = (countsSkipped ? files : last.map { [$0] } ?? []).compactMap { $0.lastStamp() }
     return Report.Interval(from: first, to: ends.max() ?? first)
@@ -52,7 +52,7 @@ extension ReportFacts {
       case .clientLog: .clientLog
       case .unrecognised: .unrecognised
       }
-    // Its size would be that of all who write into it.
+    // The size of a shared file includes the lines of all its writers.
     let isShared = file.reason == .noLog && file.file.reading.label != nil
     if isShared { one.bytes = 0 }
     guard countsSkipped,
@@ -65,7 +65,7 @@ extension ReportFacts {
     return (one, count.troubles)
   }
 
-  /// A file of a source that was read and turned out to be no log of a server.
+  /// Returns the skipped-file row for a file that was read but is not a server log.
   private func row(
     _ source: Source, _ index: Int, _ file: DiscoveredFile
   ) -> (row: Report.Skipped, troubles: [Trouble]) {
@@ -82,7 +82,7 @@ extension ReportFacts {
     return (one, [])
   }
 
-  /// A path as reports show it: as that of a file beside it is shown, where one is.
+  /// Returns the display path of a file, abbreviated like that of a source file in the same directory if there is one.
   private func shown(_ path: Path) -> String {
     for file in sources.lazy.flatMap(\.files) where file.path == path { return file.shown }
     for file in sources.lazy.flatMap(\.files) where file.path.parent == path.parent {
@@ -95,7 +95,7 @@ extension ReportFacts {
 
   func totals(_ skipped: [Report.Skipped]) -> Report.Totals {
     var all = Report.Totals()
-    // A file that is listed once for each who writes into it is one file.
+    // A shared file is listed once per writer but counts as one file.
     let parted = self.skipped.map(\.file).filter(\.reading.isParted)
     let shared = parted + sources.filter(\.isLog).flatMap(\.files)
     all.files = skipped.count - parted.count
@@ -106,7 +106,7 @@ extension ReportFacts {
       all.bytes += counts.bytes
       let unparsed = source.run.unmatchedBytes + source.run.reader.crowdedOut.bytes
       all.unparsed += unparsed
-      // The record that waits for its end while a log is followed will be one.
+      // In live mode, the incomplete last record counts as parsed.
       all.parsed += counts.recordBytes + counts.unaccountedBytes - unparsed
       all.separators += counts.separatorBytes
       all.cut += counts.cutBytes
@@ -125,7 +125,7 @@ extension ReportFacts {
     return all
   }
 
-  /// Bytes of plain files that a trouble kept from being read.
+  /// Returns the number of bytes of uncompressed files that were not read because of an error.
   private func unread(_ source: Source) -> Int64 {
     guard !source.run.troubles.isEmpty else { return 0 }
     var missing: Int64 = 0
@@ -136,7 +136,7 @@ extension ReportFacts {
     return missing
   }
 
-  /// What is told as a trouble: a file given by name, or named as a log of Nacos is, without a line of one.
+  /// Returns a problem for each unrecognised file that was given explicitly or has a Nacos log name.
   func unrecognisedTroubles(_ skipped: [Report.Skipped]) -> [Report.Trouble] {
     let files = self.skipped.map(\.file) + sources.flatMap(\.files)
     func called(_ names: [String]) -> Set<String> {
@@ -152,7 +152,7 @@ extension ReportFacts {
     }
   }
 
-  /// The JVM's own log lies beside those of Nacos and is called `nacos_gc.log.0`.
+  /// Whether a file has a Nacos log name, not counting the JVM's GC log (`nacos_gc.log.0`).
   private static func isNamedAsNacosLog(_ shown: String) -> Bool {
     let name = shown.split(separator: "/").last.map(String.init) ?? shown
     return !name.hasPrefix("nacos_gc") && LogKindVote.kind(named: name) != .unknown
@@ -174,20 +174,19 @@ extension ReportFacts {
   }
 }
 
-/// What is in a file that is not read as a log: bytes, lines, and what its first line looks like.
+/// Statistics of a skipped file: its bytes, its lines, and the shape of its first line.
 struct SkippedCount: Sendable {
   private(set) var bytes: Int64 = 0
   private(set) var lines: Int64 = 0
-  /// The first line that is not blank, without secrets and folded; nil when there is none.
+  /// The first non-blank line, redacted and with variable parts replaced; nil if there is none.
   private(set) var shape: String?
-  /// What kept it from being read to its end.
+  /// The errors that occurred while reading the file.
   private(set) var troubles: [Trouble] = []
 
-  /// Bytes read at once; the first line is looked for in the first of these.
+  /// The size of one read in bytes.
   private static let readSize = 256 * 1024
 
-  /// Reads the file to its end, or only as far as the first bytes: for one whose counts are known; `redacts` is false where
-  /// secrets are to be shown.
+  /// Reads and counts the whole file, or with `onlyHead` just enough to find the shape of its first line.
   /// - Complexity: O(bytes), O(1) `onlyHead`
   init(_ file: DiscoveredFile, onlyHead: Bool = false, redacts: Bool) {
     var reader = StreamReader(DiscoveredStream(file), source: SourceID(0))

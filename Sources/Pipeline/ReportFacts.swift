@@ -1,26 +1,30 @@
 import Analysis
 import Reports
 
-/// Puts together what a run knows when it has ended, or stands: nodes, coverage, troubles, and the conclusions.
+/// Collects a run's nodes, coverage, input problems and analysis results into a final or intermediate report.
 struct ReportFacts {
   let plan: Plan
   let nodeNames: [String]
   let patterns: ExtractionPlan
   let sources: [Source]
   let troubles: [Trouble]
-  /// What was found and is not read.
+  /// Files that were discovered but not read.
   let skipped: [SkippedFile]
-  /// What is read from another file already.
+  /// Files that were skipped because they duplicate another file.
   let duplicates: [DuplicateFile]
   let conclusions: Conclusions
-  /// Whether skipped files are read to be counted; a report on growing logs, made every few seconds, tells their sizes.
+  /// Whether skipped files are read to count their lines.
+  ///
+  /// Live reports are built every few seconds and show only file sizes.
   let countsSkipped: Bool
 
   /// A source and the files it was read from.
   struct Source {
     let run: SourceRun
     let files: [DiscoveredFile]
-    /// Whether it is a server's log, or an application's where there is no other; what is none is listed among the skipped files.
+    /// True for a server log, or for an application log if there are no server logs.
+    ///
+    /// Other sources are listed as skipped.
     let isLog: Bool
 
     init(_ run: SourceRun, files: [DiscoveredFile], readsClients: Bool = false) {
@@ -50,7 +54,7 @@ struct ReportFacts {
     base.unmatched = unmatched.rows
     base.harmless = lines { $0.isHarmless }
     if base.isExcerpt {
-      // What happened comes before what is routine.
+      // List lines that produce events before routine lines.
       base.meanings = [true, false].flatMap { isEvent in
         lines { ($0.event != nil) == isEvent }.sorted { $0.count > $1.count }
       }
@@ -96,7 +100,7 @@ struct ReportFacts {
     return report
   }
 
-  /// The moment a bound means, now that the end and the first node's zone are known.
+  /// Resolves a bound to an instant, using the end of the logs and the first node's zone.
   func instant(_ bound: Plan.Bound?) -> Instant? {
     switch bound {
     case .none, .timeOfDay: nil
@@ -125,7 +129,7 @@ struct ReportFacts {
     return EvidenceRules.findings(nodes, began: first, ended: last)
   }
 
-  /// The nodes that are servers; an application has none of their logs.
+  /// The nodes that are Nacos servers rather than applications.
   private var servers: [NodeID] {
     conclusions.world.allNodes.filter { !logKinds(of: $0).contains(.client) }
   }
@@ -134,7 +138,7 @@ struct ReportFacts {
     sources.filter { $0.run.node == node && $0.run.coverage.total.records > 0 }
   }
 
-  /// The logs of a node that are there, empty ones too: these go by their names.
+  /// Returns the kinds of a node's logs; empty files are classified by name.
   private func logKinds(of node: NodeID) -> Set<LogKind> {
     let empty = sources.filter { $0.run.node == node && $0.run.coverage.total.records == 0 }
       .flatMap(\.files).map { LogKindVote.kind(named: $0.path.lastComponent.text) }
@@ -171,7 +175,7 @@ struct ReportFacts {
       .map { conclusions.world.names.text($0.version) }
   }
 
-  /// The version that a node last named in its requests to others.
+  /// Returns the version in the user agent of a node's latest requests to other nodes.
   private func versionToOthers(_ id: NodeID) -> (value: String, basis: String)? {
     let names = conclusions.world.names
     for claim in conclusions.versions.reversed() where !claim.sender.isNone {
@@ -211,7 +215,7 @@ struct ReportFacts {
     return made.values.sorted { $0.log < $1.log }
   }
 
-  // MARK: the rest
+  // MARK: other sections
 
   private func sync() -> [Report.SyncRow] {
     conclusions.timeline.syncMatrix.map { row in
@@ -231,7 +235,7 @@ struct ReportFacts {
     }
   }
 
-  /// Lines of patterns that are of some kind, counted by pattern.
+  /// Returns the number of matched lines for each pattern that satisfies `isWanted`.
   private func lines(_ isWanted: (PatternDefinition) -> Bool) -> [Report.Harmless] {
     let counts = Dictionary(sources.flatMap { Array($0.run.extractor.byPattern) }) { $0 + $1 }
     let wanted = counts.map { (patterns.patterns[$0], $1) }.filter { isWanted($0.0) }
@@ -249,12 +253,12 @@ struct ReportFacts {
     .sorted { $0.node < $1.node }
   }
 
-  /// A log with fewer unknown records is too short to be called not understood.
+  /// The minimum number of unknown records for a log to be reported as not understood.
   private static let fewestUnknown = 10
 
   private func allTroubles(_ others: [Trouble], isExcerpt: Bool) -> [Report.Trouble] {
     var all = troubles + others + sources.flatMap(\.run.troubles)
-    // A few lines from grep are a paste like any other: the answer says that they are too few.
+    // A few lines from grep count as a paste, and the answer already says that they are too few.
     if isExcerpt { all.removeAll { $0.kind == .selection } }
     var made = all.map { Report.Trouble($0.source, Report.Text($0.words)) }
     for source in sources {
@@ -278,7 +282,7 @@ struct ReportFacts {
     return made
   }
 
-  /// What a missing log keeps from being judged, and which line of configuration would provide it.
+  /// Returns the rules that cannot be evaluated because a log is missing, each with the setting that enables the log.
   private func notEvaluable() -> [Report.NotEvaluable] {
     var made: [Report.NotEvaluable] = []
     for id in servers {
@@ -299,13 +303,13 @@ struct ReportFacts {
   }
 }
 
-/// Whether the logs have a line in the time that was asked for.
+/// Checks whether the logs have any line in the requested time range.
 extension ReportFacts {
-  /// What one file of a node spans, corrected, and what its stamps are ahead of that.
+  /// The corrected time range of one file, and the offset in ms of its written timestamps from corrected time.
   private typealias Span = (file: DiscoveredFile, first: Int64, last: Int64, ahead: Int64)
 
-  /// From when to when the logs go, if none of them has a line in the time that was asked for.
-  /// - Complexity: O(files); files that go on over the whole of that time are read until a line of it is found
+  /// Returns the time range of the logs if none has a line in the requested range, otherwise nil.
+  /// - Complexity: O(files); a file that spans the whole range is read up to its first line in the range
   func otherTime() -> Report.OtherTime? {
     guard plan.since != nil || plan.until != nil, countsSkipped else { return nil }
     let spans = spans()

@@ -2,38 +2,39 @@ package import Analysis
 import Reports
 import Synchronization
 
-/// The second half of a source's way: from records whose patterns are known to events.
+/// The second stage of processing a source, which turns scanned records into events.
 ///
-/// Who reads its bytes is the caller's business, so that files at rest and growing ones pass the same way.
-///
-/// A class, because an array cannot hold what is not copyable; it is used by one task only.
+/// The caller supplies the bytes, so batch and live runs share this code. This is a class because an array cannot hold
+/// noncopyable values. Only one thread uses it.
 final class SourceRun {
   let id: SourceID
   let node: NodeID
-  /// The first half; while another thread may be reading, it is not to be touched.
+  /// The stage that frames and scans records.
+  ///
+  /// Do not access it while another thread may be reading.
   let reader: SourceReader
-  /// Which log it is; decided by the first records where nobody could look before (standard input).
+  /// The log kind; for standard input it is determined from the first records.
   private(set) var kind: LogKind
   private let plan: ExtractionPlan
   private(set) var isOver = false
   private(set) var tally = ExtractTally()
   private(set) var shapes: Shapes
   private(set) var troubles: [Trouble] = []
-  /// Uncompressed bytes whose records were taken.
+  /// The number of uncompressed bytes processed.
   private(set) var bytes: Int64 = 0
-  /// How far its files were read, in bytes on disk.
+  /// The number of bytes read from the source's files on disk.
   private(set) var fromDisk: Int64 = 0
   /// Bytes of the records that no pattern matched.
   private(set) var unmatchedBytes: Int64 = 0
-  /// Newest stamp among the records of the last portion, as written; `Record.noStamp` when none had one.
+  /// The newest timestamp in the last chunk, as written; `Record.noStamp` if there was none.
   private(set) var newest = Record.noStamp
-  /// Looks at every batch beside the extractor, for `events`.
+  /// Tracks which pattern produced each event, for the `events` command.
   var watcher: RecordWatcher?
   var extractor: Extractor
   private(set) var mixedNodes = MixedNodesCheck()
   private(set) var timestamps = TimestampCheck()
 
-  /// `redacts` is false where secrets are to be shown; `isAsked` says that somebody asks about these very lines.
+  /// Creates both processing stages of a source; `isAsked` marks a short input that the user named or pasted.
   init(
     id: SourceID, node: NodeID, kind: LogKind, plan: ExtractionPlan, readSize: Int, redacts: Bool,
     isAsked: Bool = false
@@ -49,9 +50,9 @@ final class SourceRun {
 
   var coverage: Coverage { reader.coverage }
 
-  /// Takes what the reader left in `portion` and leaves the events that came of it in `events`, in file order.
+  /// Replaces the contents of `events` with the events of a scanned chunk, in file order.
   ///
-  /// One row serves all sources: one of each would be far away at every portion.
+  /// All sources share one event batch so that it stays in the CPU cache.
   func take(
     _ portion: Portion, names: Names, routine: inout RoutineTable,
     into events: inout EventBatch
@@ -95,12 +96,12 @@ final class SourceRun {
   }
 }
 
-/// The first half of a source's way: from bytes to records whose patterns are known.
+/// The first stage of processing a source, which splits bytes into records and matches them against patterns.
 ///
-/// It touches nothing that others touch, so it may run on another thread than the second half, `SourceRun`, and ahead of it. A
-/// class, because an array cannot hold what is not copyable; one thread at a time uses it.
+/// It shares no state, so it can run ahead of `SourceRun` on another thread, one thread at a time. This is a class
+/// because an array cannot hold noncopyable values.
 final class SourceReader: @unchecked Sendable {
-  /// Which log it is; decided by the first records where nobody could look before (standard input).
+  /// The log kind; for standard input it is determined from the first records.
   private(set) var kind: LogKind
   private let plan: ExtractionPlan
   private var isDecided: Bool
@@ -108,12 +109,15 @@ final class SourceReader: @unchecked Sendable {
   private var framer: RecordFramer
   var scanner: RecordScanner
   var clock = SteadyClock()
-  /// The second that the last batch ended in, and the records of whole batches in it.
+  /// The second in which the last batch ended, and the number of records in batches entirely within that second.
   private var crowd = (second: Int64.min, records: 0)
-  /// Records beyond `mostOfSecond`, which are counted and not judged.
+  /// The records beyond `mostOfSecond`, which are counted but not analysed.
   private(set) var crowdedOut = (records: 0, bytes: Int64(0))
 
-  /// Records wait for their second to pass; the busiest logs have a tenth of these in one.
+  /// The maximum number of records analysed per second of log time.
+  ///
+  /// It bounds memory, since records are buffered until their second is over. The busiest real logs reach a tenth of
+  /// it.
   static let mostOfSecond = 500_000
 
   init(id: SourceID, kind: LogKind, plan: ExtractionPlan, readSize: Int, isAsked: Bool) {
@@ -126,24 +130,26 @@ final class SourceReader: @unchecked Sendable {
 
   var coverage: Coverage { framer.coverage }
 
-  /// Reads until records have come, but not for ever: a record may be as long as `RecordFramer.longest`.
+  /// The maximum number of reads per chunk while no record is complete.
+  ///
+  /// A record may be as long as `RecordFramer.longest`.
   private static let mostReads = 32
 
-  /// Reads through `read` and leaves what came of it in `portion`.
+  /// Gets bytes from `read`, and stores their records and pattern matches in the chunk.
   func read(into portion: Portion, _ read: (UnsafeMutableRawBufferPointer) -> ReadResult) {
     framer.borrow(&portion.batch)
     portion.outcome = unsafe framer.take(read)
     for _ in 1..<SourceReader.mostReads {
       guard case .chunk = portion.outcome, framer.batch.records.isEmpty else { break }
       let next = unsafe framer.take(read)
-      // Something was read, if not now.
+      // Keep the outcome of the earlier read, which returned data.
       if case .end = next { break }
       portion.outcome = next
     }
     hand(portion)
   }
 
-  /// Completes the record that waits for its end: nothing has come behind it for a while.
+  /// Completes the pending last record after the source has been idle for a while.
   func flush(into portion: Portion) {
     framer.borrow(&portion.batch)
     framer.flushPending()
@@ -151,7 +157,7 @@ final class SourceReader: @unchecked Sendable {
     hand(portion)
   }
 
-  /// Completes everything: the source has ended.
+  /// Completes all pending records at the end of the source.
   func finish(into portion: Portion) {
     framer.borrow(&portion.batch)
     framer.finish()
@@ -173,7 +179,7 @@ final class SourceReader: @unchecked Sendable {
     portion.bytes = framer.coverage.total.bytes
   }
 
-  /// Empties a batch that is all of a second which has had its share of records.
+  /// Empties a batch that lies entirely within a second whose record limit is exceeded.
   private func limit(_ batch: inout RecordBatch) {
     guard let first = batch.records.first?.stamp, let last = batch.records.last?.stamp,
       last != Record.noStamp
@@ -197,7 +203,7 @@ final class SourceReader: @unchecked Sendable {
 }
 
 extension RecordFramer {
-  /// Reads once, and cuts what came into records.
+  /// Reads once and splits the new bytes into records.
   mutating func take(_ read: (UnsafeMutableRawBufferPointer) -> ReadResult) -> ReadResult {
     var result = ReadResult.end
     _ = unsafe fill { (free) -> Int in
@@ -214,16 +220,16 @@ extension ReadBack: EvidenceTexts {
   package func file(_ ref: RecordRef) -> String { shown(ref) ?? "" }
 }
 
-/// Cited records of growing logs, read back from their files, wherever those lie by now.
+/// Reads cited records back from growing logs, even after rotation.
 ///
-/// What was shown is kept for the next report: files are deleted, and wrapped and compressed ones are read from their beginning to
-/// quote one record.
+/// The texts are cached for the next report, because files get deleted, and because a wrapped or compressed file must
+/// be read from the start to quote one record.
 struct CitedTexts: EvidenceTexts {
   final class Kept: Sendable {
     fileprivate let held = Mutex<(texts: [RecordRef: [UInt8]], bytes: Int)>(([:], 0))
   }
 
-  /// Twice what a long report lists: beyond it most of what is kept is cited no more.
+  /// The cache limits: twice the size of a long report, beyond which most entries are no longer cited.
   private static let most = (records: 200_000, bytes: 128 << 20)
 
   let readBack: ReadBack

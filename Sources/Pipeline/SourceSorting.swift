@@ -1,13 +1,13 @@
 import Analysis
 
-/// Decides which log each source is and whose it is, before anything is read in earnest.
+/// Determines the log kind and the node of each source before the analysis starts.
 ///
-///     Discovery ──▶ kinds ──▶ one stream for each log ──▶ nodes, by what their lines say ──▶ one cluster ──▶ untangled logs
+///     Discovery ──▶ kinds ──▶ one stream for each log ──▶ nodes, by log content ──▶ one cluster ──▶ ordered logs
 enum SourceSorting {
-  /// Sorts the streams of `discovery`; the logs of each of its nodes, of kind `unknown` for standard input that is read as it comes.
+  /// Regroups the streams of `discovery` and returns the logs of each node.
   ///
-  /// Nodes in `given` were named by somebody, and stay as they are.
-  /// - Complexity: O(files); O(bytes) of files with lines of several logs, and of tangled ones
+  /// Streamed standard input has the kind `unknown`. Nodes in `given` were named by the user and are not regrouped.
+  /// - Complexity: O(files); O(bytes) for files that mix several logs or are out of order
   static func sort(
     _ discovery: inout Discovery, given: Set<String>, _ hindsight: Hindsight,
     _ probe: inout KindProbe, _ patterns: PatternSet
@@ -28,7 +28,7 @@ enum SourceSorting {
       if isStranger { strangers.insert(found.name) }
       nodes += node.parted()
     }
-    // Another program may call its log as Nacos does.
+    // Another program's log may have a Nacos log name.
     if strangers.count < discovery.nodes.count {
       for node in nodes where strangers.contains(node.found.name) {
         discovery.skip(node.logs.flatMap(\.stream.files), of: node.found.name, .unrecognised)
@@ -50,7 +50,7 @@ enum SourceSorting {
       ClusterParting.leaveOutOthers(&nodes, &discovery)
     }
     nodes = nodes.flatMap { untangled($0, hindsight, &discovery) }
-    // A name that another node has already gets a number.
+    // Append a number to duplicate node names.
     var names: Set<String> = []
     for i in nodes.indices {
       var number = 2
@@ -66,7 +66,7 @@ enum SourceSorting {
     return nodes.map(\.logs)
   }
 
-  /// The node with its logs untangled, and the nodes that wrote into its only file after it.
+  /// Returns the node with its logs ordered and deduplicated, followed by any other nodes found in its only log.
   private static func untangled(
     _ given: SortedNode, _ hindsight: Hindsight, _ discovery: inout Discovery
   ) -> [SortedNode] {
@@ -75,7 +75,7 @@ enum SourceSorting {
       node.logs, tangled: hindsight.tangled, known: hindsight.setForward[node.found.name] ?? [])
     discovery.skip(untangling.repeats, of: node.found.name, .repeated)
     node.logs = untangling.logs
-    // Of several logs nobody knows which parts belong together.
+    // With several logs, it is unknown which segments belong to the same node.
     guard given.logs.count > 1 else {
       return [node] + untangling.others.map { SortedNode(found: node.found, logs: $0) }
     }
@@ -92,25 +92,25 @@ extension Discovery {
   }
 }
 
-/// A node is what its lines say: it writes one log of a kind at a time, and it has one address.
+/// A node as identified from log content: it has one address and writes one log of each kind at a time.
 struct SortedNode {
   var found: DiscoveredNode
   var logs: [SortedLog] = []
-  /// Whether somebody named it, or a collector did.
+  /// Whether the user or a log collector named the node.
   var isGiven = false
-  /// What it calls itself, as `host:port`; nil where no line says it, or nobody asked.
+  /// The node's own `host:port` according to its logs; nil if it was not found or not looked up.
   var address: String?
 
-  // MARK: its address
+  // MARK: address
 
-  /// Bytes at the beginning of a log in which a node's own address is looked for.
+  /// The number of bytes at the start of a log that are searched for the node's own address.
   private static let reach = 32 * 1024
-  /// The groups are the host, the raft port and the main port.
+  /// Matches a node's own address, capturing the host, the raft port and the main port.
   private static let own = LineExpression(
     known: #"(?|Node <[^/>]+/([^>]+):(\d+)>|Initializes the Raft .*"selfMember":"([^"]+):(\d+)""#
       + #"|\[DISTRO\] Receive distro data .*targetServer='([^']+):()(\d+)')"#)
 
-  /// The address by which the first lines of these logs call their node.
+  /// Returns the node's own address from the first lines of its logs.
   static func address(in logs: [SortedLog]) -> String? {
     var address: String?
     for log in logs
@@ -127,11 +127,11 @@ struct SortedNode {
     return address?.hasPrefix("127.") == true ? nil : address
   }
 
-  // MARK: one of several
+  // MARK: merging nodes
 
-  /// Makes one node of those that `isSame` says so of, unless they wrote different lines into one log at one time.
+  /// Merges the nodes for which `isSame` is true, unless they wrote different lines to the same log at the same time.
   ///
-  /// The first keeps its name, unless it has few of the logs.
+  /// The merged node keeps the first name, unless the other node has more than twice as many logs.
   static func joined(
     _ nodes: [SortedNode], where isSame: (SortedNode, SortedNode) -> Bool
   ) -> [SortedNode] {
@@ -153,9 +153,9 @@ struct SortedNode {
     return all
   }
 
-  // MARK: several of one
+  // MARK: splitting a node
 
-  /// The nodes whose logs lie in the directory of this one: they are told apart by the names of their files, or by directories.
+  /// Splits this node by subdirectory or file name if its directory holds the logs of several nodes.
   func parted() -> [SortedNode] {
     guard !isGiven else { return [self] }
     let all = partedByDirectory().flatMap { $0.partedByLabel() }
@@ -167,7 +167,7 @@ struct SortedNode {
     logs.contains { log in other.logs.contains(where: log.sharesLines) }
   }
 
-  /// The keys whose logs are not of one node with those of some other key.
+  /// Given one key per log, returns the keys whose logs cannot come from the same node as those of another key.
   private func apart<Key: Hashable>(_ keys: [Key]) -> Set<Key> {
     let groups = Dictionary(grouping: logs.indices) { keys[$0] }.mapValues { $0.map { logs[$0] } }
     guard groups.count > 1 else { return [] }
@@ -184,7 +184,7 @@ struct SortedNode {
     return apart
   }
 
-  /// One node for each name, with the logs that have it.
+  /// Given one node name per log, returns one node for each distinct name.
   private func parted(by names: [String]) -> [SortedNode] {
     Set(names).sorted().map { name in
       var node = self
@@ -195,7 +195,7 @@ struct SortedNode {
   }
 
   private func partedByDirectory() -> [SortedNode] {
-    // An access log lies below the logs of its node.
+    // An access log may be in a subdirectory of its node's log directory.
     let homes = Set(logs.filter { $0.kind != .access }.map(\.stream.directory))
     func nearest(_ log: SortedLog, _ homes: Set<Path>) -> Path? {
       let own = log.stream.directory
@@ -216,7 +216,7 @@ struct SortedNode {
     return parted(by: labels.map { apart.contains($0) ? $0 : "" })
   }
 
-  /// What a file's name says beside the log's own: `n1` of `n1-naming-server.log`; empty where it says no more.
+  /// Returns the extra part of a log's file name, such as `n1` in `n1-naming-server.log`, or an empty string.
   private static func label(of log: SortedLog) -> String {
     let (name, number) = log.stream.nameAndNumber
     return String((label(of: log, named: name) + number).drop { $0 == " " })
@@ -224,7 +224,7 @@ struct SortedNode {
 
   private static func label(of log: SortedLog, named name: String) -> String {
     let known = LogKindVote.kind(named: name + ".log")
-    // These are of many files, of which each has its own name.
+    // These log kinds cover many files with different names.
     if [.config, .sideModules, .startOut].contains(known) || name == "stdin" { return "" }
     let marks: Set<Character> = ["-", "_", ".", " "]
     func trimmed(_ part: Substring) -> String {
@@ -243,36 +243,36 @@ struct SortedNode {
       marks.contains(name[$0])
         && LogKindVote.kind(named: name[$0...].dropFirst() + ".log") != .unknown
     }
-    // A text that somebody saved is called by what he called it.
+    // For a file with no standard log name, the whole name is the label.
     return end.map { trimmed(name[..<$0]) }
       ?? (name.hasSuffix(".txt") ? String(name.dropLast(4)) : name)
   }
 }
 
-/// One log of a node as it is going to be read.
+/// One log of a node, classified and ready to be read.
 struct SortedLog {
   var stream: DiscoveredStream
   var kind: LogKind
   var steps: [SteadyClock.Step] = []
 
-  /// So many first records of a log are looked for in another one.
+  /// The number of leading records that are searched for in another log to detect a copy.
   private static let askedRecords = 8
 
-  /// Whether it is called as Nacos calls a log.
+  /// Whether the log has a standard Nacos file name.
   var isNamed: Bool { LogKindVote.kind(named: stream.name + ".log") != .unknown }
 
-  /// From its first stamp to its last, as written; nil where it has none.
-  /// - Complexity: O(files); O(bytes) of packed ones
+  /// The range from the log's first timestamp to its last, as written; nil if it has none.
+  /// - Complexity: O(files); O(bytes) for compressed files
   private var span: ClosedRange<Int64>? {
     let stamps = stream.files.flatMap { [$0.firstStamp, $0.lastStamp()] }.compactMap(\.self)
     guard let first = stamps.min(), let last = stamps.max() else { return nil }
     return first...last
   }
 
-  /// Whether both are the same log at the same time.
+  /// Whether both logs are of the same kind and overlap in time.
   func overlaps(_ other: SortedLog) -> Bool {
     guard kind == other.kind, kind.isOfServer else { return false }
-    // These are of many files, of which each has its own name.
+    // These log kinds cover many files with different names.
     if [.config, .sideModules, .pluginControl, .startOut].contains(kind),
       stream.name != other.stream.name, isNamed, other.isNamed
     {
@@ -282,10 +282,10 @@ struct SortedLog {
     return own.overlaps(others)
   }
 
-  /// Whether no node can have written both.
+  /// Whether the two logs must come from different nodes.
   func contradicts(_ other: SortedLog) -> Bool { overlaps(other) && !sharesLines(with: other) }
 
-  /// Whether one of them begins with lines of the other.
+  /// Whether the first lines of either log also occur in the other.
   /// - Complexity: O(bytes up to the later beginning)
   func sharesLines(with other: SortedLog) -> Bool {
     kind == other.kind && (begins(in: other) || other.begins(in: self))
@@ -305,11 +305,11 @@ struct SortedLog {
       reached = max(reached, record.stamp)
       return !wanted.isEmpty && reached <= last + RecordScanner.disorder
     }
-    // The other one may end among them.
+    // The other log may end in the middle of these records.
     return wanted.count < count && wanted.values.allSatisfy { $0 >= reached }
   }
 
-  /// Hands over each stamped record with a hash of its stamp and its message, until `body` has enough.
+  /// Calls `body` with each timestamped record and a hash of its timestamp and message, until `body` returns false.
   func read(_ body: (Record, UInt64) -> Bool) {
     BareRecords.read(stream, readSize: 32 * 1024) { batch in
       for record in batch.records where record.stamp != Record.noStamp {
@@ -321,7 +321,7 @@ struct SortedLog {
     }
   }
 
-  /// Hands over the messages of about so many first bytes, until `body` has enough.
+  /// Calls `body` with each message up to roughly the given number of bytes, until `body` returns false.
   func readMessages(within reach: Int, _ body: (ArraySlice<UInt8>) -> Bool) {
     var read = 0
     BareRecords.read(stream, readSize: 32 * 1024) { batch in

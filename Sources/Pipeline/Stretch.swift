@@ -11,23 +11,24 @@ struct LinePlace: Comparable {
   static func < (a: LinePlace, b: LinePlace) -> Bool { (a.file, a.line) < (b.file, b.line) }
 }
 
-/// A part of a log in which time goes forward.
+/// A part of a log in which time moves forward.
 ///
-/// A log has several where its clock was set back, and where somebody put files together that overlap or stand in the wrong order.
+/// A log has several segments if its clock was set back, or if files were concatenated with overlaps or in the wrong
+/// order.
 struct Stretch {
   let place: LinePlace
-  /// Its first and its newest stamp, as written.
+  /// The segment's first timestamp, as written; `last` is its newest.
   let first: Int64
   private(set) var last: Int64
   private(set) var count = 1
-  /// False where it may begin with late records: after them the log leaps back to where it was.
+  /// False if the segment may be just a few late records, after which the log returns to its previous time.
   private(set) var isLasting = true
-  /// The three stamps that were the newest before `last`, the oldest first.
+  /// The three previous values of `last`, oldest first.
   private var recent: (Int64, Int64, Int64)
 
-  /// The order of a log with more stretches has nothing to do with time.
+  /// The maximum number of segments; a log with more is not ordered by time at all.
   private static let most = 64
-  /// Beyond so many, late records begin no stretch.
+  /// Once there are this many segments, late records no longer start a new one.
   private static let few = 8
 
   private init(_ record: Record) {
@@ -38,10 +39,10 @@ struct Stretch {
 
   var span: ClosedRange<Int64> { first...last }
 
-  /// Whether it has a record every few seconds.
+  /// Whether the segment has a record every few seconds on average.
   var isSteady: Bool { count >= 10 && last - first <= Int64(count) * 10_000 }
 
-  /// Whether only its last stamps lie behind the beginning of `next`: they were wrong, and the log goes on where it was.
+  /// Whether only the last few timestamps are later than the start of `next`, which marks them as outliers.
   func leaps(over next: Stretch) -> Bool { count > 3 && recent.0 <= next.first }
 
   private mutating func add(_ stamp: Int64) {
@@ -51,10 +52,10 @@ struct Stretch {
     last = stamp
   }
 
-  /// The stretches of a stream, in the order of its files; none where there are too many.
+  /// Returns the segments of a stream in file order, or an empty list if there are too many.
   /// - Complexity: O(bytes)
   static func all(in stream: DiscoveredStream) -> [Stretch] {
-    // Where lines have only a time of day, a step back says nothing of the clock.
+    // If lines have only a time of day, a backward step does not imply a clock change.
     guard !stream.files.contains(where: \.reading.isUndated) else { return [] }
     let slack = RecordScanner.disorder
     var all: [Stretch] = []
@@ -90,41 +91,42 @@ struct Stretch {
   }
 }
 
-/// A node's clock was set, or its summer time ended.
+/// A jump of a node's clock, caused by an adjustment or by the end of daylight saving time.
 ///
 ///     written:  … 07:30:58  07:31:00 │ 07:30:23  07:30:25 …
 ///     read as:  … 07:30:58  07:31:00 │ 07:31:00  07:31:02 …     as if the clock had gone on
 struct ClockSetting: Equatable {
-  /// The stamps that the clock showed twice, as written; the last stamp of a clock that was set forward.
+  /// The range of local times that occurred twice; for a forward jump, only the last timestamp before it.
   var twice: ClosedRange<Int64>
-  /// What is added to the stamps from then on, in ms.
+  /// The correction added to timestamps after the jump, in ms.
   var by: Int64
 
   static let hour: Int64 = 3_600_000
-  /// A clock that goes further back is in another zone, in ms.
+  /// The largest backward jump, in ms, that counts as a clock adjustment rather than a zone change.
   static let longest: Int64 = 14 * 60_000
 
   var endsSummerTime: Bool { by == ClockSetting.hour }
 
-  /// Where the time of one log goes back.
+  /// A point at which the timestamps of one log jump backward.
   struct Jump {
     var log: Int
     var before: Stretch
     var after: Stretch
-    /// Whether somebody chose these lines, and so their order.
+    /// Whether the user pasted these lines, so that their order is arbitrary.
     var isPasted: Bool
 
     var span: ClosedRange<Int64> { min(after.first, before.last)...before.last }
     var length: Int64 { span.upperBound - span.lowerBound }
 
-    /// Whether one log goes on: it was written all the time, and it has not merely come to the same end a second time.
+    /// Whether the jump proves a clock change: the log is written steadily on both sides and continues past its
+    /// previous end.
     var provesSetting: Bool {
       !isPasted && before.isSteady && after.isSteady && before.first <= after.first
         && after.last > before.last + 10_000
     }
   }
 
-  /// The settings that explain jumps in the logs of one node.
+  /// Returns the clock changes that explain the backward jumps in one node's logs.
   static func all(of jumps: [Jump]) -> [ClockSetting] {
     var found: [ClockSetting] = []
     for jump in jumps.sorted(by: { $0.length > $1.length })
@@ -139,7 +141,7 @@ struct ClockSetting: Equatable {
         continue
       }
       guard jump.length <= longest, jump.provesSetting else { continue }
-      // Each log saw a little less of it than there was.
+      // Each log shows slightly less than the full jump.
       let alike = jumps.filter { $0.length <= longest && $0.span.overlaps(jump.span) }
       let begin = alike.reduce(from) { min($0, $1.span.lowerBound) }
       let end = alike.reduce(to) { max($0, $1.span.upperBound) }
@@ -149,13 +151,13 @@ struct ClockSetting: Equatable {
   }
 }
 
-/// Moves the stamps of one log as if the clock of its node had never been set.
+/// Shifts the timestamps of one log as if its node's clock had never been changed.
 struct SteadyClock {
   struct Step {
     var setting: ClockSetting
-    /// The first record after the setting; nil where the log does not show it.
+    /// The position of the first record after the clock change, or nil if this log shows no jump.
     var place: LinePlace?
-    /// Without a place: stamps that came twice are of the second time where they are older than this.
+    /// If the log shows no jump, ambiguous timestamps below this value are assumed to follow the clock change.
     var secondBefore = Int64.min
 
     fileprivate func hasPassed(at record: Record, after last: Int64) -> Bool {
@@ -169,9 +171,9 @@ struct SteadyClock {
 
   let steps: [Step]
   private var passed = 0
-  /// What is added to the stamps now, in ms.
+  /// The correction currently added to timestamps, in ms.
   private(set) var shift: Int64 = 0
-  /// The same of the zones that stamps name, in minutes.
+  /// The correction currently added to explicit zone offsets, in minutes.
   private var east: Int16 = 0
   private var last: Int64 = 0
   private var lastZone = Record.noZone
@@ -180,7 +182,7 @@ struct SteadyClock {
 
   init(_ steps: [Step] = []) { self.steps = steps }
 
-  /// Takes the next records of the log.
+  /// Corrects the timestamps of the log's next batch in place.
   mutating func correct(_ batch: inout RecordBatch) {
     guard !steps.isEmpty else { return }
     for i in batch.records.indices where batch.records[i].stamp != Record.noStamp {
@@ -202,19 +204,19 @@ struct SteadyClock {
   }
 }
 
-/// What only a whole reading shows of the order of the logs; a second reading begins with it.
+/// Ordering problems that a first full pass over the logs found, and that a second pass corrects.
 struct Hindsight {
-  /// Files in which time goes back.
+  /// Files whose timestamps jump backward.
   var tangled: Set<Path> = []
-  /// By the name of the node.
+  /// Forward clock jumps, by node name.
   var setForward: [String: [ClockSetting]] = [:]
 
-  /// Nodes write their last lines within this of each other, in ms.
+  /// The expected maximum difference between the last timestamps of the nodes, in ms.
   private static let together: Int64 = 8_000
 
   init() {}
 
-  /// Nil where the logs are as they seemed.
+  /// Collects the ordering problems of a finished pass, or returns nil if there are none.
   init?(_ sources: [FileSource], _ conclusions: Conclusions, nodeNames: [String]) {
     tangled = Set(
       sources.filter { $0.run.reader.scanner.wentBack }.flatMap(\.stream.files).map(\.path))
@@ -226,7 +228,8 @@ struct Hindsight {
     if tangled.isEmpty, setForward.isEmpty { return nil }
   }
 
-  /// A clock was set forward where the logs of a node pause, nobody misses it, and they end that much later than those of all others.
+  /// Detects a forward clock jump: a gap in a node's logs that no peer noticed, with the logs ending that much later
+  /// than all others.
   private static func setting(
     _ since: Citation, _ until: Citation, _ sources: [FileSource], _ conclusions: Conclusions
   ) -> ClockSetting? {
@@ -251,7 +254,7 @@ struct Hindsight {
 }
 
 extension NodeFacts {
-  /// Its stamps go on in summer time where that ended: so does the zone that was given.
+  /// Adjusts the configured zone changes to timestamps that were shifted as if daylight saving time had not ended.
   mutating func pass(_ setting: ClockSetting) {
     guard setting.endsSummerTime else { return }
     let end = setting.twice.upperBound + 1
@@ -261,9 +264,9 @@ extension NodeFacts {
   }
 }
 
-/// What the report says of clocks that were set.
+/// Reports clock changes.
 extension ReportFacts {
-  /// A node's settings, each with the moment on the reference clock at which it happened.
+  /// Returns a node's clock changes, each with its time on the reference clock.
   private func settings(of node: NodeID) -> [(setting: ClockSetting, at: Instant)] {
     let timeline = conclusions.timeline
     var ahead = Int64(timeline.zones(of: node).first?.minutes ?? 0) * 60_000
@@ -283,7 +286,7 @@ extension ReportFacts {
     }
   }
 
-  /// The zones as the node wrote them: it was read as if summer time went on.
+  /// Restores the zones that the node really used, since its logs were read as if daylight saving time had not ended.
   func withWinterTime(_ zones: [Report.Zone], of node: NodeID) -> [Report.Zone] {
     var zones = zones
     for (setting, at) in settings(of: node) where setting.endsSummerTime {
@@ -299,7 +302,7 @@ extension ReportFacts {
     return zones
   }
 
-  /// The finding as a guess, where it cites a stamp that came twice in a log which does not show which time is meant.
+  /// Downgrades a finding to a possible one if it cites a timestamp that a clock change made ambiguous.
   func doubted(_ finding: Finding) -> Finding {
     let isGuessed = finding.evidence.contains { line in
       let steps = sources.first { $0.run.id == line.ref.source }?.run.reader.clock.steps ?? []

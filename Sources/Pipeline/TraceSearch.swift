@@ -1,32 +1,35 @@
 import Analysis
 import Reports
 
-/// Looks into every record for what became no event: lines that are routine, or that no pattern knows.
+/// Searches all records for lines about the traced subject that produced no event: routine lines and unmatched ones.
 ///
-/// What a log says again and again, heartbeats above all, is one row with a count.
+/// Repeated lines, mainly heartbeats, are collapsed into one row with a count.
 struct TraceSearch {
   let subject: TraceSubject
   let window: TimeWindow
   private(set) var rows: [Report.TraceRow] = []
-  /// Rows beyond those that are kept.
+  /// The number of rows dropped because of the row limit.
   private(set) var dropped = 0
 
-  /// Places of records that are told already.
+  /// The `file:line` locations of records that are already in the trace.
   let told: Set<String>
 
-  /// Lines alike that follow each other within this are one row, in ms: clients read a list every 10 s.
+  /// The maximum gap in ms between similar lines that are collapsed into one row.
+  ///
+  /// Clients read a list every 10 s.
   private static let near: Int64 = 30_000
 
-  /// Lines alike, of which the first stands in `rows`.
+  /// A series of similar lines, of which only the first is stored in `rows`.
   private struct Run {
     var place: Int
     var count = 1
-    /// As written.
+    /// The timestamp of the last line, as written.
     var last: Int64
   }
 
-  /// Takes the records of a stream, read once more: into rows like `template`, which is of its node and log, whose clock is so many ms
-  /// `ahead`.
+  /// Reads a stream again and adds rows for the records that match the subject.
+  ///
+  /// `template` supplies the node and log of each row, and `ahead` is the node's clock offset in ms.
   /// - Complexity: O(bytes)
   mutating func take(
     _ stream: DiscoveredStream, _ template: Report.TraceRow, zoneMinutes: Int16, ahead: Int64
@@ -70,7 +73,7 @@ struct TraceSearch {
     dropped += max(0, count - TraceLog.most)
   }
 
-  /// Says how many lines like it a row stands for.
+  /// Prefixes the row of a series with its line count and end time.
   private mutating func count(_ run: Run) {
     guard run.count > 1 else { return }
     let until = RFC3339.text(run.last).dropFirst(11).prefix(8)
@@ -79,7 +82,8 @@ struct TraceSearch {
       en: "\(run.count) × until \(until): \(says.en)", zh: "至 \(until) 共 \(run.count) 次：\(says.zh)")
   }
 
-  /// What lines alike have in common: of a request its method, path and status, else how it begins, numbers apart.
+  /// Returns a key for grouping similar lines: a request's method, path and status, or else the start of the line
+  /// without digits.
   private static func kind(_ line: String) -> String {
     let parts = line.split(separator: "\"", maxSplits: 2, omittingEmptySubsequences: false)
     if parts.count == 3, parts[1].hasSuffix("HTTP/1.1") || parts[1].hasSuffix("HTTP/1.0") {
@@ -88,7 +92,7 @@ struct TraceSearch {
     return String(line.prefix(60).filter { !$0.isNumber })
   }
 
-  /// The first rows by time, node and log, and how many there are beyond them.
+  /// Returns the rows sorted by time and node, up to the limit, followed by a count of any omitted rows.
   func sorted() -> [Report.TraceRow] {
     let all = rows.sorted { ($0.at ?? .min, $0.node) < ($1.at ?? .min, $1.node) }
     var kept = Array(all.prefix(TraceLog.most))
@@ -98,14 +102,14 @@ struct TraceSearch {
   }
 }
 
-/// The events about one subject, kept while a run goes by.
+/// Collects the events about one traced subject during a run.
 struct TraceLog: Sendable {
   let subject: TraceSubject
   private(set) var matcher: TraceMatcher
   private let window: TimeWindow
-  /// Most rows kept; what is beyond is counted.
+  /// The maximum number of rows kept; further rows are only counted.
   static let most = 20_000
-  /// Bytes of a record that are shown at most.
+  /// The maximum number of bytes shown per record.
   static let longest = 600
   private(set) var events: [Event] = []
   private(set) var dropped = 0
@@ -116,7 +120,7 @@ struct TraceLog: Sendable {
     matcher = TraceMatcher(subject)
   }
 
-  /// Takes an event; gives the service that it names where it is about the subject.
+  /// Stores an event if it matches the subject, and returns the service that it refers to.
   mutating func observe(_ event: Event, zoneMinutes: Int, _ names: Names) -> ServiceID? {
     guard !event.kind.isPulse, !event.isToldTwice,
       window.holds(
@@ -128,7 +132,7 @@ struct TraceLog: Sendable {
     return event.instance.isNone ? event.service : names.service(event.instance)
   }
 
-  /// One row an event: what its record says, quoted.
+  /// Returns one row per event, quoting the event's record.
   func rows(nodeNames: [String], names: Names, texts: some EvidenceTexts) -> [Report.TraceRow] {
     let bytes = texts.texts(events.map(\.evidence))
     let rows = zip(events, bytes).map { event, record in
@@ -144,7 +148,9 @@ struct TraceLog: Sendable {
     return dropped > 0 ? rows + [.more(dropped)] : rows
   }
 
-  /// Operations whose own lines do not name the subject (the console's body is not logged), as they were worked out.
+  /// Returns rows for operations on the subject whose log lines do not name it.
+  ///
+  /// This happens for console requests, whose bodies are not logged.
   func operationRows(_ report: Report, beside rows: [Report.TraceRow]) -> [Report.TraceRow] {
     let told = Set(rows.compactMap(\.evidence))
     let operations = report.operations.filter { subject.matches($0) }
@@ -182,14 +188,14 @@ struct TraceLog: Sendable {
 }
 
 extension Report.TraceRow {
-  /// Says how many rows are left out.
+  /// Returns a row that says how many rows were omitted.
   static func more(_ count: Int) -> Report.TraceRow {
     var row = Report.TraceRow()
     row.says = Report.Text(en: "… \(count) more", zh: "… 还有 \(count) 条")
     return row
   }
 
-  /// Says what the first line of a record says, and when by its own stamp.
+  /// Sets the row's text and written timestamp from the first line of a record.
   mutating func tell(_ record: [UInt8]) {
     let line = Excerpt.text(record.span, limit: TraceLog.longest).text.prefix { $0 != "\n" }
     let isDated = line.first?.isNumber == true && line.dropFirst(4).first == "-"

@@ -1,16 +1,18 @@
 import Analysis
 import Reports
 
-/// What `nacoscope trace` looks for: a minute or a second, or a word: an ip, an ip:port, a service, a group, a client's id.
+/// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group or a client id.
 package struct TraceSubject: Sendable {
   package let text: String
   let moment: Moment?
   let word: TraceWord
   private let address: TraceAddress?
-  /// Whether parts of names are enough, in any case.
+  /// Whether case-insensitive substring matches are accepted.
   let isPart: Bool
 
-  /// `[yyyy-MM-dd ]H:MM[:SS]` as the logs are written; without a date that time of every day.
+  /// A minute or second in the logs' local time, written as `[yyyy-MM-dd ]H:MM[:SS]`.
+  ///
+  /// Without a date it matches on every day.
   struct Moment: Sendable {
     var date: String?
     var seconds: Range<Int>
@@ -29,14 +31,14 @@ package struct TraceSubject: Sendable {
       seconds = start..<start + (numbers.count > 2 ? 1 : 60)
     }
 
-    /// Whether it holds a time, in ms since the epoch as written by the node's clock, as if in UTC.
+    /// Whether this minute or second contains a local time, given in ms since the epoch as if it were UTC.
     func holds(_ local: Int64) -> Bool {
       guard seconds.contains(Int((local / 1_000) % 86_400)) else { return false }
       return date.map { RFC3339.text(local).prefix(10) == $0 } ?? true
     }
   }
 
-  /// Nil when it is empty.
+  /// Parses a search term, or returns nil if `text` is empty.
   package init?(_ text: String) {
     guard !text.isEmpty else { return nil }
     self.init(text, isPart: false)
@@ -50,10 +52,10 @@ package struct TraceSubject: Sendable {
     address = TraceAddress(text)
   }
 
-  /// The same as a part of longer names: for when nothing is called so.
+  /// The same subject with substring matching, used if no name matches exactly.
   var asPart: TraceSubject { TraceSubject(text, isPart: true) }
 
-  /// Whether a record is about it, whatever it tells.
+  /// Whether a record's text or timestamp matches the subject.
   func isIn(_ record: Record, _ buffer: UnsafeRawBufferPointer) -> Bool {
     if let moment { return record.stamp != Record.noStamp && moment.holds(record.stamp) }
     let bytes = unsafe UnsafeRawBufferPointer(
@@ -61,7 +63,7 @@ package struct TraceSubject: Sendable {
     return unsafe word.isIn(bytes) || address?.isIn(bytes) == true
   }
 
-  /// Whether an operation of the report is about it; minutes ask for lines, not for operations.
+  /// Whether an operation concerns the subject; always false if the subject is a time.
   func matches(_ operation: Report.Operation) -> Bool {
     guard moment == nil else { return false }
     let subject = operation.subject
@@ -79,19 +81,21 @@ package struct TraceSubject: Sendable {
   }
 }
 
-/// A word as people look for it.
+/// A search term that is matched either as a whole word or as a substring.
 ///
-///     10.0.1.21    by itself: in 10.0.1.21:8080 and 1795390171055_10.0.1.21_38766, not in 10.0.1.210
-///     orders       by itself: in DEFAULT_GROUP%40%40orders, not in orders-v2
-///     helloserv    as a part: in providers:com.example.HelloService::, in any case
+///     10.0.1.21    whole word: in 10.0.1.21:8080 and 1795390171055_10.0.1.21_38766, not in 10.0.1.210
+///     orders       whole word: in DEFAULT_GROUP%40%40orders, not in orders-v2
+///     helloserv    substring:  in providers:com.example.HelloService::, in any case
 struct TraceWord: Sendable {
   private let bytes: [UInt8]
-  /// What joins two words to one.
+  /// The characters that join two words into one name, such as `.` and `-`.
   private let joints: [UInt8]
-  /// Whether it may be a part of another, in any case; only a number is never cut.
+  /// Whether case-insensitive substring matches are accepted.
+  ///
+  /// A match never splits a number.
   private let isPart: Bool
 
-  /// A word that is not empty.
+  /// Creates a search term from `text`, which must not be empty.
   init(_ text: String, isPart: Bool = false) {
     self.isPart = isPart
     bytes = Array((isPart ? text.lowercased() : text).utf8)
@@ -105,11 +109,11 @@ struct TraceWord: Sendable {
     unsafe Array(text.utf8).withUnsafeBytes { unsafe isIn($0) }
   }
 
-  /// Whether it stands in these bytes.
+  /// Whether the word occurs in `text`.
   /// - Complexity: O(`text.count`)
   func isIn(_ text: UnsafeRawBufferPointer) -> Bool { unsafe first(in: text, from: 0) != nil }
 
-  /// Where it stands next, at `start` or behind; nil when it does not.
+  /// Returns the index of the first match at or after `start`, or nil.
   /// - Complexity: O(`text.count`)
   func first(in text: UnsafeRawBufferPointer, from start: Int) -> Int? {
     guard let base = text.baseAddress, let first = bytes.first else { return nil }
@@ -144,33 +148,33 @@ struct TraceWord: Sendable {
       unsafe text.indices.contains(i) && (text[i].isDigit || text[i].isLetter)
     }
     func isJoint(_ i: Int) -> Bool { unsafe text.indices.contains(i) && joints.contains(text[i]) }
-    // The last digit of a percent escape is no part of what follows it.
+    // A percent escape counts as a word boundary.
     let isEscape = unsafe at >= 3 && text[at - 3] == UInt8(ascii: "%")
     return (isEscape || !isPart(at - 1) && !(isJoint(at - 1) && isPart(at - 2)))
       && !isPart(end) && !(isJoint(end) && isPart(end + 1))
   }
 }
 
-/// An `ip:port` as lines name it whose parts stand apart: `port=8080&…&ip=10.0.1.21`, `"ip":"10.0.1.21","port":8080`.
+/// Matches an `ip:port` whose parts are logged separately: `port=8080&…&ip=10.0.1.21`, `"ip":"10.0.1.21","port":8080`.
 struct TraceAddress: Sendable {
   private let ip: TraceWord
   private let port: LineExpression
 
-  /// How far apart the two may stand, in bytes: lists name many instances, each its ip and port one beside the other.
+  /// The maximum distance between the IP and the port, in bytes, since one line may list many instances.
   private static let near = 160
 
-  /// Nil for a text that is no address with a port.
+  /// Parses `ip:port`, or returns nil for any other text.
   init?(_ text: String) {
     guard let colon = text.lastIndex(of: ":"), text[..<colon].contains(where: { !$0.isNumber })
     else { return nil }
     let port = text[text.index(after: colon)...]
     guard !port.isEmpty, port.utf8.allSatisfy(\.isDigit) else { return nil }
     ip = TraceWord(String(text[..<colon]))
-    // What stands between name and number, also as a query escapes it: %22 and %3A.
+    // The separators between key and number may be percent-encoded: %22 and %3A.
     self.port = LineExpression(known: #"(?s).*?port(?:%..|[=:" ])*+\#(port)(?!\d)"#)
   }
 
-  /// Whether a line names it.
+  /// Whether a line contains the IP with the port nearby.
   /// - Complexity: O(`text.count`)
   func isIn(_ text: UnsafeRawBufferPointer) -> Bool {
     var start = 0
@@ -184,9 +188,9 @@ struct TraceAddress: Sendable {
   }
 }
 
-/// Tells which events are about a subject.
+/// Decides which events concern a traced subject.
 ///
-/// Events name few things over and over: what was found out about a name is kept by its number.
+/// The same few names recur in many events, so results are cached by id.
 struct TraceMatcher: Sendable {
   let subject: TraceSubject
   private var services = Verdicts()
@@ -197,7 +201,9 @@ struct TraceMatcher: Sendable {
 
   init(_ subject: TraceSubject) { self.subject = subject }
 
-  /// Whether an event in the order is about it: its `written` is UTC by then, but times are meant as its node writes them.
+  /// Whether an event from the merged timeline concerns the subject.
+  ///
+  /// The event's `written` is in UTC, while a time subject is in the node's local time.
   mutating func matches(_ event: Event, zoneMinutes: Int, _ names: Names) -> Bool {
     if let moment = subject.moment {
       return moment.holds(event.written.milliseconds + Int64(zoneMinutes) * 60_000)
@@ -241,7 +247,7 @@ struct TraceMatcher: Sendable {
     texts[id.rawValue] ?? texts.keep(subject.word.isIn(names.text(id)), of: id.rawValue)
   }
 
-  /// Whether it is a connection from the host of the ip:port that is looked for.
+  /// Whether the client is a connection from the host of the traced ip:port.
   private mutating func isOfHost(_ id: ClientID, _ names: Names) -> Bool {
     hosts[id.rawValue]
       ?? hosts.keep(
@@ -249,7 +255,7 @@ struct TraceMatcher: Sendable {
         of: id.rawValue)
   }
 
-  /// Whether what a node showed of an instance, or of a client, is about it.
+  /// Whether the given service, instance or client matches the subject.
   mutating func matches(
     _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: Names
   ) -> Bool {
@@ -261,7 +267,7 @@ struct TraceMatcher: Sendable {
   }
 }
 
-/// What is traced, as wishes for what nodes showed of it: one a trace.
+/// Selects the traced instances and clients for the visibility history, with one matcher per trace.
 struct TraceWishes: Wishes {
   private var matchers: [TraceMatcher]
 
@@ -276,9 +282,9 @@ struct TraceWishes: Wishes {
   }
 }
 
-/// What was found out about things by their numbers.
+/// A cache of match results, indexed by dense id.
 private struct Verdicts: Sendable {
-  /// 0 is not known, 1 no, 2 yes.
+  /// The result for each id: 0 for unknown, 1 for no match, 2 for a match.
   private var known: [UInt8] = []
 
   subscript(_ id: UInt32) -> Bool? {

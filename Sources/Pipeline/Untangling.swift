@@ -1,33 +1,35 @@
 import Analysis
 
-/// Makes logs in which time goes forward, and in which each record stands once, of what people put together.
+/// Turns copied or concatenated files into logs that are in time order and contain each record once.
 ///
-///     tail -n 100 naming-server.log > last.log     its lines stand in another file, too: counted, not read
+///     tail -n 100 naming-server.log > last.log     duplicates lines of another file: counted, not read
 ///     cat naming-server.log*                       the newest file comes first: each is read by itself
-///     cat node*/naming-server.log                  one time several times over: several nodes
-///     ntpdate, the end of summer time              the stamps jump back and go on: a `ClockSetting`
+///     cat node*/naming-server.log                  the same period repeats: several nodes
+///     ntpdate, the end of summer time              timestamps jump back and continue: a `ClockSetting`
 ///
-/// No file is written: each part is a share of the lines, so that they keep their numbers.
+/// No file is written. Each part is a selection of the original lines, so line numbers are preserved.
 struct Untangling {
   /// The logs of the node.
   private(set) var logs: [SortedLog] = []
-  /// What other nodes wrote into its files, in the order of the files.
+  /// The logs of other nodes that were found in this node's files, in file order.
   private(set) var others: [[SortedLog]] = []
-  /// Lines that are read elsewhere.
+  /// The parts of files that are skipped because they duplicate other lines.
   private(set) var repeats: [DiscoveredFile] = []
   private var settings: [ClockSetting] = []
 
-  /// A stretch of one of the logs.
+  /// A segment of one log, with statistics about its duplicated lines.
   private struct Piece {
     let log: Int
     let stretch: Stretch
-    /// Where lines begin and cease to stand elsewhere, too.
+    /// The positions at which runs of duplicated or unique lines begin.
     var marks: [(place: LinePlace, isRepeat: Bool)] = []
-    /// Its records in the time of earlier pieces, and those of them that stand there.
+    /// The number of records that overlap earlier segments in time; `repeated` counts those that are duplicates.
     var shared = 0
     var repeated = 0
 
-    /// Heartbeats of one second may be alike by chance.
+    /// Whether over three quarters of the overlapping records are duplicates.
+    ///
+    /// A few heartbeats within one second may be identical by chance.
     var isRepeating: Bool { 4 * repeated > 3 * shared }
 
     mutating func take(_ place: LinePlace, isShared: Bool, isRepeat: Bool) {
@@ -38,15 +40,18 @@ struct Untangling {
   }
 
   private var pieces: [Piece] = []
-  /// The number of the share of lines that are read elsewhere.
+  /// The part number reserved for duplicated lines.
   private static let repeated = UInt8.max - 1
-  /// Fewer records of one time are a paste, not the log of a node.
+  /// The minimum number of records for a segment to count as another node's log rather than a paste.
   private static let fewestOfNode = 20
 
-  /// Untangles the logs of one node; `tangled` are files in which time was seen to go back, `known` are settings that no jump back shows.
-  /// - Complexity: O(logs²); O(bytes) of logs that are tangled or of one kind at one time
+  /// Orders and deduplicates the logs of one node.
+  ///
+  /// `tangled` lists the files whose timestamps jump backward, and `known` the clock changes that no backward jump
+  /// reveals.
+  /// - Complexity: O(logs²); O(bytes) for logs that are out of order or overlap
   init(_ given: [SortedLog], tangled: Set<Path>, known: [ClockSetting]) {
-    // What Nacos wrote stays, and of two copies the longer one.
+    // Of two copies, prefer the one with a standard Nacos name, then the longer one.
     let order = given.indices.sorted {
       (given[$0].isNamed ? 0 : 1, -given[$0].stream.byteCount, $0)
         < (given[$1].isNamed ? 0 : 1, -given[$1].stream.byteCount, $1)
@@ -76,12 +81,13 @@ struct Untangling {
     }
   }
 
-  /// Where a log passes a setting of the clock.
+  /// Locates a clock change within one log.
   private static func step(
     _ setting: ClockSetting, of log: Int, _ jumps: [ClockSetting.Jump]
   ) -> SteadyClock.Step {
     let seen = jumps.filter { setting.twice.overlaps($0.span) }
-    // What is older than the logs that show the jump, and younger than their end if it is of the second time, is of that.
+    // An ambiguous timestamp follows the change if it precedes both the start and the end of the logs that show the
+    // jump.
     let begin = seen.map(\.before.first).min() ?? 0
     let end = seen.map(\.after.last).max() ?? 0
     return SteadyClock.Step(
@@ -89,7 +95,7 @@ struct Untangling {
       secondBefore: min(begin - 60_000, end + 60_000))
   }
 
-  // MARK: lines that stand twice
+  // MARK: duplicated lines
 
   private mutating func findRepeats(of kind: LogKind, _ given: [SortedLog]) {
     let all = pieces.indices.filter { given[pieces[$0].log].kind == kind }
@@ -126,7 +132,7 @@ struct Untangling {
 
   // MARK: parts
 
-  /// Whether two stretches cover about the same time.
+  /// Whether two segments cover about the same time, which suggests that different nodes wrote them.
   private static func isOfOtherNode(_ one: Stretch, _ other: Stretch) -> Bool {
     let shared = min(one.last, other.last) - max(one.first, other.first)
     let whole = max(one.last, other.last) - min(one.first, other.first)
@@ -134,26 +140,26 @@ struct Untangling {
       && 4 * shared >= 3 * whole
   }
 
-  /// Whether a log goes on in a stretch, though its stamps went back.
+  /// Whether `next` continues the same log as `before`, although the timestamps jump backward.
   private func goesOn(_ before: Stretch, in next: Stretch) -> Bool {
     let jump = before.last - next.first
     if !next.isLasting || before.leaps(over: next) { return true }
     if settings.contains(where: { $0.twice.overlaps(min(next.first, before.last)...before.last) }) {
       return true
     }
-    // A server that starts again in another zone: an older file would end where this one began.
+    // The server may have restarted in another zone. An older file would instead end where this one began.
     let isOlder = next.last <= before.first && 4 * (before.first - next.last) < jump
     return !isOlder && ClockSetting.longest...14 * ClockSetting.hour ~= jump
       && (jump + 5 * 60_000) % (15 * 60_000) <= 5 * 60_000
   }
 
-  /// Takes a log as one stream, or as one for each part.
+  /// Adds a log to the result, split into one stream per part if necessary.
   private mutating func part(_ log: SortedLog, _ own: [Piece], isAmongOthers: Bool) {
     var marks: [(place: LinePlace, share: UInt8)] = []
-    // By share; 0 is this node.
+    // The node of each part; 0 is this node.
     var nodes: [Int] = []
     for (index, piece) in own.enumerated() {
-      // An access log that was sorted has the requests of one host after the other.
+      // A sorted access log lists the requests host by host.
       let isOfOther =
         !piece.isRepeating
         && !(isAmongOthers && log.kind == .access && log.isNamed && piece.stretch.place.file == 0)
@@ -193,6 +199,8 @@ struct Untangling {
 }
 
 extension SortedLog {
-  /// Whether each record stands twice in all its files: a short file may repeat its lines by chance.
+  /// Whether every record appears twice in all files of the log.
+  ///
+  /// A single short file may repeat its lines by chance.
   fileprivate var isDoubled: Bool { stream.files.allSatisfy(\.isDoubled) }
 }

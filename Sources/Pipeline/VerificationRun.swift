@@ -1,21 +1,21 @@
 package import Analysis
 package import Reports
 
-/// Opens the lines that a report cites again, wherever their files lie by now.
+/// Checks the lines that a report cites against the log files, even if those were moved or rotated.
 package struct VerificationRun {
   private let plan: Plan
   private let patterns: ExtractionPlan
 
-  /// `plan` says how logs are read; its sources are not asked.
+  /// Creates a run that uses the read options of `plan` and ignores its sources.
   package init(_ plan: Plan, _ patterns: ExtractionPlan) {
     self.plan = plan
     self.patterns = patterns
   }
 
-  /// Compares each cited line with what the report holds of it.
+  /// Compares each cited line with its hash in the report.
   ///
-  /// Files are looked for in `root` where one is named; else where they were read from, then in `directories`.
-  /// - Complexity: O(files found) when nothing was rotated, else O(bytes of the sets that were)
+  /// Files are searched for in `root` if it is given, otherwise at their original locations and then in `directories`.
+  /// - Complexity: O(files found), plus O(bytes) of the logs that were rotated
   package func verify(_ report: Report, root: String?, directories: [String]) -> Verification {
     let evidence = report.evidence.all
     let names = Set(evidence.map(\.file)).filter { !VerificationRun.isStream($0) }
@@ -31,7 +31,7 @@ package struct VerificationRun {
     }
     var states = Search(evidence: evidence, streams: streams)
     states.lookInPlace()
-    // Of a file that was named by itself the rest of its set lies beside it.
+    // If a source is a single file, its rotated files are next to it.
     let places = root == nil ? places(ofFiles: sources) : []
     let beside = places.isEmpty ? [] : LogPlaces.sources(of: Set(states.lost), in: places)
     states.lookElsewhere(among: beside.isEmpty ? [] : discover(beside))
@@ -41,7 +41,7 @@ package struct VerificationRun {
   /// Whether a name is that of standard input.
   fileprivate static func isStream(_ file: String) -> Bool { file.isEmpty || file == "-" }
 
-  /// Where the directories lie that hold sources which are files: `/logs` for `/logs/node1/naming-server.log`.
+  /// Returns the grandparent directory of each source that is a file: `/logs` for `/logs/node1/naming-server.log`.
   private func places(ofFiles sources: [SourceArgument]) -> [String] {
     let files = sources.map { Path($0.path) }
       .filter { (try? System.status(of: $0).kind) != .directory }
@@ -56,15 +56,15 @@ package struct VerificationRun {
   }
 }
 
-/// The cited lines of a run, and what is known of each by now.
+/// Searches for a report's cited lines and tracks which have been found.
 private struct Search {
   let evidence: [Report.Evidence]
   let streams: [DiscoveredStream]
   private(set) var found: [Int: (file: String, line: Int, isMoved: Bool)] = [:]
-  /// Files of the report that are there, by the names it gives them.
+  /// The cited files that still exist, keyed by their names in the report.
   private(set) var present: [String: DiscoveredFile] = [:]
 
-  /// The names of files of which lines are not found.
+  /// The file names of the cited lines that have not been found.
   var lost: [String] { missing.map { evidence[$0].file } }
 
   private var missing: [Int] {
@@ -75,14 +75,14 @@ private struct Search {
     !one.sha256.isEmpty && !VerificationRun.isStream(one.file)
   }
 
-  /// Reads at the offsets that the report names, in files of the same names, packed ones too.
+  /// Checks the cited offsets in files with the cited names, including compressed copies.
   mutating func lookInPlace() {
     let byName = Dictionary(grouping: streams.flatMap(\.files)) { Search.bareName($0.shown) }
     for (name, places) in Dictionary(grouping: missing, by: { evidence[$0].file }) {
       let alike = (byName[Search.bareName(name)] ?? [])
         .map { (file: $0, common: Search.commonTail($0.shown, name)) }
         .sorted { ($0.common, $1.file.shown) > ($1.common, $0.file.shown) }
-      // One of that directory, or the only one of that name.
+      // Accept a file in the same directory, or the only file with that name.
       if let best = alike.first, best.common > 1 || alike.count == 1 || !name.contains("/") {
         present[name] = best.file
       }
@@ -108,7 +108,7 @@ private struct Search {
     }
   }
 
-  /// Looks through the rotated sets of what is missing, then through everything for files that are not there at all.
+  /// Searches the rotated files of the same log for missing lines, then all other logs for lines whose file is gone.
   mutating func lookElsewhere(among others: [DiscoveredStream]) {
     let all = streams + others
     let sets = Set(lost.map { DiscoveredStream.name(of: $0) })
@@ -136,7 +136,7 @@ private struct Search {
     }
   }
 
-  /// A file that begins after the line was written was begun anew: what it held was deleted.
+  /// Classifies a line that was not found: gone if its file is missing or now starts later, otherwise changed.
   private func lostState(_ one: Report.Evidence) -> Verification.State {
     guard let file = present[one.file] else { return .gone }
     guard let first = file.firstStamp, let written = Search.stamp(one.written) else {
@@ -145,7 +145,7 @@ private struct Search {
     return first > written ? .gone : .changed
   }
 
-  /// Of `2026-11-23 07:12:20,427`, in ms as if it were UTC.
+  /// Parses a timestamp such as `2026-11-23 07:12:20,427` into ms, as if it were UTC.
   private static func stamp(_ written: String) -> Int64? {
     let numbers = written.split { !$0.isNumber }.compactMap { Int($0) }
     guard numbers.count >= 6, written.hasPrefix("2") else { return nil }
@@ -155,29 +155,29 @@ private struct Search {
     ).map { $0 + Int64(numbers.count > 6 ? numbers[6] : 0) }
   }
 
-  /// The name without its directory and without what packing puts behind it.
+  /// Returns a file name without its directory and compression suffix.
   private static func bareName(_ file: String) -> String {
     let name = file.split(separator: "/").last ?? ""
     let packed = [".gz", ".zst", ".xz", ".bz2"].first { name.hasSuffix($0) }
     return String(name.dropLast(packed?.count ?? 0))
   }
 
-  /// How many parts both paths have in common from their ends, the name counted always.
+  /// Returns the number of trailing components that two paths share; the file name always counts.
   private static func commonTail(_ one: String, _ other: String) -> Int {
     let parts = zip(one.split(separator: "/").reversed(), other.split(separator: "/").reversed())
     return 1 + parts.dropFirst().prefix { $0 == $1 }.count
   }
 }
 
-/// Looks for cited records by their stamps and hashes in files of which it is not known whether they hold them.
+/// Scans files for cited records, identifying them by timestamp and hash.
 struct LineSearch {
-  /// What is still to be found: places in a list of evidence, by the sign of a line that begins such a record.
+  /// Indices into `evidence` of the records to find, keyed by the fingerprint of their first line.
   private var wanted: [UInt64: [Int]] = [:]
   private let evidence: [Report.Evidence]
   private(set) var found: [Int: (file: String, line: Int)] = [:]
   private(set) var missing: Int
 
-  /// Bytes of a record that its hash is of at most.
+  /// The maximum number of bytes of a record that its hash covers.
   static let longest = 64 * 1024
   private static let readSize = 1 << 20
 
@@ -192,7 +192,7 @@ struct LineSearch {
     }
   }
 
-  /// Reads a file from its beginning until nothing is missing.
+  /// Scans a file from the start until all records are found or the file ends.
   /// - Complexity: O(bytes)
   mutating func look(in file: DiscoveredFile) {
     var reader = StreamReader(DiscoveredStream(file), source: SourceID(0))
@@ -213,7 +213,7 @@ struct LineSearch {
     }
   }
 
-  /// Looks at each line that is followed by enough to hold a whole record; how many bytes are done with.
+  /// Checks each line that is followed by enough bytes for a whole record, and returns the number of bytes consumed.
   private mutating func take(
     _ bytes: [UInt8], _ file: String, line: inout Int, isLast: Bool
   ) -> Int {
@@ -243,7 +243,7 @@ struct LineSearch {
     }
   }
 
-  /// What tells most lines apart: the stamp as reports hold it, else how the line begins.
+  /// Returns a hash of the line's timestamp, or of its first bytes if it has none.
   private static func sign(_ line: ArraySlice<UInt8>) -> UInt64 {
     func isDigit(_ byte: UInt8?) -> Bool { byte?.isDigit ?? false }
     var part = line.prefix(16).prefix { $0 != 0x0A }
@@ -265,12 +265,12 @@ extension DiscoveredStream {
   }
 }
 
-/// Reads the records of a stream for who needs neither patterns nor events.
+/// Reads the records of a stream without matching patterns or extracting events.
 enum BareRecords {
-  /// Hands over each batch of records, to the end or until `body` has enough.
+  /// Calls `body` with each batch of records until the stream ends or `body` returns false.
   ///
-  /// `input` is standard input, of which the first bytes were read. What cannot be read is left out and told by the run itself,
-  /// unless `goesOn`, which is told of it, says that nothing behind it is wanted.
+  /// `input` supplies standard input, including the bytes already read from it. Read errors go to the error closure,
+  /// which returns false to stop. By default they are skipped, because the main run reports them.
   /// - Complexity: O(bytes read)
   static func read(
     _ stream: DiscoveredStream, readSize: Int = 256 * 1024, input: KeptInput? = nil,
@@ -290,7 +290,7 @@ enum BareRecords {
     }
   }
 
-  /// Whether a record of a file is stamped, as written, in this time.
+  /// Whether a file has a record whose timestamp, as written, lies in the range.
   /// - Complexity: O(bytes in front of the first such record)
   static func hold(_ time: ClosedRange<Int64>, in file: DiscoveredFile) -> Bool {
     var isFound = false

@@ -3,7 +3,7 @@ import Reports
 
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
 struct RejectedInput {
-  /// One for each rejected file, or for each node if its logs are mixed.
+  /// One problem for each rejected file, or for each node whose logs are mixed.
   private(set) var troubles: [Report.Trouble] = []
   private var mixedNodes: Set<NodeID> = []
   private var unreadSources: Set<SourceID> = []

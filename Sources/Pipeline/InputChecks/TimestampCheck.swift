@@ -4,7 +4,9 @@ import Analysis
 ///
 /// Without their times, errors of a start or a shutdown look like open problems.
 struct TimestampCheck {
-  /// Fewer lines are a paste, which is useful without times.
+  /// The minimum number of unparsed timestamps.
+  ///
+  /// An input with fewer is a paste, which is useful without times.
   private static let minimumUnread = 40
   /// A date and time that a level follows, or the timestamp of an access log.
   private static let timestamp = LineExpression(
