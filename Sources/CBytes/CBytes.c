@@ -13,8 +13,8 @@
 static void (*exhausted)(void);
 void cbytes_when_exhausted(void (*end)(void)) { exhausted = end; }
 
-/* Swift's runtime answers a refused allocation with a stack trace and SIGABRT, and asks nobody before. So the allocator that it
-   calls is this one: glibc's, which sees the refusal first. A sanitizer has an allocator of its own. */
+/* The Swift runtime aborts with a stack trace when an allocation fails, and offers no hook. These wrappers around
+   glibc's allocator see the failure first. Sanitizers bring their own allocator. */
 #if defined(__GLIBC__) && !__has_feature(address_sanitizer) && !__has_feature(thread_sanitizer)
 extern void *__libc_malloc(size_t);
 extern void *__libc_calloc(size_t, size_t);
@@ -40,13 +40,13 @@ int posix_memalign(void **memory, size_t alignment, size_t count) {
 #endif
 
 #ifdef NACOSCOPE_STATIC
-/* Swift's runtime looks at every start for the program that prints stack traces, and aborts where dladdr(3) does not know the
-   place of this one: in a static program without /proc. There is no such program beside it, which is what this says.
-   Source: stdlib/public/runtime/Paths.cpp of Swift 6.3. */
+/* At startup the Swift runtime looks for its backtrace program, and aborts if dladdr(3) cannot locate the
+   executable, as in a static build without /proc. This override reports that there is no such program. Source:
+   stdlib/public/runtime/Paths.cpp of Swift 6.3. */
 const char *swift_copyAuxiliaryExecutablePath(const char *name) { return NULL; }
 #endif
 
-/* glibc hands them to what runs before main. */
+/* glibc passes argc and argv to constructors. */
 static const char *const *command_line;
 __attribute__((constructor)) static void keep_command_line(int count, const char *const *words) { command_line = words; }
 const char *const *cbytes_command_line(void) { return command_line; }
@@ -55,14 +55,14 @@ uint64_t cbytes_secrets[2] = {0x9E3779B97F4A7C15, 0xE7037ED1A0B428DB};
 
 void cbytes_draw_secrets(void) {
   if (getrandom(cbytes_secrets, sizeof cbytes_secrets, GRND_NONBLOCK) == sizeof cbytes_secrets) return;
-  /* Where a filter or an early boot says no: the sixteen random bytes that the kernel gives to every process. */
+  /* If getrandom fails (seccomp, early boot), use the 16 random bytes that the kernel gives every process. */
   const void *given = (const void *)getauxval(AT_RANDOM);
   if (given) memcpy(cbytes_secrets, given, sizeof cbytes_secrets);
 }
 
 const void *cbytes_memmem(const void *hay, size_t hay_count, const void *needle, size_t needle_count) {
 #if defined(__SSE2__)
-  /* glibc fills a table before it looks, which takes longer than to look through a line for the needle's first and last byte. */
+  /* glibc builds a table first, which is slower than scanning one line for the needle's first and last byte. */
   if (needle_count > 0 && hay_count >= needle_count + 15 && hay_count <= 4096) {
     const char *bytes = hay, *word = needle;
     const __m128i first = _mm_set1_epi8(word[0]), last = _mm_set1_epi8(word[needle_count - 1]);
@@ -100,7 +100,7 @@ int cbytes_widen_heap(size_t step, size_t largest) {
   if (!mallopt(M_TOP_PAD, (int)step) || !mallopt(M_TRIM_THRESHOLD, (int)step) ||
       !mallopt(M_MMAP_THRESHOLD, (int)largest))
     return 0;
-  /* More than is left of the heap's first step: it has to grow. */
+  /* Force the heap to grow by allocating more than its initial size. */
   const uintptr_t before = (uintptr_t)sbrk(0);
   void *volatile room = malloc(256 << 10);
   free(room);
@@ -115,13 +115,13 @@ void cbytes_trim_heap(void) {
 enum { stack_room = 1 << 20 };
 
 __attribute__((noinline)) static void reach_down(void) {
-  /* The kernel makes the stack as long as it takes to touch the lowest byte. */
+  /* Touching the lowest byte makes the kernel extend the stack. */
   volatile char room[stack_room];
   room[0] = 0;
 }
 
 int cbytes_widen_stack(void) {
-  /* What is asked for in this way may be refused; a stack that is not given ends the process. */
+  /* Probe with mmap, which can fail safely; a failure to grow the stack kills the process. */
   void *room = mmap(NULL, 2 * stack_room, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (room == MAP_FAILED) return 0;
   munmap(room, 2 * stack_room);
@@ -129,7 +129,7 @@ int cbytes_widen_stack(void) {
   return 1;
 }
 
-/* Each of up to 64 marks as a place. */
+/* Stores the position of each set bit plus `shift`, and returns the count. */
 static inline size_t put_marks(uint64_t marks, int32_t shift, int32_t *places) {
   size_t found = 0;
   for (; marks; marks &= marks - 1) places[found++] = shift + __builtin_ctzll(marks);

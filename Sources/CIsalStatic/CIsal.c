@@ -27,7 +27,7 @@ int isal_inflate(struct inflate_state *state) {
   state->next_out = stream->next_out;
   state->avail_out = stream->avail_out;
   if (code == Z_STREAM_END) state->block_state = ISAL_BLOCK_FINISH;
-  /* Without input or room nothing can be done, which is no error. */
+  /* Z_BUF_ERROR only means that more input or output space is needed. */
   return code == Z_OK || code == Z_STREAM_END || code == Z_BUF_ERROR ? 0 : -1;
 }
 

@@ -3,7 +3,7 @@
 #include <nettle/sha2.h>
 #include <nettle/version.h>
 
-/* The whole digest of 32 bytes: from 4.0 on Nettle's own function takes no length any more. */
+/* Writes the 32-byte digest. Nettle 4.0 removed the length parameter. */
 static inline void cnettle_sha256_digest(struct sha256_ctx *context, uint8_t *digest) {
 #if NETTLE_VERSION_MAJOR >= 4
   nettle_sha256_digest(context, digest);

@@ -1,7 +1,7 @@
 #ifndef NACOSCOPE_CPCRE2_SHIM_H
 #define NACOSCOPE_CPCRE2_SHIM_H
 
-/* The width must be chosen before the header is read; Swift cannot say it. */
+/* The width must be defined before the header is included, which Swift cannot do. */
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
 

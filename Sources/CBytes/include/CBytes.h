@@ -7,18 +7,19 @@
 #include <emmintrin.h>
 #endif
 
-/* What `Words.secretHash` begins with; the same in every process until `cbytes_draw_secrets` draws others, before any is made. */
+/* The seeds of `PackedBytes.secretHash`. They are fixed until `cbytes_draw_secrets` randomises them, which must
+   precede any hashing. */
 extern uint64_t cbytes_secrets[2];
 static inline uint64_t cbytes_secret(int which) { return cbytes_secrets[which]; }
 void cbytes_draw_secrets(void);
 
-/* Calls `end`, which must not return, when the allocator has no more memory to give. */
+/* Sets the handler for a failed allocation. It must not return. */
 void cbytes_when_exhausted(void (*end)(void));
 
-/* What Swift lacks: hints to the cache. */
+/* Prefetch hints, which Swift lacks. */
 static inline void cbytes_prefetch(const void *address) { __builtin_prefetch(address, 0, 3); }
 static inline void cbytes_prefetch_for_write(const void *from, size_t behind) {
-  /* By number: nobody says that there is memory at all. */
+  /* Use integer arithmetic, because the address may be outside any allocation. */
   __builtin_prefetch((const void *)((uintptr_t)from + behind), 1, 3);
 }
 
@@ -39,7 +40,7 @@ static inline uint64_t cbytes_marks(const void *at, uint8_t one, uint8_t other) 
   return marks;
 }
 
-/* Where `byte` first stands among the 16 at `at`; 16 when it does not. */
+/* Returns the offset of the first `byte` in the 16 bytes at `at`, or 16 if there is none. */
 static inline long cbytes_first16(const void *at, uint8_t byte) {
 #if defined(__SSE2__)
   const __m128i v = _mm_loadu_si128((const __m128i *)at);
@@ -52,7 +53,7 @@ static inline long cbytes_first16(const void *at, uint8_t byte) {
 #endif
 }
 
-/* Where the first byte smaller than `least` stands among the 16 at `at`; 16 when there is none. */
+/* Returns the offset of the first byte below `least` in the 16 bytes at `at`, or 16 if there is none. */
 static inline long cbytes_below16(const void *at, uint8_t least) {
 #if defined(__SSE2__)
   const __m128i v = _mm_loadu_si128((const __m128i *)at);
@@ -76,25 +77,26 @@ static inline _Bool cbytes_same16(const void *a, const void *b) {
 #endif
 }
 
-/* Puts where the line feeds stand among the first `count` bytes at `at`, each plus `shift`, into `places`, which has room for `count`;
-   gives how many there are. One call for many lines: what finds them can then be of the machine's widest kind. */
+/* Stores the offset plus `shift` of each line feed in the `count` bytes at `at`, and returns their number. `places`
+   needs space for `count` entries. One call covers many lines, so it can afford to select the widest vector
+   instructions. */
 size_t cbytes_line_feeds(const void *at, size_t count, int32_t shift, int32_t *places);
 
-/* Functions, because Glibc shows these two only under _GNU_SOURCE, which Swift cannot set. */
+/* Wrappers, because glibc declares these only under _GNU_SOURCE, which Swift cannot define. */
 const void *cbytes_memmem(const void *hay, size_t hay_count, const void *needle, size_t needle_count);
 const void *cbytes_memrchr(const void *bytes, int byte, size_t count);
 
-/* The words that the process was started with, its name first; NULL behind the last. */
+/* Returns the NULL-terminated argv of the process. */
 const char *const *cbytes_command_line(void);
 
-/* Swift's Glibc does not show malloc.h; 1 when it is done. */
+/* Limits malloc to one arena and returns 1 on success. Swift's Glibc module lacks malloc.h. */
 int cbytes_share_heap(void);
 
-/* Makes room for a megabyte of stack, of which only what is used takes memory; 0 when the system has none. */
+/* Reserves a megabyte of address space for the stack. Returns 0 if the system refuses. */
 int cbytes_widen_stack(void);
 
-/* Lets the heap grow by `step` bytes at once, with everything in it that is no longer than `largest`, and asks for large pages for the
-   first of these steps; 0 when the heap is none of the allocator's, or the kernel knows no such pages. */
+/* Makes the heap grow by `step` bytes at a time and serve allocations up to `largest`, and requests huge pages for
+   the first step. Returns 0 if the allocator does not use the brk heap or the kernel lacks huge pages. */
 int cbytes_widen_heap(size_t step, size_t largest);
 
 /* Gives the free pages of the heap back to the system. */

@@ -4,8 +4,8 @@
 #include <stdint.h>
 #include <zlib.h>
 
-/* What the room `Intake` uses of ISA-L, done by zlib: Debian has no static ISA-L. Names and meanings are those of
-   igzip_lib.h 2.30, so that `Inflater` is the same in both programs. A program with it unpacks half as fast. */
+/* Implements the part of ISA-L that `Inflater` uses with zlib, because Debian has no static ISA-L. Names and
+   semantics follow igzip_lib.h 2.30, so both builds share the Swift code. It decompresses half as fast. */
 
 #define ISAL_GZIP 1
 #define ISAL_NEED_DICT 6
@@ -26,10 +26,10 @@ struct inflate_state {
 void isal_inflate_init(struct inflate_state *state);
 void isal_inflate_reset(struct inflate_state *state);
 
-/* 0, or less than 0 for what is no gzip or has a wrong checksum. */
+/* Returns 0, or a negative value for invalid gzip data or a wrong checksum. */
 int isal_inflate(struct inflate_state *state);
 
-/* zlib hands over all that it unpacked before an error. */
+/* zlib returns all bytes that it inflated before an error, so none are held back. */
 static inline size_t cisal_held_count(const struct inflate_state *state) { return 0; }
 static inline const uint8_t *cisal_held(const struct inflate_state *state) { return NULL; }
 
