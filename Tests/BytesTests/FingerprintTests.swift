@@ -3,7 +3,7 @@ import Testing
 
 @Suite("Records that differ have different fingerprints")
 struct FingerprintTests {
-  @Test("Every length, every byte changed, every cut")
+  @Test("Changing any byte or the length changes the fingerprint")
   func distinct() {
     var seen: [UInt64: String] = [:]
     func take(_ bytes: [UInt8], _ what: String) {
@@ -28,7 +28,7 @@ struct FingerprintTests {
     }
   }
 
-  @Test("The same bytes give the same, wherever they lie")
+  @Test("Equal bytes have equal fingerprints at any address")
   func stable() {
     let text = Array("2026-11-23 08:00:00,629 INFO Client remove for service".utf8)
     let print = Fingerprint.of(text.span)

@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("A map by ids gives what was set, short or long")
+@Suite("IDMap stores and returns values at any size")
 struct IDMapTests {
-  @Test("Against a dictionary, over many random lives", arguments: [6, 40, 3_000])
+  @Test("Random operations give the same results as a dictionary", arguments: [6, 40, 3_000])
   func model(_ ids: Int) {
     for seed in UInt64(1)...20 {
       var random = seed &* 0x9E37_79B9_7F4A_7C15
@@ -52,7 +52,7 @@ struct IDMapTests {
     #expect(map.isEmpty)
   }
 
-  @Test("A copy stays as it is while the other changes", arguments: [3, 200])
+  @Test("Mutating a map does not affect its copy", arguments: [3, 200])
   func copies(_ count: Int) {
     let changes: [(inout IDMap<ClientID, Int>) -> Void] = [
       { $0[ClientID(1)] = 0 }, { $0[ClientID(1_000)] = 9 }, { $0[ClientID(2)] = nil },

@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("Numbers and stamps are read digit by digit")
+@Suite("Parsing of numbers and timestamps")
 struct NumberTests {
   @Test(
     "decimal numbers",
@@ -14,7 +14,7 @@ struct NumberTests {
     #expect(Digits.decimal(bytes.span, from: 0, to: bytes.count) == value)
   }
 
-  @Test("a number in a line is the number it is alone, whatever stands before it")
+  @Test("surrounding bytes do not affect a parsed number")
   func decimalInside() {
     var state: UInt64 = 3
     func random(_ limit: UInt64) -> UInt64 {
@@ -25,7 +25,7 @@ struct NumberTests {
       for count in 1...20 {
         for _ in 0..<40 {
           var text = (0..<count).map { _ in UInt8(ascii: "0") + UInt8(random(10)) }
-          // The neighbours of the digits above all.
+          // Favour the characters next to the digits in ASCII.
           if random(3) == 0 {
             text[Int(random(UInt64(count)))] = [47, 58, 0, 255, 45, 32, 63, 0xB5][Int(random(8))]
           }
@@ -45,7 +45,7 @@ struct NumberTests {
     }
   }
 
-  @Test("the digits that a word begins with")
+  @Test("the leading digits of a 64-bit word are parsed")
   func word() {
     for count in 0...8 {
       for end in UInt8.min...UInt8.max where !(48..<58 ~= end) {
@@ -58,7 +58,7 @@ struct NumberTests {
     }
   }
 
-  @Test("a number at the head of something ends where its digits end")
+  @Test("a leading number ends at the first non-digit")
   func run() {
     let bytes = Array("a1795385101542,".utf8)
     unsafe bytes.withUnsafeBytes { raw in
@@ -71,7 +71,7 @@ struct NumberTests {
     }
   }
 
-  @Test("fixed digits refuse every byte that is no digit")
+  @Test("fixed-width numbers reject every non-digit byte")
   func fixed() {
     for byte in UInt8.min...UInt8.max {
       for place in 0..<4 {
@@ -92,7 +92,7 @@ struct NumberTests {
   }
 
   @Test(
-    "logback stamps",
+    "logback timestamps",
     arguments: [
       ("2026-11-23 07:30:48,931", 1_795_419_048_931), ("1970-01-01 00:00:00.000", 0),
       ("2024-02-29 23:59:59,999", 1_709_251_199_999), ("2000-03-01 00:00:00,001", 951_868_800_001),
@@ -118,7 +118,7 @@ struct NumberTests {
   }
 
   @Test(
-    "Tomcat stamps",
+    "Tomcat timestamps",
     arguments: [
       ("[23/Nov/2026:07:30:48 +0800]", 1_795_419_048_000, 480),
       ("[01/Jan/1970:00:00:00 +0000]", 0, 0),
@@ -137,7 +137,7 @@ struct NumberTests {
     }
   }
 
-  @Test("what is remembered never answers for another stamp")
+  @Test("the cache never returns the value of a different timestamp")
   func memory() {
     var reader = StampReader()
     var random = Seeded(seed: 5)
@@ -166,7 +166,7 @@ struct NumberTests {
   }
 
   @Test(
-    "moments as text",
+    "instants are formatted as RFC 3339",
     arguments: [
       (1_795_419_048_931, "2026-11-23T07:30:48.931Z"), (0, "1970-01-01T00:00:00.000Z"),
       (-1, "1969-12-31T23:59:59.999Z"), (253_402_300_800_000, "+10000-01-01T00:00:00.000Z"),
@@ -176,7 +176,7 @@ struct NumberTests {
     #expect(RFC3339.text(Instant(ms)) == expected)
   }
 
-  @Test("the ends of time have a text too")
+  @Test("extreme instants can be formatted")
   func ends() {
     #expect(RFC3339.text(.distantFuture).hasPrefix("+"))
     #expect(RFC3339.text(.distantPast).hasPrefix("-"))

@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("A queue keeps the numbers of its elements, whatever comes and goes")
+@Suite("Queue indices stay valid across appends and drops")
 struct QueueTests {
-  @Test("Against an array, over many random lives")
+  @Test("Random operations give the same results as an array")
   func model() {
     for seed in UInt64(1)...60 {
       var random = seed &* 0x9E37_79B9_7F4A_7C15
@@ -43,7 +43,7 @@ struct QueueTests {
     }
   }
 
-  @Test("A copy stays as it was, whatever is done to the other", arguments: [false, true])
+  @Test("Copies are independent of each other", arguments: [false, true])
   func copies(_ changesCopy: Bool) {
     var queue = Queue<2, Int>()
     for i in 0..<10 { queue.append(i) }
@@ -62,7 +62,7 @@ struct QueueTests {
     #expect(Array(changed) == [9] + (102..<109) && changed.first == 9)
   }
 
-  @Test("Lent one by one they are changed, up to where it is said to stop")
+  @Test("Elements are mutated in place until the closure returns false")
   func change() {
     var queue = Queue<2, Int>()
     for i in 0..<10 { queue.append(i) }
@@ -80,7 +80,7 @@ struct QueueTests {
     }
   }
 
-  @Test("Dropping what is not there yet drops all, and going back drops nothing")
+  @Test("Dropping past the end empties the queue, and dropping before the start does nothing")
   func bounds() {
     var queue = Queue<2, Int>()
     for i in 0..<10 { queue.append(i) }

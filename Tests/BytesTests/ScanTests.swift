@@ -1,7 +1,7 @@
 import Analysis
 import Testing
 
-@Suite("Bytes are found where they stand")
+@Suite("Byte searches")
 struct ScanTests {
   @Test("near and far agree with a plain search for every start, end and target")
   func agree() {
@@ -26,7 +26,7 @@ struct ScanTests {
     }
   }
 
-  @Test("texts of every length are the same when every byte is")
+  @Test("texts of any length are equal only if every byte is")
   func equal() {
     for count in 0...70 {
       let text = (0..<count).map { UInt8($0) }
@@ -44,7 +44,7 @@ struct ScanTests {
     }
   }
 
-  @Test("the first smaller byte of sixteen is found by its value")
+  @Test("the first of sixteen bytes below a threshold is found")
   func below() {
     for place in 0...16 {
       var bytes = [UInt8](repeating: 200, count: 16)
@@ -59,7 +59,7 @@ struct ScanTests {
     }
   }
 
-  @Test("high bytes and zeros are bytes like others")
+  @Test("high bytes and zeros need no special treatment")
   func allBytes() {
     let bytes = (0...255).map { UInt8($0) }
     unsafe bytes.withUnsafeBytes { raw in
@@ -72,7 +72,7 @@ struct ScanTests {
   }
 
   @Test(
-    "a word is found at every place of a line of every length, behind words that begin and end like it"
+    "a word is found at any offset and line length, even after near matches"
   )
   func words() {
     for length in 6...70 {
@@ -109,7 +109,7 @@ struct ScanTests {
     #expect(Scan.find(1, in: none.span) == nil)
     #expect(Scan.hasPrefix("", in: none.span) == true)
   }
-  @Test("a piece of a buffer is searched within its own ends")
+  @Test("a search in a range stays within that range")
   func ranges() {
     let bytes = Array("GET /a?ip=1 HTTP/1.1".utf8)
     let span = bytes.span
@@ -131,7 +131,7 @@ struct ScanTests {
   }
 
   @Test(
-    "the ends of lines are found for many at once, wherever a search begins and however far lines reach",
+    "the bulk search finds line feeds for any start offset and line length",
     arguments: [1, 7, 64, 300, 5_000])
   func lineFeeds(longest: Int) {
     var random = Seeded(seed: UInt64(longest))
@@ -155,7 +155,7 @@ struct ScanTests {
         while at < limit {
           let found = unsafe feeds.first(in: base, from: at, to: limit)
           #expect(found == ends.first { $0 >= at && $0 < limit } ?? limit)
-          // Blank lines behind a record are skipped without a search.
+          // Blank lines after a record are skipped without a search.
           at =
             found + 1
             + (Bool.random(using: &random)

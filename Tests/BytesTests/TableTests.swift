@@ -1,9 +1,9 @@
 import Analysis
 import Testing
 
-@Suite("Tables keep what they were given")
+@Suite("Interning, hashing and buffers")
 struct TableTests {
-  @Test("equal bytes have equal numbers, dense, in the order of first sight")
+  @Test("equal bytes get equal ids, numbered in order of first appearance")
   func interner() {
     var random = Seeded(seed: 3)
     var interner = Interner()
@@ -46,7 +46,7 @@ struct TableTests {
     }
   }
 
-  @Test("texts of equal beginnings, ends or bytes have hashes of their own, whatever their lengths")
+  @Test("similar texts of any length have distinct hashes")
   func distinct() {
     var random = Seeded(seed: 11)
     var known: [UInt64: [UInt8]] = [:]
@@ -60,7 +60,7 @@ struct TableTests {
     }
   }
 
-  @Test("text is text, unknown numbers are empty")
+  @Test("interned text round-trips, and unknown ids give empty text")
   func texts() {
     var interner = Interner()
     let id = interner.intern("orders")
@@ -72,7 +72,7 @@ struct TableTests {
   }
 
   @Test(
-    "a column keeps what it was given, changes it in place, and is emptied without forgetting its room"
+    "a buffer stores and mutates elements, and keeps its capacity when emptied"
   )
   func column() {
     var column = Column<Int32>()

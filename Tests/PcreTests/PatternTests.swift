@@ -19,7 +19,7 @@ struct PatternTests {
     #expect(hasMachineCode)
   }
 
-  @Test("ranges are those of the buffer, whatever stands before and behind")
+  @Test("ranges are relative to the buffer and unaffected by surrounding bytes")
   func ranges() throws {
     let pattern = try Pattern(#"^Client connection (?<client>\S+) (?:(connect)|(disconnect))$"#)
     let bytes = Array("2026 INFO Client connection 10.0.1.21:8080#true connect\nmore".utf8)
@@ -37,7 +37,7 @@ struct PatternTests {
     #expect(scratch.match(pattern, in: span, from: 10, to: bytes.count) == .no)
   }
 
-  @Test("a pattern without ^ is anchored all the same")
+  @Test("a pattern without ^ is still anchored")
   func anchored() throws {
     let pattern = try Pattern("b+")
     var scratch = MatchScratch()
@@ -59,7 +59,7 @@ struct PatternTests {
     #expect(scratch.group(1) == .none)
   }
 
-  @Test("every byte is a byte: zeros, broken UTF-8")
+  @Test("zeros and invalid UTF-8 match as plain bytes")
   func bytes() throws {
     let pattern = try Pattern(#"^a(.*)z$"#)
     var scratch = MatchScratch()
@@ -68,7 +68,7 @@ struct PatternTests {
     #expect(scratch.group(1) == ByteRange(1, 5))
   }
 
-  @Test("nothing at all can be matched")
+  @Test("an empty subject can be matched")
   func empty() throws {
     let pattern = try Pattern("^$")
     var scratch = MatchScratch()
@@ -77,7 +77,7 @@ struct PatternTests {
     #expect(scratch.group(0) == ByteRange(0, 0))
   }
 
-  @Test("a match that runs wild is given up, and the scratch works on")
+  @Test("a runaway match is aborted, and the match state remains usable")
   func limit() throws {
     let wild = try Pattern("^(?:a+)+$")
     var scratch = MatchScratch(matchLimit: 10_000)
@@ -87,7 +87,7 @@ struct PatternTests {
   }
 
   @Test(
-    "a faulty pattern says what and where",
+    "an invalid pattern reports the error and its offset",
     arguments: [
       ("(?<a>x", "missing closing parenthesis", 6),
       ("[z-a]", "range out of order in character class", 3),
@@ -99,7 +99,7 @@ struct PatternTests {
     #expect(error == PatternError(message: message, byteOffset: byteOffset))
   }
 
-  @Test("more groups than the scratch has room for are refused")
+  @Test("a pattern with too many groups is rejected")
   func manyGroups() throws {
     let most = String(repeating: "(a)", count: Pattern.mostGroups)
     let pattern = try Pattern(most)

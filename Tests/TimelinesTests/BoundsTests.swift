@@ -2,7 +2,7 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Bounds follow from votes")
+@Suite("Clock bounds from votes")
 struct BoundsTests {
   private func edge(_ a: Int, _ b: Int, _ low: Int64, _ high: Int64, _ votes: Int)
     -> ClockVotes.Edge
@@ -19,7 +19,7 @@ struct BoundsTests {
     #expect(bounds[0] == nil)
   }
 
-  @Test("of contradicting edges the one with the fewest votes goes")
+  @Test("the contradicting edge with the fewest votes is dropped")
   func contradiction() {
     let solution = ClockBounds(
       slots: 4, edges: [edge(1, 2, 10, 20, 9), edge(2, 3, 0, 5, 8), edge(1, 3, 900, 901, 2)])
@@ -27,7 +27,7 @@ struct BoundsTests {
     #expect(solution.bounds(reference: 1)[3]?.high == 25)
   }
 
-  @Test("a contradiction among many nodes costs an edge and no more")
+  @Test("a contradiction among many nodes drops only one edge")
   func contradictionAmongMany() {
     var edges = [edge(1, 2, 900, 901, 2)]
     for one in 1..<80 {
@@ -40,7 +40,7 @@ struct BoundsTests {
     #expect(solution.bounds(reference: 1)[79]?.high == 5)
   }
 
-  @Test("the most votes win, one a receipt; ties prefer the smaller offset")
+  @Test("each receipt votes once, most votes win, and ties prefer the smaller offset")
   func votes() {
     var votes = ClockVotes(slots: 3)
     let best = { (votes: ClockVotes) in votes.candidates().compactMap(\.first) }
@@ -56,7 +56,7 @@ struct BoundsTests {
     #expect(best(votes).isEmpty && votes.count == 0)
   }
 
-  @Test("time never falls over pieces")
+  @Test("corrected time is monotonic across correction periods")
   func pieces() {
     var pieces = ClockPieces(configured: [nil, nil])
     func bound(_ applied: Int32) -> ContiguousArray<ClockBound?> {

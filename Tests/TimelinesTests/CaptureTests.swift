@@ -3,8 +3,8 @@ import Testing
 
 @testable import Analysis
 
-/// The DISTRO lines of real three-node clusters of 2.3.2 (fixtures/timelines), whose clocks were set apart on purpose.
-@Suite("The clocks of real clusters are found")
+/// Uses the DISTRO lines of real three-node Nacos 2.3.2 clusters with deliberately skewed clocks (fixtures/timelines).
+@Suite("Clock offsets of real clusters")
 struct CaptureTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var scenario: String
@@ -13,7 +13,7 @@ struct CaptureTests {
   }
 
   @Test(
-    "their bounds hold the true difference, and reach 13 ms or so",
+    "the bounds contain the true offset and narrow to about 13 ms",
     arguments: [
       Case(scenario: "clock-skew", skew: [0, 4_000, 0]),
       Case(scenario: "mixed-storm-seed1", skew: [0, 0, -2_000]),
@@ -23,7 +23,7 @@ struct CaptureTests {
     let outcome = scene.batch()
     let reference = Int(outcome.timeline.reference.rawValue)
     #expect(one.skew[reference - 1] == 0)
-    // At each event, not only at the end: what rules use.
+    // Rules use the bounds at each event, so check those as well as the final ones.
     for clocks in outcome.clocks {
       for (node, clock) in clocks.enumerated() {
         guard let clock else { continue }
@@ -41,7 +41,7 @@ struct CaptureTests {
     // Every send that was logged found its receipt.
     let sends = outcome.events.count { $0.kind == .distroStart }
     #expect(outcome.timeline.syncMatrix.reduce(0) { $0 + $1.count } == sends)
-    // Corrected, no receipt stands before its send or after its end by more than the doubt.
+    // After correction, each receipt lies within its send, up to the clock uncertainty.
     for row in outcome.timeline.syncMatrix {
       #expect(row.count > 0)
       #expect(row.delays.percentile(50) <= 200, "\(row.from) \(row.to)")

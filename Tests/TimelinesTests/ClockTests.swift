@@ -6,7 +6,7 @@ private let start: Int64 = 1_795_385_040_000
 
 @Suite("Clocks that differ are found and corrected")
 struct ClockTests {
-  /// Syncs every `gap` ms between all pairs of nodes.
+  /// Builds a cluster in which all pairs of nodes sync every `gap` ms.
   private static func cluster(
     skew: [Int64], minutes: Int64 = 5, gap: Int64 = 700, drift: Double = 0, nodes: [Int]? = nil
   ) -> Scene {
@@ -45,7 +45,7 @@ struct ClockTests {
     }
     let order = outcome.events.map(\.at)
     #expect(order == order.sorted())
-    // All from the first event on: the first piece was held for the first pair.
+    // Bounds exist from the first event, because delivery waited for the first pair.
     #expect(outcome.clocks.allSatisfy { $0.allSatisfy { $0 != nil } })
     for event in outcome.events where event.node == NodeID(2) && event.kind == .distroReceive {
       #expect(abs((event.written - event.at) - 4_000) <= 30)
@@ -58,7 +58,7 @@ struct ClockTests {
     var scene = Scene(nodes: 2, skew: [0, -59_000])
     scene.fixZones()
     let distro = (1...2).map { scene.source($0, .protocolDistro) }
-    // What both logs hold begins at one stamp, as logs do that were cut: node 2's a minute later.
+    // Both logs were cut at the same local timestamp, which is a minute later in real time on node 2.
     scene.add(distro[0], start + 10_000, .nodeStarted)
     scene.add(distro[1], start + 69_000, .nodeStarted)
     func sync(_ key: String, _ at: Int64, isReceiptRead: Bool = true) {
@@ -67,7 +67,7 @@ struct ClockTests {
         key, from: distro[0], to: isReceiptRead ? distro[1] : distro[0], start: time,
         receive: time + 6, end: time + 12, ok: isReceiptRead)
     }
-    // Sent 59 s before it is sent again: the receipt of the second has the stamp that one of the first would have.
+    // The key is sent twice, 59 s apart, so the second receipt's timestamp appears to match the first send.
     let id = scene.names.client("10.0.0.1:8080#true")
     let peer = scene.names.name("10.77.0.2:8848")
     for (kind, at) in [(EventKind.distroStart, Int64(11_000)), (.distroEnd, 11_012)] {
@@ -89,7 +89,7 @@ struct ClockTests {
   }
 
   @Test(
-    "of several differences that nothing tells apart none is believed, but that of clocks that agree"
+    "among equally supported offsets, only one near zero is accepted"
   )
   func ambiguous() {
     func clock(_ receipts: [Int64]) -> ClockBound? {
@@ -129,7 +129,7 @@ struct ClockTests {
     #expect(ClockTests.cluster(skew: [0, 5_000]).batch().timeline.reference == NodeID(1))
   }
 
-  @Test("a client synced every four seconds aliases, and the votes still find four seconds of skew")
+  @Test("a four-second skew is found even if a client syncs every four seconds")
   func aliasing() throws {
     var random = Random(state: 3)
     var scene = Scene(nodes: 2, skew: [0, 4_000])
@@ -152,7 +152,7 @@ struct ClockTests {
     #expect(abs(bound.applied - 4_000) <= 20, "\(bound)")
   }
 
-  @Test("failed sends bound nothing and are counted")
+  @Test("failed sends are counted but give no clock bounds")
   func failed() throws {
     var scene = ClockTests.cluster(skew: [0, 1_000], minutes: 3)
     for i in 0..<50 {
@@ -185,7 +185,7 @@ struct ClockTests {
     }
   }
 
-  @Test("a step of a clock never turns time back within a source")
+  @Test("a clock step never moves time backward within a source")
   func clamp() throws {
     var scene = ClockTests.cluster(skew: [0, 3_000], minutes: 4)
     // After four minutes node 2's clock is 2.8 s further ahead.
@@ -210,7 +210,7 @@ struct ClockTests {
     #expect(scene.live(seed: 5).script == outcome.script)
   }
 
-  @Test("an unpaired node passes without a bound, after at most 120 s of its own stamps")
+  @Test("an unpaired node is released without bounds after at most 120 s of log time")
   func unpaired() throws {
     var scene = ClockTests.cluster(skew: [0, 4_000, 0], nodes: [0, 1])
     for i in 0..<100 { scene.add(2, start + 1_000 + Int64(i) * 2_000, .push) }
@@ -219,7 +219,7 @@ struct ClockTests {
     #expect(outcome.clocks.allSatisfy { $0[2] == nil })
     #expect(outcome.clocks.allSatisfy { $0[1] != nil })
     for event in outcome.events where event.node == NodeID(3) { #expect(event.at == event.written) }
-    // It holds the others: nothing is given before 120 s of stamps have been read.
+    // The unpaired node holds back all events until 120 s of logs have been read.
     var timeline = scene.timeline()
     for (i, source) in scene.sources.enumerated() {
       let part = source.events.prefix { $0.written.milliseconds < start + 100_000 }
@@ -270,7 +270,7 @@ struct ClockTests {
     for seed in 1...4 { #expect(scene.live(seed: UInt64(seed)).script == outcome.script) }
   }
 
-  @Test("one pair that puts a clock far off is not believed; a second that agrees is")
+  @Test("a large offset is accepted only when a second pair confirms it")
   func farPair() throws {
     for count in 1...2 {
       var scene = Scene(nodes: 2, skew: [0, 30_000])
@@ -328,7 +328,7 @@ struct ClockTests {
     #expect(bound.high - bound.low <= 1_020)
   }
 
-  @Test("1.x: datum lines stand for receipts")
+  @Test("1.x datum lines count as receipts")
   func datum() throws {
     var scene = Scene(nodes: 2, skew: [0, -1_500])
     scene.fixZones()

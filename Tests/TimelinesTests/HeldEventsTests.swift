@@ -2,12 +2,12 @@ import Testing
 
 @testable import Analysis
 
-@Suite("Events that wait come back as they were")
+@Suite("Buffered events are read back unchanged")
 struct HeldEventsTests {
   private static let source = SourceID(3)
   private static let node = NodeID(2)
 
-  /// An event with every field filled that `PackedEvent` keeps, told apart by `i`.
+  /// Returns an event in which every field of `PackedEvent` has a value derived from `i`.
   private func event(_ i: Int) -> Event {
     var event = Event(
       written: Instant(1_795_385_000_000 + Int64(i) * 7), node: Self.node, log: .namingServer,
@@ -40,14 +40,14 @@ struct HeldEventsTests {
     #expect(String(describing: a) == String(describing: b), comment)
   }
 
-  /// Changes of an event that do not fit into 64 bytes, one each.
+  /// Mutations that each make an event too large to pack into 64 bytes.
   private static let wide: [@Sendable (inout Event) -> Void] = [
     { $0.instance = InstanceID(7) }, { $0.other = NameID(7) }, { $0.took = 7 },
     { $0.status = 200 }, { $0.b = 1 << 40 }, { $0.evidence.length = 1 << 21 },
     { $0.evidence.offset = 1 << 43 },
   ]
 
-  @Test("whether they fit or not, and whatever goes before them")
+  @Test("packed and oversized events stay intact when earlier ones are dropped")
   func roundTrip() {
     var held = HeldEvents(source: Self.source, node: Self.node)
     var events = (0..<1_000).map { event($0) }
@@ -56,7 +56,7 @@ struct HeldEventsTests {
     }
     for start in stride(from: 0, to: 1_000, by: 40) {
       held.append(EventBatch(events[start..<(start + 40)]), 0..<40, offset: 0)
-      // What goes makes room for what comes: those that do not fit take the places of others.
+      // New oversized events reuse the slots of dropped ones.
       held.drop(before: start - 100)
     }
     for number in held.first..<held.end {
@@ -73,7 +73,7 @@ struct HeldEventsTests {
   }
 
   @Test(
-    "an offset is taken from their stamps, a shift moves them, sorting keeps equal ones in order")
+    "offsets and shifts change the timestamps, and sorting is stable")
   func order() {
     var held = HeldEvents(source: Self.source, node: Self.node)
     var events = (0..<300).map { event($0) }
@@ -103,9 +103,9 @@ struct HeldEventsTests {
   }
 }
 
-@Suite("The earliest of many sources")
+@Suite("Loser tree")
 struct TournamentTests {
-  @Test("is known after every change, ties included", arguments: [1, 2, 3, 7, 30])
+  @Test("the root is always the earliest entry, including ties", arguments: [1, 2, 3, 7, 30])
   func earliest(sources: Int) {
     var state: UInt64 = 5
     func random(_ limit: UInt64) -> UInt64 {

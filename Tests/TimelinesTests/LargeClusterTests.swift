@@ -2,11 +2,11 @@ import Testing
 
 @testable import Analysis
 
-@Suite("What two nodes cost does not depend on how many others there are")
+@Suite("The cost per pair of nodes is independent of the cluster size")
 struct LargeClusterTests {
   private static let nodes = 12
 
-  /// Every node sends each other one client of its own, which arrives 5 ms later.
+  /// Simulates every node syncing one client to each other node, with a delay of 5 ms.
   private func play(_ pairing: inout Pairing) -> NodeNames {
     let table = Names()
     let facts = (1...Self.nodes).map {
@@ -37,7 +37,7 @@ struct LargeClusterTests {
     return names
   }
 
-  @Test("an account of two nodes looks at what they sent each other, and at nothing else")
+  @Test("scoring two nodes examines only the sends between them")
   func accounts() {
     var pairing = Pairing(slots: Self.nodes + 1)
     let names = play(&pairing)
@@ -51,7 +51,7 @@ struct LargeClusterTests {
     }
   }
 
-  @Test("the delays of each pair are counted apart")
+  @Test("delays are counted separately for each pair of nodes")
   func matrix() {
     var pairing = Pairing(slots: Self.nodes + 1)
     let names = play(&pairing)

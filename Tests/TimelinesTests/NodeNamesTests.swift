@@ -44,7 +44,7 @@ struct NodeNamesTests {
     #expect(names.addresses(of: NodeID(1)).isEmpty && names.addresses(of: NodeID(2)).isEmpty)
   }
 
-  @Test("several nodes on one host are told apart by port")
+  @Test("nodes on the same host are distinguished by port")
   mutating func oneHost() {
     var names = NodeNames(facts(2))
     names.claim(NodeID(1), learn(&names, "10.0.0.5:8848"))
@@ -66,7 +66,7 @@ struct NodeNamesTests {
     names.called(NodeID(1), by: learn(&names, "127.0.0.1"))
     names.called(NodeID(1), by: learn(&names, "10.77.0.2"))
     #expect(names.node(ofText: "10.77.0.1:8848") == NodeID(1))
-    // With two known the third follows.
+    // Once two nodes are identified, the third follows by elimination.
     names.claim(NodeID(3), learn(&names, "10.77.0.3:7848"), raft: true)
     #expect(names.node(ofText: "10.77.0.2") == NodeID(2))
   }

@@ -4,9 +4,9 @@ import Testing
 
 private let start: Int64 = 1_795_385_000_000
 
-@Suite("Events of many sources come out in one order")
+@Suite("Events of many sources are merged into one timeline")
 struct OrderTests {
-  @Test("by time over sources and nodes, whatever the slices")
+  @Test("events are ordered by time regardless of batch size")
   func byTime() {
     var scene = Scene(nodes: 2)
     scene.fixZones()
@@ -22,7 +22,7 @@ struct OrderTests {
     for slice in [1, 3, 17] { #expect(scene.batch(slice: slice).script == whole.script) }
   }
 
-  @Test("equal times stand by cause, then node, then log")
+  @Test("equal times are ordered by cause, then node, then log")
   func ties() {
     var scene = Scene(nodes: 3)
     scene.fixZones()
@@ -42,7 +42,7 @@ struct OrderTests {
       ])
   }
 
-  @Test("the executed copy of a request stands before the forwarder's line of the same second")
+  @Test("the executed copy of a request precedes the forwarder's line in the same second")
   func copyFirst() {
     var scene = Scene(nodes: 2)
     scene.fixZones()
@@ -100,7 +100,7 @@ struct OrderTests {
     #expect(inOrder == inOrder.sorted())
   }
 
-  @Test("an access log beside it does not make another log wait longer for its own late records")
+  @Test("an access log does not lengthen the wait of other logs")
   func ownWait() {
     var scene = Scene(nodes: 1)
     scene.fixZones()
@@ -109,7 +109,7 @@ struct OrderTests {
     for i in 0..<40 {
       scene.add(access, start + Int64(i) * 1000, .update)
       scene.add(naming, start + Int64(i) * 1000, .push)
-      // Five seconds late: within the wait of the one, beyond that of the other.
+      // Five seconds late is within the access log's wait, but beyond the other log's.
       if i == 20 {
         scene.add(access, start + 15_000, .update)
         scene.add(naming, start + 15_000, .clientChange)
@@ -123,7 +123,7 @@ struct OrderTests {
     #expect(scene.batch(slice: 7).timeline.lateCount == 0)
   }
 
-  @Test("whole seconds come before their events; a long silence is told in minutes, then hours")
+  @Test("ticks precede their events, and slow to minutes and then hours in a long gap")
   func seconds() {
     var scene = Scene(nodes: 1)
     scene.fixZones()
@@ -147,7 +147,7 @@ struct OrderTests {
     }
   }
 
-  @Test("a stamp far in the future is not walked to")
+  @Test("time jumps to a far-future timestamp instead of ticking up to it")
   func farFuture() {
     var scene = Scene(nodes: 2)
     scene.fixZones()
@@ -164,7 +164,7 @@ struct OrderTests {
     #expect(outcome.seconds.count < 600 + 1_440 + 240 + 10)
   }
 
-  @Test("records without an event carry time on to the end of the logs")
+  @Test("records without an event advance time to the end of the logs")
   func silentEnd() {
     var scene = Scene(nodes: 1)
     scene.fixZones()
@@ -218,7 +218,7 @@ struct OrderTests {
       time += random.below(i == 200 ? 900_000 : 2_500)
     }
     scene.sortSources()
-    // Disorder an access log in blocks of less than ten seconds.
+    // Shuffle the access logs in blocks of less than ten seconds.
     for source in access {
       var events = scene.sources[source].events
       var i = 1

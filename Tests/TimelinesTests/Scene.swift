@@ -1,6 +1,6 @@
 @testable import Analysis
 
-/// Small generator of equal numbers on every machine (SplitMix64).
+/// A deterministic random number generator (SplitMix64).
 struct Random {
   var state: UInt64
   mutating func next() -> UInt64 {
@@ -19,13 +19,13 @@ struct Scene {
     var node: NodeID
     var log: LogKind
     var events: [Event] = []
-    /// Printed stamps of records without an event, appended at the end.
+    /// The local timestamp of trailing records that produce no event.
     var silentEnd: Int64?
   }
   let names = Names()
   var nodes: [NodeFacts] = []
   var sources: [Source] = []
-  /// Everything is delivered: the order is told by what comes.
+  /// Options that deliver all events, so that tests can check the complete order.
   var options: TimelineOptions = {
     var options = TimelineOptions()
     options.deliversAll = true
@@ -43,7 +43,7 @@ struct Scene {
     }
   }
 
-  /// Gives every node its zone by option, so that tests of other things need no evidence.
+  /// Configures each node's zone as `--zone` would, so that unrelated tests need no zone evidence.
   mutating func fixZones() {
     for i in nodes.indices { nodes[i].zoneMinutes = Int16(zone[i + 1]) }
   }
@@ -65,7 +65,7 @@ struct Scene {
     return printed
   }
 
-  /// Appends an event with a printed stamp.
+  /// Appends an event with the given local timestamp.
   mutating func print(
     _ source: Int, _ printed: Int64, _ kind: EventKind, _ change: (inout Event) -> Void = { _ in }
   ) {
@@ -79,7 +79,7 @@ struct Scene {
     sources[source].events.append(event)
   }
 
-  /// Evidence of the zone that the node has now.
+  /// Appends a `zoneSeen` event, by default with the node's current zone.
   mutating func zoneSeen(_ source: Int, _ time: Int64, minutes: Int64? = nil) {
     let node = Int(sources[source].node.rawValue)
     let isAccess = sources[source].log == .access
@@ -115,7 +115,7 @@ struct Scene {
     }
   }
 
-  /// Puts every source's events in the order of their stamps, for scenes that were written thing by thing.
+  /// Sorts each source's events by timestamp, for scenarios that were not built in time order.
   mutating func sortSources() {
     for i in sources.indices {
       sources[i].events = sources[i].events.enumerated().sorted {
@@ -136,7 +136,7 @@ struct Scene {
     return timeline
   }
 
-  /// What came out of a run.
+  /// The recorded output of a timeline run.
   struct Outcome {
     enum Step {
       case event(Event)
@@ -146,7 +146,7 @@ struct Scene {
     var steps: [Step] = []
     var timeline: Timeline
     var clocks: [[ClockBound?]] = []
-    /// What the nodes' addresses resolved to at each event.
+    /// The nodes that the addresses resolved to at each event.
     var owners: [[NodeID?]] = []
     var most = 0
     var events: [Event] {
@@ -180,7 +180,9 @@ struct Scene {
     }
   }
 
-  /// As `analyze` does: always the source that holds up the others, `slice` events at a time (random up to that with a seed).
+  /// Runs the scenario like `analyze`, always reading the most lagging source.
+  ///
+  /// Each read has `slice` events, or a random number up to that if a seed is given.
   func batch(slice: Int = 64, seed: UInt64? = nil) -> Outcome {
     var outcome = Outcome(timeline: timeline())
     var read = [Int](repeating: 0, count: sources.count)
@@ -206,10 +208,10 @@ struct Scene {
     return outcome
   }
 
-  /// As `follow` does: time passes in random steps, each source shows its records with a random delay below the
-  /// wait, and the limit follows.
+  /// Runs the scenario like `follow`: time advances in random steps, and records arrive with random delays below the
+  /// wait.
   ///
-  /// Stamps must not be more disordered than the wait.
+  /// Timestamps must not be out of order by more than the wait.
   func live(seed: UInt64) -> Outcome {
     var outcome = Outcome(timeline: timeline())
     let wait = outcome.timeline.wait
@@ -224,7 +226,7 @@ struct Scene {
     while (0..<sources.count).contains(where: { read[$0] < utc[$0].count }) {
       now += random.below(4_000) + 1
       for i in sources.indices {
-        // All that is older than the wait has arrived; of the newer, some.
+        // All records older than the wait have arrived, and some of the newer ones.
         var end = read[i]
         let seen = now - random.below(wait)
         while end < utc[i].count, utc[i][end] <= seen { end += 1 }

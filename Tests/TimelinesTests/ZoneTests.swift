@@ -5,7 +5,7 @@ import Testing
 private let start: Int64 = 1_795_385_000_000
 private let hour: Int64 = 3_600_000
 
-@Suite("Each node's zone is found, and stamps become UTC")
+@Suite("Zone inference and conversion to UTC")
 struct ZoneTests {
   private func spread(
     _ scene: inout Scene, _ source: Int, from: Int64, count: Int, gap: Int64 = 1_000
@@ -18,7 +18,7 @@ struct ZoneTests {
       .map(\.written.milliseconds)
   }
 
-  @Test("an access log tells it for all logs of the node, a node in UTC among others in +08:00")
+  @Test("an access log sets the zone for all logs of its node, even if other nodes differ")
   func accessLog() {
     var scene = Scene(nodes: 3, zone: [480, 0, 480])
     for node in 1...3 {
@@ -42,7 +42,7 @@ struct ZoneTests {
     }
   }
 
-  @Test("one stamp that is hours ahead of all around it stands where it is written")
+  @Test("a single timestamp hours ahead of its neighbours keeps its position in the file")
   func loneLeap() {
     var scene = Scene(nodes: 1, zone: [480])
     scene.fixZones()
@@ -56,7 +56,7 @@ struct ZoneTests {
     #expect(utc(outcome, 1).count == 101)
   }
 
-  @Test("without an access log an epoch tells it")
+  @Test("without an access log, an epoch time determines the zone")
   func epoch() {
     var scene = Scene(nodes: 1, zone: [330])
     let server = scene.source(1, .namingServer)
@@ -69,7 +69,7 @@ struct ZoneTests {
     #expect(utc(outcome, 1).min() == start)
   }
 
-  @Test("an access log is worth more than an epoch, and --zone more than both")
+  @Test("an access log overrides an epoch time, and --zone overrides both")
   func worth() {
     var scene = Scene(nodes: 1, zone: [480])
     let server = scene.source(1, .namingServer)
@@ -87,7 +87,7 @@ struct ZoneTests {
     #expect(utc(scene.batch(), 1).first == start + 10 + 8 * hour)
   }
 
-  @Test("a node that tells nothing agrees with the others, or is assumed")
+  @Test("a node without evidence is aligned with the others or gets an assumed zone")
   func agreement() {
     var scene = Scene(nodes: 2, zone: [480, 345])
     let access = scene.source(1, .access)
@@ -110,7 +110,7 @@ struct ZoneTests {
     #expect(utc(other.batch(), 1).first == start)
   }
 
-  @Test("its events are held until the zone is known, at most 120 s of its stamps")
+  @Test("events wait for their node's zone for at most 120 s of log time")
   func held() {
     var scene = Scene(nodes: 1, zone: [480])
     let push = scene.source(1, .namingPush)
@@ -128,7 +128,7 @@ struct ZoneTests {
     #expect(timeline.next(&event) != nil)
   }
 
-  @Test("a container started again in UTC opens a new interval and rewrites nothing")
+  @Test("a restart in UTC starts a new zone interval and leaves earlier times unchanged")
   func restartedInUTC() {
     var scene = Scene(nodes: 1, zone: [480])
     let access = scene.source(1, .access)
@@ -155,7 +155,7 @@ struct ZoneTests {
     for slice in [3, 40, 1000] { #expect(scene.batch(slice: slice).script == outcome.script) }
   }
 
-  @Test("a change to the east moves what the other logs print from then on")
+  @Test("an eastward zone change also applies to later records of the node's other logs")
   func east() {
     var scene = Scene(nodes: 1, zone: [0])
     let access = scene.source(1, .access)
@@ -178,7 +178,7 @@ struct ZoneTests {
     for slice in [3, 40, 1000] { #expect(scene.batch(slice: slice).script == outcome.script) }
   }
 
-  @Test("one record far behind is late, no change of zone")
+  @Test("a single much older record counts as late, not as a zone change")
   func lateIsNoZone() {
     var scene = Scene(nodes: 1, zone: [480])
     scene.fixZones()

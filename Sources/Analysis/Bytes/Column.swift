@@ -1,29 +1,28 @@
 import Glibc
 
-/// A growing row of plain values that is filled, read and emptied over and over: one half of a batch's work hands its results
-/// to the other in such rows.
+/// A growable, uniquely owned buffer of trivial values, reused to pass batches between stages.
 ///
-/// Memory of its own, with one owner: appending to an array asks each time whether somebody else holds it.
+/// It manages its own memory because `Array` checks for uniqueness on every append.
 ///
-/// Audited: `storage` has room for `capacity` elements, all of it initialised; every index is checked; elements are plain bits,
-/// which need no destroying.
+/// Audited: `storage` holds `capacity` initialised elements, every index is checked, and elements need no destruction.
 @safe
 public struct Column<Element: BitwiseCopyable>: ~Copyable {
   @usableFromInline var storage: UnsafeMutablePointer<Element>
   @usableFromInline var capacity: Int
   @usableFromInline var used = 0
 
-  /// Prefetch distance for writes, in bytes behind the last element: another core has read that memory since.
+  /// The prefetch distance for writes, in bytes after the last element.
+  ///
+  /// Another core may have read that memory since the last write.
   @usableFromInline static var ahead: Int { 256 }
 
-  /// An empty row.
+  /// Creates an empty buffer.
   public init() {
     capacity = 64
     unsafe storage = Column.room(64)
   }
 
-  /// Zeroed memory for so many elements, which are plain bits; it begins with a cache line, so that elements of whole lines lie
-  /// in these.
+  /// Allocates zeroed memory for `capacity` elements, aligned to a cache line.
   private static func room(_ capacity: Int) -> UnsafeMutablePointer<Element> {
     let count = capacity * MemoryLayout<Element>.stride
     let room = UnsafeMutableRawPointer.allocate(byteCount: count, alignment: 64)
@@ -36,7 +35,7 @@ public struct Column<Element: BitwiseCopyable>: ~Copyable {
   /// Number of elements.
   @inlinable @inline(__always) public var count: Int { used }
 
-  /// Puts `element` behind the last one.
+  /// Appends an element.
   @inlinable @inline(__always)
   public mutating func append(_ element: Element) {
     if used == capacity { grow() }
@@ -44,18 +43,22 @@ public struct Column<Element: BitwiseCopyable>: ~Copyable {
     used &+= 1
   }
 
-  /// Adds an element with whatever bits stood there when the row was longer, zeros at first, for who fills it in place; its index.
+  /// Appends an element for the caller to fill in place, and returns its index.
+  ///
+  /// The element holds zeros or stale data from earlier use.
   @inlinable @inline(__always)
   public mutating func extend() -> Int {
     if used == capacity { grow() }
     used &+= 1
-    // Two lines, since an element may be as long.
+    // An element may span two cache lines.
     unsafe Prefetch.write(UnsafeRawPointer(storage + used), behind: Column.ahead)
     unsafe Prefetch.write(UnsafeRawPointer(storage + used), behind: Column.ahead + 64)
     return used &- 1
   }
 
-  /// Takes the last element off, which must be there; its bits stay.
+  /// Removes the last element without clearing its memory.
+  ///
+  /// The buffer must not be empty.
   @inlinable @inline(__always)
   public mutating func removeLast() {
     precondition(used > 0)
@@ -75,19 +78,19 @@ public struct Column<Element: BitwiseCopyable>: ~Copyable {
     }
   }
 
-  /// Begins to fetch the element at `index`, or nothing where there is none: a hint needs no memory.
+  /// Prefetches the element at `index`; an index out of bounds is harmless.
   @inlinable @inline(__always)
   public func fetch(_ index: Int) {
     unsafe Prefetch.read(
       UnsafeRawPointer(storage).advanced(by: index &* MemoryLayout<Element>.stride))
   }
 
-  /// Empties the row and keeps its memory.
+  /// Removes all elements and keeps the capacity.
   @inlinable @inline(__always) public mutating func removeAll() { used = 0 }
 
   @usableFromInline @inline(never)
   mutating func grow() {
-    // By half only: many rows that are filled alike, each a little beyond its room, would have twice what they need.
+    // Grow by half: with doubling, many buffers that just exceed their capacity would use twice the memory they need.
     let more = capacity + capacity / 2
     let wider = unsafe Column.room(more)
     unsafe wider.update(from: storage, count: used)
@@ -97,12 +100,12 @@ public struct Column<Element: BitwiseCopyable>: ~Copyable {
   }
 }
 
-// Its elements are reached only through the row, which has one owner: it may go where they may go.
+// The buffer has a single owner and is the only way to reach its elements.
 extension Column: @unchecked Sendable where Element: Sendable {}
 
 /// Aligns plain-text columns by display width: Chinese, Japanese and Korean characters and fullwidth forms take two cells.
 package enum Columns {
-  /// Cells the text takes on a terminal; combining marks and the colours of `TextWriter` take none.
+  /// Returns the width of a text in terminal cells, ignoring combining marks and colour codes.
   ///
   /// Source: Unicode 16, UAX 11 (East Asian Width: W and F), general categories Mn and Me.
   package static func width(_ text: String) -> Int {
@@ -116,15 +119,15 @@ package enum Columns {
     return width
   }
 
-  /// Cells of a line that people read; a Chinese character takes two.
+  /// The width of an output line in terminal cells; a Chinese character takes two.
   package static let lineWidth = 110
 
-  /// The text with blanks behind it up to `width` cells; longer text stays.
+  /// Pads a text with trailing spaces to `width` cells; longer text is unchanged.
   package static func padded(_ text: String, _ width: Int) -> String {
     text + String(repeating: " ", count: max(0, width - Columns.width(text)))
   }
 
-  /// Rows as lines, each column as wide as its widest cell, two blanks between, none at a line's end.
+  /// Formats rows as lines of aligned columns, separated by two spaces and without trailing spaces.
   package static func table(_ rows: [[String]]) -> [String] {
     var widths: [Int] = []
     for row in rows {
@@ -142,7 +145,7 @@ package enum Columns {
     }
   }
 
-  /// The text in lines of at most `width` cells, each behind so many blanks; broken at blanks, and between wide characters.
+  /// Wraps a text into indented lines of at most `width` cells, breaking at spaces and between wide characters.
   package static func wrapped(
     _ text: String, indent: Int, width lineWidth: Int = Columns.lineWidth
   ) -> [String] {
@@ -152,7 +155,7 @@ package enum Columns {
     for character in text {
       let wasAlone = isAlone
       isAlone = character == " " || width(String(character)) > 1
-      // What ends a sentence or a part of it begins no line, and an opening bracket ends none.
+      // A line never starts with closing punctuation or ends with an opening bracket.
       let isJoined = words.last.map { $0 == "（" || "。，、；：）！？".contains(character) } ?? false
       if isAlone || wasAlone, !isJoined { words.append("") }
       words[words.count - 1].append(character)
@@ -191,7 +194,7 @@ package enum Columns {
 }
 
 extension String {
-  /// Without blanks at its end.
+  /// The string without trailing spaces.
   fileprivate var trimmingEnd: String {
     var copy = self
     while copy.last == " " { copy.removeLast() }

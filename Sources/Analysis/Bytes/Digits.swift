@@ -1,16 +1,16 @@
-/// Numbers by hand, digit by digit; nil at the first wrong byte.
+/// Parses decimal numbers directly from ASCII bytes.
 public enum Digits {
-  /// The value of the two digits at `at`, negative when one of them is no digit.
+  /// Parses the two digits at `at`; the result is negative if either byte is not a digit.
   @inlinable @inline(__always)
   public static func two(_ base: UnsafeRawPointer, _ at: Int) -> Int {
     let a = unsafe Int(base.load(fromByteOffset: at, as: UInt8.self)) &- 48
     let b = unsafe Int(base.load(fromByteOffset: at &+ 1, as: UInt8.self)) &- 48
-    // Out of 0...9 sets the sign bit of one of the four terms, and so of the whole.
+    // A value outside 0...9 sets the sign bit of one of the four terms.
     let bad = a | b | (9 &- a) | (9 &- b)
     return bad < 0 ? -1 : a &* 10 &+ b
   }
 
-  /// The value of the three digits at `at`, negative when one of them is no digit.
+  /// Parses the three digits at `at`; the result is negative if any byte is not a digit.
   @inlinable @inline(__always)
   public static func three(_ base: UnsafeRawPointer, _ at: Int) -> Int {
     let head = unsafe two(base, at)
@@ -18,7 +18,7 @@ public enum Digits {
     return head < 0 || last < 0 || last > 9 ? -1 : head &* 10 &+ last
   }
 
-  /// The value of the four digits at `at`, negative when one of them is no digit.
+  /// Parses the four digits at `at`; the result is negative if any byte is not a digit.
   @inlinable @inline(__always)
   public static func four(_ base: UnsafeRawPointer, _ at: Int) -> Int {
     let high = unsafe two(base, at)
@@ -44,10 +44,10 @@ public enum Digits {
     return i == from || i &- from > 18 ? nil : (value, i)
   }
 
-  /// How many digits a word of eight bytes begins with, its first byte lowest: 0 to 8.
+  /// Returns the number of leading ASCII digits, 0 to 8, in a little-endian word.
   @inlinable @inline(__always)
   public static func count(_ word: UInt64) -> Int {
-    // Of each byte its distance from `0`: 10 or more when it is no digit; the lower seven bits carry into the eighth.
+    // After the XOR, a non-digit byte is 10 or more, so the addition carries into its high bit.
     let digits = word ^ 0x3030_3030_3030_3030
     let others =
       (((digits & 0x7F7F_7F7F_7F7F_7F7F) &+ 0x7676_7676_7676_7676) | digits)
@@ -55,19 +55,19 @@ public enum Digits {
     return others.trailingZeroBitCount >> 3
   }
 
-  /// The digits that a word of eight bytes begins with: how many, as `count` says, and what they spell.
+  /// Returns the value and the number of the leading ASCII digits in a little-endian word.
   @inlinable @inline(__always)
   public static func leading(_ word: UInt64) -> (value: Int64, count: Int) {
     let count = count(word)
     return count == 0 ? (0, 0) : (value(word, count: count), count)
   }
 
-  /// What `count` digits spell that a word of eight bytes begins with; 1 to 8.
+  /// Parses the first `count` (1 to 8) ASCII digits of a little-endian word.
   ///
-  /// Pairs of digits become numbers at once, then pairs of these: eight digits in three products, as in D. Lemire's fast_float.
+  /// Digits are combined pairwise in three multiplications, as in D. Lemire's fast_float.
   @inlinable @inline(__always)
   public static func value(_ word: UInt64, count: Int) -> Int64 {
-    // Zeros before them; no overflow: no product of two digits' places leaves its field.
+    // Pad with leading zeros. No overflow: each partial product fits its field.
     var value = (word ^ 0x3030_3030_3030_3030) &<< UInt64(truncatingIfNeeded: 64 &- count &* 8)
     value = value &* 10 &+ value >> 8
     value =
@@ -76,7 +76,7 @@ public enum Digits {
     return Int64(truncatingIfNeeded: value & 0xFFFF_FFFF)
   }
 
-  /// The number that `from..<to` of `bytes` spells: an optional `-` and 1 to 18 digits, nothing else.
+  /// Parses `from..<to` as an optional `-` followed by 1 to 18 digits, or returns nil.
   public static func decimal(_ bytes: Span<UInt8>, from: Int, to: Int) -> Int64? {
     guard from >= 0, to <= bytes.count, from < to else { return nil }
     let negative = bytes[from] == UInt8(ascii: "-")
@@ -99,9 +99,9 @@ public enum Digits {
 
 /// Percent-decoding of query values (RFC 3986 §2.1; `+` for a blank as `application/x-www-form-urlencoded` has it).
 public enum Percent {
-  /// Replaces what `out` held by the decoded bytes.
+  /// Replaces the contents of `out` with the decoded bytes.
   ///
-  /// A `%` that two hex digits do not follow stays as it is.
+  /// A `%` that is not followed by two hex digits is kept unchanged.
   /// - Complexity: O(`bytes.count`); allocates only while `out` grows
   public static func decode(_ bytes: Span<UInt8>, into out: inout [UInt8]) {
     out.removeAll(keepingCapacity: true)

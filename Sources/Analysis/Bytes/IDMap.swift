@@ -1,15 +1,13 @@
-/// Values by ids that are not `none`: a list that is searched while it is short, with a table beside it when it is not.
+/// A map keyed by dense ids other than `none`, using linear search while small and a hash table when larger.
 ///
 ///     memory:  ids │ values │ slots: index in both + 1 by hash, open addressing; none while the list is short
 ///
-/// Not a `Dictionary`: that takes 20 ns a look-up, this 4 (measured). The order is not defined; nothing may depend on it. All of it
-/// is one piece of memory with one owner; as arrays, each with its checks, it took twice the instructions.
+/// A lookup takes 4 ns, against 20 ns for `Dictionary` (measured). The iteration order is undefined. All data is in one
+/// allocation; separate arrays took twice the instructions. The map is a copy-on-write value type.
 ///
-/// A value like an array: what a copy shares is copied before it is changed.
-///
-/// Audited: `ids`, `kept` and `slots` lie in `storage`, which has room for `room` ids and values, of which the first `count` are
-/// written, and for `mask` + 1 slots, all written; a slot holds 0 or a number up to `count`. Who reads by way of them keeps `storage`
-/// until it is done.
+/// Audited: `ids`, `kept` and `slots` point into `storage`. It has space for `room` ids and values, of which the first
+/// `count` are initialised, and for `mask` + 1 initialised slots. A slot holds 0 or a number up to `count`. Code that
+/// reads through these pointers keeps `storage` alive.
 @safe
 public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @usableFromInline typealias Memory = ManagedBuffer<Void, UInt64>
@@ -18,18 +16,18 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @usableFromInline var ids: UnsafeMutablePointer<UInt32>
   @usableFromInline var kept: UnsafeMutablePointer<Value>
   @usableFromInline var slots: UnsafeMutablePointer<UInt32>
-  /// Slots less one; -1 when there is none.
+  /// The number of hash slots minus one; -1 if there is no hash table.
   @usableFromInline var mask = -1
   @usableFromInline var room = 0
   /// Number of values.
   public private(set) var count = 0
 
-  /// Lists up to this many are searched one by one.
+  /// The maximum capacity at which the map uses linear search.
   @usableFromInline static var short: Int { 8 }
 
   /// An empty map.
   public init() {
-    // Nothing is read there while there is no room.
+    // The pointers are never read while the capacity is 0.
     unsafe ids = IDMap.nowhere()
     unsafe kept = IDMap.nowhere()
     unsafe slots = IDMap.nowhere()
@@ -40,14 +38,14 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
       to: Element.self)
   }
 
-  /// Whether there is none.
+  /// Whether the map has no entries.
   @inlinable public var isEmpty: Bool { count == 0 }
-  /// The numbers, in no particular order.
+  /// The keys, in no particular order.
   public var keys: [Key] {
     withExtendedLifetime(storage) { (0..<count).map { unsafe Key(ids[$0]) } }
   }
 
-  /// The keys of the entries that `body` holds of.
+  /// Returns the keys of the entries that satisfy `body`.
   @inline(__always)
   func keys(where body: (Key, Value) -> Bool) -> [Key] {
     var found: [Key] = []
@@ -61,7 +59,9 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return Int(truncatingIfNeeded: hash ^ hash >> 15) & mask
   }
 
-  /// The slot of an id, or the free one where it would stand; there must be slots.
+  /// Returns the slot of `id`, or the free slot where it would be inserted.
+  ///
+  /// The hash table must exist.
   @inlinable @inline(__always)
   func slot(_ id: UInt32) -> Int {
     var at = IDMap.home(id, mask)
@@ -69,11 +69,11 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return at
   }
 
-  /// Index in `ids` and `kept`; -1 when it has none.
+  /// Returns the index of `id` in `ids`, or -1 if it is absent.
   @inlinable @inline(__always)
   func index(of id: UInt32) -> Int {
     if mask < 0 {
-      // Where it stands nobody foresees: all are looked at, and the last that is the one counts.
+      // Scan all ids without an early exit, to avoid an unpredictable branch.
       var found = -1
       for i in 0..<count { found = unsafe ids[i] == id ? i : found }
       return found
@@ -81,13 +81,13 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return unsafe Int(slots[slot(id)]) &- 1
   }
 
-  /// Makes the memory this map's alone.
+  /// Copies the storage if it is shared with another map.
   @inline(__always)
   private mutating func own() {
     if !isKnownUniquelyReferenced(&storage), storage != nil { move(to: room) }
   }
 
-  /// Takes new memory, with room for so many.
+  /// Reallocates the storage with the given capacity.
   @inline(never)
   private mutating func move(to wanted: Int) {
     var size = 0
@@ -116,7 +116,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     if mask >= 0 { for i in 0..<count { unsafe slots[slot(ids[i])] = UInt32(i + 1) } }
   }
 
-  /// The value of `id`; nil takes it out.
+  /// The value for `id`; assigning nil removes the entry.
   public subscript(_ id: Key) -> Value? {
     get {
       withExtendedLifetime(storage) {
@@ -129,7 +129,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     }
   }
 
-  /// Sets a value; gives the one before, nil when there was none.
+  /// Sets the value for a key and returns the previous value, if any.
   public mutating func updateValue(_ value: Value, forKey key: Key) -> Value? {
     let index = index(of: key.rawValue)
     guard index >= 0 else {
@@ -142,14 +142,14 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return before
   }
 
-  /// Adds a value; false, and nothing is changed, where the key has one.
+  /// Inserts a value, or returns false and changes nothing if the key is already present.
   public mutating func insert(_ value: Value, forKey key: Key) -> Bool {
     guard index(of: key.rawValue) < 0 else { return false }
     add(key.rawValue, value)
     return true
   }
 
-  /// Adds a key that is not there.
+  /// Adds an entry whose key must not be present yet.
   private mutating func add(_ id: UInt32, _ value: Value) {
     if count == room { move(to: Swift.max(IDMap.short, room * 2)) } else { own() }
     unsafe ids[count] = id
@@ -158,7 +158,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     if mask >= 0 { unsafe slots[slot(id)] = UInt32(truncatingIfNeeded: count) }
   }
 
-  /// Takes a key out; gives what it had.
+  /// Removes a key and returns its value, if any.
   @discardableResult
   public mutating func removeValue(forKey key: Key) -> Value? {
     let index = index(of: key.rawValue)
@@ -176,7 +176,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return value
   }
 
-  /// Frees a slot and moves those behind it that stood there for want of it.
+  /// Frees a slot and shifts later colliding entries back to close the gap.
   private func free(_ hole: Int) {
     var hole = hole
     var at = (hole &+ 1) & mask
@@ -191,7 +191,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     unsafe slots[hole] = 0
   }
 
-  /// How many values `body` holds of; in place, where going through the map would hold on to it.
+  /// Counts the values that satisfy `body`, without the retain that iteration needs.
   /// - Complexity: O(n), without a look-up
   public func count(where body: (borrowing Value) -> Bool) -> Int {
     var found = 0
@@ -208,7 +208,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     for i in 0..<count { unsafe body(Key(ids[i]), &kept[i]) }
   }
 
-  /// Takes everything out; a short list keeps its room.
+  /// Removes all entries; a small map keeps its capacity.
   public mutating func removeAll() {
     if mask < 0, isKnownUniquelyReferenced(&storage) { count = 0 } else { self = IDMap() }
   }
@@ -218,7 +218,7 @@ extension IDMap {
   /// Keys with their values, in the order of `keys`.
   public func makeIterator() -> Iterator { Iterator(map: self) }
 
-  /// Goes through a map.
+  /// An iterator over the map's entries.
   public struct Iterator: IteratorProtocol {
     let map: IDMap
     var at = 0
@@ -234,10 +234,10 @@ extension IDMap {
   }
 }
 
-// Its memory is changed by who holds it alone, and values are plain bits: it may go where they may go.
+// The storage is mutated only while uniquely referenced, and the values are trivial.
 extension IDMap: @unchecked Sendable where Value: Sendable {}
 
-/// A set of things that have dense numbers: one bit each.
+/// A bit set of dense ids.
 public struct IDSet<ID: DenseID>: Sendable {
   @usableFromInline var words: [UInt64] = []
 
@@ -245,14 +245,14 @@ public struct IDSet<ID: DenseID>: Sendable {
   @inlinable
   public init() {}
 
-  /// Whether it was put in, and not taken out since.
+  /// Whether the set contains `id`.
   @inlinable
   public func contains(_ id: ID) -> Bool {
     let index = Int(id.rawValue >> 6)
     return index < words.count && words[index] & 1 << UInt64(id.rawValue & 63) != 0
   }
 
-  /// Puts one in.
+  /// Adds `id` to the set.
   @inlinable
   public mutating func insert(_ id: ID) {
     let index = Int(id.rawValue >> 6)
@@ -262,7 +262,7 @@ public struct IDSet<ID: DenseID>: Sendable {
     words[index] |= 1 << UInt64(id.rawValue & 63)
   }
 
-  /// Takes one out.
+  /// Removes `id` from the set.
   @inlinable
   public mutating func remove(_ id: ID) {
     let index = Int(id.rawValue >> 6)
@@ -270,7 +270,7 @@ public struct IDSet<ID: DenseID>: Sendable {
   }
 }
 
-/// What was worked out of recent records, by a hash of their bytes; when it is full it begins anew.
+/// Caches results for recent records by the hash of their bytes, and is cleared when full.
 struct RecordMemo<Value> {
   private var values: [UInt64: Value] = [:]
 

@@ -1,16 +1,16 @@
-/// A Nacos server process whose logs are read.
+/// Identifies a Nacos server whose logs are read.
 ///
-/// Dense, from 1; 0 is "not said".
+/// Ids are consecutive from 1, and 0 means no node.
 public struct NodeID: Hashable, Comparable, Sendable, BitwiseCopyable {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt16
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt16) { self.rawValue = rawValue }
-  /// "Not said".
+  /// The id that means no node.
   public static let none = NodeID(0)
-  /// Whether this is "not said".
+  /// Whether this id refers to no node.
   public var isNone: Bool { rawValue == 0 }
-  /// By number, which is the order of the sorted node names.
+  /// Orders by number, which matches the order of the node names.
   public static func < (a: NodeID, b: NodeID) -> Bool { a.rawValue < b.rawValue }
 }
 
@@ -18,70 +18,70 @@ public struct NodeID: Hashable, Comparable, Sendable, BitwiseCopyable {
 ///
 /// Dense, from 0.
 public struct SourceID: Hashable, Comparable, Sendable, BitwiseCopyable {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt16
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt16) { self.rawValue = rawValue }
-  /// By number.
+  /// Orders sources by number.
   public static func < (a: SourceID, b: SourceID) -> Bool { a.rawValue < b.rawValue }
 }
 
-/// The number of something that has a name in the logs: dense, from 1 in the order of first sight; 0 is "not said".
+/// The id of a named entity in the logs, numbered from 1 in order of first appearance; 0 means absent.
 public protocol DenseID: Hashable, Sendable, BitwiseCopyable {
-  /// The dense number.
+  /// The numeric value of the id.
   var rawValue: UInt32 { get }
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   init(_ rawValue: UInt32)
 }
 
 extension DenseID {
-  /// "Not said".
+  /// The id that represents an absent value.
   @inlinable @inline(__always) public static var none: Self { Self(0) }
-  /// Whether this is "not said".
+  /// Whether this id represents an absent value.
   @inlinable @inline(__always) public var isNone: Bool { rawValue == 0 }
 }
 
-/// An interned piece of text: an address, a group of raft, an agent.
+/// Identifies an interned string, such as an address, a raft group or a user agent.
 public struct NameID: DenseID {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt32
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 }
 
 /// A service: namespace, group and name.
 public struct ServiceID: DenseID {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt32
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 }
 
 /// An `ip:port`.
 public struct AddressID: DenseID {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt32
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 }
 
-/// An address as an instance of one service.
+/// Identifies an instance: an address registered for one service.
 public struct InstanceID: DenseID {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt32
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 }
 
-/// What published an instance: a gRPC connection id or `ip:port#true|false`.
+/// Identifies the client that published an instance: a gRPC connection id or `ip:port#true|false`.
 public struct ClientID: DenseID {
-  /// The dense number.
+  /// The numeric value of the id.
   public var rawValue: UInt32
-  /// Wraps a dense number.
+  /// Creates an id from its numeric value.
   public init(_ rawValue: UInt32) { self.rawValue = rawValue }
 }
 
-/// Where a record is written: enough to open it again.
+/// The location of a record in the log files, from which it can be read again.
 public struct RecordRef: Hashable, Sendable, BitwiseCopyable {
   /// The log stream.
   public var source: SourceID
@@ -103,15 +103,15 @@ public struct RecordRef: Hashable, Sendable, BitwiseCopyable {
   }
 }
 
-/// Where a record's bytes stand in its file, in eight bytes, for rows of which many are kept.
+/// A record's file offset and length, packed into eight bytes for large tables.
 ///
-/// Offset × 2²¹ + length: a record is kept up to a MiB, and a file of 8 TiB is none.
+/// The value is offset × 2²¹ + length, which is enough for records of 1 MiB and files under 8 TiB.
 public struct RecordExtent: Sendable, BitwiseCopyable {
   @usableFromInline let packed: UInt64
 
   @usableFromInline static var lengths: UInt64 { (1 << 21) - 1 }
 
-  /// Of the record of a reference; a longer one is cut to what there is room for.
+  /// Packs the offset and length of `ref`, clamping a length that does not fit.
   @inlinable @inline(__always)
   public init(_ ref: RecordRef) {
     packed =
@@ -119,7 +119,7 @@ public struct RecordExtent: Sendable, BitwiseCopyable {
       | min(UInt64(ref.length), RecordExtent.lengths)
   }
 
-  /// Whether nothing of a reference's offset and length is lost.
+  /// Whether the offset and length of `ref` can be packed without loss.
   @inlinable @inline(__always)
   public static func holds(_ ref: RecordRef) -> Bool {
     UInt64(ref.length) <= lengths && UInt64(bitPattern: ref.offset) < 1 << 43
@@ -128,7 +128,7 @@ public struct RecordExtent: Sendable, BitwiseCopyable {
   /// Byte offset in the file.
   @inlinable @inline(__always)
   public var offset: Int64 { Int64(packed &>> 21) }
-  /// Bytes.
+  /// The record's length in bytes.
   @inlinable @inline(__always)
   public var length: UInt32 { UInt32(truncatingIfNeeded: packed & RecordExtent.lengths) }
 }

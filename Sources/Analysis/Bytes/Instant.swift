@@ -1,16 +1,16 @@
 /// A moment in milliseconds since 1970-01-01T00:00:00Z.
 ///
-/// What clock it was read from, its holder says.
+/// The value does not record which clock it was read from.
 public struct Instant: Hashable, Comparable, Sendable, BitwiseCopyable {
   /// Milliseconds since the epoch.
   public var milliseconds: Int64
   /// Wraps milliseconds since the epoch.
   public init(_ milliseconds: Int64) { self.milliseconds = milliseconds }
-  /// Earlier than every stamp.
+  /// An instant earlier than every timestamp.
   public static let distantPast = Instant(Int64.min / 4)
-  /// Later than every stamp.
+  /// An instant later than every timestamp.
   public static let distantFuture = Instant(Int64.max / 4)
-  /// The earlier is smaller.
+  /// Whether `a` is earlier than `b`.
   public static func < (a: Instant, b: Instant) -> Bool { a.milliseconds < b.milliseconds }
   /// The moment `b` milliseconds after `a`.
   public static func + (a: Instant, b: Int64) -> Instant { Instant(a.milliseconds &+ b) }
@@ -27,7 +27,9 @@ public enum Civil {
   /// The length of a day, in ms.
   public static let day: Int64 = 86_400_000
 
-  /// Days from 1970-01-01 to that date; month 1...12, day 1...31 (a day beyond its month counts on).
+  /// Returns the days from 1970-01-01 to a date.
+  ///
+  /// The month is 1...12 and the day 1...31; a day past the end of its month rolls over.
   public static func days(year: Int, month: Int, day: Int) -> Int {
     let y = month <= 2 ? year - 1 : year
     let era = (y >= 0 ? y : y - 399) / 400
@@ -60,8 +62,9 @@ public enum Civil {
     }
   }
 
-  /// Milliseconds since the epoch of a wall time taken as UTC; nil when a part is out of its range (second 60 is taken,
-  /// for a leap second, as the next second).
+  /// Converts a date and time, treated as UTC, to ms since the epoch, or returns nil if a field is out of range.
+  ///
+  /// A leap second (60) counts as the next second.
   public static func milliseconds(
     year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int
   ) -> Int64? {
@@ -73,11 +76,11 @@ public enum Civil {
   }
 }
 
-/// Moments as a human or a report reads them: `2026-11-23T07:30:48.931Z` (RFC 3339, always UTC, always milliseconds).
+/// Formats times as RFC 3339 in UTC with milliseconds: `2026-11-23T07:30:48.931Z`.
 public enum RFC3339 {
-  /// The text of a number of milliseconds since the epoch.
+  /// Formats a time given in ms since the epoch.
   ///
-  /// Years outside 0...9999, which the format cannot say, come out with a sign and as many digits as they need.
+  /// Years outside 0...9999, which RFC 3339 cannot represent, get a sign and as many digits as needed.
   public static func text(_ milliseconds: Int64) -> String {
     var out: [UInt8] = []
     out.reserveCapacity(24)
@@ -115,7 +118,7 @@ public enum RFC3339 {
     out.append(UInt8(ascii: "Z"))
   }
 
-  /// `+08:00`, from minutes east of UTC.
+  /// Formats an offset in minutes east of UTC, such as `+08:00`.
   public static func offset(minutes: Int) -> String {
     var out: [UInt8] = [minutes < 0 ? UInt8(ascii: "-") : UInt8(ascii: "+")]
     append(abs(minutes) / 60, 2, to: &out)
@@ -133,30 +136,29 @@ public enum RFC3339 {
   }
 }
 
-/// Stamps for lines that do not say on which day they were written.
+/// Synthetic timestamps, in ms since the epoch, for lines that have no date.
 ///
-/// They lie behind the year 9999, where no log is and dates have no text: whoever writes them has to say that there is none. In
-/// ms since the epoch.
+/// They lie after the year 9999 and so never collide with real ones. Output code must show them as having no date.
 public enum Undated {
-  /// Midnight of the day that lines with a time of day alone are given.
+  /// Midnight of the synthetic day assigned to lines that have only a time of day.
   public static let day: Int64 = 253_403_164_800_000
-  /// Lines without any time are numbered from here on, one a millisecond.
+  /// The first synthetic timestamp for lines without any time; each further line adds 1 ms.
   public static let order: Int64 = 253_489_564_800_000
 
-  /// Whether a moment was told by a time of day alone, whatever zone it was put into.
+  /// Whether a timestamp comes from a line with only a time of day, even after zone conversion.
   public static func isTimeOfDay(_ milliseconds: Int64) -> Bool {
     holds(milliseconds) && !isOrder(milliseconds)
   }
 
-  /// Whether a moment is only the place of a line that has no time at all, whatever zone it was put into.
+  /// Whether a timestamp merely encodes the position of a line without any time, even after zone conversion.
   public static func isOrder(_ milliseconds: Int64) -> Bool { milliseconds >= order - 864_000_000 }
 
-  /// Whether nothing says the day of a moment.
+  /// Whether a timestamp is synthetic, meaning that its date is unknown.
   public static func holds(_ milliseconds: Int64) -> Bool { milliseconds > day - 864_000_000 }
 }
 
 extension Instant {
-  /// A clock behind a line of `next`: it does not go back, and one that has a time stays for a line that has none.
+  /// Returns the later of this time and `next`, except that a line without a time never advances a real time.
   @inline(__always)
   package func moved(to next: Instant) -> Instant {
     let isPlace = Undated.isOrder(next.milliseconds) && !Undated.isOrder(milliseconds)

@@ -1,35 +1,35 @@
-/// Gives equal byte strings the same dense number, from 1 in the order of first sight.
+/// Assigns each distinct byte string a dense id, counting from 1 in order of first appearance.
 ///
-/// Names are copied once, into one arena; a lookup of a known name allocates nothing.
+/// Names are copied once into an arena, and looking up a known name allocates nothing.
 ///
-/// An open-addressing table of (hash, number), in which the hash alone says which name it is (`Words.secretHash`). Not a
-/// `Dictionary`: one by `String` takes 94 ns a look-up, this 20 (measured).
+/// The open-addressing table identifies a name by its hash alone (`Words.secretHash`). A lookup takes 20 ns, against 94
+/// ns for a `Dictionary` keyed by `String` (measured).
 public struct Interner: Sendable {
   private var arena: [UInt8] = []
   /// End of name i (1-based) in the arena; entry 0 is 0, so name i is `ends[i-1]..<ends[i]`.
   ///
-  /// Of four bytes: 4 GB of names fit no machine that reads logs, and it would stop rather than err.
+  /// 32 bits are enough: 4 GB of names is unrealistic, and an overflow traps.
   private var ends: [UInt32] = [0]
   private var slots: [Slot]
   private var mask: Int
-  /// Names of 8 to 16 bytes looked up lately, addresses above all: what a record names was nearly always just named.
+  /// A cache of recently used names of 8 to 16 bytes, mainly addresses, which tend to repeat in consecutive records.
   private var recent = Array(repeating: Recent(), count: Interner.recentCount)
   private static let recentCount = 64
 
-  /// A name as its first and its last eight bytes.
+  /// A cached name, stored as its first and last eight bytes.
   private struct Recent: Sendable {
     var first: UInt64 = 0
     var last: UInt64 = 0
-    /// 0 when nothing is kept here.
+    /// The name's length, or 0 for an empty cache entry.
     var count: UInt32 = 0
     var id: UInt32 = 0
   }
 
-  /// One name in twelve bytes: its hash in two halves.
+  /// A hash table slot; the hash is split into halves so that the slot takes twelve bytes.
   private struct Slot: Sendable {
     var low: UInt32 = 0
     var high: UInt32 = 0
-    /// 0 is a free slot.
+    /// The name's id, or 0 for a free slot.
     var id: UInt32 = 0
 
     var hash: UInt64 { UInt64(high) << 32 | UInt64(low) }
@@ -52,10 +52,10 @@ public struct Interner: Sendable {
   /// Number of distinct names.
   public var count: Int { ends.count - 1 }
 
-  /// What names are looked up by: `Words.secretHash`.
+  /// Returns the hash under which a name is looked up.
   public static func hash(_ bytes: Span<UInt8>) -> UInt64 { Words.secretHash(bytes) }
 
-  /// The number of `bytes`, a new one when they were never seen; `hash` is asked for unless they were looked up lately.
+  /// Returns the id of `bytes`, adding them if they are new; `hash` is called only on a cache miss.
   @inline(__always)
   private mutating func intern(_ bytes: Span<UInt8>, _ hash: () -> UInt64) -> UInt32 {
     guard 8...16 ~= bytes.count else { return find(orAdd: bytes, hash()) }
@@ -73,29 +73,29 @@ public struct Interner: Sendable {
     return id
   }
 
-  /// The number of `bytes`, a new one when they were never seen.
+  /// Returns the id of `bytes`, adding them if they are new.
   public mutating func intern(_ bytes: Span<UInt8>) -> UInt32 {
     intern(bytes) { Interner.hash(bytes) }
   }
 
-  /// The same for bytes whose `hash` is known.
+  /// Interns bytes whose hash is already known.
   public mutating func intern(_ bytes: Span<UInt8>, hash: UInt64) -> UInt32 {
     intern(bytes) { hash }
   }
 
-  /// The same for names of which hardly one was looked up lately.
+  /// Interns bytes that are unlikely to have been used recently, bypassing the cache.
   public mutating func intern(rare bytes: Span<UInt8>, hash: UInt64) -> UInt32 {
     find(orAdd: bytes, hash)
   }
 
-  /// Begins to fetch what names with that `hash` are looked up in.
+  /// Prefetches the table slot for `hash`.
   @inline(__always)
   package mutating func prefetch(_ hash: UInt64) {
     let slot = Int(truncatingIfNeeded: hash) & mask
     Prefetch.read(slot, of: &slots)
   }
 
-  /// The slot of a hash, or the free one where it would stand.
+  /// Returns the slot of `hash`, or the free slot where it would be inserted.
   @inline(__always)
   private func position(_ hash: UInt64) -> Int {
     var slot = Int(truncatingIfNeeded: hash) & mask
@@ -109,7 +109,9 @@ public struct Interner: Sendable {
     return known != 0 ? known : add(bytes, hash, at: slot)
   }
 
-  /// Not inlined: most names are known.
+  /// Adds a new name.
+  ///
+  /// Not inlined, because most names are already known.
   @inline(never)
   private mutating func add(_ bytes: Span<UInt8>, _ hash: UInt64, at slot: Int) -> UInt32 {
     unsafe bytes.withUnsafeBytes { unsafe arena.append(contentsOf: $0) }
@@ -120,25 +122,25 @@ public struct Interner: Sendable {
     return id
   }
 
-  /// The number of `text`.
+  /// Returns the id of `text`, adding it if it is new.
   public mutating func intern(_ text: String) -> UInt32 {
     var copy = text
     return copy.withUTF8 { unsafe intern(Span(_unsafeElements: $0)) }
   }
 
-  /// The number of `bytes`, nil when they were never seen.
+  /// Returns the id of `bytes`, or nil if they have not been interned.
   public func find(_ bytes: Span<UInt8>) -> UInt32? {
     let known = slots[position(Interner.hash(bytes))].id
     return known == 0 ? nil : known
   }
 
-  /// The name of a number that `intern` gave, decoded lossily; "" for 0.
+  /// Returns the name with the given id, replacing invalid UTF-8; empty for id 0.
   public func text(_ id: UInt32) -> String {
     guard id > 0, Int(id) < ends.count else { return "" }
     return String(decoding: arena[range(id)], as: UTF8.self)
   }
 
-  /// Calls `body` with the bytes of a number that `intern` gave; empty for 0.
+  /// Calls `body` with the bytes of the name with the given id; empty for id 0.
   public func withBytes<R>(_ id: UInt32, _ body: (Span<UInt8>) -> R) -> R {
     guard id > 0, Int(id) < ends.count else { return body([UInt8]().span) }
     return body(arena.span.extracting(range(id)))
@@ -156,13 +158,13 @@ public struct Interner: Sendable {
   }
 }
 
-/// Keys of eight bytes → numbers above 0: open addressing, linear probing.
+/// A hash table from 64-bit keys to positive integers, with linear probing.
 ///
-/// Not a `Dictionary`: that takes 20 ns a look-up, this 4 (measured).
+/// A lookup takes 4 ns, against 20 ns for `Dictionary` (measured).
 public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
   private struct Slot: Sendable {
     var key: UInt64 = 0
-    /// 0 is a free slot.
+    /// The stored value, or 0 for a free slot.
     var value: Value = 0
   }
 
@@ -173,7 +175,7 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
   /// An empty table.
   public init() {}
 
-  /// Begins to fetch what `find` will look at.
+  /// Prefetches the table slot for `key`.
   @inline(__always)
   package mutating func prefetch(_ key: UInt64) {
     Prefetch.read(Words.home(key, of: slots.count), of: &slots)
@@ -186,12 +188,12 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
     return slot
   }
 
-  /// The number of `key`; 0 when it has none.
+  /// Returns the value for `key`, or 0 if it is absent.
   public func find(_ key: UInt64) -> Value { slots[position(key)].value }
 
-  /// Gives `key` a number, which is not 0; gives the one before, 0 when it had none.
+  /// Sets a nonzero value for `key` and returns the previous value, or 0.
   ///
-  /// When the table is full, keys with numbers up to `dead` are dropped.
+  /// When the table is full, entries with values up to `dead` are dropped.
   @discardableResult
   public mutating func set(_ key: UInt64, _ value: Value, dropping dead: Value = 0) -> Value {
     let slot = position(key)
@@ -214,12 +216,12 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
   }
 }
 
-/// Keys of eight bytes → dense numbers.
+/// A hash table from 64-bit keys to dense ids.
 public typealias WordTable = KeyTable<UInt32>
 
-/// A number that two different records share by chance only: what a finding's id is made from.
+/// A stable hash of a record, from which finding ids are derived.
 ///
-/// Not against an adversary; not seeded, since ids must be the same in every run.
+/// It is unseeded because ids must be the same in every run, so it does not resist deliberate collisions.
 public enum Fingerprint {
   /// The fingerprint of some bytes.
   public static func of(_ bytes: Span<UInt8>) -> UInt64 {

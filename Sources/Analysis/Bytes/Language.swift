@@ -1,6 +1,4 @@
-/// The language in which people are spoken to.
-///
-/// `--lang`, else `LC_ALL`/`LANG`.
+/// The output language, chosen by `--lang` or else by `LC_ALL` or `LANG`.
 package enum Language: String, Sendable, CaseIterable {
   case en
   case zh
@@ -11,12 +9,12 @@ package enum Language: String, Sendable, CaseIterable {
     self = name == "zh" || name.hasPrefix("zh_") || name.hasPrefix("zh-") ? .zh : .en
   }
 
-  /// Names with the commas of each language between them.
+  /// Joins names with each language's list separator.
   package static func list(_ names: [String]) -> Bilingual {
     (names.joined(separator: ", "), names.joined(separator: "、"))
   }
 
-  /// That language's side of a text.
+  /// Returns the version of a text in this language.
   package func pick(_ text: Bilingual) -> String {
     switch self {
     case .en: text.en

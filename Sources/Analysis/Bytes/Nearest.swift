@@ -1,14 +1,14 @@
-/// Finds what somebody probably meant.
+/// Suggests the intended name for a misspelled one.
 public enum Nearest {
-  /// The candidate with the fewest typing errors against `word`, if few enough to be one: one in words of up to four letters,
-  /// two up to eight, else three; a candidate that `word` begins (three letters or more) counts as one error.
+  /// Returns the candidate with the smallest edit distance to `word`, or nil if none is close enough.
   ///
-  /// Of equals the first.
+  /// One edit is allowed for up to four letters, two for up to eight, and otherwise three. A prefix of three or more
+  /// letters counts as one edit. Ties go to the first candidate.
   /// - Complexity: O(candidates × length²)
   public static func name(to word: String, in candidates: [String]) -> String? {
     let allowed = word.count <= 4 ? 1 : word.count <= 8 ? 2 : 3
     var best: (name: String, errors: Int)?
-    // Each letter that a word has too many is an error.
+    // Each extra letter costs one edit, so much shorter candidates can be skipped.
     for candidate in candidates where word.utf8.count <= candidate.utf8.count + allowed {
       var errors = errors(between: Array(word.utf8), and: Array(candidate.utf8))
       if word.count >= 3, candidate.hasPrefix(word) { errors = min(errors, 1) }
@@ -17,13 +17,13 @@ public enum Nearest {
     return best?.name
   }
 
-  /// What is wrong, and the name that may have been meant.
+  /// Appends a "did you mean" suggestion to an error message, if there is one.
   package static func text(_ wrong: Bilingual, _ nearest: String?) -> Bilingual {
     guard let nearest else { return wrong }
     return (wrong.en + "; did you mean '\(nearest)'?", wrong.zh + "；是否想写 '\(nearest)'？")
   }
 
-  /// Insertions, deletions, substitutions, and swaps of neighbours, each one error.
+  /// Returns the edit distance, counting insertions, deletions, substitutions and adjacent swaps.
   ///
   /// Source: optimal string alignment distance; F. J. Damerau, CACM 7(3), 1964, for the four kinds.
   private static func errors(between a: [UInt8], and b: [UInt8]) -> Int {

@@ -1,6 +1,7 @@
 extension RandomAccessCollection {
-  /// The first index whose element fulfils `isBehind`, which must be true of all that follow such an element; the end where none
-  /// does.
+  /// Returns the index of the first element that satisfies the predicate, or `endIndex` if none does.
+  ///
+  /// All elements that satisfy it must come after those that do not.
   /// - Complexity: O(log n)
   @inlinable
   public func partitioningIndex(where isBehind: (Element) -> Bool) -> Index {

@@ -1,24 +1,23 @@
 public import CBytes
 
-/// A hint to the cache.
+/// Prefetch hints for the CPU cache.
 public enum Prefetch {
-  /// Begins to fetch the line at `address`, which need not be readable.
+  /// Prefetches the cache line at `address`, which need not be valid.
   @inline(__always)
   public static func read(_ address: UnsafeRawPointer) { unsafe cbytes_prefetch(address) }
 
-  /// Begins to fetch the line `count` bytes behind `address`, for who will write it; there need be no memory.
+  /// Prefetches for writing the cache line `count` bytes after `address`, which need not be valid.
   ///
-  /// Nothing waits for a store itself, but those behind it are kept back until its line is there, and a core keeps back some
-  /// dozens; then everything waits. Where the processor has no hint of its own for writing (x86-64 as it first was), it is
-  /// fetched as for reading, which is as good when no other core has it.
+  /// A store that misses the cache delays later stores, and the core stalls once a few dozen are queued. Baseline
+  /// x86-64 has no write hint and uses a read hint, which is equivalent unless another core holds the line.
   @inlinable @inline(__always)
   public static func write(_ address: UnsafeRawPointer, behind count: Int = 0) {
     unsafe cbytes_prefetch_for_write(address, count)
   }
 
-  /// Begins to fetch what will be written behind the elements of a growing array, two lines away.
+  /// Prefetches for writing the memory two cache lines past the end of a growing array.
   ///
-  /// `inout`, though nothing is changed: what is borrowed from one that changes would be counted up and down (Swift 6.3).
+  /// The array is `inout` only to avoid a retain and release (Swift 6.3).
   @inlinable @inline(__always)
   public static func room<Element>(behind elements: inout ContiguousArray<Element>) {
     unsafe elements.withUnsafeBufferPointer {
@@ -27,15 +26,15 @@ public enum Prefetch {
     }
   }
 
-  /// Begins to fetch the line that an element of an array begins in; nothing for one that is not there.
+  /// Prefetches the first cache line of an array element; does nothing if `index` is out of bounds.
   ///
-  /// `inout` as in `room`: counting references for it takes 7 % of a whole analysis.
+  /// The array is `inout` only to avoid reference counting, which took 7 % of an analysis.
   @inline(__always)
   package static func read<Element>(_ index: Int, of elements: inout [Element]) {
     unsafe elements.withUnsafeBufferPointer { unsafe read(index, of: $0) }
   }
 
-  /// Begins to fetch the line that an element begins in; nothing for one that is not there.
+  /// Prefetches the first cache line of a buffer element; does nothing if `index` is out of bounds.
   @inlinable @inline(__always)
   public static func read<Element>(_ index: Int, of elements: UnsafeBufferPointer<Element>) {
     guard UInt(bitPattern: index) < UInt(bitPattern: elements.count),

@@ -1,26 +1,26 @@
-/// What comes at the back and goes at the front, in pieces of 2^`bits` elements: neither end moves what lies between, and the
-/// memory follows what is held, not the most there ever was, doubled.
+/// A FIFO queue of trivial values, stored in blocks of 2^`bits` elements.
 ///
-/// Elements are plain bits, named by their number, counted from 0 over the whole life of the queue, so that a number stays right
-/// when older elements go.
+/// Appending and dropping never move elements, and memory use follows the current size rather than the peak.
 ///
-///     dropped │ first … piece │ piece │ piece … end
+/// Elements are indexed by a sequence number that counts from 0 over the queue's whole life, so an index stays valid
+/// when older elements are dropped.
 ///
-/// A value like an array: what a copy shares is copied before it is changed. Reading asks nobody: by way of arrays of arrays, with
-/// the checks of each, it was three times as long.
+///     dropped │ first … block │ block │ block … end
 ///
-/// Audited: `table` is that of `storage`, whose pieces have room for the numbers from `origin` up to `stop`, all of which were
-/// written. One comparison says whether a number is one of them.
+/// The queue is a copy-on-write value type. Reads use raw pointers; nested arrays took three times as long.
+///
+/// Audited: `table` belongs to `storage`, whose blocks hold initialised elements for the numbers from `origin` up to
+/// `stop`. One comparison checks that a number is in this range.
 @safe
 public struct Queue<let bits: Int, Element: BitwiseCopyable> {
-  /// The memory of a queue and of its copies, until one of them changes.
+  /// The blocks of a queue, shared between copies until one is mutated.
   @safe @usableFromInline
   final class Storage {
     @usableFromInline var table: UnsafeMutablePointer<UnsafeMutablePointer<Element>>
     @usableFromInline var capacity: Int
-    /// Pieces there are.
+    /// The number of blocks in use.
     @usableFromInline var count = 0
-    /// A dropped piece, which the next one will be.
+    /// A dropped block, kept for reuse.
     @usableFromInline var spare: UnsafeMutablePointer<Element>?
 
     @usableFromInline
@@ -35,7 +35,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
       unsafe table.deallocate()
     }
 
-    /// Adds a piece.
+    /// Appends a block.
     func extend() {
       if count == capacity {
         let wider = UnsafeMutablePointer<UnsafeMutablePointer<Element>>.allocate(
@@ -50,7 +50,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
       count += 1
     }
 
-    /// Takes so many pieces away at the front.
+    /// Removes the given number of blocks from the front.
     func drop(_ whole: Int) {
       for i in 0..<whole {
         if let spare = unsafe spare { unsafe Storage.free(spare) }
@@ -62,10 +62,10 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
 
     private static var size: Int { MemoryLayout<Element>.stride << bits }
 
-    /// Memory for one piece; it begins with a cache line, so that elements of 64 bytes are one.
+    /// Allocates one block, aligned to a cache line.
     ///
-    /// Where it was allocated stands behind it: what is asked for with an alignment does not fit where such a piece was freed
-    /// (glibc 2.36), which cost 6 MiB of 58.
+    /// It aligns manually and stores the original pointer after the block. Aligned allocations do not reuse freed
+    /// blocks in glibc 2.36, which cost 6 MiB of 58.
     private static func piece() -> UnsafeMutablePointer<Element> {
       let room = UnsafeMutableRawPointer.allocate(byteCount: size + 64, alignment: 16)
       let first = unsafe room.alignedUp(toMultipleOf: 64)
@@ -79,7 +79,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
       unsafe room.deallocate()
     }
 
-    /// The same pieces again.
+    /// Returns a deep copy of the blocks.
     func copy() -> Storage {
       let other = Storage(capacity: capacity)
       for i in 0..<count {
@@ -92,9 +92,9 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
 
   @usableFromInline var storage: Storage
   @usableFromInline var table: UnsafeMutablePointer<UnsafeMutablePointer<Element>>
-  /// Number of the first element of the first piece, a multiple of the size of a piece.
+  /// The sequence number at which the first block starts; a multiple of the block size.
   @usableFromInline var origin = 0
-  /// Behind the last element there is room for.
+  /// The first sequence number beyond the allocated blocks.
   @usableFromInline var limit = 0
   @usableFromInline var start = 0
   @usableFromInline var stop = 0
@@ -107,12 +107,12 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     unsafe table = storage.table
   }
 
-  /// Number of the oldest element held; `end` when there is none.
+  /// The sequence number of the oldest element; equals `end` if the queue is empty.
   @inlinable public var first: Int { start }
-  /// The number the next element gets.
+  /// The sequence number of the next element to be appended.
   @inlinable public var end: Int { stop }
 
-  /// Where the element of a number stands.
+  /// Returns a pointer to the element with the given sequence number.
   @inlinable @inline(__always)
   func address(_ number: Int) -> UnsafeMutablePointer<Element> {
     let place = number &- origin
@@ -120,7 +120,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     return unsafe table[place &>> bits] + (place & Queue.mask)
   }
 
-  /// Makes the memory this queue's alone.
+  /// Copies the storage if it is shared with another queue.
   @inlinable @inline(__always)
   mutating func own() {
     if !isKnownUniquelyReferenced(&storage) { unshare() }
@@ -139,7 +139,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     limit += 1 << bits
   }
 
-  /// The element of a number that is held.
+  /// The element with the given sequence number, which must be in the queue.
   @inlinable
   public subscript(_ number: Int) -> Element {
     @inline(__always) get { unsafe address(number).pointee }
@@ -150,7 +150,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     }
   }
 
-  /// Puts an element at the back.
+  /// Appends an element.
   @inlinable @inline(__always)
   public mutating func append(_ element: Element) {
     own()
@@ -162,7 +162,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     stop &+= 1
   }
 
-  /// Puts `count` at the back, which `element` gives by how many were put before.
+  /// Appends `count` elements, calling `element` with each offset in `0..<count`.
   @inlinable
   public mutating func append(_ count: Int, _ element: (Int) -> Element) {
     own()
@@ -181,13 +181,13 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     }
   }
 
-  /// Puts those of a row at `range` at the back.
+  /// Appends a range of a buffer's elements.
   @inlinable @inline(__always)
   public mutating func append(_ row: borrowing Column<Element>, _ range: Range<Int>) {
     append(row, row, range) { one, _ in one }
   }
 
-  /// Puts what `element` makes of two rows at each place of `range` at the back.
+  /// Appends `element(a[i], b[i])` for each index in `range`.
   @inlinable @inline(__always)
   public mutating func append<A, B>(
     _ a: borrowing Column<A>, _ b: borrowing Column<B>, _ range: Range<Int>,
@@ -197,39 +197,39 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     let ones = unsafe a.storage + range.lowerBound
     let others = unsafe b.storage + range.lowerBound
     append(range.count) { i in
-      // They were written a while ago; the second row is the longer one.
+      // The buffers may have left the CPU cache. Prefetch the second, whose elements are larger.
       unsafe Prefetch.read(UnsafeRawPointer(others + i) + 512)
       return unsafe element(ones[i], others[i])
     }
   }
 
-  /// Begins to fetch the element of a number that is held; it has at most two cache lines.
+  /// Prefetches an element, which must be in the queue and span at most two cache lines.
   @inlinable @inline(__always)
   public func fetch(_ number: Int) {
     let element = unsafe UnsafeRawPointer(address(number))
     unsafe Prefetch.read(element)
-    // Those whose size divides a line stand in one.
+    // An element whose size divides 64 never crosses a cache line.
     if 64 % MemoryLayout<Element>.stride != 0 {
       unsafe Prefetch.read(element + (MemoryLayout<Element>.size - 1))
     }
   }
 
-  /// Lends those of a range one by one, to be changed, until `body` returns false.
+  /// Calls `body` to mutate each element in `range`, until it returns false.
   @inlinable @inline(__always)
   public mutating func change(_ range: Range<Int>, _ body: (Int, inout Element) -> Bool) {
     guard !range.isEmpty else { return }
     own()
     for number in range {
       let element = unsafe address(number)
-      // In the same piece, or where nothing is: a hint needs no memory.
+      // The address may be past the block, which is harmless for a prefetch.
       unsafe Prefetch.read(
         UnsafeRawPointer(element).advanced(by: 24 &* MemoryLayout<Element>.stride))
       guard unsafe body(number, &element.pointee) else { return }
     }
   }
 
-  /// Drops what is older than `number`.
-  /// - Complexity: O(pieces held) when whole pieces go, else O(1)
+  /// Drops the elements before the given sequence number.
+  /// - Complexity: O(blocks) if whole blocks are freed, otherwise O(1)
   @inlinable @inline(__always)
   public mutating func drop(before number: Int) {
     guard number > start else { return }
@@ -245,8 +245,8 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     origin += whole << bits
   }
 
-  /// Takes the elements of a range out; those behind it get lower numbers.
-  /// - Complexity: O(elements behind it)
+  /// Removes a range of elements and renumbers the following ones.
+  /// - Complexity: O(elements after the range)
   public mutating func remove(_ range: Range<Int>) {
     guard !range.isEmpty else { return }
     own()
@@ -259,10 +259,10 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   }
 }
 
-// Its memory is changed by who holds it alone, and elements are plain bits: it may go where they may go.
+// The storage is mutated only while uniquely referenced, and the elements are trivial.
 extension Queue: @unchecked Sendable where Element: Sendable {}
 
-/// Oldest first, by number.
+/// Elements are indexed by sequence number, oldest first.
 extension Queue: RandomAccessCollection {
   /// The number of the oldest element held.
   @inlinable public var startIndex: Int { start }

@@ -1,7 +1,7 @@
 public import CBytes
 public import Glibc
 
-/// Finding bytes.
+/// Fast search and comparison functions for bytes.
 ///
 /// The unsafe forms are for framers and scanners that have checked their bounds once per batch; the `Span` forms check
 /// theirs.
@@ -57,25 +57,26 @@ public enum Scan {
     return to
   }
 
-  /// Where `byte` first stands among the 16 bytes at `at`; 16 when it does not.
+  /// Returns the offset of the first `byte` in the 16 bytes at `at`, or 16 if there is none.
   @inlinable @inline(__always)
   public static func first(_ byte: UInt8, of16 at: UnsafeRawPointer) -> Int {
     unsafe cbytes_first16(at, byte)
   }
 
-  /// Where the first byte smaller than `least` stands among the 16 bytes at `at`; 16 when there is none.
+  /// Returns the offset of the first byte below the threshold in the 16 bytes at `at`, or 16 if there is none.
   @inlinable @inline(__always)
   public static func first(below least: UInt8, of16 at: UnsafeRawPointer) -> Int {
     unsafe cbytes_below16(at, least)
   }
 
-  /// Whether the 16 bytes at two places are the same.
+  /// Whether the 16 bytes at `a` and `b` are equal.
   @inlinable @inline(__always)
   public static func same16(_ a: UnsafeRawPointer, _ b: UnsafeRawPointer) -> Bool {
     unsafe cbytes_same16(a, b)
   }
 
-  /// Where two bytes stand among the up to 64 from `at` to `limit`: bit i for the byte at `at` + i.
+  /// Returns a mask in which bit i is set if the byte at `at` + i is `one` or `other`, for up to 64 bytes before
+  /// `limit`.
   @inlinable @inline(__always)
   public static func marks(
     _ one: UInt8, or other: UInt8, in base: UnsafeRawPointer, at: Int, limit: Int
@@ -118,9 +119,7 @@ public enum Scan {
     }
   }
 
-  /// The index at which `needle` first stands at or after `from`, nil when it does not.
-  ///
-  /// An empty needle is nowhere.
+  /// Returns the index of the first `needle` at or after `from`, or nil if it is absent or empty.
   /// - Complexity: O(`bytes.count`), by `memmem`
   public static func find(_ needle: StaticString, in bytes: Span<UInt8>, from: Int = 0) -> Int? {
     let count = needle.utf8CodeUnitCount
@@ -138,7 +137,7 @@ public enum Scan {
     (try? UTF8Span(validating: bytes))?.isKnownASCII ?? false
   }
 
-  /// Whether the `count` bytes at `needle` stand somewhere in `from..<to`.
+  /// Whether the `count` bytes at `needle` occur in `from..<to`.
   static func holds(
     _ needle: UnsafeRawPointer, count: Int, in base: UnsafeRawPointer, from: Int, to: Int
   ) -> Bool {
@@ -156,7 +155,7 @@ public enum Scan {
     }
   }
 
-  /// Whether `bytes` holds `prefix` at `from`, a place in it.
+  /// Whether `prefix` occurs at `from`, which must be within `bytes`.
   static func hasPrefix(_ prefix: [UInt8], in bytes: Span<UInt8>, from: Int = 0) -> Bool {
     guard bytes.count - from >= prefix.count else { return false }
     for i in prefix.indices where bytes[from + i] != prefix[i] { return false }
@@ -169,7 +168,9 @@ public enum Scan {
   }
 }
 
-/// The same for a piece of a batch's buffer. A range outside the buffer, or one that was not there, holds nothing.
+/// Searches within a `ByteRange` of a buffer.
+///
+/// A range that is absent or out of bounds matches nothing.
 extension Scan {
   /// The index, in the buffer, of the first `byte` in `range`, nil when there is none.
   /// - Complexity: O(`range.count`), by `memchr`
@@ -179,7 +180,7 @@ extension Scan {
     return find(byte, in: piece).map { $0 + Int(range.start) }
   }
 
-  /// The index, in the buffer, at which `needle` first stands whole in `range`, nil when it does not.
+  /// Returns the buffer index of the first `needle` that lies entirely in `range`, or nil.
   /// - Complexity: O(`range.count`), by `memmem`
   public static func find(_ needle: StaticString, in bytes: Span<UInt8>, range: ByteRange) -> Int? {
     guard isWithin(range, bytes) else { return nil }
@@ -205,73 +206,77 @@ extension Scan {
   }
 }
 
-/// A piece of a batch's buffer: the bytes from `start` up to, not including, `end`.
+/// A half-open range of byte offsets in a batch's buffer.
 public struct ByteRange: Hashable, Sendable, BitwiseCopyable {
   /// Offset of the first byte.
   public var start: Int32
-  /// Offset behind the last byte.
+  /// The offset just past the last byte.
   public var end: Int32
   /// The bytes from `start` up to `end`.
   public init(_ start: Int, _ end: Int) {
     self.start = Int32(truncatingIfNeeded: start)
     self.end = Int32(truncatingIfNeeded: end)
   }
-  /// A range that was not there.
+  /// An absent range, such as that of an unmatched capture group.
   public static let none = ByteRange(-1, -1)
-  /// Whether there is such a range at all; an empty range exists.
+  /// Whether the range is present, even if it is empty.
   public var exists: Bool { start >= 0 }
-  /// Number of bytes; 0 for a range that was not there.
+  /// The number of bytes; 0 for an absent range.
   public var count: Int { Int(end &- start) }
-  /// Whether it holds no byte.
+  /// Whether the range contains no bytes.
   public var isEmpty: Bool { end <= start }
 }
 
-/// What kind of sign a byte is, as ASCII has it.
+/// ASCII character classes.
 extension UInt8 {
-  /// `0`–`9`.
+  /// Whether the byte is an ASCII digit.
   public var isDigit: Bool { self &- 0x30 < 10 }
-  /// A letter, small or capital.
+  /// Whether the byte is an ASCII letter.
   public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
-  /// A hexadecimal digit, small or capital.
+  /// Whether the byte is a hexadecimal digit in either case.
   public var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
-  /// The value of a hexadecimal digit; nil for any other sign.
+  /// The value of a hexadecimal digit, or nil for any other character.
   public var hexValue: UInt8? { isHexDigit ? self & 15 + (isDigit ? 0 : 9) : nil }
-  /// What keys are made of: letters, digits, `_`, `-`, `.`.
+  /// Whether the byte can be part of a key name: a letter, a digit, `_`, `-` or `.`.
   public var isKeySign: Bool {
     isDigit || isLetter || self == UInt8(ascii: "_") || self == UInt8(ascii: "-")
       || self == UInt8(ascii: ".")
   }
 }
 
-/// Where lines end, found for many lines at once: a call for each costs as much as to look at its bytes.
+/// Finds line feeds in bulk, because one call per line would cost as much as the search itself.
 ///
-/// Audited: `places` has room for `most` numbers once anything was searched, and no more bytes than that are looked at in one go.
+/// Audited: after the first search, `places` has space for `most` offsets, and no search covers more bytes than that.
 @safe
 public struct LineFeeds: ~Copyable, @unchecked Sendable {
   @usableFromInline var places: UnsafeMutablePointer<Int32>
-  /// Those found and not given yet are `next..<count`.
+  /// The index of the next buffered line feed to return; valid entries end at `count`.
   @usableFromInline var next = 0
   @usableFromInline var count = 0
-  /// Up to here all were found.
+  /// The offset up to which the bytes have been searched.
   @usableFromInline var until = 0
-  /// So many bytes are looked at next.
+  /// The number of bytes that the next search covers.
   private var window = LineFeeds.least
 
-  /// A stack trace is not worth more than a line or two.
+  /// The initial search window in bytes.
+  ///
+  /// It is small because only a line or two of a stack trace are needed.
   private static let least = 512
   private static let most = 2_048
 
-  /// Nothing found yet.
+  /// Creates a scanner without allocating.
   public init() { unsafe places = LineFeeds.nowhere }
 
   deinit { if unsafe places != LineFeeds.nowhere { unsafe places.deallocate() } }
 
-  /// Where nothing is written or read: most sources of a directory are small, and each has its framer from the start.
+  /// A placeholder pointer that is never accessed.
+  ///
+  /// Allocation is deferred because every source has a framer from the start, and most sources are small.
   private static var nowhere: UnsafeMutablePointer<Int32> {
     unsafe UnsafeMutablePointer(bitPattern: 4096).unsafelyUnwrapped
   }
 
-  /// Forgets all: `first` will be asked from `place` on, of bytes that are new.
+  /// Discards the buffered results and restarts the search at the given offset.
   public mutating func begin(at place: Int) {
     next = 0
     count = 0
@@ -279,14 +284,16 @@ public struct LineFeeds: ~Copyable, @unchecked Sendable {
     window = LineFeeds.least
   }
 
-  /// The index of the first line feed in `from..<to`, `to` when there is none; `from` and `to` never fall between two `begin`.
+  /// Returns the index of the first line feed in `from..<to`, or `to` if there is none.
+  ///
+  /// `from` and `to` must not decrease between calls to `begin`.
   @inlinable @inline(__always)
   public mutating func first(in base: UnsafeRawPointer, from: Int, to: Int) -> Int {
     while true {
       while next < count {
         let place = unsafe Int(places[next])
         next &+= 1
-        // Those before it were found by who skipped a blank line.
+        // Earlier line feeds belong to blank lines that the caller skipped.
         if place >= from { return place }
       }
       guard until < to else { return to }
@@ -309,7 +316,7 @@ public struct LineFeeds: ~Copyable, @unchecked Sendable {
 }
 
 extension ArraySlice<UInt8> {
-  /// The first place of a byte, by `memchr`: a build without optimisation would ask each byte through a protocol.
+  /// Returns the first index of `byte` using `memchr`, because the generic version is slow in debug builds.
   package func firstIndex(of byte: UInt8) -> Int? {
     unsafe withUnsafeBytes { bytes in
       guard let base = bytes.baseAddress else { return nil }
@@ -320,7 +327,7 @@ extension ArraySlice<UInt8> {
 }
 
 extension Scan {
-  /// How often `byte` stands in `bytes`.
+  /// Counts the occurrences of `byte` in `bytes`.
   static func count(_ byte: UInt8, in bytes: UnsafeRawBufferPointer) -> Int {
     guard let base = bytes.baseAddress else { return 0 }
     let whole = bytes.count & ~63

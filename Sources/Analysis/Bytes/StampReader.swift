@@ -1,12 +1,12 @@
-/// Reads the stamps of one log: logback's `%date` and Tomcat's `%t`.
+/// Parses the timestamps of one log: logback's `%date` and Tomcat's `%t`.
 ///
-/// Remembers the last second (logback) or the last whole stamp (Tomcat), since consecutive lines mostly share it
+/// It caches the last second (logback) or the last whole timestamp (Tomcat), which consecutive lines usually share
 /// (measured: 13 % of the stage "+ timestamp").
 ///
 ///     2026-11-23 07:30:48,931            `,` or `.` before the milliseconds, a blank or `T` before the hour
-///     └──── memo: 19 B ─┘
+///     └─── cache: 19 B ─┘
 ///     [23/Nov/2026:07:30:48 +0800]       the brackets belong to it
-///      └────── memo: 26 B ──────┘
+///      └───── cache: 26 B ──────┘
 @safe
 public struct StampReader: Sendable {
   @usableFromInline var datedText: (UInt64, UInt64, UInt64) = (0, 0, 0)
@@ -15,7 +15,7 @@ public struct StampReader: Sendable {
   @usableFromInline var accessSecond: Int64 = 0
   @usableFromInline var accessZone: Int16 = 0
 
-  /// Nothing remembered.
+  /// Creates a parser with an empty cache.
   public init() {}
 
   /// Length of `yyyy-MM-dd HH:mm:ss,SSS`.
@@ -23,24 +23,24 @@ public struct StampReader: Sendable {
   /// Length of `[dd/MMM/yyyy:HH:mm:ss ±zzzz]`.
   public static let accessCount = 28
 
-  /// Whether a logback stamp may stand at `at`, of which `datedCount` bytes are there: tells other lines cheaply.
+  /// Quickly checks whether a logback timestamp may start at `at`, where `datedCount` bytes must be readable.
   @inlinable @inline(__always)
   public static func looksDated(_ base: UnsafeRawPointer, at: Int) -> Bool {
-    // Bytes 4 and 7 are `-`, the ninth to come later is checked by `dated`.
+    // Check only that bytes 4 and 7 are `-`; `dated` validates the others.
     let word = unsafe base.loadUnaligned(fromByteOffset: at, as: UInt64.self)
     return word & 0xFF00_00FF_0000_0000 == 0x2D00_002D_0000_0000
   }
 
-  /// Milliseconds since the epoch, as if UTC, of the logback stamp at `at`; nil when there is none.
+  /// Parses the logback timestamp at `at` into ms since the epoch, as if it were UTC, or returns nil.
   ///
-  /// The caller has made sure that `datedCount` bytes are there.
+  /// `datedCount` bytes must be readable.
   @inlinable @inline(__always)
   public mutating func dated(_ base: UnsafeRawPointer, at: Int) -> Int64? {
     let tail = unsafe UInt32(
       littleEndian: base.loadUnaligned(fromByteOffset: at &+ 19, as: UInt32.self))
     let mark = UInt8(truncatingIfNeeded: tail)
     guard mark == UInt8(ascii: ",") || mark == UInt8(ascii: ".") else { return nil }
-    // All three digits at once. Of each its distance from `0`: 10 or more, which no digit has, sets bit 7 of its byte.
+    // Check three digits at once: after the XOR, a non-digit is 10 or more, which sets bit 7 of its byte.
     let digits = (tail >> 8) ^ 0x30_3030
     guard ((digits &+ 0x76_7676) | digits) & 0x80_8080 == 0,
       let second = unsafe second(base, at: at)
@@ -49,7 +49,7 @@ public struct StampReader: Sendable {
     return second &+ Int64(millisecond)
   }
 
-  /// The whole second of the logback stamp at `at`, of which 19 bytes are there.
+  /// Parses the logback timestamp at `at` without its milliseconds; 19 bytes must be readable.
   @inlinable @inline(__always)
   public mutating func second(_ base: UnsafeRawPointer, at: Int) -> Int64? {
     let text = unsafe (
@@ -67,8 +67,9 @@ public struct StampReader: Sendable {
     return value
   }
 
-  /// The Tomcat stamp whose `[` is at `at`, of which `accessCount` bytes are there: milliseconds since the epoch as if the
-  /// wall time were UTC, and the minutes its zone lies east of UTC.
+  /// Parses the Tomcat timestamp whose `[` is at `at`, where `accessCount` bytes must be readable.
+  ///
+  /// Returns the local time in ms since the epoch, as if it were UTC, and the zone in minutes east of UTC.
   @inlinable @inline(__always)
   public mutating func access(_ base: UnsafeRawPointer, at: Int) -> (stamp: Int64, zone: Int16)? {
     let text = unsafe (
@@ -88,7 +89,7 @@ public struct StampReader: Sendable {
     return (stamp, zone)
   }
 
-  /// The bracketed stamp at the start of `bytes`, nil when there is none: for readers that hold a span.
+  /// Parses the bracketed Tomcat timestamp at the start of `bytes`, or returns nil.
   public mutating func access(_ bytes: Span<UInt8>) -> (stamp: Int64, zone: Int16)? {
     guard bytes.count >= StampReader.accessCount else { return nil }
     return unsafe bytes.withUnsafeBytes { raw -> (stamp: Int64, zone: Int16)? in
@@ -149,7 +150,7 @@ public struct StampReader: Sendable {
     unsafe base.load(fromByteOffset: at, as: UInt8.self) == UInt8(ascii: expected)
   }
 
-  /// English month names, as Tomcat writes them in every locale.
+  /// Parses an English month abbreviation, which Tomcat uses in every locale.
   private static func month(_ base: UnsafeRawPointer, _ at: Int) -> Int? {
     let names: StaticString = "JanFebMarAprMayJunJulAugSepOctNovDec"
     return (1...12).first {

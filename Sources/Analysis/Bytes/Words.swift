@@ -1,10 +1,10 @@
 public import CBytes
 
-/// Short texts as words of eight bytes, first byte lowest: what tables of short keys are made of.
+/// Loads, hashes and compares bytes as little-endian 64-bit words.
 public enum Words {
-  /// The `count` bytes at `at`, at most 8, zeros behind them; 0 for a count below 1.
+  /// Loads up to 8 bytes at `at` as a zero-padded word, or returns 0 if `count` is below 1.
   ///
-  /// `limit` is where the memory that may be read ends; the caller has made sure that the bytes lie before it.
+  /// `limit` is the end of the readable memory, and the bytes must lie before it.
   @inlinable @inline(__always)
   public static func word(_ base: UnsafeRawPointer, at: Int, count: Int, limit: Int) -> UInt64 {
     guard count > 0 else { return 0 }
@@ -26,7 +26,7 @@ public enum Words {
     return word
   }
 
-  /// The first eight of `count` bytes that lie at `start`, zeros behind them.
+  /// Loads up to 8 of the `count` bytes at `start` as a zero-padded word.
   static func word(in bytes: [UInt8], at start: Int, count: Int) -> UInt64 {
     unsafe bytes.withUnsafeBytes { bytes in
       guard let base = bytes.baseAddress else { return 0 }
@@ -34,14 +34,14 @@ public enum Words {
     }
   }
 
-  /// The bits of a word that its first `count` bytes are, all from 8 on.
+  /// Returns a mask for the first `count` bytes of a word; all bits are set if `count` is 8 or more.
   @inlinable @inline(__always)
   public static func mask(_ count: Int) -> UInt64 {
     // No overflow: count is 0...7.
     count >= 8 ? .max : (1 &<< UInt64(count &* 8)) &- 1
   }
 
-  /// The eight bytes at `at`; the caller has made sure that they are there.
+  /// Loads the eight bytes at `at`, which must be readable.
   @inlinable @inline(__always)
   public static func whole(_ base: UnsafeRawPointer, at: Int) -> UInt64 {
     unsafe UInt64(littleEndian: base.loadUnaligned(fromByteOffset: at, as: UInt64.self))
@@ -55,14 +55,14 @@ public enum Words {
     return hash ^ hash >> 29
   }
 
-  /// Where a key is looked for first in a table of `slots`, a power of two.
+  /// Returns the first slot to probe for a key; `slots` must be a power of two.
   @inlinable @inline(__always)
   public static func home(_ key: UInt64, of slots: Int) -> Int {
     let hash = key &* 0x9E37_79B9_7F4A_7C15
     return Int(truncatingIfNeeded: hash ^ hash >> 32) & (slots &- 1)
   }
 
-  /// A hash of some bytes, the same in every run; texts can be made that have the same one.
+  /// Returns a hash that is the same in every run and does not resist deliberate collisions.
   @inlinable @inline(__always)
   public static func hash(_ bytes: Span<UInt8>) -> UInt64 {
     unsafe bytes.withUnsafeBytes { raw in
@@ -78,18 +78,20 @@ public enum Words {
     }
   }
 
-  /// Draws what `secretHash` begins with: once, before anything is hashed and any thread is started.
+  /// Seeds `secretHash` randomly.
+  ///
+  /// Call it once, before hashing anything or starting a thread.
   public static func drawSecrets() { cbytes_draw_secrets() }
 
-  /// A hash of the `count` bytes at `at` that nobody can foresee: those that have the same are the same text.
+  /// Returns a randomly seeded hash of the `count` bytes at `at`; equal hashes are treated as equal texts.
   ///
-  /// Two of a million texts share one once in 37 million runs (2⁻⁶⁴ a pair), whoever wrote them. So a table needs no texts to compare
-  /// with, which lie in memory that was not read for a while. Nothing that leaves the process may depend on it.
+  /// Among a million texts, a collision occurs once in 37 million runs (2⁻⁶⁴ per pair), even for crafted input. Tables
+  /// can therefore skip comparing the texts, which would miss the CPU cache. No output may depend on the hash.
   @inlinable @inline(__always)
   public static func secretHash(_ at: UnsafeRawPointer, count: Int) -> UInt64 {
     let (seed, secret) = (cbytes_secret(0), cbytes_secret(1))
     let length = UInt64(truncatingIfNeeded: count)
-    // The length comes in last, where no byte of a text can make up for it.
+    // The length is mixed in last, so that no byte of the text can cancel it.
     guard count >= 16 else {
       let (one, other) = unsafe short(at, count)
       return fold(fold(seed, one, other, secret), length, 0x1656_67B1_9E37_79F9, secret)
@@ -98,7 +100,7 @@ public enum Words {
     return fold(one, length, other, secret)
   }
 
-  /// The same of some bytes.
+  /// Returns the randomly seeded hash of `bytes`.
   @inlinable @inline(__always)
   public static func secretHash(_ bytes: Span<UInt8>) -> UInt64 {
     unsafe bytes.withUnsafeBytes { raw in
@@ -107,7 +109,9 @@ public enum Words {
     }
   }
 
-  /// Two words a step, as wyhash does; the last sixteen bytes, of which there are as many, are taken whole, some of them twice.
+  /// Hashes 16 or more bytes into two lanes, two words per step as in wyhash.
+  ///
+  /// The last step may overlap the previous one.
   @inlinable @inline(__always)
   static func lanes(
     _ at: UnsafeRawPointer, _ count: Int, _ seed: UInt64, _ secret: UInt64
@@ -128,7 +132,7 @@ public enum Words {
     return (one, other)
   }
 
-  /// Fewer than sixteen bytes as two words, in which each of them is.
+  /// Packs fewer than 16 bytes into two words that together include every byte.
   @inlinable @inline(__always)
   static func short(_ at: UnsafeRawPointer, _ count: Int) -> (UInt64, UInt64) {
     if count >= 8 { return unsafe (whole(at, at: 0), whole(at, at: count &- 8)) }
@@ -146,19 +150,21 @@ public enum Words {
       UInt32(littleEndian: base.loadUnaligned(fromByteOffset: at, as: UInt32.self)))
   }
 
-  /// One step: both halves of one product, since the upper bits of a word would reach no lower bit of a simple one (wyhash, Wang
-  /// Yi 2019).
+  /// Mixes two words into the hash state.
+  ///
+  /// It combines both halves of a 128-bit product, so that high input bits affect low output bits (wyhash, Wang Yi
+  /// 2019).
   @inlinable @inline(__always)
   static func fold(_ state: UInt64, _ one: UInt64, _ other: UInt64, _ secret: UInt64) -> UInt64 {
     let product = (state ^ one).multipliedFullWidth(by: other ^ secret)
     return product.high ^ product.low
   }
 
-  /// Whether `count` bytes are the same, compared by sixteen.
+  /// Whether the `count` bytes at `a` and `b` are equal, comparing 16 at a time.
   @inlinable @inline(__always)
   public static func equal(_ a: UnsafeRawPointer, _ b: UnsafeRawPointer, count: Int) -> Bool {
     if count >= 16 {
-      // The last first: what differs nearly always does so there.
+      // Compare the end first, where unequal texts nearly always differ.
       let last = count &- 16
       if unsafe !Scan.same16(a + last, b + last) { return false }
       var i = 0
@@ -187,11 +193,11 @@ public enum Words {
   }
 }
 
-/// The words that the process was started with.
+/// The command-line arguments of the process.
 public enum CommandWords {
-  /// The name of the program first; bytes that are no UTF-8 are replaced.
+  /// All arguments, starting with the program name, with invalid UTF-8 replaced.
   ///
-  /// Swift's `CommandLine` reads them from /proc (6.3), and knows none in a root directory without it.
+  /// Swift 6.3's `CommandLine` reads /proc, so it is empty where /proc is not mounted.
   public static var all: [String] {
     guard var word = unsafe cbytes_command_line() else { return [] }
     var words: [String] = []

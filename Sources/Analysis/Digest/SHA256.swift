@@ -1,16 +1,16 @@
 import CNettle
 
-/// SHA-256 (FIPS 180-4) over bytes that arrive in pieces; one value per stream of bytes.
+/// An incremental SHA-256 hasher (FIPS 180-4).
 package struct SHA256: Sendable {
   private var context = sha256_ctx()
 
   /// Number of bytes in a digest.
   package static let byteCount = 32
 
-  /// The state before the first byte.
+  /// Creates a hasher with no input.
   package init() { unsafe nettle_sha256_init(&context) }
 
-  /// Takes the next bytes.
+  /// Adds bytes to the hash.
   /// - Complexity: O(`bytes.count`)
   package mutating func update(_ bytes: Span<UInt8>) {
     unsafe bytes.withUnsafeBufferPointer {
@@ -19,7 +19,7 @@ package struct SHA256: Sendable {
     }
   }
 
-  /// The digest of all bytes taken, 32 bytes; the value then stands before the first byte again.
+  /// Returns the 32-byte digest of the input so far and resets the hasher.
   package mutating func finish() -> [UInt8] {
     var digest = [UInt8](repeating: 0, count: SHA256.byteCount)
     unsafe digest.withUnsafeMutableBufferPointer {
@@ -43,7 +43,7 @@ package struct SHA256: Sendable {
     hexadecimal(digest: hash(bytes))
   }
 
-  /// A digest as lower-case hexadecimal digits, two a byte.
+  /// Formats a digest as lower-case hexadecimal.
   /// - Complexity: O(`digest.count`)
   package static func hexadecimal(digest: [UInt8]) -> String {
     let digits: [UInt8] = Array("0123456789abcdef".utf8)
@@ -61,7 +61,7 @@ package struct SHA256: Sendable {
 ///
 /// Source: RFC 2104; test vectors in RFC 4231.
 package enum HMAC {
-  /// The code of `message` under `key`, 32 bytes.
+  /// Returns the 32-byte authentication code of `message` under `key`.
   /// - Complexity: O(bytes of both)
   package static func sha256(key: [UInt8], message: [UInt8]) -> [UInt8] {
     var block = key.count > blockSize ? SHA256.hash(key.span) : key
@@ -71,6 +71,6 @@ package enum HMAC {
     return SHA256.hash(outer.span)
   }
 
-  /// Bytes that SHA-256 takes at a time.
+  /// The block size of SHA-256 in bytes.
   private static let blockSize = 64
 }

@@ -1,13 +1,12 @@
 import CPCRE2
 
-/// What one worker needs to match: PCRE2's match data, limits and a stack for its machine code.
+/// One thread's state for regex matching: PCRE2's match data, limits and JIT stack.
 ///
-/// Reused for every match, for patterns of any kind; allocates nothing after `init`.
+/// It is reused for all patterns and allocates nothing after `init`. It is `Sendable` because it has a single owner and
+/// shares no memory.
 ///
-/// Sendable, because it has one owner at a time and what it points to belongs to it alone.
-///
-/// Machine code heeds the match limit (counted coarser than the interpreter does) and ignores depth and heap limits, so the
-/// length of the subject is what the caller must cap. Source: pcre2api(3), "The match context".
+/// JIT code honours the match limit (counted more coarsely than by the interpreter) but ignores the depth and heap
+/// limits, so the caller must cap the subject's length. Source: pcre2api(3), "The match context".
 @safe
 public struct MatchScratch: ~Copyable, @unchecked Sendable {
   private let data: OpaquePointer
@@ -17,11 +16,12 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
   private let pairs: UnsafeMutablePointer<Int>
   private let unset: Int
   private var start = 0
-  /// Groups of the last match, the whole not counted; -1 when nothing matched.
+  /// The number of capture groups in the last match, excluding group 0; -1 if nothing matched.
   public private(set) var groupCount = -1
 
-  /// A scratch that gives a match up after `matchLimit` steps of PCRE2 (10 million is its own default: about a second), at 5,000
-  /// nested ones, or at 4 MiB of heap.
+  /// Creates match state that aborts after `matchLimit` steps, at a depth of 5,000, or at 4 MiB of heap.
+  ///
+  /// PCRE2's own default is 10 million steps, which take about a second.
   public init(matchLimit: UInt32 = 100_000) {
     guard let data = unsafe pcre2_match_data_create_8(UInt32(Pattern.mostGroups + 1), nil),
       let context = unsafe pcre2_match_context_create_8(nil),
@@ -46,7 +46,7 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
     if let stack = unsafe stack { unsafe pcre2_jit_stack_free_8(stack) }
   }
 
-  /// Whether `pattern` matches at `from`, reading no byte before it and none from `to` on: both are its `^` and `$`.
+  /// Matches `pattern` at the start of `from..<to`; `^` and `$` refer to the ends of that range.
   @discardableResult
   public mutating func match(
     _ pattern: borrowing Pattern, in bytes: UnsafeRawBufferPointer, from: Int, to: Int
@@ -75,8 +75,7 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
     unsafe bytes.withUnsafeBytes { unsafe match(pattern, in: $0, from: from, to: to) }
   }
 
-  /// Where group `number` (0: the whole match) of the last match lies, in the same count as `from`; `none` when it took no part, or
-  /// when nothing matched.
+  /// Returns the buffer range of a group in the last match (0 is the whole match), or `none` if it did not match.
   @inline(__always)
   public func group(_ number: Int) -> ByteRange {
     guard number >= 0, number <= groupCount else { return .none }
@@ -85,14 +84,13 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
     return unsafe ByteRange(start &+ from, start &+ pairs[2 &* number &+ 1])
   }
 
-  /// Bytes from the start of `text` that could still become a match if something else followed them; all of them when the
-  /// text is itself the beginning of a match, or one.
+  /// Returns the length of the longest prefix of `text` that matches `pattern` or could be extended to a match.
   ///
-  /// By partial matches over ever closer beginnings of the text, in PCRE2's interpreter: for single lines that a person asks
-  /// about, never for a whole log. Source: pcre2partial(3).
+  /// It runs a binary search with partial matches in PCRE2's interpreter, which suits single lines but not whole logs.
+  /// Source: pcre2partial(3).
   /// - Complexity: O(log `text.count`) matches
   mutating func reach(of pattern: borrowing Pattern, in text: Span<UInt8>) -> Int {
-    // What could become a match at n bytes could at fewer: a beginning of a beginning.
+    // Binary search works because every prefix of a partial match is also a partial match.
     var good = 0
     var bad = text.count + 1
     while bad - good > 1 {
@@ -112,12 +110,12 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
   }
 }
 
-/// What a match came to.
+/// The result of a regex match.
 public enum MatchOutcome: Sendable {
-  /// It matched; the groups are in the scratch until the next match.
+  /// The pattern matched, and its groups are available until the next match.
   case matched
-  /// It did not match.
+  /// The pattern did not match.
   case no
-  /// It was given up at a limit: neither yes nor no, to be counted.
+  /// Matching was aborted at a resource limit, so the result is unknown and the caller should count it.
   case limit
 }

@@ -1,27 +1,27 @@
 import CPCRE2
 
-/// A compiled pattern.
+/// A compiled PCRE2 regular expression.
 ///
-/// Owns one `pcre2_code`, which PCRE2 never writes to after compilation, so any number of workers may share it; what
-/// they may not share is `MatchScratch`. Bytes are matched as bytes: no UTF mode, since logs hold broken UTF-8 and the
-/// check costs 200–600 ns a match.
+/// PCRE2 never modifies the compiled code, so threads may share it, each with its own `MatchScratch`. UTF mode is off,
+/// since logs contain invalid UTF-8 and validation costs 200–600 ns per match.
 ///
-/// It is compiled anchored, because JIT code cannot be told so at the match; `$` is the very end only.
+/// The pattern is anchored at compile time, because JIT code does not support that option at match time. `$` matches
+/// only at the very end.
 /// Source: pcre2api(3), "Multithreading"; pcre2jit(3), "Unsupported options and pattern items".
 @safe
 public struct Pattern: ~Copyable, @unchecked Sendable {
   let code: OpaquePointer
   /// Number of capturing groups, the whole match not counted.
   public let captureCount: Int
-  /// Named group → its number.
+  /// Maps the names of capture groups to their numbers.
   public let groupNames: [String: Int]
-  /// Whether machine code was made for it; without, it matches the same but 6–10 times slower.
+  /// Whether JIT compilation succeeded; without it, matching is 6–10 times slower.
   public let isCompiledToMachineCode: Bool
 
-  /// The most groups a pattern may have; what `MatchScratch` has room for.
+  /// The maximum number of capture groups, which is the capacity of `MatchScratch`.
   public static let mostGroups = 63
 
-  /// Compiles `source`, then makes machine code of it.
+  /// Compiles `source`, using the JIT compiler if it is available.
   /// - Throws: `PatternError` for a faulty pattern, one of more than `mostGroups` groups, and one that begins with a verb
   ///   such as `(*NO_JIT)` or holds `\C`: patterns come from files, and these switch protections off.
   /// - Complexity: 40–60 µs for a pattern of a hundred bytes
@@ -57,7 +57,7 @@ public struct Pattern: ~Copyable, @unchecked Sendable {
 
   /// The version of the linked PCRE2: `10.42`.
   public static var version: String {
-    // The longest has 24 bytes. Source: pcre2api(3), PCRE2_CONFIG_VERSION.
+    // The version string has at most 24 bytes. Source: pcre2api(3), PCRE2_CONFIG_VERSION.
     var text = [UInt8](repeating: 0, count: 64)
     _ = unsafe text.withUnsafeMutableBytes {
       unsafe pcre2_config_8(UInt32(PCRE2_CONFIG_VERSION), $0.baseAddress)
@@ -101,12 +101,12 @@ public struct Pattern: ~Copyable, @unchecked Sendable {
 
 /// Why a pattern was not accepted.
 public struct PatternError: Error, Equatable, Sendable {
-  /// What is wrong, in PCRE2's words or ours.
+  /// The error message, from PCRE2 or from our own checks.
   public var message: String
-  /// Byte offset in the pattern at which it was noticed.
+  /// The byte offset in the pattern at which the error was detected.
   public var byteOffset: Int
 
-  /// The message, and in Chinese too where it is a mistake that people make.
+  /// The message in both languages; only common errors have a Chinese translation.
   var words: Bilingual {
     PcreProblems.all.values.first { $0.en == message } ?? PatternWords.problem(message: message)
   }
@@ -114,20 +114,20 @@ public struct PatternError: Error, Equatable, Sendable {
 
 /// A compiled pattern for lines, which any number of threads may match at the same time.
 ///
-/// Each match allocates the little memory it needs (some 30 ns) and uses the caller's stack. Whoever matches nearly every line of
-/// a log keeps a `MatchScratch` instead.
+/// Each match makes a small allocation (about 30 ns) and uses the caller's stack. Code that matches nearly every line
+/// of a log should use a `MatchScratch` instead.
 @safe
 package final class LineExpression: Hashable, Sendable {
   private let source: String
   let pattern: Pattern
 
-  /// - Throws: as `Pattern` does.
+  /// Compiles `source`, throwing the same errors as `Pattern`.
   package init(_ source: String) throws(PatternError) {
     self.source = source
     pattern = try Pattern(source)
   }
 
-  /// An expression that stands in our own source, so that a mistake in it is ours.
+  /// Compiles a built-in expression and traps if it is invalid.
   package init(known source: String) {
     self.source = source
     do throws(PatternError) { pattern = try Pattern(source) } catch {
@@ -135,7 +135,7 @@ package final class LineExpression: Hashable, Sendable {
     }
   }
 
-  /// Gives a match up after 100,000 steps: a line made to be hard costs less than a millisecond.
+  /// A match context that aborts after 100,000 steps, so that a pathological line costs under a millisecond.
   ///
   /// PCRE2 only reads a context while it matches. Source: pcre2api(3), "Multithreading".
   private nonisolated(unsafe) static let limits: OpaquePointer? = {
@@ -144,7 +144,7 @@ package final class LineExpression: Hashable, Sendable {
     return unsafe context
   }()
 
-  /// The places in `line` of the whole match and of each group; nil when the line does not match or the match is given up.
+  /// Returns the ranges of the whole match and of each group, or nil if the line does not match or hits the step limit.
   package func match(_ line: ArraySlice<UInt8>) -> [Range<Int>?]? {
     let data = unsafe pcre2_match_data_create_from_pattern_8(pattern.code, nil)
     defer { unsafe pcre2_match_data_free_8(data) }

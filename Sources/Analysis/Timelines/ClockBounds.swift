@@ -1,10 +1,10 @@
-/// The clocks of all nodes against one, from what the pairs of nodes say.
+/// Computes bounds on each node's clock offset from the offset intervals between pairs of nodes.
 ///
-/// Every edge is two difference constraints; shortest paths make them as tight as all edges together allow (Floyd and
-/// Warshall). Where they contradict each other, the edge with the fewest votes goes.
+/// Each edge is two difference constraints, which shortest paths tighten as far as possible (Floyd–Warshall). If edges
+/// contradict each other, the one with the fewest votes is dropped.
 struct ClockBounds: Sendable {
   private let slots: Int
-  /// `most[i * slots + j]`: clock(j) − clock(i) is at most that.
+  /// The upper bound of clock(j) − clock(i) in ms, stored at index `i * slots + j`.
   private var most: ContiguousArray<Int64>
   private(set) var edges: [ClockVotes.Edge]
 
@@ -16,14 +16,14 @@ struct ClockBounds: Sendable {
     self.edges = edges.filter { edge in !edge.isDoubtful || ClockBounds.agrees(edge, with: edges) }
     most = []
     while !solve() {
-      // Fewest votes; of equal ones the last, so that edges of the first nodes stay.
+      // Drop the edge with the fewest votes. On a tie drop the last, to keep the edges of the first nodes.
       var least = 0
       for i in self.edges.indices where self.edges[i].votes <= self.edges[least].votes { least = i }
       self.edges.remove(at: least)
     }
   }
 
-  /// Whether two other edges, by way of a third node, say the same as this one.
+  /// Whether a path of two other edges through a third node confirms this edge.
   private static func agrees(_ edge: ClockVotes.Edge, with edges: [ClockVotes.Edge]) -> Bool {
     edges.contains { one in
       guard let third = other(end: edge.first, of: one), third != edge.second,
@@ -39,7 +39,7 @@ struct ClockBounds: Sendable {
     edge.first == end ? edge.second : edge.second == end ? edge.first : nil
   }
 
-  /// The edge's interval, read from `node` on.
+  /// Returns the edge's interval as the other node's clock minus that of `node`.
   private static func bounds(_ edge: ClockVotes.Edge, from node: Int) -> (low: Int64, high: Int64) {
     edge.first == node ? (edge.low, edge.high) : (-edge.high, -edge.low)
   }
@@ -59,7 +59,7 @@ struct ClockBounds: Sendable {
           if through < most[i * slots + j] { most[i * slots + j] = through }
         }
       }
-      // Beyond the first contradiction bounds would double with every node, until they overflow.
+      // Stop at the first contradiction; otherwise the bounds would double with every node and overflow.
       for i in 0..<slots where most[i * slots + i] < 0 { return false }
     }
     return true
@@ -69,9 +69,9 @@ struct ClockBounds: Sendable {
     a != b && most[a * slots + b] < ClockBounds.unknown
   }
 
-  /// The node nearest the median clock of the largest group that pairs connect; ties by number.
+  /// Chooses the reference node: the one nearest the median clock in the largest connected group.
   ///
-  /// Nil without any pair.
+  /// Ties go to the lowest id. Returns nil if there are no edges.
   /// - Complexity: O(nodes²)
   func reference() -> Int? {
     var best: [Int] = []
@@ -81,7 +81,7 @@ struct ClockBounds: Sendable {
     }
     guard best.count > 1 else { return nil }
     let anchor = best[0]
-    // Twice the middle of each node's bounds against the first, to stay in whole numbers.
+    // Twice the midpoint of each node's bounds relative to the first node, to avoid fractions.
     let offsets = best.map { node in
       node == anchor ? 0 : most[anchor * slots + node] - most[node * slots + anchor]
     }
@@ -93,7 +93,7 @@ struct ClockBounds: Sendable {
     return best[chosen]
   }
 
-  /// The bounds of every node against `reference`; nil where no pairs connect them.
+  /// Returns each node's clock bounds relative to `reference`, with nil for nodes that are not connected to it.
   func bounds(reference: Int) -> ContiguousArray<ClockBound?> {
     var result = ContiguousArray<ClockBound?>(repeating: nil, count: slots)
     for node in 0..<slots {
@@ -115,7 +115,7 @@ struct ClockBounds: Sendable {
     return result
   }
 
-  /// Most votes of an edge of that node.
+  /// Returns the highest vote count among a node's edges.
   private func votes(_ node: Int) -> Int {
     var most = 0
     for edge in edges where edge.first == node || edge.second == node {
@@ -125,13 +125,13 @@ struct ClockBounds: Sendable {
   }
 }
 
-/// What is known of one node's clock against the reference node's: node minus reference, in ms; ahead is positive.
+/// Bounds on a node's clock offset from the reference node, in ms; positive means that the node is ahead.
 package struct ClockBound: Sendable, Equatable {
   package var low: Int32
   package var high: Int32
-  /// The correction in use: a stamp of the node minus this is reference time.
+  /// The correction in use: subtracting it from the node's timestamps gives reference time.
   package var applied: Int32
-  /// How many pairs of records agreed on it.
+  /// The number of record pairs that support these bounds.
   package var pairs: Int32
   package init(low: Int32, high: Int32, applied: Int32, pairs: Int32) {
     self.low = low
@@ -141,24 +141,24 @@ package struct ClockBound: Sendable, Equatable {
   }
 }
 
-/// Where one source's delivery stands among the clock pieces: the piece's values for its node, copied.
+/// Caches the clock correction of the period in which a source is currently delivering events.
 struct ClockCursor: Sendable {
-  /// Number of the piece; -1 before the first.
+  /// The index of the correction period; -1 before the first.
   var piece = -1
-  /// The piece ends before this stamp.
+  /// The exclusive end of the period.
   var end = Int64.min
   var applied: Int64 = 0
   var floor = Int64.min
 
-  /// Reference time of a stamp in this piece.
+  /// Converts a timestamp in this period to reference time.
   @inline(__always)
   func place(_ utc: Int64) -> Int64 { max(utc &- applied, floor) }
 }
 
-/// The corrections of all nodes over time, in pieces of 60 s of written time.
+/// The clock corrections of all nodes over time, in periods of 60 s of uncorrected time.
 ///
-/// For each node `place` never falls as stamps rise, also where a piece with another correction begins: a stamp is never
-/// placed before the last moment of the piece before.
+/// The conversion is monotonic for each node, even where the correction changes: a timestamp never maps to a time
+/// before the end of the previous period.
 struct ClockPieces: Sendable {
   private struct NodePiece: Sendable {
     var bound: ClockBound?
@@ -171,13 +171,13 @@ struct ClockPieces: Sendable {
   }
 
   private var pieces: ContiguousArray<Piece> = []
-  /// Number of `pieces[0]`.
+  /// The index of the oldest period still stored.
   private var firstNumber = 0
   private let nodeSlots: Int
-  /// The correction `--clock` gives, by node.
+  /// The correction given with `--clock`, by node id.
   private let configured: ContiguousArray<Int32?>
 
-  /// Stamps before this have their piece.
+  /// The time before which every timestamp has a correction period.
   private(set) var closedUntil = Int64.min
 
   init(configured: ContiguousArray<Int32?>) {
@@ -185,11 +185,11 @@ struct ClockPieces: Sendable {
     nodeSlots = configured.count
   }
 
-  /// Number of the newest piece; -1 while there is none.
+  /// The index of the newest period, or -1 if there is none.
   var newest: Int { firstNumber + pieces.count - 1 }
   var count: Int { pieces.count }
 
-  /// Appends the piece that holds from where the last one ended up to `until`.
+  /// Appends a period that runs from the end of the previous one to `until`.
   mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
     let from = closedUntil
     var piece = Piece(from: from, nodes: [])
@@ -202,7 +202,7 @@ struct ClockPieces: Sendable {
       } else {
         part.bound = bounds[node]
       }
-      // Without pairs the last correction stays in use, though nothing bounds it any more.
+      // Without record pairs, the last correction stays in use but has no bounds.
       part.applied = part.bound.map { Int64($0.applied) } ?? before?.applied ?? 0
       if let before {
         part.floor = ClockPieces.floor(after: before, at: from, applied: part.applied)
@@ -214,14 +214,14 @@ struct ClockPieces: Sendable {
     closedUntil = until
   }
 
-  /// What the node's time had reached when a piece begins at `from` with another correction.
+  /// Returns the lowest corrected time allowed in a period that starts at `from`, so that time never goes backward.
   private static func floor(after before: NodePiece, at from: Int64, applied: Int64) -> Int64 {
     before.applied == applied ? before.floor : max(before.floor, from - before.applied)
   }
 
   mutating func extend(until: Int64) { closedUntil = max(closedUntil, until) }
 
-  /// Gives a node that was held from `from` on the bound of its first pairs, in every piece that has none of it.
+  /// Applies a node's first known clock bounds to the periods since `from` that have none for that node.
   mutating func patch(_ node: Int, from: Int64, bound: ClockBound) {
     guard configured[node] == nil else { return }
     var isFirst = true
@@ -249,7 +249,7 @@ struct ClockPieces: Sendable {
     return pieces[index].nodes[node].bound
   }
 
-  /// Moves `cursor` to the piece that holds `utc`, which must be before `closedUntil`.
+  /// Moves `cursor` to the period that contains `utc`, which must be before `closedUntil`.
   mutating func seek(_ cursor: inout ClockCursor, node: Int, utc: Int64) {
     var index = max(cursor.piece - firstNumber, 0)
     while index + 1 < pieces.count, pieces[index + 1].from <= utc { index += 1 }
@@ -261,7 +261,7 @@ struct ClockPieces: Sendable {
       applied: part.applied, floor: part.floor)
   }
 
-  /// Reference time of a stamp of a node, wherever it lies among the pieces held.
+  /// Converts a node's timestamp to reference time, searching all stored periods.
   func place(_ node: Int, _ utc: Int64) -> Int64 {
     var index = pieces.count - 1
     while index > 0, pieces[index].from > utc { index -= 1 }
@@ -270,7 +270,7 @@ struct ClockPieces: Sendable {
     return max(utc &- part.applied, part.floor)
   }
 
-  /// Drops the pieces before number `piece`, the newest never.
+  /// Drops the periods before the given index, always keeping the newest.
   mutating func drop(before piece: Int) {
     let count = min(piece - firstNumber, pieces.count - 1)
     guard count > 64 else { return }

@@ -1,11 +1,11 @@
-/// The candidate intervals of the pairs of records, by pair of nodes, for the last ten minutes.
+/// Collects candidate clock offsets between each pair of nodes from the last ten minutes.
 ///
-/// Each says: `clock(second) − clock(first)` lies in `[low, high]` ms, if this receipt belongs to that send. Where several
-/// sends fit one receipt, only one is right; the others scatter. So the value on which the most receipts agree wins
-/// (Marzullo, "Maintaining the time in a distributed system", 1984). The nearest pair
-/// will not do: heartbeats come every 5 s, and the nearest may be another one.
+/// Each vote states that `clock(second) − clock(first)` lies in `[low, high]` ms if a given receipt belongs to a given
+/// send. If several sends fit one receipt, only one is right and the others scatter, so the offset on which most
+/// receipts agree wins (Marzullo, "Maintaining the time in a distributed system", 1984). Choosing the nearest send
+/// would fail, because heartbeats repeat every 5 s.
 struct ClockVotes: Sendable {
-  /// What the votes say of one pair of nodes.
+  /// An interval for the clock offset between two nodes, with the number of votes that support it.
   struct Edge: Sendable, Equatable {
     var first: Int
     var second: Int
@@ -13,22 +13,24 @@ struct ClockVotes: Sendable {
     var high: Int64
     var votes: Int
 
-    /// The clocks may agree, as clocks do that are set by the network.
+    /// Whether the interval is consistent with clocks that are synchronised by NTP.
     var isNear: Bool { low <= ClockVotes.ordinary && high >= -ClockVotes.ordinary }
 
-    /// One receipt far off is perhaps one whose send is in no log that was read, and one request in whole seconds fits many:
-    /// they want a second that agrees.
+    /// Whether the edge rests on a single vote that needs confirmation.
+    ///
+    /// A receipt with a large offset may belong to a send that is missing from the logs, and a request timed in whole
+    /// seconds fits many others.
     var isDoubtful: Bool {
       votes < 2 && (ClockVotes.isFar(low, high) || high - low > ClockVotes.wide)
     }
   }
 
-  /// Whether an interval lies wholly beyond what one pair is believed.
+  /// Whether an interval lies entirely beyond the offset that a single record pair can establish.
   static func isFar(_ low: Int64, _ high: Int64) -> Bool {
     low > believedOfOne || high < -believedOfOne
   }
 
-  /// What clocks that are set by the network differ at the most, in ms.
+  /// The maximum offset between clocks that are synchronised by NTP, in ms.
   static let ordinary: Int64 = 1_000
 
   private struct Vote: Sendable {
@@ -41,22 +43,25 @@ struct ClockVotes: Sendable {
   private struct Ballot: Sendable {
     var votes: ContiguousArray<Vote> = []
     var head = 0
-    /// Minute and number of its votes, for the cap.
+    /// The current minute, used with `inMinute` to limit the votes per minute.
     var minute = Int64.min
     var inMinute = 0
   }
 
-  /// How far off a clock may be on the word of a single pair, in ms: logs that begin in the middle hold receipts whose send
-  /// is not there, and another send of the same key may fit.
+  /// The largest clock offset, in ms, that is accepted from a single record pair.
+  ///
+  /// A truncated log has receipts whose sends are missing, and another send of the same key may fit by chance.
   static let believedOfOne: Int64 = 10_000
 
-  /// Intervals of one pair of nodes that are told apart by what they leave over.
+  /// The maximum number of candidate intervals compared for one pair of nodes.
   static let mostCandidates = 16
 
-  /// An interval wider than this is one of requests, whose stamps are whole seconds, in ms.
+  /// Intervals wider than this many ms come from requests, whose timestamps are whole seconds.
   static let wide: Int64 = 1_500
 
-  /// Votes kept per pair of nodes and minute: more do not tighten anything, and cost at every renewal.
+  /// The maximum number of votes kept per pair of nodes and minute.
+  ///
+  /// More would slow each update without tightening the bounds.
   static let mostPerMinute = 512
 
   private let slots: Int
@@ -101,8 +106,7 @@ struct ClockVotes: Sendable {
     }
   }
 
-  /// The intervals on which the most votes agree and those with at least half as many, the best first, for every pair of
-  /// nodes that has any.
+  /// Returns, for each pair of nodes, the intervals with at least half the highest vote count, best first.
   /// - Complexity: O(votes · log votes)
   func candidates() -> [[Edge]] {
     var found: [[Edge]] = []
@@ -121,16 +125,16 @@ struct ClockVotes: Sendable {
     return found
   }
 
-  /// Marzullo's sweep, each receipt one vote wherever any of its candidates lies.
+  /// Finds the intervals with the most votes by Marzullo's algorithm, counting each receipt once per offset.
   ///
-  /// Ties prefer the smaller offset. Around a peak the stretch on which seven eighths of that many agree is
-  /// taken, so that a drift within the ten minutes widens the bounds instead of making them falsely narrow.
+  /// Ties prefer the smaller offset. Each peak is widened to the range that has seven eighths of its votes, so that
+  /// drift within the ten minutes widens the bounds instead of making them falsely narrow.
   private static func sweep(
     _ ballot: ContiguousArray<Vote>
   ) -> [(low: Int64, high: Int64, votes: Int)] {
     var votes = ballot
     votes.sort { $0.receipt < $1.receipt || ($0.receipt == $1.receipt && $0.low < $1.low) }
-    // Twice the place, and 1 more where one ends: numbers are sorted faster than pairs.
+    // Encode endpoints as twice the position, plus 1 for an end: integers sort faster than tuples.
     var ends = ContiguousArray<Int64>()
     ends.reserveCapacity(votes.count * 2)
     var i = 0
@@ -147,7 +151,7 @@ struct ClockVotes: Sendable {
       ends.append((high + 1) * 2 + 1)
     }
     ends.sort()
-    // Stretches of equal count: from each position to the next.
+    // Compute the vote count between each pair of consecutive endpoints.
     var starts = ContiguousArray<Int64>()
     var counts = ContiguousArray<Int>()
     var level = 0
@@ -179,15 +183,16 @@ struct ClockVotes: Sendable {
   }
 }
 
-/// Counts of delays in ms, mergeable: below 64 ms each its own bucket, above 32 buckets for every doubling, so that a
-/// percentile is at most 1/32 too high.
+/// A mergeable histogram of delays in ms.
+///
+/// It has one bucket per ms below 64 ms and 32 buckets per doubling above, so a percentile is at most 1/32 too high.
 package struct DelayHistogram: Sendable, Equatable {
   private var buckets: [UInt32] = []
   package private(set) var count = 0
-  /// The longest, exactly; 0 when there is none.
+  /// The exact maximum delay, or 0 if the histogram is empty.
   package private(set) var longest: Int64 = 0
 
-  /// Counts one delay; a negative one as 0.
+  /// Adds one delay; a negative delay counts as 0.
   package mutating func add(_ delay: Int64) {
     let value = max(0, delay)
     let index = DelayHistogram.bucket(value)
@@ -199,7 +204,7 @@ package struct DelayHistogram: Sendable, Equatable {
     longest = max(longest, value)
   }
 
-  /// Adds the counts of another.
+  /// Adds the counts of another histogram.
   package mutating func merge(_ other: DelayHistogram) {
     if other.buckets.count > buckets.count {
       buckets.append(
@@ -210,7 +215,7 @@ package struct DelayHistogram: Sendable, Equatable {
     longest = max(longest, other.longest)
   }
 
-  /// The delay that `percent` of a hundred do not exceed: the upper end of its bucket, at most the longest; 0 when empty.
+  /// Returns a percentile as the upper end of its bucket, capped at the maximum delay; 0 if the histogram is empty.
   package func percentile(_ percent: Int) -> Int64 {
     guard count > 0 else { return 0 }
     let wanted = max(1, (count * percent + 99) / 100)

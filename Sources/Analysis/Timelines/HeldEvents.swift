@@ -1,15 +1,15 @@
-/// The events of one source that wait for their turn, packed, and what the order asks of each in a row of its own.
+/// Buffers the undelivered events of one source in packed form, with their sort keys stored separately.
 ///
-///     packed:  64 bytes each, written when they come and read when they go
-///     places:  16 bytes each, looked at in between, over and over
-///     wide:    the few that do not fit, as they are
+///     packed:     64 bytes each, written on arrival and read on delivery
+///     sort keys:  16 bytes each, read repeatedly in between
+///     wide:       the few oversized events, unpacked
 ///
-/// An event waits for up to a minute of its cluster's life (`TimelineOptions.piece`), so it has left the cache when its turn
-/// comes; whoever only asks for its time must not bring it back.
+/// An event is buffered for up to a minute of log time (`TimelineOptions.piece`), so it leaves the CPU cache before it
+/// is delivered. Reading only its time must not load the whole event again.
 struct HeldEvents: Sendable {
-  /// What the order asks of an event.
+  /// The fields of an event that are needed for sorting and merging.
   struct Place: BitwiseCopyable, Sendable {
-    /// Stamp in UTC, by the zone its source was in.
+    /// The timestamp in UTC, converted with the source's zone at that time.
     var utc: Int64
     /// Index in `wide`; -1 when the event is packed.
     fileprivate var wide: Int32
@@ -43,13 +43,15 @@ struct HeldEvents: Sendable {
     self.node = node
   }
 
-  /// Number of the oldest held, and the number the next one gets; they count over the whole life of the source.
+  /// The sequence number of the oldest buffered event.
+  ///
+  /// Numbers count over the whole life of the source, and `end` is the next one.
   var first: Int { places.first }
   var end: Int { places.end }
 
-  /// Puts the event of a number, stamped in UTC, into `event`.
+  /// Unpacks the event with the given sequence number into `event`, with its timestamp in UTC.
   ///
-  /// In place: an event that is handed back goes through registers, of which there are not half enough.
+  /// It writes in place because an event is too large to return in registers.
   @inline(__always)
   func read(_ number: Int, into event: inout Event) {
     let place = places[number]
@@ -68,22 +70,22 @@ struct HeldEvents: Sendable {
     return event
   }
 
-  /// The client that an event is about.
+  /// Returns the client of the event with the given sequence number.
   ///
-  /// Static and `inout`, like others here: a method that borrows a part of what is being changed copies it (Swift 6.3).
+  /// Static with `inout`, like others here, because a borrowing method would copy the value being mutated (Swift 6.3).
   @inline(__always)
   static func client(_ held: inout HeldEvents, _ number: Int) -> ClientID {
-    // In the packed row of one that does not fit as well.
+    // The packed row has the client even for an oversized event.
     held.packed[number].client
   }
 
-  /// All of it at once: to find a number costs more than to read what stands there.
+  /// Returns an event's whole sort key, since locating it costs more than reading it.
   @inline(__always)
   func place(_ number: Int) -> Place { places[number] }
 
-  /// What `Timeline` learns from the event of a number, which stands at `place`.
+  /// Returns the fields of an event that `Timeline` uses to infer zones, addresses and clocks.
   ///
-  /// Of one that does not fit as well: what a clue says of it is in its packed row.
+  /// The packed row has these fields even for an oversized event.
   @inline(__always)
   static func clue(_ held: inout HeldEvents, _ number: Int, _ place: Place) -> Clue {
     let one = held.packed[number]
@@ -95,13 +97,13 @@ struct HeldEvents: Sendable {
   @inline(__always)
   func utc(_ number: Int) -> Int64 { places[number].utc }
 
-  /// Order at equal time: causal rank, node, kind of log, source.
+  /// Returns the tie-breaker for events with equal times: causal rank, then node, log kind and source.
   ///
-  /// Within a source the file's order holds anyway.
+  /// Within one source, events keep their file order.
   @inline(__always)
   func tie(_ place: Place) -> UInt64 { tie(rank: place.rank, log: place.log) }
 
-  /// The same, of a clue.
+  /// Returns the tie-breaker for clues with equal times.
   @inline(__always)
   func tie(_ clue: Clue) -> UInt64 { tie(rank: clue.rank, log: clue.log) }
 
@@ -111,16 +113,16 @@ struct HeldEvents: Sendable {
       | UInt64(truncatingIfNeeded: log.index) << 16 | UInt64(source.rawValue)
   }
 
-  /// Begins to fetch an event whose turn comes soon; of a number that is not held nothing.
+  /// Prefetches an event that will be delivered soon; does nothing if the number is past the end.
   @inline(__always)
   static func fetch(_ held: inout HeldEvents, _ number: Int) {
     guard number < held.packed.end else { return }
     held.packed.fetch(number)
-    // Four places stand in one line, which is asked for before its events.
+    // Four sort keys share a cache line, which is needed before their events.
     held.places.fetch(min(number &+ 4, held.packed.end &- 1))
   }
 
-  /// Takes some events of a batch, whose stamps are `offset` ms ahead of UTC.
+  /// Appends a range of events whose timestamps are `offset` ms ahead of UTC.
   mutating func append(_ batch: borrowing EventBatch, _ range: Range<Int>, offset: Int64) {
     let begin = places.end
     places.append(batch.heads, batch.packed, range) { Place($0, $1, offset) }
@@ -144,7 +146,7 @@ struct HeldEvents: Sendable {
     for number in first..<end { places[number].utc += change }
   }
 
-  /// Puts those from `first` on in the order of time, equal ones in the order they came.
+  /// Stably sorts the events from sequence number `first` onward by time.
   mutating func sort(from first: Int) {
     var order = ContiguousArray<(utc: Int64, number: Int)>()
     order.reserveCapacity(end - first)
@@ -157,15 +159,15 @@ struct HeldEvents: Sendable {
     }
   }
 
-  /// Drops what is older than `number`.
-  /// - Complexity: O(dropped) while any does not fit, else O(pieces)
+  /// Drops the events before the given sequence number.
+  /// - Complexity: O(dropped) while an oversized event is buffered, otherwise O(blocks)
   mutating func drop(before number: Int) {
     if free.count < wide.count { release(first..<max(first, min(number, end))) }
     packed.drop(before: number)
     places.drop(before: number)
   }
 
-  /// Takes those of a range out; those behind it get lower numbers.
+  /// Removes a range of events and renumbers the following ones.
   mutating func remove(_ range: Range<Int>) {
     release(range)
     packed.remove(range)
@@ -177,41 +179,41 @@ struct HeldEvents: Sendable {
   }
 }
 
-/// The heads of all sources, the earliest of them known.
+/// A loser tree that finds the source with the earliest next event.
 ///
-/// A tree in which each match keeps its loser (Knuth, The Art of Computer Programming, volume 3, 5.4.1), so that a new head meets
-/// one other a level, where a heap compares with two.
+/// Replacing the winner takes one comparison per level, where a heap needs two (Knuth, The Art of Computer Programming,
+/// volume 3, 5.4.1).
 ///
-///     entries:  0   1   2   3   4        node n is played by nodes 2n and 2n + 1;
-///     nodes:    5   6   7   8   9        those from the count on are the entries themselves
+///     entries:  0   1   2   3   4        node n compares nodes 2n and 2n + 1;
+///     nodes:    5   6   7   8   9        the leaves are the entries themselves
 ///               └ 2 ┘   └ 3 ┘ ┌ 4 …
 ///
-/// A source that has nothing to give stands in it with the earliest time it could still give, marked blocked: when
-/// such an entry is the earliest, the merge waits.
+/// A source with no event ready has a blocked entry with the earliest time that it could still produce. The merge waits
+/// while such an entry is the earliest.
 struct Tournament: Sendable {
-  /// One source's head.
+  /// The sort key of one source's next event.
   struct Entry: Sendable {
-    /// Time and tie as one number: two comparisons that depend on the data are two branches that nobody foresees.
+    /// Time and tie-breaker packed into one integer, to avoid a second unpredictable branch.
     fileprivate var order: UInt128
     /// Index of the source.
     var line: Int32
-    /// Whether it only says how early the source's next event could be.
+    /// Whether the entry is only a lower bound, because the source has no event ready.
     var blocked: Bool
-    /// The entry that lost at the node of this number, which stands here for want of a better place.
+    /// The index of the loser at the tree node that has this entry's index; unrelated to the entry's other fields.
     fileprivate var loser: Int32 = 0
 
-    /// Its time in ms.
+    /// The entry's time in ms.
     @inline(__always)
     var key: Int64 { Int64(bitPattern: UInt64(truncatingIfNeeded: order >> 64) ^ Entry.sign) }
 
     private static let sign: UInt64 = 1 << 63
 
-    /// That the next event of a source could be as early as this.
+    /// Returns a placeholder for a source whose next event cannot be earlier than `key`.
     static func blocked(until key: Int64, line: Int32) -> Entry {
       Entry(key: key, tie: 0, line: line, blocked: true)
     }
 
-    /// `tie` is the order at equal time; 0 for a blocked one, so that equal times wait for it.
+    /// Creates an entry; `tie` orders equal times, and is 0 for a blocked entry so that equal times wait for it.
     @inline(__always)
     init(key: Int64, tie: UInt64, line: Int32, blocked: Bool) {
       order = UInt128(UInt64(bitPattern: key) ^ Entry.sign) << 64 | UInt128(tie)
@@ -221,9 +223,11 @@ struct Tournament: Sendable {
   }
 
   private var entries: ContiguousArray<Entry> = []
-  /// By node: who goes on from there; of use in `order` only, kept for its room.
+  /// The winner at each tree node while the tree is built.
+  ///
+  /// Reused to avoid allocations.
   private var winners: ContiguousArray<Int32> = []
-  /// The entry that won all.
+  /// The index of the earliest entry.
   private var first = 0
 
   var root: Entry? {
@@ -232,10 +236,10 @@ struct Tournament: Sendable {
 
   mutating func removeAll() { entries.removeAll(keepingCapacity: true) }
 
-  /// Appends without order; `order` follows.
+  /// Appends an entry; the tree must be rebuilt before its root is read.
   mutating func append(_ entry: Entry) { entries.append(entry) }
 
-  /// Orders what was appended.
+  /// Builds the tree from the appended entries.
   mutating func order() {
     let count = entries.count
     if winners.count < count * 2 { winners = ContiguousArray(repeating: 0, count: count * 2) }
@@ -250,11 +254,11 @@ struct Tournament: Sendable {
     first = count > 1 ? Int(winners[1]) : 0
   }
 
-  /// Puts the earliest source's next head in the place of the one taken.
+  /// Replaces the earliest entry with its source's next one, and finds the new earliest entry.
   /// - Complexity: O(log sources)
   mutating func replaceRoot(_ entry: Entry) {
     var winner = first
-    // Without bounds checks, which cost as much as the rest: `order` made a loser, which is an entry, of every node below the count.
+    // Bounds checks would double the cost. Building the tree stored a valid loser index at every inner node.
     unsafe entries.withUnsafeMutableBufferPointer { entries in
       unsafe entries[winner].order = entry.order
       unsafe entries[winner].line = entry.line
@@ -264,7 +268,7 @@ struct Tournament: Sendable {
       while node > 0 {
         let other = unsafe Int(entries[node].loser)
         let others = unsafe entries[other].order
-        // By masks, since which of two is earlier nobody foresees: as a choice it would become a branch (Swift 6.3).
+        // Use masks: the comparison is unpredictable, and a conditional would compile to a branch (Swift 6.3).
         let change = (winner ^ other) & (others < order ? -1 : 0)
         unsafe entries[node].loser = Int32(truncatingIfNeeded: other ^ change)
         winner ^= change

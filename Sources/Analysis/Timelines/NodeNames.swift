@@ -1,20 +1,20 @@
-/// Which addresses belong to which node.
+/// Maps network addresses to nodes.
 ///
-/// First evidence wins; an address that two nodes claim belongs to neither.
+/// The first evidence wins, and an address that two nodes claim belongs to neither.
 ///
-/// A claim is a host with the node's main port. `host`, `host:8848` and the raft port `host:7848` (main − 1000) resolve to
-/// it; several nodes on one host are told apart by their ports.
+/// A claim is a host with the node's main port. `host`, `host:8848` and the raft port `host:7848` (main − 1000) all
+/// resolve to it. Nodes on the same host are distinguished by port.
 package struct NodeNames: Sendable {
   private struct Address: Sendable {
-    /// Number of the host; 0 when the name was not read yet.
+    /// The interned host id, or 0 if the name has not been parsed yet.
     var host: UInt32 = 0
-    /// 0 when there is none.
+    /// The port, or 0 if the address has none.
     var port: Int32 = 0
   }
   private struct Claim: Sendable {
     var address: Address
     var node: NodeID
-    /// When it was made, and when another node claimed it too: written UTC.
+    /// When the claim was made, in uncorrected UTC; `disputed` is when another node made the same claim.
     var since: Int64
     var disputed = Int64.max
     var next: Int32
@@ -25,23 +25,25 @@ package struct NodeNames: Sendable {
   }
 
   private var hosts = Interner()
-  /// By name id.
+  /// Parsed addresses, indexed by name id.
   private var known: ContiguousArray<Address> = []
   private var claims: [Claim] = []
-  /// First claim of a host, by its number; -1 when none.
+  /// The index of the first claim in each host's linked list, by host id; -1 if there is none.
   private var firstClaim: ContiguousArray<Int32> = []
-  /// The members of the cluster as each node's conf says, with who called the node by HTTP; by node id.
+  /// Each node's configured cluster members and whether they have called it over HTTP, by node id.
   private var members: [[Member]]
-  /// Written time of what is being learnt from.
+  /// The uncorrected time of the event being processed.
   var now = Int64.min
-  /// What is answered rests on claims up to this written time only.
+  /// Lookups use only the claims made up to this uncorrected time.
   ///
-  /// Learning runs ahead of delivery, how far depends on how much was read at once; an answer must not.
+  /// Inference runs ahead of delivery by an amount that depends on read sizes, and lookups must not depend on that.
   var horizon = Int64.max - 1
   private let nodes: [NodeID]
-  /// Nodes by their names, but for mere numbers: pods and containers know each other by them.
+  /// Nodes by name, since pods and containers use names as hosts.
+  ///
+  /// Purely numeric names are excluded.
   private let named: [String: NodeID]
-  /// Whether a node has a claim, by its id.
+  /// Whether each node has claimed an address, by node id.
   private var claimed: ContiguousArray<Bool>
 
   init(_ facts: [NodeFacts]) {
@@ -59,25 +61,25 @@ package struct NodeNames: Sendable {
     }
   }
 
-  // MARK: asking
+  // MARK: lookups
 
-  /// The node that name is an address of; nil when none claimed it, or two did.
+  /// Returns the node that owns an address, or nil if no node or several nodes claimed it.
   package func node(of name: NameID) -> NodeID? { node(of: name, at: horizon) }
 
-  /// The node of that name by all claims so far.
+  /// Returns the node that owns an address, using all claims so far and ignoring `horizon`.
   func learntNode(of name: NameID) -> NodeID? { node(of: name, at: Int64.max - 1) }
 
   private func node(of name: NameID, at time: Int64) -> NodeID? {
     address(of: name).flatMap { node(of: $0, at: time) }
   }
 
-  /// What was read of a name; nil when it was not read yet.
+  /// Returns the parsed address of a name, or nil if it has not been parsed yet.
   private func address(of name: NameID) -> Address? {
     let index = Int(name.rawValue)
     return index < known.count && known[index].host != 0 ? known[index] : nil
   }
 
-  /// The node that text is an address of.
+  /// Returns the node that an address or host name refers to.
   package func node(ofText text: String) -> NodeID? {
     let (name, port) = NodeNames.cut(text)
     if let host = find(name), let node = node(of: Address(host: host, port: port), at: horizon) {
@@ -87,7 +89,7 @@ package struct NodeNames: Sendable {
     return named[name] ?? named[String(name.prefix { $0 != "." })]
   }
 
-  /// The addresses a node claimed undisputed, `host:port`, in the order found.
+  /// Returns a node's undisputed addresses as `host:port`, in order of discovery.
   package func addresses(of node: NodeID) -> [String] {
     claims.filter { $0.node == node && $0.disputed == Int64.max }.map { text($0.address) }
   }
@@ -110,13 +112,13 @@ package struct NodeNames: Sendable {
       if isDisputed || (only != nil && only != claim.node) { several = true }
       only = claim.node
     }
-    // The port is not one that was claimed: only the usual ones say a server.
+    // No claim has this port, so only a missing or default port identifies a server.
     return !several && (port == 0 || port == 8848 || port == 7848) ? only : nil
   }
 
   // MARK: learning
 
-  /// Reads the text of a name that may be an address; once per name.
+  /// Parses a name as an address and caches the result.
   @inline(__always)
   mutating func learn(_ name: NameID, _ names: Names) {
     let index = Int(name.rawValue)
@@ -131,9 +133,7 @@ package struct NodeNames: Sendable {
     known[index] = address(text)
   }
 
-  /// `node` is the one of that address.
-  ///
-  /// `raft`: the port is its raft port.
+  /// Records that the address `name` belongs to `node`; `raft` means that the address has the raft port.
   mutating func claim(_ node: NodeID, _ name: NameID, raft: Bool = false) {
     guard var address = address(of: name) else { return }
     if raft || address.port == 7848 { address.port = address.port == 0 ? 0 : address.port + 1000 }
@@ -166,15 +166,15 @@ package struct NodeNames: Sendable {
     claimLast()
   }
 
-  /// A member of that address called `node` by HTTP.
+  /// Records that the member at address `name` called `node` over HTTP.
   ///
-  /// The one member that never does, when all others did, is the node itself.
+  /// Once all members but one have called, the remaining one must be the node itself.
   mutating func called(_ node: NodeID, by name: NameID) {
     let slot = Int(node.rawValue)
     guard slot < members.count, !claimed[slot], let host = address(of: name)?.host else { return }
     var changed = false
     for i in members[slot].indices where members[slot][i].address.host == host {
-      // Several members on one host cannot be told apart by who calls.
+      // The caller's address cannot distinguish several members on one host.
       guard members[slot].count(where: { $0.address.host == host }) == 1 else { return }
       if !members[slot][i].hasCalled { changed = true }
       members[slot][i].hasCalled = true
@@ -185,7 +185,7 @@ package struct NodeNames: Sendable {
     claim(node, silent[0].address)
   }
 
-  /// When every node but one has its member, the last one has the last.
+  /// Assigns the last unclaimed member address to the last node that has none.
   private mutating func claimLast() {
     let open = nodes.filter { !claimed[Int($0.rawValue)] }
     guard open.count == 1 else { return }
@@ -207,7 +207,7 @@ package struct NodeNames: Sendable {
     return copy.withUTF8 { unsafe hosts.find(Span(_unsafeElements: $0)) }
   }
 
-  /// `host:port`, `[v6]:port`, a bare host or a bare v6; port 0 when there is none.
+  /// Splits `host:port`, `[v6]:port`, a bare host or a bare IPv6 address; the port is 0 if it is missing.
   private static func cut(_ text: String) -> (host: String, port: Int32) {
     guard let colon = text.lastIndex(of: ":"), colon != text.startIndex,
       let port = Int32(text[text.index(after: colon)...]), port > 0, port < 65_536
@@ -231,23 +231,19 @@ package struct NodeNames: Sendable {
   }
 }
 
-/// What the pipeline knows of a node before its first record.
+/// The configuration of a node that is known before its logs are read.
 package struct NodeFacts: Sendable {
   package var id: NodeID
   package var name: String
-  /// Minutes east of UTC as `--zone` says; nil when it does not.
-  ///
-  /// Wins over all evidence.
+  /// The zone given with `--zone`, in minutes east of UTC; it overrides all evidence from the logs.
   package var zoneMinutes: Int16?
-  /// When that becomes another, in order.
+  /// The offset changes of the configured zone, in time order.
   package var zoneChanges: [ZoneChange] = []
-  /// Minutes east of UTC as the stamps of a collector make likely; nil when none do.
+  /// The zone suggested by a log collector's timestamps, in minutes east of UTC.
   package var likelyZone: Int16?
-  /// Its clock minus the reference's in ms as `--clock` says; nil when it does not.
-  ///
-  /// Wins over pairs.
+  /// The offset from the reference clock given with `--clock`, in ms; it overrides the inferred offset.
   package var clockMilliseconds: Int32?
-  /// The members of its `cluster.conf`, each `ip:port` or `ip`; empty when none was found.
+  /// The members in the node's `cluster.conf`, each `ip:port` or `ip`; empty if no file was found.
   package var members: [String]
 
   package init(

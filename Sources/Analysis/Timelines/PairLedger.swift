@@ -1,54 +1,54 @@
-/// What the rows of `Pairing` say for and against a difference of two clocks: sends that arrived and receipts that were
-/// sent, and those that would have to be there and are not.
+/// Scores a candidate clock offset by counting the sends and receipts that it matches and leaves unmatched.
 ///
-/// Keys that are synced again and again fit at many differences: a receipt may belong to the send before it, or to the
-/// one before that. At a wrong difference the other sends stand alone, though the receiver's log covers the time at
-/// which they would have arrived. So candidates are told apart by what they leave over, not by what they explain.
+/// A key that is synced repeatedly fits many offsets, because a receipt may belong to any earlier send. At a wrong
+/// offset, some sends have no receipt although the receiver's log covers their arrival time. Those unmatched records
+/// distinguish the candidates.
 ///
-///     node s   S1 ──── S2 ──── S3 ──── S4            S: sends that ended well
+///     node s   S1 ──── S2 ──── S3 ──── S4            S: successful sends
 ///     node t        R1 ──── R2 ──── R3 ──── R4       R: their receipts
-///              by one key back, R1 belongs to S2 …: and S1 has none, R4 no send
+///              shifted by one, R1 matches S2 and so on, leaving S1 and R4 unmatched
 struct PairLedger {
-  /// Rows looked at, the newest: more are not needed to tell candidates apart.
+  /// The number of newest rows examined, which is enough to distinguish the candidates.
   private static let most = 16_384
 
-  /// A send that failed, or has not ended, is received within this or not at all, in ms: 3 s until it is given up, and what a
-  /// node that stood still adds.
+  /// The time in ms within which a failed or unfinished send may still arrive: the 3 s timeout plus an allowance for a
+  /// stalled node.
   private static let patience: Int64 = 30_000
 
   private struct Line {
     var time: Int64
     var end: Int64
     var node: Int
-    /// Whom it was sent to, by node; 0 for a receipt.
+    /// The id of the receiving node; 0 for a receipt.
     var target: Int
     var type: UInt8
     var isSend: Bool
-    /// A send whose end says that it arrived.
+    /// Whether this is a send that was logged as successful.
     var isDone: Bool
   }
 
-  /// What speaks for a difference, and against it.
+  /// The numbers of records that a candidate clock offset matches and leaves unmatched.
   struct Account: Equatable {
     var explained = 0
     var missing = 0
 
-    /// Too much is left over: it is chance that something fits.
+    /// Whether so many records are unmatched that the matches are probably chance.
     var isUnlikely: Bool { missing * 2 > explained }
     var balance: Int { explained - missing }
   }
 
-  /// Sends and receipts of one key, in order of their stamps.
+  /// Sends and receipts grouped by key, each group in timestamp order.
   private var groups: ContiguousArray<ContiguousArray<Line>> = []
-  /// The groups that hold a send, by sender and receiver: what two nodes sent each other is all that an account of them looks at.
+  /// Indices of the groups that contain a send, by sender and receiver, so that scoring two nodes visits only their own
+  /// traffic.
   private(set) var groupsOfPair: ContiguousArray<ContiguousArray<Int32>>
-  /// Where each node's receipts are known to be complete: from, and up to the last one.
+  /// The start of the period in which each node's receipts are known to be complete; `until` is its end.
   private var from: ContiguousArray<Int64>
   private var until: ContiguousArray<Int64>
-  /// Where each node's sends are.
+  /// The time up to which each node's sends are known to be complete.
   private var sentUntil: ContiguousArray<Int64>
 
-  /// The rows of `pairing`, whose logs begin at `begins`, by node.
+  /// Indexes the rows of `pairing`; `begins` is the start time of each node's logs.
   init(_ pairing: borrowing Pairing, begins: ContiguousArray<Int64>, _ names: borrowing NodeNames) {
     from = begins
     groupsOfPair = ContiguousArray(repeating: [], count: begins.count * begins.count)
@@ -57,7 +57,7 @@ struct PairLedger {
     let rows = pairing.rows
     let first = max(rows.first, rows.end - PairLedger.most)
     guard first < rows.end else { return }
-    // What was dropped may explain what is left.
+    // Dropped rows may match the remaining ones, so coverage starts at the first remaining row.
     if first > 0 {
       for node in from.indices { from[node] = max(from[node], rows[first].time) }
     }
@@ -77,12 +77,12 @@ struct PairLedger {
       guard node < from.count else { continue }
       groups[Int(group)].append(
         Line(
-          // What did not end well may have arrived all the same, if later.
+          // A failed or unfinished send may still have arrived later.
           time: row.time, end: row.kind == .sent ? row.end : row.time + PairLedger.patience,
           node: node,
           target: isSend ? Int(names.learntNode(of: row.peer)?.rawValue ?? 0) : 0,
           type: row.type, isSend: isSend, isDone: row.kind == .sent))
-      // From 2.0 on both stand in one log, protocol-distro.log: each shows how far it goes.
+      // Since 2.0, sends and receipts are both in protocol-distro.log, so either shows how far that log extends.
       if isSend || row.type != 0 { sentUntil[node] = max(sentUntil[node], row.time) }
       if !isSend || row.type != 0 { until[node] = max(until[node], row.time) }
     }
@@ -94,7 +94,8 @@ struct PairLedger {
     }
   }
 
-  /// What `clock(second) − clock(first)` in `[low, high]` explains and leaves over, of what either sent the other.
+  /// Scores the hypothesis that `clock(second) − clock(first)` lies in `[low, high]`, using the sends in both
+  /// directions.
   func account(_ first: Int, _ second: Int, low: Int64, high: Int64) -> Account {
     var account = Account()
     let ways = [(first, second, low, high), (second, first, -high, -low)]
@@ -123,7 +124,7 @@ struct PairLedger {
         account.missing += 1
       }
     }
-    // A key that others send too has receipts of theirs; a datum line of 1.x (no type) may come of a verify.
+    // Receipts may come from other senders of the key, and a 1.x datum line (no type) may come from a verify.
     let hasOthers = group.contains {
       $0.isSend && ($0.node != sender || $0.target != receiver)
     }
@@ -140,24 +141,26 @@ struct PairLedger {
   }
 }
 
-/// What the timeline learns from a released event, close together: most of them are DISTRO lines, of which this is all that is asked,
-/// and the event itself has left the cache by then.
+/// A compact copy of the event fields that the timeline uses to infer zones, addresses and clocks.
+///
+/// Most clues are DISTRO lines, which need no other fields, so the full event need not be loaded into the CPU cache
+/// again.
 struct Clue: BitwiseCopyable, Sendable {
-  /// Stamp in UTC, by the zone its source was in.
+  /// The timestamp in UTC, converted with the source's zone at that time.
   var utc: Int64
-  /// Number of the event in `HeldEvents`.
+  /// The event's sequence number in `HeldEvents`.
   let number: Int
   let client: ClientID
   let service: ServiceID
   let peer: NameID
   let kind: EventKind
-  /// `HeldEvents.Place.rank` and the kind of log, for the order at equal time.
+  /// The causal rank, which together with `log` orders clues with equal times.
   let rank: UInt8
   let log: LogKind
   private let bits: UInt8
 
   var isOK: Bool { bits & 128 != 0 }
-  /// Its number `a`, up to 127: what a DISTRO line does.
+  /// The action code of a DISTRO line: the event's field `a`, capped at 127.
   var verb: UInt8 { bits & 127 }
 
   @inline(__always)
@@ -178,13 +181,13 @@ struct Clue: BitwiseCopyable, Sendable {
 }
 
 extension EventKind {
-  /// Place among events of equal time, smaller first: a cause before what it causes.
+  /// Returns the sort rank among events with equal times, such that causes precede their effects.
   ///
-  /// A send before its receipt, the receipt before the change it brings, the change before the send's end and
-  /// before its push; the executed copy of a request before the forwarder's own line, which ended after it.
+  /// A send precedes its receipt, the receipt precedes the resulting change, and the change precedes the send's end and
+  /// the push. The executed copy of a request precedes the forwarder's own line, which ends later.
   @inline(__always)
   func causalRank(_ flags: EventFlags) -> UInt8 {
-    // Apart, so that the rest is a table.
+    // The flags are handled separately so that the switch compiles to a lookup table.
     let rank = causalRank
     return rank == EventKind.ofRequests && flags.contains(.forwarded) ? rank - 1 : rank
   }
@@ -229,7 +232,7 @@ extension EventKind {
     }
   }
 
-  /// Whether `Timeline` itself may learn from it: zones, addresses, pairs.
+  /// Whether `Timeline` uses events of this kind to infer zones, addresses or clock offsets.
   var isClue: Bool {
     switch self {
     case .zoneSeen, .selfAddress, .distroStart, .distroEnd, .distroReceive, .raftPreVote,
@@ -240,6 +243,6 @@ extension EventKind {
     }
   }
 
-  /// Whether nobody but `Timeline` learns from such an event: nothing is lost when it is not delivered, and nobody cites it.
+  /// Whether only `Timeline` uses events of this kind, so that they need not be delivered and are never cited.
   package var isForTimelineOnly: Bool { self == .distroStart || self == .distroReceive }
 }

@@ -1,14 +1,15 @@
 extension Pairing {
-  /// How long a row is kept: a send and its receipt may lie `reach` apart, and its END that much behind its START.
+  /// How long a row is retained, in ms.
   ///
-  /// While every node has more pairs than are counted, `keptWhenRich`: what is needed then lies close together. A clock that
-  /// jumps by more makes them scarce, rows are kept again, and its new pairs are found as much later.
+  /// A send and its receipt may be `reach` apart, and so may its START and END. While every node has plenty of pairs,
+  /// the shorter `keptWhenRich` applies. A larger clock jump makes pairs scarce, which restores the long retention, so
+  /// the new offset is found with a delay.
   private var kept: Int64 {
     state.isBounded && wasRich
       ? max(Pairing.keptWhenRich, 4 * state.recent) : Pairing.reach * 2 + 10_000
   }
 
-  /// Puts a row behind the others; gives its number, and that of the row before it of the same key, -1 when there is none.
+  /// Appends a row, and returns its number and that of the previous row with the same key (-1 if there is none).
   @discardableResult
   mutating func append(
     _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, kind: RowKind, type: UInt8
@@ -18,7 +19,7 @@ extension Pairing {
     recent = max(recent, rows.first)
     while recent < number, rows[recent].time < now - state.recent { recent += 1 }
     let previous = table.set(key, number + 1, dropping: rows.first) - 1
-    // Soon its END or its receipt comes, and looks at that one too.
+    // The END or receipt that follows soon will read the previous row too.
     if previous >= rows.first { rows.fetch(previous) }
     rows.append(
       Row(
@@ -27,9 +28,9 @@ extension Pairing {
     return (number, previous)
   }
 
-  /// A walk over the rows of one key, newest first.
+  /// A cursor over the rows of one key, newest first.
   struct Walk {
-    /// The row last given.
+    /// The number of the row returned last.
     var number = -1
     private(set) var following: Int
     private let since: Int64
@@ -41,14 +42,14 @@ extension Pairing {
       left = Pairing.mostRows
     }
 
-    /// From the row on that stands before one just appended.
+    /// Starts at `previous`, the predecessor of a row that was just appended.
     init(from previous: Int, since: Int64) {
       following = previous
       self.since = since
       left = Pairing.mostRows - 1
     }
 
-    /// Passes over the following row, which is known.
+    /// Skips the next row, which the caller already has.
     mutating func pass(_ row: Row) { if !take(row) { following = -1 } }
 
     mutating func take(_ row: Row) -> Bool {
@@ -60,7 +61,7 @@ extension Pairing {
     }
   }
 
-  /// The next row of a walk; nil at its end, or at rows with numbers below `oldest`.
+  /// Returns the cursor's next row, or nil at the end or at a row number below `oldest`.
   @inline(__always)
   func next(_ walk: inout Walk, since oldest: Int = 0) -> Row? {
     guard walk.following >= max(rows.first, oldest) else { return nil }
@@ -68,7 +69,7 @@ extension Pairing {
     return walk.take(row) ? row : nil
   }
 
-  /// Drops rows older than `limit`; sends still open then never ended.
+  /// Drops the rows older than `limit`, counting open sends among them as unfinished.
   private mutating func expire(before limit: Int64) {
     var number = rows.first
     while number < rows.end, rows[number].time < limit {
@@ -78,14 +79,14 @@ extension Pairing {
     rows.drop(before: number)
   }
 
-  /// Puts what arrived since the last call into the matrix.
+  /// Adds the delays of the sends matched since the last call to the sync matrix.
   ///
-  /// `applied` is each node's correction, by id; `slack` how far a receipt may lie outside its send, since the
-  /// correction is the middle of bounds.
+  /// `applied` is each node's clock correction, by id. `slack` is how far a receipt may lie outside its send, since the
+  /// correction is only the midpoint of the bounds.
   mutating func countArrivals(applied: ContiguousArray<Int64>, slack: ContiguousArray<Int64>) {
     for place in arrivals.indices {
       let arrival = arrivals[place]
-      // Rows of the minute before: they lie far away, and not in this order.
+      // Prefetch, because these rows are up to a minute old and are accessed out of order.
       if place + 8 < arrivals.count {
         let coming = arrivals[place + 8].row
         if coming >= rows.first, coming < rows.end { rows.fetch(coming) }
@@ -104,7 +105,7 @@ extension Pairing {
     arrivals.removeAll(keepingCapacity: true)
   }
 
-  /// The input is over: sends still open never ended, but for those of the last seconds.
+  /// At the end of the input, counts the open sends that began before `limit` as unfinished.
   mutating func finish(before limit: Int64) {
     for i in rows.indices where rows[i].kind == .open && rows[i].time < limit {
       noteUnfinished(rows[i])
@@ -120,24 +121,26 @@ extension Pairing {
 /// How long DISTRO sends took to arrive, by sender and receiver: from `[DISTRO-START]` to the receipt (1.x: to the
 /// datum line), on corrected time.
 ///
-/// Figures for display; no verdict uses them.
+/// These figures are only displayed; no rule uses them.
 package struct SyncMatrix: Sendable {
   package struct Row: Sendable {
     package var from: NodeID
-    /// The receiver; none while no node is known by the address.
+    /// The receiving node; none if its address has not been identified.
     package var to: NodeID
     /// The receiver's address as the sender writes it.
     package var address: NameID
     /// Sends that ended with `result: false`.
     package var failed = 0
     package var unfinished = 0
-    /// The delays of those that arrived; its `count` is how many.
+    /// The delays of the sends that arrived.
     package var delays = DelayHistogram()
     package var count: Int { delays.count }
   }
 
   private var cells: [Row] = []
-  /// Where the cell of each receiver stands, by sender: every send asks, and in a large cluster there are thousands.
+  /// Indices into `cells` by sender and receiver.
+  ///
+  /// Every send needs a lookup, and a large cluster has thousands of cells.
   private var places: ContiguousArray<IDMap<NameID, Int32>> = []
 
   init() {}

@@ -1,17 +1,19 @@
-/// Joins what two nodes wrote about one thing: DISTRO sends with their receipts, forwarded requests with their copies.
+/// Matches related records of two nodes: DISTRO sends with their receipts, and forwarded requests with their copies.
 ///
-/// It sees the events in the order of their stamps, uncorrected. A receipt R on node t between START S and END E of a
-/// send from node s bounds the clocks: `clock(t) − clock(s)` lies in `[R − E, R − S]`. Which send a receipt belongs to is
-/// not known; every one that could be is a candidate, and `ClockVotes` decides. A forwarded request is handled within
-/// the asker's own (pairs of 200 only: docs/nacos.md, Responsible node). Failed sends share one millisecond and bound nothing.
+/// Events arrive in order of uncorrected time. A receipt R on node t for a send from node s with START S and END E
+/// bounds the clocks: `clock(t) − clock(s)` lies in `[R − E, R − S]`. The logs do not say which send a receipt belongs
+/// to, so every possible one is a candidate and `ClockVotes` decides.
+///
+/// A forwarded request runs within the original request (status 200 only: docs/nacos.md, Responsible node). Failed
+/// sends start and end in the same millisecond and give no bound.
 struct Pairing: Sendable {
-  /// A send that a receipt fits, for the sync matrix.
+  /// A possible match of a send and a receipt, for the sync matrix.
   struct Arrival: Sendable {
     let row: Int
     let from: NodeID
     let to: NodeID
     let peer: NameID
-    /// How many ms behind the START and the END of the send the receipt stands, by the clocks of both nodes.
+    /// The ms from the send's START to the receipt, without clock correction; `sinceEnd` is measured from its END.
     let sinceStart: Int32
     let sinceEnd: Int32
   }
@@ -19,68 +21,72 @@ struct Pairing: Sendable {
   enum RowKind: UInt8 { case open, sent, failed, receipt, asked, copy }
 
   struct Row: BitwiseCopyable, Sendable {
-    /// Its stamp: START, receipt, or the second of a request.
+    /// The timestamp of the START, the receipt or the request.
     var time: Int64
-    /// How many ms it took: to the END of a send, or as a request says.
+    /// The duration of the send or request, in ms.
     var took: Int32 = 0
-    /// How many rows back the row before it of the same key stands; 0 when there is none.
+    /// The distance to the previous row with the same key, or 0 if there is none.
     var back: UInt32 = 0
     var peer: NameID
     var node: NodeID
     var kind: RowKind
-    /// 1 change, 2 delete, 0 unknown.
+    /// The DISTRO action: 1 for change, 2 for delete, 0 if unknown.
     var type: UInt8
-    /// The send's delay is in the matrix.
+    /// Whether the send's delay has been added to the sync matrix.
     var isCounted = false
 
-    /// END of a send.
+    /// The time at which the send ended.
     var end: Int64 { time + Int64(took) }
   }
 
-  /// How well the clocks are known: what needs no more pairs costs no more walks.
+  /// How precisely the clocks are known, used to skip searches for pairs that would add nothing.
   struct State: Sendable {
-    /// Every node seen has a bound.
+    /// Whether every node seen so far has clock bounds.
     var isBounded = false
-    /// Every bound is narrower than a whole second: requests tell nothing new.
+    /// Whether all bounds are narrower than a second, so that requests cannot improve them.
     var isTight = false
-    /// How far back the partner of a row can lie while the clocks stay as they are, ms.
+    /// The maximum age of a matching row under the current clock offsets, in ms.
     var recent: Int64 = 15_000
   }
 
-  /// From so many candidates in a minute on a node needs no far ones any more.
+  /// The number of candidates per minute at which a node stops searching older rows.
   static let enoughInMinute = 512
-  /// How long rows are kept while every node has enough, ms: a send that is retried ends within that (3 s timeouts, 3 tries).
+  /// How long rows are retained while every node has enough pairs, in ms.
+  ///
+  /// This covers a retried send (3 tries with 3 s timeouts).
   static let keptWhenRich: Int64 = 75_000
-  /// Rows looked at per event, and candidates made of one: a key that is synced all the time has many.
+  /// The maximum number of rows examined per event, since a frequently synced key has many.
   static let mostRows = 64
   static let mostCandidates = 8
 
-  /// How far the two records of a pair may lie apart, in ms: the largest clock difference that is found.
+  /// The maximum time between the two records of a pair in ms, and so the largest detectable clock offset.
   static let reach: Int64 = 150_000
 
   var rows = Queue<12, Row>()
-  /// Number of the newest row of each key, and 1 more.
+  /// Maps each key to the number of its newest row plus 1.
   var table = KeyTable<Int>()
   var votes: ClockVotes
-  /// What the last piece of clock bounds made of the pairs.
+  /// The precision of the latest clock bounds.
   var state = State()
-  /// Candidates of each node in the minute at hand; by node id.
+  /// The number of candidates in the current minute, by node id.
   var inMinute: ContiguousArray<Int32>
   var minute = Int64.min
-  /// Every node that has pairs had enough in the minute before.
+  /// Whether every paired node had enough candidates in the previous minute.
   var wasRich = false
   /// Number of the first row younger than `State.recent`.
   var recent = 0
-  /// When a node had its first candidate that is believed; by node id.
+  /// The time of each node's first confirmed pair, by node id.
   var firstPair: ContiguousArray<Int64?>
-  /// A candidate came of a node that has none that is believed: `prove` is due.
+  /// Whether `prove` should be called, because a node without a confirmed pair has new candidates.
   private(set) var isUnproven = false
-  /// Candidates of nodes that have none that is believed, and at how many of them they are looked at next.
+  /// The number of candidates that involve unconfirmed nodes.
+  ///
+  /// They are checked when it reaches `nextProof`.
   private var unproven = 0
   private var nextProof = 1
-  /// How many nodes had one.
+  /// The number of nodes that have a confirmed pair.
   private(set) var pairedNodes = 0
-  /// Sends and receipts that fit, since the matrix was last brought up to date.
+  /// The possible matches of sends and receipts since the sync matrix was last updated.
   var arrivals: ContiguousArray<Arrival> = []
   var matrix = SyncMatrix()
   /// The receivers' names, as senders of service keys (1.x) write them.
@@ -92,7 +98,7 @@ struct Pairing: Sendable {
     firstPair = ContiguousArray(repeating: nil, count: slots)
   }
 
-  /// Frees what no pair to come needs.
+  /// Frees the rows once no more pairs can be found.
   mutating func forgetRows() {
     rows = Queue()
     table = KeyTable()
@@ -101,7 +107,7 @@ struct Pairing: Sendable {
 
   // MARK: sends
 
-  /// The client or service a DISTRO line names, with the receiver; nil when it names neither.
+  /// Returns the lookup key for a DISTRO line's receiver and its client or service, or nil if it has neither.
   private static func key(client: ClientID, service: ServiceID, peer: NameID) -> UInt64? {
     let id: UInt64
     if !client.isNone {
@@ -119,14 +125,14 @@ struct Pairing: Sendable {
     key(client: clue.client, service: clue.service, peer: clue.peer)
   }
 
-  /// Begins to fetch where a clue will be looked up, which is learnt from soon; `fetchRow` then fetches what it finds there.
+  /// Prefetches the hash table slot of an upcoming clue; `fetchRow` later prefetches the row that it points to.
   @inline(__always)
   mutating func fetchPlace(_ clue: Clue) {
     guard let key = Pairing.key(of: clue) else { return }
     table.prefetch(key)
   }
 
-  /// Begins to fetch the newest row of the key of a clue.
+  /// Prefetches the newest row with the clue's key.
   @inline(__always)
   func fetchRow(_ clue: Clue) {
     guard let key = Pairing.key(of: clue) else { return }
@@ -144,7 +150,7 @@ struct Pairing: Sendable {
   mutating func end(_ clue: Clue, on node: NodeID) {
     guard let key = Pairing.key(of: clue) else { return }
     let now = clue.utc
-    // The earliest send still open: a looser interval, but true whichever of them ended.
+    // Use the earliest open send: the interval is wider, but valid whichever send ended.
     var found = -1
     var send = Row(time: 0, peer: clue.peer, node: node, kind: .open, type: 0)
     let isOK = clue.isOK
@@ -166,7 +172,7 @@ struct Pairing: Sendable {
     walk = Walk(key, table, since: send.time - Pairing.reach)
     let oldest = isRich(node, now) ? recent : 0
     while candidates < Pairing.mostCandidates {
-      // To read what was just written in other pieces than it was written in waits for all that was written before.
+      // Do not reload the row just written: a load with a different width than the store stalls the CPU.
       if walk.following == found { walk.pass(send) }
       guard let row = next(&walk, since: oldest) else { break }
       guard row.kind == .receipt, row.node != send.node, Pairing.fits(row.type, send.type) else {
@@ -182,7 +188,7 @@ struct Pairing: Sendable {
     receipt(key, at: clue.utc, node, clue.peer, type: min(clue.verb, 1) + (clue.verb == 2 ? 1 : 0))
   }
 
-  /// A datum line of 1.x: it stands where 2.x writes a receipt.
+  /// Records a 1.x datum line, which is the equivalent of a 2.x receipt.
   mutating func datum(_ clue: Clue, on node: NodeID, _ names: NodeNames) {
     for peer in servicePeers where names.learntNode(of: peer) == node {
       guard let key = Pairing.key(client: .none, service: clue.service, peer: peer) else {
@@ -211,11 +217,11 @@ struct Pairing: Sendable {
 
   static func fits(_ a: UInt8, _ b: UInt8) -> Bool { a == b || a == 0 || b == 0 }
 
-  /// The send of row `number` and the receipt of another, which stands on `node` at `time`, may belong together.
+  /// Records that the send in row `number` may match the receipt that `node` logged at `time`.
   private mutating func candidate(
     _ number: Int, _ sent: Row, receipt: Int, on node: NodeID, at time: Int64, now: Int64
   ) {
-    // Stamps are cut to the millisecond: one more on either side.
+    // Timestamps are truncated to milliseconds, so widen the interval by 1 ms on each side.
     vote(
       now: now, receipt: receipt, from: sent.node, to: node, low: time - sent.end - 1,
       high: time - sent.time + 1)
@@ -252,16 +258,16 @@ struct Pairing: Sendable {
     if unproven >= nextProof { isUnproven = true }
   }
 
-  // MARK: what is believed
+  // MARK: choosing offsets
 
-  /// Votes from which on a single peak needs no proof.
+  /// The number of votes at which a single candidate interval is accepted without further checks.
   static let clear = 16
 
-  /// For every pair of nodes the interval that most speaks for: most votes, and where several have many, or all have few,
-  /// the one that leaves the least over.
+  /// Returns the best-supported clock offset interval for each pair of nodes.
   ///
-  /// None where even that one leaves over more than it explains. `begins` says when the logs of each node begin that tell of
-  /// sends and receipts, by node id.
+  /// The most votes win. If several intervals have many votes or all have few, the best balance of matched and
+  /// unmatched records wins. A pair of nodes gets no edge if even that interval leaves too many unmatched. `begins` is
+  /// the start of each node's DISTRO logs, by node id.
   func edges(begins: ContiguousArray<Int64>, _ names: NodeNames) -> [ClockVotes.Edge] {
     let all = votes.candidates()
     guard all.contains(where: { Pairing.isUnclear($0) }) else { return all.compactMap(\.first) }
@@ -284,7 +290,7 @@ struct Pairing: Sendable {
         }
       }
       guard let best, !best.account.isUnlikely else { return nil }
-      // Of several that nothing tells apart only clocks that agree are believed.
+      // If candidates tie, accept only an offset near zero.
       return equals == 0 || best.edge.isNear ? best.edge : nil
     }
   }
@@ -293,12 +299,12 @@ struct Pairing: Sendable {
     peaks.count > 1 || peaks.first?.votes ?? 0 < clear
   }
 
-  /// Looks whether the candidates so far bound nodes that none bounds yet.
+  /// Checks whether the candidates so far confirm a clock offset for nodes that have none yet.
   mutating func prove(begins: ContiguousArray<Int64>, _ names: NodeNames, now: Int64) {
     isUnproven = false
-    // Each look costs a walk over the rows: with more candidates they come further apart.
+    // Each check scans the rows, so checks become rarer as candidates accumulate.
     nextProof = unproven + 1 + unproven / 2
-    // One alone may be chance: it is believed when nothing better comes in the time that is waited for it.
+    // A single vote may be chance. It is used only if nothing better arrives before the hold expires.
     for edge in edges(begins: begins, names) where edge.votes > 1 {
       for node in [edge.first, edge.second] where firstPair[node] == nil {
         firstPair[node] = now
@@ -309,7 +315,7 @@ struct Pairing: Sendable {
 
   // MARK: forwarded requests
 
-  /// A write that ended with 200: the asker's own line, or the copy on the node that executed it.
+  /// Pairs a write request that ended with status 200 with its forwarded copy, or a copy with its original.
   mutating func request(_ event: Event, _ names: NodeNames) {
     guard !state.isTight, event.status == 200, !event.instance.isNone else { return }
     let verb: UInt64
@@ -321,7 +327,7 @@ struct Pairing: Sendable {
     let key = 1 << 63 | verb << 40 | UInt64(event.instance.rawValue)
     let isCopy = event.flags.contains(.forwarded)
     let now = event.written.milliseconds
-    // The copy names the asker by Request-Source, else by the remote address.
+    // The copy identifies the forwarding node by Request-Source, or else by the remote address.
     let asker = names.learntNode(of: event.peer) ?? names.learntNode(of: event.name)
     if isCopy, asker == nil || asker == event.node { return }
     var made = event
@@ -347,7 +353,8 @@ struct Pairing: Sendable {
   private mutating func requestCandidate(asked: Int, copy: Int, now: Int64) {
     let ask = rows[asked]
     let made = rows[copy]
-    // Both ended somewhere in their second; the copy's ends lie within the asker's. The times taken are cut to the ms.
+    // Each request ended somewhere in its logged second, and the copy ran within the original. Durations are truncated
+    // to ms.
     let apart = made.time - ask.time
     vote(
       now: now, receipt: copy, from: ask.node, to: made.node, low: apart - 1000,

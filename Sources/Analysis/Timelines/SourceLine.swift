@@ -1,54 +1,60 @@
-/// The events of one source, put in order.
+/// Buffers the events of one source and sorts them by time.
 ///
 ///     events:  … │ delivered │ released, sorted │ pending: newer than newest − wait │
 ///                            head               sorted
 ///
-/// `written` of each event is UTC by the zone the source was in at that record. Events more than the wait older than
-/// the newest before them are late and do not enter the order.
+/// Each event's `written` is converted to UTC with the source's zone at that record. An event more than `wait` older
+/// than the newest one before it is late and bypasses the merge.
 struct SourceLine: Sendable {
   let id: SourceID
   let node: NodeID
   let log: LogKind
-  /// How long its records may be late, ms.
+  /// How long to wait for out-of-order records, in ms.
   let wait: Int64
 
   var events: HeldEvents
-  /// Number of the next to deliver, and of the first that is not released.
+  /// The sequence number of the next event to deliver; `sorted` is that of the first pending event.
   var head = 0
   var sorted = 0
-  /// Of the released events that `Timeline` learns from, in order.
+  /// The released events that `Timeline` uses to infer zones, addresses and clocks, in time order.
   var clues = Queue<7, Clue>()
-  /// Events that came too late for the order.
+  /// Events that arrived too late to be merged in order.
   var late: ContiguousArray<Event> = []
-  /// Events far behind the newest, stamped as printed: late ones, or the first of another zone; undecided yet.
+  /// Events far older than the newest, which are either late or the first after a zone change.
+  ///
+  /// Their timestamps are still local.
   var suspects: ContiguousArray<Event> = []
 
-  /// Newest stamp read, in UTC; before the first `SourceLine.nothing`.
+  /// The newest timestamp read, in UTC; `SourceLine.nothing` before the first.
   var newest = SourceLine.nothing
-  /// Whatever is older was released.
+  /// All events before this time have been released for merging.
   var releasedTo = SourceLine.nothing
-  /// Stamp as printed of the first event.
+  /// The local timestamp of the first event.
   var firstRaw: Int64?
-  /// The largest stamp as printed before the zone moved west: a caller that still names it means the old zone.
+  /// The newest local timestamp before the zone moved west.
+  ///
+  /// It belongs to the old zone, so it is ignored if the caller reports it again.
   var staleRaw: Int64?
   var isOrdered = true
   var lastPending = SourceLine.nothing
   var hasEnded = false
 
-  /// Minutes east of UTC now; nil while unknown, then `written` is as printed.
+  /// The current zone in minutes east of UTC.
+  ///
+  /// While it is nil, timestamps stay in local time.
   var zone: Int16?
-  /// `--zone` was given: nothing changes the zone.
+  /// Whether log evidence must not change the zone, for example because `--zone` was given.
   var zoneIsFixed = false
-  /// When the zone that was given becomes another, in order.
+  /// The upcoming offset changes of the configured zone, in time order.
   var zoneChanges: [ZoneChange] = []
-  /// The last stamp that was held against them, as printed.
+  /// The last local timestamp that was checked against `zoneChanges`.
   private var lastHeld = SourceLine.nothing
-  /// Number of `zoneSeen` read.
+  /// The number of `zoneSeen` events read.
   var evidenceCount = 0
-  /// Number of `zoneSeen` taken from the order.
+  /// The number of `zoneSeen` events processed in time order.
   var evidenceTaken = 0
 
-  /// Where its delivery stands among the clock pieces.
+  /// The clock correction at the current delivery position.
   var cursor = ClockCursor()
 
   static let nothing = Instant.distantPast.milliseconds
@@ -61,13 +67,13 @@ struct SourceLine: Sendable {
     events = HeldEvents(source: id, node: node)
   }
 
-  /// Milliseconds to take from a printed stamp.
+  /// The ms to subtract from a local timestamp to get UTC.
   var offset: Int64 { Int64(zone ?? 0) * 60_000 }
   var hasBegun: Bool { newest != SourceLine.nothing || !suspects.isEmpty }
   var heldCount: Int { events.end - head }
 
-  /// Takes events whose `written` is as printed.
-  /// - Complexity: O(1) each; what came out of order is sorted at the release
+  /// Adds events whose `written` is still in local time.
+  /// - Complexity: O(1) per event; out-of-order events are sorted on release
   mutating func add(_ batch: borrowing EventBatch, _ range: Range<Int>) {
     var first = range.lowerBound
     while first < range.upperBound {
@@ -82,7 +88,7 @@ struct SourceLine: Sendable {
     }
   }
 
-  /// Where those at the front of a range end that enter the order; they are noted as newest and last.
+  /// Returns the end of the leading run of events that are not late, and updates the newest timestamp.
   private mutating func noteTimely(_ batch: borrowing EventBatch, _ range: Range<Int>) -> Int {
     let offset = offset
     var newest = newest
@@ -103,7 +109,7 @@ struct SourceLine: Sendable {
     return end
   }
 
-  /// The zone from an event printed `raw` on, when it is another: the clock went back, or has passed the change.
+  /// Returns the new offset if the local time `raw` has passed the next configured zone change or jumped back for it.
   mutating func coming(_ raw: Int64) -> Int16? {
     guard let next = zoneChanges.first else { return nil }
     let wentBack = raw < lastHeld - 1_800_000 && raw >= next.raw - 2 * 3_600_000
@@ -113,21 +119,21 @@ struct SourceLine: Sendable {
     return next.minutes
   }
 
-  /// What comes next is of another zone.
+  /// Switches to another zone for all following events.
   mutating func turnZone(_ minutes: Int16) {
     staleRaw = newest == SourceLine.nothing ? nil : newest + offset
     zone = minutes
   }
 
-  /// Notes the newest printed stamp of a slice of records, those without an event included.
+  /// Records the newest local timestamp of a batch, including records that produced no event.
   mutating func note(newest raw: Int64) {
     guard raw != Record.noStamp, raw != staleRaw, suspects.isEmpty else { return }
     newest = max(newest, raw &- offset)
   }
 
-  /// Releases what is older than `limit`: nothing that old comes any more but late.
+  /// Releases the events before `limit` for merging; any older event that arrives afterwards is late.
   ///
-  /// What is older than `passed` has lost its place: the order is past it already.
+  /// Events before `passed` are late too, because the merged timeline has already moved past them.
   /// - Complexity: O(released), and O(pending log pending) when it is out of order
   mutating func release(below limit: Int64, passed: Int64) {
     guard limit > releasedTo else { return }
@@ -146,16 +152,16 @@ struct SourceLine: Sendable {
     while sorted < events.end {
       let place = events.place(sorted)
       guard place.utc < limit else { break }
-      // The first event of a source is always one: it says that the node is there.
+      // A source's first event is always a clue, because it shows that the node exists.
       if sorted == 0 || place.isClue { clues.append(HeldEvents.clue(&events, sorted, place)) }
       sorted &+= 1
     }
   }
 
-  /// Drops what was delivered, but for the last: a jump of the zone shows against it.
+  /// Drops delivered events except the last, which is needed to detect a zone change.
   mutating func compact() { events.drop(before: head - 1) }
 
-  /// By stamp, equal ones in file order.
+  /// Sorts the pending events by timestamp, keeping file order for equal ones.
   mutating func sortPending() {
     events.sort(from: sorted)
     isOrdered = true
@@ -163,18 +169,20 @@ struct SourceLine: Sendable {
   }
 }
 
-// Stamps jump when a node's zone changes (summer time, a container started again in UTC). West: they run back by the
-// difference of the zones less the time between the two records. East: they run ahead by it. A record that tells the
-// new zone settles both; without one, a jump back that lasts is taken for the smallest change that explains it.
+// Timestamps jump when a node's zone changes (daylight saving time, or a container restarted in UTC): backward for a
+// change to the west, forward for one to the east. A record that states the new zone resolves both cases. Without one,
+// a lasting backward jump is treated as the smallest zone change that explains it.
 extension SourceLine {
-  /// How far back stamps must jump to be taken for another zone, and not for late records.
+  /// The minimum backward jump, in ms, that may be a zone change rather than late records.
   private static let leastJump: Int64 = 14 * 60_000
-  /// That many such events in a row, or that long a span of them, are no late records any more.
+  /// The number of consecutive events after a backward jump that confirms a zone change.
+  ///
+  /// A duration of `enoughSpan` ms also confirms it.
   private static let enoughSuspects = 16
   private static let enoughSpan: Int64 = 60_000
   private static let quarter: Int64 = 15 * 60_000
 
-  /// Sets the zone of a source that had none: what was read so far is moved.
+  /// Sets the source's initial zone and converts the timestamps read so far.
   mutating func setZone(_ minutes: Int16) {
     let change = -(Int64(minutes) * 60_000 - offset)
     zone = minutes
@@ -186,24 +194,24 @@ extension SourceLine {
     if lastPending != SourceLine.nothing { lastPending += change }
   }
 
-  /// The zone is another from the record at printed stamp `raw` on, as that record says.
+  /// Changes the zone because a record of this source states a new one.
   mutating func changeZone(_ minutes: Int16) {
     let change = offset - Int64(minutes) * 60_000
     zone = minutes
     if change > 0 {
-      // West: what ran back since is of the new zone too.
+      // West: the events since the backward jump are in the new zone too.
       staleRaw = newest + offset + change
       acceptSuspects()
       return
     }
-    // East: what ran ahead since the jump is of the new zone too.
+    // East: the events since the forward jump are in the new zone too.
     let pending = stride(
       from: events.end - 1, through: max(head, sorted, events.first + 1), by: -1)
     let first = pending.first { events.utc($0) - events.utc($0 - 1) >= -change - wait }
     if let first { moveEast(from: first, by: change) }
   }
 
-  /// The node's zone became another at `from`, as another of its sources says: what is later by the old zone is moved.
+  /// Applies a zone change that another source of the node found at `from`, and shifts the later events.
   mutating func followZone(_ minutes: Int16, from: Int64) {
     guard !zoneIsFixed, let old = zone, old != minutes else { return }
     let change = offset - Int64(minutes) * 60_000
@@ -220,7 +228,7 @@ extension SourceLine {
     if !suspects.isEmpty { acceptSuspects() }
   }
 
-  /// Moves the stamps of the events from number `first` on.
+  /// Shifts the timestamps of the events from sequence number `first` onward.
   private mutating func shift(from first: Int, by change: Int64) {
     events.shift(from: first, by: change)
     for i in clues.indices where clues[i].number >= first { clues[i].utc += change }
@@ -234,7 +242,7 @@ extension SourceLine {
       releasedTo, first > events.first ? events.utc(first - 1) : releasedTo)
   }
 
-  /// An event that is more than the wait behind.
+  /// Handles an event that is more than `wait` older than the newest, as a late record or a sign of a zone change.
   mutating func addUnordered(_ event: Event, utc: Int64) {
     if utc < newest - SourceLine.leastJump, bringBackLeap(before: utc) {
       add(EventBatch([event]), 0..<1)
@@ -253,10 +261,11 @@ extension SourceLine {
     moveWest()
   }
 
-  /// So many events in a row whose stamps are ahead of all around them are of a clock that was wrong for a moment.
+  /// The maximum number of consecutive future timestamps that are treated as a brief clock error.
   private static let longestLeap = 3
 
-  /// Puts the last events back to where they stand in the file when what comes next goes on from before them; false when it does not.
+  /// Resets the last few timestamps to their predecessor's if `utc` shows that they were outliers, and returns whether
+  /// it did.
   private mutating func bringBackLeap(before utc: Int64) -> Bool {
     if !isOrdered { sortPending() }
     var first = events.end
@@ -276,7 +285,7 @@ extension SourceLine {
     return true
   }
 
-  /// Takes the jump for the smallest change of zone that explains it.
+  /// Treats the backward jump as the smallest zone change that explains it.
   private mutating func moveWest() {
     guard let first = suspects.first, let old = zone else { return }
     let back = newest - (first.written.milliseconds - offset) - wait
@@ -291,13 +300,13 @@ extension SourceLine {
     acceptSuspects()
   }
 
-  /// The source ended: two or more in a row that never came back are of another zone.
+  /// Resolves an undecided backward jump at the end of the source: two or more events mean a zone change.
   mutating func settleSuspects() {
     guard !suspects.isEmpty else { return }
     if suspects.count > 1 { moveWest() } else { dismissSuspects() }
   }
 
-  /// They are of the zone now set.
+  /// Adds the events held after a backward jump to the queue, using the current zone.
   mutating func acceptSuspects() {
     let accepted = EventBatch(suspects)
     suspects.removeAll(keepingCapacity: true)
@@ -316,20 +325,22 @@ extension SourceLine {
   }
 }
 
-/// Which source to read next: the one that holds up the order of all.
+/// Chooses the source to read next: the one that holds back the merged timeline.
 ///
-/// What the order comes to does not depend on who is read when; how many events wait meanwhile does.
+/// The read order affects only how many events are buffered, not the result.
 package struct ReadingOrder: Sendable {
   private struct Need: Sendable {
-    /// How long its records may be late, ms.
+    /// How long to wait for out-of-order records, in ms.
     var wait: Int64
-    /// The last stamp read, as written; `Record.noStamp` before the first.
+    /// The last timestamp read, as written; `Record.noStamp` before the first.
     var newest = Record.noStamp
-    /// What to take from a stamp to have it in UTC, ms; nil while the zone of its node is not known.
+    /// The ms to subtract from a local timestamp to get UTC; nil while the node's zone is unknown.
     var offset: Int64?
     var isOver = false
 
-    /// Unread ones first, since a node's first stamp must be known; then those of nodes without a zone: all wait for it.
+    /// The read priority, lowest first: unread sources, then those without a zone, then by time.
+    ///
+    /// The merge cannot start until each node's first timestamp and zone are known.
     var rank: (Int, Int64) {
       if newest == Record.noStamp { return (0, .min) }
       guard let offset else { return (1, newest &- wait) }
@@ -337,11 +348,11 @@ package struct ReadingOrder: Sendable {
     }
   }
 
-  /// By source id.
+  /// The progress of each source, by source id.
   private var needs: ContiguousArray<Need> = []
 
   fileprivate init(_ lines: ContiguousArray<SourceLine>) {
-    // One that was not announced is never read.
+    // A source that was not added to the timeline is never read.
     let count = (lines.map { Int($0.id.rawValue) }.max() ?? -1) + 1
     needs = ContiguousArray(repeating: Need(wait: 0, isOver: true), count: count)
     for line in lines { needs[Int(line.id.rawValue)] = Need(wait: line.wait) }
@@ -354,7 +365,7 @@ package struct ReadingOrder: Sendable {
     }
   }
 
-  /// Says what a read of a source brought: its last stamp as written, and whether nothing comes behind it.
+  /// Records a source's last timestamp, as written, and whether the source has ended.
   package mutating func note(_ source: SourceID, newest: Int64, isOver: Bool) {
     let index = Int(source.rawValue)
     if newest != Record.noStamp { needs[index].newest = newest }
@@ -376,9 +387,9 @@ package struct ReadingOrder: Sendable {
 }
 
 extension Timeline {
-  /// The order in which to read the sources that were announced.
+  /// A new read order for the sources added so far.
   package var readingOrder: ReadingOrder { ReadingOrder(lines) }
 
-  /// Tells an order the zones that are known by now.
+  /// Updates a read order with the zones inferred so far.
   package func tell(_ order: inout ReadingOrder) { order.setOffsets(lines) }
 }

@@ -1,8 +1,8 @@
-// The second half: events in the order of corrected time.
+// The second phase of the timeline: delivers events in order of corrected time.
 extension Timeline {
-  /// The next step; nil when it has to wait for more input, or at the end.
+  /// Returns the next step, or nil if more input is needed or all input has been delivered.
   ///
-  /// An event is put into `event`, which stays as it is otherwise.
+  /// `event` is overwritten only if the step is an event.
   /// - Complexity: O(log sources) per step, O(1) while one source stays the earliest
   package mutating func next(_ event: inout Event) -> TimelineStep? {
     if isStale { prepare() }
@@ -33,13 +33,13 @@ extension Timeline {
     return .event
   }
 
-  /// Prefetch distance, in events behind the head of a source.
+  /// The prefetch distance, in events after the head of a source.
   private static let ahead = 10
 
-  /// Takes the head of a source into `event`; gives the entry of the one behind it, nil for what `entry` must look at.
+  /// Moves a source's next event into `event` and returns the merge entry of the following one.
   ///
-  /// On one source, so that its place is worked out once; that what is behind its head stands in the same piece of the clock
-  /// is nearly always so.
+  /// This fast path looks up the source once and covers the usual case, in which the following event is in the same
+  /// correction period. Otherwise it returns nil, and the caller must use `entry`.
   @inline(__always)
   private static func take(
     _ line: inout SourceLine, _ index: Int32, _ event: inout Event, mayPass: Int64,
@@ -63,8 +63,10 @@ extension Timeline {
       blocked: false)
   }
 
-  /// Passes over events that nobody waits for, more than a third of what a busy cluster tells: gives the first other one before
-  /// `until`, and the stamp of the last that was passed over, `Int64.min` when none was.
+  /// Skips timeline-only events, which are over a third of a busy cluster's events.
+  ///
+  /// Returns the first other event before `until`, and the time of the last skipped event (`Int64.min` if there is
+  /// none).
   @inline(__always)
   private static func advance(
     _ line: inout SourceLine, before until: Int64, skipsLearnt: Bool
@@ -94,7 +96,7 @@ extension Timeline {
     heap.order()
   }
 
-  /// The head of a source: its next event, or how early the next could be.
+  /// Returns a source's merge entry: its next event, or a lower bound on the time of that event.
   private mutating func entry(_ index: Int) -> Tournament.Entry {
     let node = Int(lines[index].node.rawValue)
     let mayPass = min(pieces.closedUntil, learntUntil)
@@ -125,9 +127,9 @@ extension Timeline {
     lastSkipped = max(lastSkipped, Instant(lines[index].cursor.place(utc)))
   }
 
-  /// Reference time of a stamp that may not come any earlier.
+  /// Returns the earliest reference time that a node's timestamp can map to.
   ///
-  /// A node still held may turn out to be corrected, but its first event stays where it stands.
+  /// A node without a known clock offset may be corrected later, but never to a time before its first event.
   private func earliest(_ node: Int, _ utc: Int64) -> Int64 {
     guard utc > SourceLine.nothing else { return SourceLine.nothing }
     return isSettled[node] ? pieces.place(node, utc) : utc
@@ -137,7 +139,9 @@ extension Timeline {
 
   private static let fineGap: Int64 = 600_000
   private static let coarseGap = Civil.day
-  /// Nobody's windows are open any more: a stamp far in the future would be walked to for ever.
+  /// After a gap this long, time jumps directly to the next event.
+  ///
+  /// All rule windows have closed by then, and stepping to a far-future timestamp would take too long.
   private static let endlessGap = 10 * Civil.day
 
   static func floor(_ time: Int64, to unit: Int64) -> Int64 {
@@ -145,8 +149,10 @@ extension Timeline {
     return time - (rest < 0 ? rest + unit : rest)
   }
 
-  /// The whole second after the last one given: in a silence the next minute, in a long one the next hour, at last the one of
-  /// `goal`, the next event.
+  /// Returns the time of the tick after `last`.
+  ///
+  /// As a gap between events grows, the step grows from a second to a minute to an hour, and finally jumps to `goal`,
+  /// the next event.
   private func followingSecond(_ last: Int64, goal: Int64) -> Int64 {
     let silence = last - lastEvent
     if silence < Timeline.fineGap { return last + 1000 }
@@ -157,7 +163,7 @@ extension Timeline {
     return Timeline.floor(last, to: unit) + unit
   }
 
-  /// The next second to give before an event at `time`; nil when its second was given.
+  /// Returns the next tick to deliver before an event at `time`, or nil if the event's second has already begun.
   private mutating func nextSecond(before time: Int64) -> Instant? {
     let own = Timeline.floor(time, to: 1000)
     guard let last = lastSecond else { return begin(own) }
@@ -165,7 +171,7 @@ extension Timeline {
     return own > last ? begin(min(followingSecond(last, goal: own), own)) : nil
   }
 
-  /// The next second that has begun by `time` though no event has come.
+  /// Returns the next tick up to `time` while no event is ready, or nil if none is due.
   private mutating func nextSecond(through time: Int64) -> Instant? {
     guard let last = lastSecond else { return nil }
     let time = isOutOfTime(time) ? spanEnd : time
@@ -173,7 +179,7 @@ extension Timeline {
     return second <= time ? begin(second) : nil
   }
 
-  /// Whether it is the place of a line without a time, behind others that have one: no second passes on the way to it.
+  /// Whether `time` is the synthetic timestamp of an untimed line that follows timed ones; no ticks lead up to it.
   private func isOutOfTime(_ time: Int64) -> Bool {
     Undated.isOrder(time) && lastSecond.map(Undated.isOrder) == false
   }
@@ -206,7 +212,7 @@ extension Timeline {
 
   // MARK: end
 
-  /// Everything due was given: drops what is over, and closes the books at the end.
+  /// Drops unused correction periods after all ready events are delivered, and finalises the sync matrix at the end.
   private mutating func finishDelivery() {
     var oldest = Int.max
     for line in lines where line.head < line.events.end || !line.hasEnded {

@@ -1,9 +1,9 @@
-// The first half of a delivery: clues in the order of written time, and between them the moments at which something is
-// decided: a node was held long enough, a piece of clock bounds closes. Both depend on written times only.
+// The first phase of the timeline: infers zones, addresses and clock offsets from clues in order of uncorrected time.
+// Between clues it releases held nodes and closes correction periods. Both depend only on the timestamps in the logs.
 extension Timeline {
   static let never = Instant.distantFuture.milliseconds
 
-  /// The earliest written UTC stamp that can still come from a source, but late.
+  /// Returns the earliest uncorrected UTC time that a source can still produce, not counting late records.
   func frontier(_ index: Int) -> Int64 {
     if lines[index].hasEnded { return ceiling }
     if lines[index].zone == nil, lines[index].firstRaw != nil { return SourceLine.nothing }
@@ -12,7 +12,7 @@ extension Timeline {
     return min(limit.map { max(read, $0 + 1) } ?? read, ceiling)
   }
 
-  /// Brings everything up to date with what was added; `next` does it where nobody did.
+  /// Processes the added events so that they can be delivered; `next` calls this if necessary.
   package mutating func prepare() {
     decideZones()
     isOver = true
@@ -21,13 +21,13 @@ extension Timeline {
       if !lines[i].hasEnded { isOver = false }
       lastWritten = max(lastWritten, lines[i].newest)
     }
-    // A change of zone moves stamps, and with them what may be released and learnt next.
+    // A zone change shifts timestamps, which changes the events that can be released next.
     while learn(until: release()) {}
     isStale = false
     orderDelivery()
   }
 
-  /// Releases of every source what can have no earlier one any more; gives how far that is so of all.
+  /// Releases each source's events whose order is final, and returns the time that all sources have reached.
   private mutating func release() -> Int64 {
     var reached = Timeline.never
     for i in lines.indices {
@@ -42,11 +42,11 @@ extension Timeline {
     return reached
   }
 
-  /// Takes the first clue of a source; gives it, and the entry of the one behind it.
+  /// Removes and returns a source's first clue, together with the merge entry of the next one.
   ///
-  /// Begins to fetch what the one some places behind it will be looked up in. Not when they are released: a source that is ahead of
-  /// others waits for them with its clues, and what was fetched would be gone. Static and `inout`: a method that borrows a part of
-  /// what is being changed copies it (Swift 6.3).
+  /// It also prefetches the lookups of upcoming clues. Prefetching on release would be too early, since a source that
+  /// is ahead waits for the others. Static with `inout` because a borrowing method would copy the value being mutated
+  /// (Swift 6.3).
   @inline(__always)
   private static func takeClue(
     _ line: inout SourceLine, _ index: Int32, _ pairing: inout Pairing
@@ -76,7 +76,7 @@ extension Timeline {
     clueHeap.order()
   }
 
-  /// Learns from everything written before `reached`; true when it stopped early because a zone changed.
+  /// Processes all clues before `reached`, and returns true if a zone change stopped it early.
   private mutating func learn(until reached: Int64) -> Bool {
     isStale = false
     orderClues()
@@ -88,7 +88,7 @@ extension Timeline {
         let (clue, following) = Timeline.takeClue(&lines[index], root.line, &pairing)
         let paired = pairing.pairedNodes
         let isNew = take(clue, line: index)
-        // Stamps were moved, perhaps that of the one behind it too: the order begins anew.
+        // Timestamps were shifted, possibly including the next clue's, so the merge must be rebuilt.
         if isStale {
           learntUntil = max(learntUntil, root.key)
           return true
@@ -105,7 +105,7 @@ extension Timeline {
     return false
   }
 
-  /// Learns from one clue; true when it is the first of its node.
+  /// Processes one clue and returns whether it is the first of its node.
   private mutating func take(_ clue: Clue, line index: Int) -> Bool {
     let node = lines[index].node
     let isNew = firstSeen[Int(node.rawValue)] == nil
@@ -128,7 +128,7 @@ extension Timeline {
     return isNew
   }
 
-  /// Learns from one of the few that say more than a clue has room for.
+  /// Processes one of the rare clues that need fields from the full event.
   private mutating func takeEvent(_ number: Int, line index: Int) {
     var event = Event.nothing
     lines[index].events.read(number, into: &event)
@@ -144,9 +144,9 @@ extension Timeline {
     }
   }
 
-  /// When the logs of each node begin that tell of sends and receipts; by node id.
+  /// Returns the start time of each node's DISTRO logs, by node id.
   ///
-  /// On 1.x receipts stand in another log than sends: the later of the two.
+  /// In 1.x, sends and receipts are in different logs, so the later start is used.
   private func distroBegins() -> ContiguousArray<Int64> {
     var begins = ContiguousArray(repeating: Int64.min, count: firstSeen.count)
     for line in lines where line.log == .protocolDistro || line.log == .namingServer {
@@ -157,9 +157,9 @@ extension Timeline {
     return begins
   }
 
-  // MARK: moments
+  // MARK: decision points
 
-  /// Until when events are held for the first pair of that node; nil when they are not.
+  /// Returns the time until which events wait for a node's first record pair, or nil if they are not waiting.
   private func settles(_ node: Int) -> Int64? {
     guard let seen = firstSeen[node], !isSettled[node] else { return nil }
     if nodes.count < 2 { return seen }
@@ -181,7 +181,7 @@ extension Timeline {
       moment = min(moment, seen + options.hold)
     }
     if let nextPiece {
-      // Past the last event nothing needs a piece. By the pairs before it: its first events wait for none.
+      // No period is needed after the last event. A period uses only earlier pairs, so its events never wait for one.
       if !isOver || nextPiece <= lastWritten { moment = min(moment, nextPiece) }
     }
     return moment
@@ -197,14 +197,14 @@ extension Timeline {
       }
     }
     guard let begin = nextPiece else {
-      // A node whose clock is ahead is seen later: all are waited for, no longer than for one that is silent.
+      // A node with a fast clock appears later. Wait for all nodes, but no longer than `options.hold`.
       let isPatient = earliestSeen.map { moment < $0 + options.hold } ?? true
       let waiting = nodes.contains {
         let node = Int($0.id.rawValue)
         return firstSeen[node] == nil ? isPatient : !isSettled[node]
       }
       guard !waiting else { return }
-      // The first piece: up to the first whole minute that is not yet over.
+      // The first period extends to the end of the current minute.
       let until = Timeline.floor(moment, to: options.piece) + options.piece
       firstDecision = moment
       close(until: until, bounds: solve(at: moment))
@@ -233,7 +233,7 @@ extension Timeline {
     countArrivals()
   }
 
-  /// Brings the sync matrix up to date, on the newest corrections.
+  /// Updates the sync matrix using the latest clock corrections.
   mutating func countArrivals() {
     var applied = ContiguousArray<Int64>()
     var slack = ContiguousArray<Int64>()
@@ -252,7 +252,7 @@ extension Timeline {
     pairing.state = state
   }
 
-  /// Whether the newest piece bounds nothing.
+  /// Whether the newest correction period has no clock bounds for any node but the reference.
   private var isQuiet: Bool {
     pieces.newest >= 0
       && firstSeen.indices.allSatisfy {
@@ -260,7 +260,7 @@ extension Timeline {
       }
   }
 
-  /// No pair bounds anything: pieces that change nothing are passed over at once, up to the next clue.
+  /// Extends the current correction period up to the next clue, when there are no pairs that could change it.
   private mutating func skipQuiet(from begin: Int64, reached: Int64) {
     var known = min(reached, lastWritten)
     if let root = clueHeap.root, !root.blocked { known = min(known, root.key) }
@@ -273,7 +273,7 @@ extension Timeline {
     }
   }
 
-  /// The bounds from the pairs of the last ten minutes.
+  /// Computes the clock bounds from the record pairs of the last ten minutes.
   private mutating func solve(at moment: Int64) -> ContiguousArray<ClockBound?> {
     pairing.votes.expire(through: moment - wait - options.pairLife)
     let solution = ClockBounds(

@@ -1,74 +1,77 @@
-/// The events of all sources of all nodes in one order, on the clock of one node, in one pass.
+/// Merges the events of all sources into one sequence on a reference node's clock, in a single pass.
 ///
-///     source:  add → reorder → release ─┬─ clues by written time: zones, addresses, pairs → clock pieces
+///     source:  add → reorder → release ─┬─ clues by written time: zones, addresses, pairs → clock corrections
 ///                                       └─ events by corrected time → next()
 ///
-/// Use: `addSource` for each, then again and again `add` slices (in batch those that `readingOrder` asks for), and take what
-/// `next()` gives; `end` a source, `finish()` at last. While `next()` gives an event, `clock(of:)` and `names` are those in force.
-/// What it gives depends only on the events, not on how they were sliced, as long as none comes later than the wait.
+/// Call `addSource` for each source. Then repeatedly `add` batches (in a batch run, as `readingOrder` suggests) and
+/// consume the steps of `next()`. Call `end` when a source ends, and `finish()` last. `clock(of:)` and `names` reflect
+/// the event delivered last. The output does not depend on batch boundaries unless an event arrives after the wait has
+/// expired.
 package struct Timeline: Sendable {
   let options: TimelineOptions
   let nodes: [NodeFacts]
   var lines: ContiguousArray<SourceLine> = []
   /// Index in `lines` by source id; -1 when not added.
   private var lineOf: ContiguousArray<Int32> = []
-  /// By node id.
+  /// The zone inference of each node, by node id.
   var zones: ContiguousArray<ZoneInference>
-  /// How long records of any source may be late, ms: see `TimelineOptions.wait`.
+  /// The longest wait of any source for out-of-order records, in ms; see `TimelineOptions.wait`.
   package private(set) var wait: Int64
 
-  /// Which addresses belong to which node, as known at the event last given.
+  /// The mapping from addresses to nodes, as of the last delivered event.
   package internal(set) var names: NodeNames
   var pairing: Pairing
   var pieces: ClockPieces
 
-  // The order of clues, by written time.
+  // Merges clues by uncorrected time.
   var clueHeap = Tournament()
-  /// Whatever was written before this has been learnt from.
+  /// All clues before this uncorrected time have been processed.
   var learntUntil = Int64.min
-  /// By node id: UTC stamp of its first event in the order.
+  /// The UTC timestamp of each node's first event, by node id.
   var firstSeen: ContiguousArray<Int64?>
   var isSettled: ContiguousArray<Bool>
-  /// End of the newest piece and begin of the next; nil before the first piece.
+  /// The start of the next clock correction period; nil before the first period exists.
   var nextPiece: Int64?
   var chosenReference: Int?
-  /// The last moment at which something was decided.
+  /// The last time at which held nodes and correction periods were evaluated.
   var decidedAt = Int64.min
-  /// When the first piece closed: what was learnt by then is known from the first event on.
+  /// When the first correction period was closed.
+  ///
+  /// Addresses learned by then apply from the first event onward.
   var firstDecision = Int64.min
 
-  // The order of delivery, by corrected time.
+  // Merges events for delivery, by corrected time.
   var heap = Tournament()
   var isStale = true
   var lastSecond: Int64?
-  /// Where the second last given ends.
+  /// The end of the second that was delivered last.
   var secondEnd = Int64.min
   var lastEvent = SourceLine.nothing
-  /// Whom the event behind the last one given is about, of the same source; none where it is not known.
+  /// The client of the next event from the source that delivered last, or none if unknown.
   ///
-  /// It comes soon, so what is known of that client can be fetched meanwhile.
+  /// The caller uses it to prefetch that client's state.
   package internal(set) var coming = ClientID.none
-  /// The number of the node that `coming` is of.
+  /// The id of the node that logged the upcoming event.
   ///
-  /// Not to be read from the event last given, which has hardly been written.
+  /// It is stored separately because reading it from the event just written would stall the CPU.
   package internal(set) var comingNode = 0
   var deliveredPiece = -1
-  /// The latest event that was not delivered because only the timeline learns from it.
+  /// The time of the latest event that was skipped because only the timeline uses it.
   package internal(set) var lastSkipped = Instant.distantPast
-  /// Events that came too late for the order and have a zone, waiting for the next delivery.
+  /// Late events whose zone is known, waiting to be delivered.
   var lateOnes = Queue<4, Event>()
-  /// Live: whatever was written by then is believed to have arrived.
+  /// In live mode, all records up to this time are assumed to have arrived.
   var limit: Int64?
-  /// Live: nothing written from here on is learnt from or given.
+  /// In live mode, events at or after this time are held back.
   var ceiling = Timeline.never
-  /// Every source has ended.
+  /// Whether every source has ended.
   var isOver = false
-  /// The newest stamp of any source.
+  /// The newest timestamp of any source.
   var lastWritten = SourceLine.nothing
 
   package internal(set) var lateCount = 0
 
-  /// Node ids are dense from 1.
+  /// Creates a timeline for nodes whose ids are consecutive, starting at 1.
   package init(nodes: [NodeFacts], options: TimelineOptions = TimelineOptions()) {
     self.options = options
     self.nodes = nodes.sorted { $0.id < $1.id }
@@ -90,9 +93,9 @@ package struct Timeline: Sendable {
 
   // MARK: input
 
-  /// Announces a source.
+  /// Registers a source.
   ///
-  /// All that are known belong here before the first event: the wait depends on their kinds.
+  /// Add all known sources before the first event, because the wait depends on their log kinds.
   package mutating func addSource(_ id: SourceID, node: NodeID, log: LogKind) {
     let index = Int(id.rawValue)
     if index >= lineOf.count {
@@ -110,10 +113,10 @@ package struct Timeline: Sendable {
     isStale = true
   }
 
-  /// Takes the next of a source's events, in file order, `written` as printed.
+  /// Adds a source's next events, in file order and with `written` in local time.
   ///
-  /// `newest` is the newest printed stamp among the records of this slice, those without an event included; `Record.noStamp`
-  /// when none has one.
+  /// `newest` is the newest local timestamp in the batch, including records without an event, or `Record.noStamp` if
+  /// there is none.
   package mutating func add(
     _ events: borrowing EventBatch, source: SourceID, newest: Int64, names table: Names
   ) {
@@ -159,26 +162,27 @@ package struct Timeline: Sendable {
     isStale = true
   }
 
-  /// Live: all that was written up to `limit` (UTC) is believed to have arrived, so nothing waits for it any more; nil
-  /// takes that back.
+  /// In live mode, declares that all records up to `limit` (UTC) have arrived; nil removes the limit.
   package mutating func advance(liveLimit limit: Int64?) {
     self.limit = limit
     isStale = true
   }
 
-  /// Live: stops before what was written from this moment on (UTC) until that is lifted by nil.
+  /// In live mode, holds back the events at or after `moment` (UTC); nil releases them.
   package mutating func hold(at moment: Int64?) {
     ceiling = moment ?? Timeline.never
     isStale = true
   }
 
-  /// The newest stamp of a source as it is printed, one that turned out to be wrong left out; nil before the first.
+  /// Returns a source's newest local timestamp, ignoring outliers, or nil before the first.
   package func newest(of source: SourceID) -> Int64? {
     let line = lines[Int(lineOf[Int(source.rawValue)])]
     return line.newest == SourceLine.nothing ? nil : line.newest + line.offset
   }
 
-  /// Everything written before this (UTC) was learnt from, and is given as soon as the clocks are compared.
+  /// The UTC time before which all events have been processed.
+  ///
+  /// They are delivered once the clock offsets are known.
   package var reached: Int64 { learntUntil }
 
   package mutating func finish() {
@@ -186,7 +190,7 @@ package struct Timeline: Sendable {
     isStale = true
   }
 
-  /// Frees what events took when all were given: clocks, zones and names are still known.
+  /// Frees the event buffers after the last delivery; clocks, zones and addresses remain available.
   package mutating func forgetEvents() {
     for index in lines.indices {
       lines[index].events = HeldEvents(source: lines[index].id, node: lines[index].node)
@@ -197,9 +201,9 @@ package struct Timeline: Sendable {
     pairing.forgetRows()
   }
 
-  // MARK: asking
+  // MARK: queries
 
-  /// The bound of a node's clock in the piece in force at the event last given; nil when no pair bounds it.
+  /// Returns a node's clock bounds as of the last delivered event, or nil if they are unknown.
   package func clock(of node: NodeID) -> ClockBound? {
     pieces.bound(Int(node.rawValue), piece: deliveredPiece)
   }
@@ -219,7 +223,7 @@ package struct Timeline: Sendable {
   /// How long DISTRO sends took, by sender and receiver.
   package var syncMatrix: [SyncMatrix.Row] { pairing.matrix.rows(names) }
 
-  /// Events held now, and rows kept for pairing: what memory it takes.
+  /// The number of buffered events, pairing rows and votes, as a measure of memory use.
   package var heldCount: Int {
     lines.reduce(0) { $0 + $1.heldCount } + pairing.rows.count + pairing.votes.count
   }
@@ -227,47 +231,50 @@ package struct Timeline: Sendable {
 
 /// The limits of `Timeline`, all in milliseconds.
 package struct TimelineOptions: Sendable {
-  /// How long a record may come later than newer ones of its source (`--wait`).
+  /// How long to wait for a record that is out of order within its source (`--wait`).
   ///
-  /// Nil: 12 s for an access log (Tomcat flushes about every 10 s), 3 s for any other: what waits for an access log is then its
-  /// own lines, a few, and not those of all logs.
+  /// Nil means 12 s for an access log (Tomcat flushes about every 10 s) and 3 s for other logs, so that the longer wait
+  /// buffers only access lines.
   package var wait: Int64?
-  /// Whether access logs may come that nobody knows of yet: what all sources wait for is then their wait.
+  /// Whether access logs may be added later, in which case their longer wait applies from the start.
   package var expectsAccess = false
-  /// Minutes east of UTC of the machine this runs on: the zone of a node when nothing tells it.
+  /// This machine's zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZoneMinutes: Int16 = 0
-  /// Whether numbers in lines tell a zone; several applications alone keep their times as written, since only some have such lines.
+  /// Whether to infer zones from epoch times in log lines.
+  ///
+  /// Disabled for several applications without servers, since only some of them log such times.
   package var guessesZones = true
-  /// How long a node's events are held for its zone and its first pair, by its own stamps.
+  /// The maximum log time for which a node's events wait for its zone and clock offset to be inferred.
   ///
   /// On real clusters the first pair comes 26–87 s after the first record.
   package var hold: Int64 = 120_000
-  /// How long a pair bounds the clocks.
+  /// How long a matched pair of records counts as evidence for the clock bounds.
   package var pairLife: Int64 = 600_000
-  /// How often the bounds are renewed.
+  /// The interval at which the clock bounds are recomputed.
   package var piece: Int64 = 60_000
 
-  /// Whether events that only the timeline learns from are delivered too, for those who want to see everything.
+  /// Whether to also deliver the events that only the timeline uses, for commands that list all events.
   package var deliversAll = false
 
   package init() {}
 
-  /// How long a record of such a log may come later than newer ones of its source.
+  /// Returns how long to wait for out-of-order records in a log of the given kind.
   package func wait(of log: LogKind) -> Int64 { wait ?? (log == .access ? 12_000 : 3_000) }
 }
 
-/// What `Timeline` hands over next.
+/// One item of `Timeline`'s output: an event or a clock tick.
 package enum TimelineStep: Sendable, Equatable {
-  /// The next event, which stands where the caller said; its `at` is on the reference clock.
+  /// An event was stored in the caller's variable, with `at` on the reference clock.
   case event
-  /// A whole second of event time has begun: no event before it will follow (but late ones), all of this second will.
-  /// After 10 min without an event only whole minutes, after a day only whole hours,
-  /// after ten days none, and the second of the next event.
+  /// A new second of event time has begun, and only late events from before it can follow.
+  ///
+  /// After 10 minutes without an event, ticks come once a minute, and after a day once an hour. After ten days, time
+  /// jumps to the next event.
   case second(Instant)
 }
 
 extension Timeline {
-  /// A source says its zone, in file order.
+  /// Handles a `zoneSeen` event as it is read, in file order.
   mutating func noteZone(_ event: Event, line index: Int) {
     guard options.guessesZones || event.isZoneWritten else { return }
     let node = Int(lines[index].node.rawValue)
@@ -278,7 +285,7 @@ extension Timeline {
     lines[index].evidenceCount += 1
     guard !zones[node].isFixed, let minutes = Int16(exactly: event.zoneMinutes) else { return }
     let isAccess = event.isZoneWritten
-    // An epoch that contradicts the node's own access log from the start is no stamp of the same clock.
+    // If the first epoch time contradicts the node's access log, it comes from a different clock.
     if !isAccess, lines[index].evidenceCount == 1, let known = zones[node].current,
       known.basis == .accessLog, known.minutes != minutes
     {
@@ -309,7 +316,7 @@ extension Timeline {
     isStale = true
   }
 
-  /// A source has come to where the zone that was given for its node changes, as summer time does.
+  /// Applies a change of the configured zone, such as daylight saving time, when a source reaches it.
   mutating func turnZone(_ minutes: Int16, at raw: Int64, line index: Int) {
     lines[index].turnZone(minutes)
     let node = Int(lines[index].node.rawValue)
@@ -318,11 +325,11 @@ extension Timeline {
     isStale = true
   }
 
-  /// Decides the first zone of nodes that have records and no zone yet, as far as that can be done.
+  /// Decides the initial zone of each node that has records but no zone yet, where possible.
   mutating func decideZones() {
     var open: [Int] = []
     for node in zones.indices where zones[node].current == nil && zones[node].firstRaw != nil {
-      // An epoch is good enough once no access log can say it better.
+      // An epoch time is sufficient once no access log can provide better evidence.
       let canWait = lines.contains {
         Int($0.node.rawValue) == node && $0.log == .access && !$0.hasEnded
       }
@@ -346,11 +353,11 @@ extension Timeline {
     }
   }
 
-  /// Whether a node has shown 120 s of its own stamps without telling its zone.
+  /// Whether a node's logs have ended or span `options.hold`, so that waiting for zone evidence should stop.
   private func holdIsOver(_ node: Int) -> Bool {
     guard let first = zones[node].firstRaw else { return false }
     let end = first + options.hold
-    // In the likeliest zone: the machine's.
+    // Assume this machine's zone, which is the most likely one.
     if let limit, end - Int64(options.machineZoneMinutes) * 60_000 <= limit { return true }
     return lines.allSatisfy {
       Int($0.node.rawValue) != node || $0.hasEnded || ($0.hasBegun && $0.newest - $0.wait >= end)

@@ -1,11 +1,11 @@
-/// One node's zone over time: what its sources say of it, and what was made of that.
+/// Infers one node's time zone over time from the evidence in its logs.
 struct ZoneInference: Sendable {
   /// The zones in force, in order; empty while the first is not known.
   private(set) var intervals: [ZoneInterval] = []
-  /// Earliest printed stamp of any of its sources; nil before the first record.
+  /// The earliest local timestamp of the node's sources; nil before the first record.
   private(set) var firstRaw: Int64?
 
-  /// What numbers in its lines or the stamps of a collector make likely; counts where nothing better tells.
+  /// A fallback zone in minutes, suggested by numbers in the log lines or by a collector's timestamps.
   var likely: Int16?
 
   private let option: Int16?
@@ -20,9 +20,9 @@ struct ZoneInference: Sendable {
   }
 
   var current: ZoneInterval? { intervals.last }
-  /// Whether `--zone` says it, so that no evidence counts.
+  /// Whether the zone was given with `--zone`, which overrides all evidence.
   var isFixed: Bool { option != nil }
-  /// UTC of its first record; nil while zone or record is missing.
+  /// The UTC time of the node's first record; nil until both the zone and a record are known.
   var firstUTC: Int64? {
     guard let firstRaw, let first = intervals.first else { return nil }
     return firstRaw - Int64(first.minutes) * 60_000
@@ -32,7 +32,7 @@ struct ZoneInference: Sendable {
     firstRaw = min(firstRaw ?? raw, raw)
   }
 
-  /// Evidence of a source, in the order of reading; counts until the first zone is decided.
+  /// Records evidence for the node's initial zone; it has no effect once that zone is decided.
   mutating func hint(minutes: Int16, isAccess: Bool, raw: Int64) {
     if isAccess {
       if fromAccess == nil { fromAccess = minutes }
@@ -41,9 +41,9 @@ struct ZoneInference: Sendable {
     }
   }
 
-  /// Decides by evidence, if that can be done yet.
+  /// Decides the initial zone from the evidence so far, or returns nil if it cannot yet.
   ///
-  /// `canWait`: a source could still bring better evidence.
+  /// `canWait` means that a source may still provide better evidence.
   mutating func decide(canWait: Bool) -> Int16? {
     guard intervals.isEmpty else { return nil }
     if let minutes = fromAccess {
@@ -54,10 +54,11 @@ struct ZoneInference: Sendable {
     return intervals.last?.minutes
   }
 
-  /// Decides without evidence: by the first moments of the other nodes, which began at about the same time when the logs
-  /// were cut at one time; else the zone that all others share; else the machine's.
+  /// Guesses the zone of a node that has no direct evidence.
   ///
-  /// Applications are started whenever somebody likes: their first moments fit only by chance.
+  /// Logs that were cut together start at about the same time, so it first compares start times with the other nodes.
+  /// The fallbacks are `likely`, the zone that all other nodes share, and this machine's zone. Applications start at
+  /// arbitrary times, so their start times are not compared.
   mutating func guess(
     others: [(zone: Int16, firstUTC: Int64)], machine: Int16, isApplication: Bool = false
   ) -> Int16 {
@@ -78,7 +79,8 @@ struct ZoneInference: Sendable {
     return minutes
   }
 
-  /// The multiple of 15 min by which a printed first stamp is ahead of every other node's first UTC, up to a minute.
+  /// Returns the zone, a multiple of 15 minutes, that aligns a local start time with those of all other nodes within a
+  /// minute.
   private static func fit(
     _ raw: Int64, _ others: [(zone: Int16, firstUTC: Int64)], preferred: Int16
   ) -> Int16? {
@@ -86,7 +88,7 @@ struct ZoneInference: Sendable {
     var found: Int64?
     for other in others {
       let ahead = raw - other.firstUTC
-      // The zone already likely needs less: the nodes only have to have begun within five minutes.
+      // For the preferred zone, the start times need only agree within five minutes.
       let isPreferred = abs(ahead - Int64(preferred) * 60_000) <= 5 * 60_000
       let zone =
         isPreferred
@@ -100,19 +102,17 @@ struct ZoneInference: Sendable {
     return found.map { Int16($0 / 60_000) }
   }
 
-  /// Another zone from `from` on.
-  ///
-  /// Nothing before it is touched.
+  /// Starts a new zone interval at `from`, leaving earlier intervals unchanged.
   mutating func change(minutes: Int16, basis: ZoneBasis, from: Int64) {
     intervals.append(ZoneInterval(minutes: minutes, basis: basis, from: Instant(from)))
   }
 }
 
-/// Another offset of a zone, as summer time brings it.
+/// A change of a zone's UTC offset, such as the start or end of daylight saving time.
 package struct ZoneChange: Sendable, Hashable {
-  /// The first stamp that is certainly of the new offset: ms since the epoch as if what a log writes were UTC.
+  /// The first local time that certainly has the new offset, in ms since the epoch as if it were UTC.
   package var raw: Int64
-  /// Minutes east of UTC from then on.
+  /// The new offset in minutes east of UTC.
   package var minutes: Int16
 
   package init(raw: Int64, minutes: Int16) {
@@ -121,28 +121,26 @@ package struct ZoneChange: Sendable, Hashable {
   }
 }
 
-/// How a node's zone became known.
-///
-/// In the order of worth.
+/// The evidence from which a node's zone was determined, from most to least reliable.
 package enum ZoneBasis: String, Sendable {
-  /// `--zone`.
+  /// The `--zone` option.
   case option
-  /// The zone in the stamps of its access log.
+  /// The offset in the timestamps of the node's access log.
   case accessLog = "access-log"
-  /// An epoch inside a record, compared with the record's stamp.
+  /// An epoch time inside a record, compared with the record's timestamp.
   case clientID = "client-id"
-  /// Its stamps fit the other nodes' time only in this zone.
+  /// The only zone in which the node's timestamps align with those of the other nodes.
   case agreement
-  /// Nothing tells: the zone the other nodes share, else the machine's.
+  /// No evidence: the zone that the other nodes share, or else this machine's.
   case assumed
 }
 
-/// The zone of a node from a moment on.
+/// A node's time zone from a given time onward.
 package struct ZoneInterval: Sendable, Equatable {
   /// Minutes east of UTC.
   package var minutes: Int16
   package var basis: ZoneBasis
-  /// From when on, UTC by the node's clock; nil is from its first record.
+  /// The start of the interval in UTC on the node's clock; nil means from the first record.
   package var from: Instant?
 
   package init(minutes: Int16, basis: ZoneBasis, from: Instant?) {

@@ -1,12 +1,12 @@
-/// A file that is read key by key: what is wrong in it is told with its place.
+/// A parsed YAML file with validating accessors, whose errors include the line and column.
 package struct YamlFile: Sendable {
   /// The file's name as given.
   package let name: String
   package let root: YamlNode
-  /// What is read now, for messages: the id of a pattern.
+  /// The item being read, such as a pattern id, for use in error messages.
   package var subject: String?
 
-  /// - Throws: the first thing that is no YAML as we accept it.
+  /// Parses `text`, throwing at the first invalid or unsupported YAML construct.
   package init(name: String, text: String) throws(YamlFileError) {
     self.name = name
     do throws(YamlError) { root = try YamlReader.document(text) } catch {
@@ -15,11 +15,13 @@ package struct YamlFile: Sendable {
     }
   }
 
-  /// What a chat, a page or a Chinese keyboard left in the lines up to an error: libyaml stumbles later, and over something else.
+  /// Looks for a code fence, non-ASCII space or full-width colon just before a parse error.
+  ///
+  /// These come from pasting or a Chinese keyboard, and libyaml reports them later with a misleading message.
   private static func copied(_ name: String, _ text: String, upTo last: Int) -> YamlFileError? {
     let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     for (index, line) in lines.enumerated().prefix(last).suffix(2) {
-      // The key, and the sign after it.
+      // The key and the character after it.
       let key = line.prefix { $0 != ":" && $0 != "#" }
       let head = line.prefix(key.count + 2)
       let words: Bilingual
@@ -40,7 +42,7 @@ package struct YamlFile: Sendable {
     return nil
   }
 
-  /// Sees to it that a node is a mapping with no other keys than these.
+  /// Throws unless `node` is a mapping whose keys are all in `allowed`.
   package func check(_ node: YamlNode, _ allowed: [String]) throws(YamlFileError) {
     for entry in try entries(of: node) where !allowed.contains(entry.key) {
       let unknown: Bilingual = YamlWords.unknown(what: YamlWords.key, name: entry.key)
@@ -52,7 +54,7 @@ package struct YamlFile: Sendable {
     }
   }
 
-  /// The entries of a node that has to be a mapping.
+  /// Returns the entries of a mapping, or throws for any other node.
   package func entries(of node: YamlNode) throws(YamlFileError) -> [YamlNode.Entry] {
     guard let entries = node.entries else {
       throw failure(YamlWords.unexpected(wanted: YamlWords.mapping, found: node.kind), at: node)
@@ -60,7 +62,7 @@ package struct YamlFile: Sendable {
     return entries
   }
 
-  /// The items of a node that has to be a list.
+  /// Returns the items of a list, or throws for any other node.
   package func items(of node: YamlNode) throws(YamlFileError) -> [YamlNode] {
     guard let items = node.items else {
       throw failure(YamlWords.unexpected(wanted: YamlWords.list, found: node.kind), at: node)
@@ -68,13 +70,13 @@ package struct YamlFile: Sendable {
     return items
   }
 
-  /// What stands below a key that has to be there.
+  /// Returns the value of a required key.
   package func value(_ key: String, in node: YamlNode) throws(YamlFileError) -> YamlNode {
     guard let value = node[key] else { throw missing(key, in: node) }
     return value
   }
 
-  /// The text of a node that has to be one.
+  /// Returns the text of a non-null scalar, or throws for any other node.
   func text(_ node: YamlNode) throws(YamlFileError) -> String {
     guard let text = node.text, !node.isNull else {
       throw failure(YamlWords.unexpected(wanted: YamlWords.text, found: node.kind), at: node)
@@ -82,7 +84,7 @@ package struct YamlFile: Sendable {
     return text
   }
 
-  /// Refuses a name that is not among `names`; `what` says what it should be the name of.
+  /// Throws unless `name` is in `names`; `what` describes the kind of name in the error message.
   func check(
     _ name: String, isOf names: [String], _ what: Bilingual, at written: some YamlPlaced
   ) throws(YamlFileError) {
@@ -98,7 +100,7 @@ package struct YamlFile: Sendable {
     }
   }
 
-  /// The text below a key; nil where the key is not there.
+  /// Returns the non-empty text value of a key, or nil if the key is absent.
   package func text(_ key: String, in node: YamlNode) throws(YamlFileError) -> String? {
     guard let value = node[key] else { return nil }
     guard let text = value.text, !value.isNull, !text.isEmpty else {
@@ -108,7 +110,7 @@ package struct YamlFile: Sendable {
     return text
   }
 
-  /// One of these words below a key; nil where the key is not there.
+  /// Returns the value of a key, which must be one of `words`, or nil if the key is absent.
   package func word(
     _ key: String, of words: [String], in node: YamlNode
   ) throws(YamlFileError) -> String? {
@@ -119,7 +121,7 @@ package struct YamlFile: Sendable {
     return text
   }
 
-  /// That a key has to be there, and what it says.
+  /// Returns the error for a missing required key, with an optional description of the key.
   package func missing(
     _ key: String, _ says: Bilingual? = nil, in node: YamlNode
   ) -> YamlFileError {
@@ -127,25 +129,25 @@ package struct YamlFile: Sendable {
     return failure(says.map { YamlWords.explained(wrong: missing, says: $0) } ?? missing, at: node)
   }
 
-  /// That something is wrong there.
+  /// Returns an error with the given message and position.
   package func failure(_ words: Bilingual, at written: some YamlPlaced) -> YamlFileError {
     YamlFileError(
       file: name, line: written.line, column: written.column, subject: subject, words: words)
   }
 }
 
-/// What is wrong with a file, and where.
+/// An error in a YAML file, with its position.
 package struct YamlFileError: Error, Equatable, CustomStringConvertible {
   /// The file's name as given.
   let file: String
   let line: Int
   let column: Int
-  /// What it is about: the id of a pattern.
+  /// The item that the error concerns, such as a pattern id.
   var subject: String?
-  /// What is wrong, and what to write.
+  /// The description of the error and how to fix it.
   let words: Bilingual
 
-  /// Where, what, and what to do, in one line: `patterns/raft.yml:12:12: 'raft.leader-changed': missing …`.
+  /// The full one-line message: `patterns/raft.yml:12:12: 'raft.leader-changed': missing …`.
   package var message: Bilingual {
     let head = "\(file):\(line):\(column): " + (subject.map { "'\($0)': " } ?? "")
     return (head + words.en, head + words.zh)
@@ -158,7 +160,7 @@ package struct YamlFileError: Error, Equatable, CustomStringConvertible {
   }
 }
 
-/// Why a text is no YAML document we accept, and where.
+/// A YAML parse error with its position.
 package struct YamlError: Error, YamlPlaced {
   package var reason: Bilingual
   package var place: YamlPlace

@@ -1,6 +1,6 @@
 internal import CYaml
 
-/// A place in a text as an editor shows it: line and column count from 1, columns in characters.
+/// A position in a YAML text; lines and columns count from 1, columns in characters.
 package struct YamlPlace: Equatable, Sendable, YamlPlaced {
   package var line = 1
   package var column = 1
@@ -8,7 +8,7 @@ package struct YamlPlace: Equatable, Sendable, YamlPlaced {
   package var place: YamlPlace { self }
 }
 
-/// Something that is written at a place.
+/// A value that has a position in a YAML text.
 package protocol YamlPlaced: Sendable {
   var place: YamlPlace { get }
 }
@@ -28,7 +28,7 @@ package struct YamlNode: YamlPlaced {
     case mapping([Entry])
   }
 
-  /// One key, which stands at `place`, with its value.
+  /// One entry of a mapping, with the position of its key.
   package struct Entry: YamlPlaced {
     package var key: String
     package var place: YamlPlace
@@ -42,7 +42,7 @@ package struct YamlNode: YamlPlaced {
     if case .scalar(let text, _) = content { text } else { nil }
   }
 
-  /// Whether it is a scalar written without quotes that says nothing: `key:` or `~` or `null`.
+  /// Whether the node is an unquoted null: an empty value, `~` or `null`.
   package var isNull: Bool {
     guard case .scalar(let text, true) = content else { return false }
     return text.isEmpty || text == "~" || text == "null"
@@ -61,7 +61,7 @@ package struct YamlNode: YamlPlaced {
     entries?.first { $0.key == key }?.value
   }
 
-  /// What it is, in a few words for a message.
+  /// A short description of the node's type, for error messages.
   var kind: Bilingual {
     switch content {
     case .scalar: isNull ? YamlWords.nothing : YamlWords.text
@@ -71,24 +71,25 @@ package struct YamlNode: YamlPlaced {
   }
 }
 
-/// Reads one YAML document into a tree of `YamlNode`: libyaml's events, composed by us so that every node keeps its
-/// line and column, with limits, and without aliases.
+/// Parses one YAML document into a tree of `YamlNode`.
+///
+/// It builds the tree from libyaml's events in order to keep positions, enforce size limits and reject aliases.
 ///
 /// Source: libyaml's `yaml.h` (0.2).
 @safe
 package struct YamlReader: ~Copyable {
-  /// Bytes of text: the shipped pattern files together are a tenth of it.
+  /// The maximum size of a document in bytes.
   private static let mostBytes = 4 << 20
-  /// Levels of nesting; a pattern file needs 6.
+  /// The maximum nesting depth; a pattern file needs 6.
   private static let mostLevels = 32
-  /// Values, keys included.
+  /// The maximum number of nodes, including keys.
   private static let mostNodes = 200_000
 
-  /// On the heap at one address, because libyaml keeps a pointer from the parser to itself.
+  /// The libyaml parser, which needs a fixed heap address because it holds a pointer to itself.
   private let parser: UnsafeMutablePointer<yaml_parser_t>
   private var nodeCount = 0
 
-  /// What we need of an event of libyaml.
+  /// A copy of the relevant fields of a libyaml event.
   private struct Event {
     var type: yaml_event_type_t
     var place: YamlPlace
@@ -110,8 +111,8 @@ package struct YamlReader: ~Copyable {
     unsafe parser.deallocate()
   }
 
-  /// The one document that `text` is.
-  /// - Throws: `YamlError` with the first thing that is wrong.
+  /// Parses `text`, which must contain exactly one document.
+  /// - Throws: `YamlError` for the first error found.
   package static func document(_ text: String) throws(YamlError) -> YamlNode {
     let bytes = Array(text.utf8)
     guard bytes.count <= mostBytes else {
@@ -151,7 +152,7 @@ package struct YamlReader: ~Copyable {
     }
     let content: YamlNode.Content
     switch event.type {
-    // A file that expands is larger than it looks.
+    // Aliases are rejected because they let a small file expand without limit.
     case _ where event.type == YAML_ALIAS_EVENT || event.hasAnchor:
       throw YamlError(reason: YamlWords.alias, place: event.place)
     case YAML_SCALAR_EVENT: content = event.scalar
