@@ -23,7 +23,7 @@ scorer ?= ../shared/score/score.py
 # Without optimisation, which takes most of the time of other builds: `make build` puts the tuned program in the same place.
 # Swift's own progress goes to stderr, so that stdout is the report alone.
 report: dependencies
-	@[ -x $(tool) ] && [ -z "$$(find Sources Package.swift -newer $(tool) -print -quit)" ] \
+	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
 	  || swift build -c release -Xswiftc -Onone --product nacoscope >&2
 	@$(tool) $(example) --fail-on never
 

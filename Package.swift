@@ -79,12 +79,16 @@ let package = Package(
       dependencies: ["CBytes", "CPCRE2", "CYaml", "CNettle", "CIsal", "CArchive"],
       swiftSettings: settings + [.unsafeFlags(profile, .when(configuration: .release))]),
 
+    // The built-in patterns. `Analysis` does not depend on them, so a pattern edit does not recompile it.
+    .target(name: "CPatterns", exclude: ["tables.txt"]),
+    room("EmbeddedPatterns", ["Analysis", "CPatterns"]),
+
     // The data's way.
     room("Explaining", ["Analysis"]),
     room("Reports", ["Analysis", "Explaining", "CJansson"]),
     room("Export", ["Analysis", "Reports", "CSQLite"]),
     room("Alerts", ["Analysis", "Reports"]),
-    room("Pipeline", ["Analysis", "Explaining", "Reports", "Export"]),
+    room("Pipeline", ["Analysis", "EmbeddedPatterns", "Explaining", "Reports", "Export"]),
     room("Arguments", ["Analysis"]),
     .executableTarget(
       name: "nacoscope",
@@ -112,8 +116,8 @@ let package = Package(
     tests("WrappingTests", ["Analysis"]),
     tests("IntakeTests", ["Analysis"]),
     tests("RecordsTests", ["Analysis"]),
-    tests("PatternsTests", ["Analysis"]),
-    tests("EventsTests", ["Analysis", "generate-patterns"]),
+    tests("PatternsTests", ["Analysis", "EmbeddedPatterns"]),
+    tests("EventsTests", ["Analysis", "EmbeddedPatterns", "generate-patterns"]),
     tests("TimelinesTests", ["Analysis"]),
     tests("ClusterTests", ["Scenes", "Analysis"]),
     tests(
@@ -121,12 +125,12 @@ let package = Package(
       ["Scenes", "Analysis"]),
     tests(
       "ExplainingTests",
-      ["Explaining", "Reports", "Analysis"]),
+      ["Explaining", "Reports", "Analysis", "EmbeddedPatterns"]),
     tests("ExportTests", ["Export", "Reports", "Analysis"]),
     tests(
       "AlertsTests",
       ["Alerts", "Analysis", "Reports"]),
-    tests("ReportsTests", ["Reports", "Analysis"]),
+    tests("ReportsTests", ["Reports", "Analysis", "EmbeddedPatterns"]),
     tests(
       "ArgumentsTests",
       [
@@ -144,6 +148,6 @@ if let only = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(separator: " ")
   package.products = []
   package.targets.removeAll {
     let isLibrary = $0.name.hasPrefix("C") && !$0.isTest
-    return !isLibrary && !(only + ["Analysis"]).contains($0.name[...])
+    return !isLibrary && !(only + ["Analysis", "EmbeddedPatterns"]).contains($0.name[...])
   }
 }

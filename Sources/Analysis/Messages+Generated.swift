@@ -162,6 +162,14 @@ enum PatternWords {
   static var `misplacedRequest`: Bilingual { ("'request' is only for 'log: access', without 'match'", "'request' 只用于 'log: access'，且不能有 'match'") }
   static func `notARequest`(text: some CustomStringConvertible) -> Bilingual { ("'\(text)' is not a request; write a method and a path, such as 'PUT /v1/ns/instance/beat'", "'\(text)' 不是请求；请写方法和路径，例如 'PUT /v1/ns/instance/beat'") }
   static var `misplacedReason`: Bilingual { ("a 'reason' has neither 'match' nor 'log' nor 'event'", "有 'reason' 时不能有 'match'、'log' 或 'event'") }
+  static var `misplacedBefore`: Bilingual { ("'before' is only for a 'reason'", "'before' 只能与 'reason' 一起使用") }
+  static func `unknownBefore`(id: some CustomStringConvertible) -> Bilingual { ("'before' names '\(id)', but no reason has that id", "'before' 中的 '\(id)' 不是任何 'reason' 的 id") }
+  static func `unknownFollows`(id: some CustomStringConvertible) -> Bilingual { ("'follows' names '\(id)', but no pattern has that id", "'follows' 中的 '\(id)' 不是任何模式的 id") }
+  static func `beforeCycle`(ids: some CustomStringConvertible) -> Bilingual { ("'before' forms a cycle: \(ids); remove one of these entries", "'before' 形成了循环：\(ids)；请删去其中一项") }
+  static var `unusedOverride`: Bilingual { ("'override' replaces nothing: no earlier pattern has this id, so this one is added; see 'patterns list'", "'override' 没有替换任何模式：此前没有这个 id，因此作为新模式加入；见 'patterns list'") }
+  static func `lostSample`(other: some CustomStringConvertible) -> Bilingual { ("the reason '\(other)' wins on this sample; add 'before: [\(other)]', or make that reason stricter", "这个样例被 '\(other)' 抢先匹配；请加上 'before: [\(other)]'，或把它写得更严格") }
+  static func `yieldedSample`(other: some CustomStringConvertible) -> Bilingual { ("the reason '\(other)' wins on this sample, and 'before' cannot help a reason with 'wraps' or 'severity: info'; choose another sample", "这个样例最终匹配 '\(other)'，而 'before' 对带有 'wraps' 或 'severity: info' 的模式无效；请换一个样例") }
+  static var `skippedSample`: Bilingual { ("the search for reasons skips this sample; use a single line that is neither a stack frame nor a shell trace", "查找原因时会跳过这个样例；请使用单独的一行，且不能是堆栈帧或 shell 跟踪输出") }
   static var `matchOfAccess`: Bilingual { ("access logs are matched by 'request', not by 'match'", "访问日志用 'request' 匹配，不用 'match'") }
   static var `constant`: Bilingual { ("constant", "常量") }
   static func `notANumber`(text: some CustomStringConvertible) -> Bilingual { ("'\(text)' is not a whole number", "'\(text)' 不是整数") }

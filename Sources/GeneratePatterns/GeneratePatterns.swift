@@ -20,7 +20,7 @@ enum GeneratePatterns {
     }
   }
 
-  /// Returns the names and contents of the files in a directory whose names end with `ending`, sorted by name.
+  /// Reads the files with the given suffix in a directory and its subdirectories.
   private static func files(
     in directory: String, ending: String
   ) throws(Refused) -> [(name: String, text: String)] {
@@ -28,8 +28,13 @@ enum GeneratePatterns {
       throw Refused(description: "there is no directory '\(directory)' here")
     }
     var files: [(name: String, text: String)] = []
-    for name in names.map(\.text) where name.hasSuffix(ending) {
+    for name in names.map(\.text) {
       let path = "\(directory)/\(name)"
+      if SmallFile.names(in: Path(path)) != nil {
+        files += try Self.files(in: path, ending: ending)
+        continue
+      }
+      guard name.hasSuffix(ending) else { continue }
       guard let bytes = SmallFile.bytes(of: Path(path)) else {
         throw Refused(description: "\(path) cannot be read")
       }
@@ -39,7 +44,8 @@ enum GeneratePatterns {
   }
 
   private static func write(_ text: String, to path: String) throws(Refused) {
-    guard let file = unsafe fopen(path, "w"), unsafe fputs(text, file) >= 0,
+    guard let file = unsafe fopen(path, "w"),
+      unsafe fwrite(text, 1, text.utf8.count, file) == text.utf8.count,
       unsafe fclose(file) == 0
     else { throw Refused(description: "\(path) cannot be written") }
   }
@@ -67,8 +73,11 @@ struct GeneratedFile {
       }
       return file.text
     }
-    return try patterns(of: files("patterns", ".yml"), template)
-      + [rules(of: files("patterns/rules", ".yml")), scripts(template)]
+    let yaml = try files("patterns/logs", ".yml") + files("patterns/reasons", ".yml")
+    var generated = try patterns(of: yaml, template)
+    generated += try ruleFiles(
+      of: files("patterns/rules", ".yml"), schemas: files("schema", "report-1.schema.json"))
+    return try generated + [scripts(template)]
       + files("patterns/words", ".yml").map(words)
       + files("patterns/words", "causes.yml").map(reasons)
   }
@@ -83,50 +92,6 @@ struct GeneratedFile {
       path: "Sources/Arguments/ShellScript+Generated.swift", text: text + "    }\n  }\n}\n")
   }
 
-  private static func patterns(
-    of files: [(name: String, text: String)], _ template: (String) throws -> String
-  ) throws -> [GeneratedFile] {
-    var digest = SHA256()
-    var patterns: [PatternFile] = []
-    for file in files {
-      digest.update(Array(file.text.utf8).span)
-      patterns.append(try PatternFile(name: file.name, text: file.text, vocabulary: .events))
-    }
-    let hash = SHA256.hexadecimal(digest: digest.finish())
-    let tables = try PatternSet(patterns).compiledText(hash: hash)
-    let read = PatternSet(compiledText: Array(tables.utf8), hash: hash)
-    guard read?.compiledText(hash: hash) == tables else {
-      throw Refused(description: "the tables do not read as they were written")
-    }
-    return [
-      GeneratedFile(
-        path: "Sources/Analysis/Patterns/ShippedPatterns+Generated.swift", text: texts(files, hash)),
-      GeneratedFile(
-        path: "Sources/Analysis/Patterns/ShippedPatterns+Compiled.swift",
-        text: shipped + "  /// The tables made from `files`; a `PatternSet.compiledText`.\n"
-          + "  static let compiled: StaticString = \(literal(tables))\n}\n"),
-      GeneratedFile(
-        path: "docs/patterns.md",
-        text: PatternReference.markdown(patterns, head: try template("patterns.md"))),
-      GeneratedFile(
-        path: "schema/nacoscope.patterns-1.schema.json",
-        text: PatternReference.schema(.events, template: try template("patterns.schema.json"))),
-    ]
-  }
-
-  private static let shipped = head("the files under patterns/", "extension ShippedPatterns {")
-
-  private static func texts(_ files: [(name: String, text: String)], _ hash: String) -> String {
-    var text = shipped
-    text += "  /// The shipped pattern files, by name.\n"
-    text += "  package static let files: [(name: String, text: String)] = [\n"
-    for file in files { text += "(\"\(file.name)\", \(literal(file.text))),\n" }
-    text += "  ]\n\n"
-    text += "  /// The SHA-256 of their texts, one behind the other.\n"
-    text += "  package static let hash = \"\(hash)\"\n}\n"
-    return text
-  }
-
   /// Returns `text` as a raw Swift string literal, with enough `#` delimiters that nothing needs escaping.
   private static func literal(_ text: String) -> String {
     var signs = "#"
@@ -138,31 +103,16 @@ struct GeneratedFile {
 /// Generates docs/patterns.md and the pattern file schema from patterns/templates, the shipped patterns and the
 /// vocabulary.
 enum PatternReference {
-  /// Renders the pattern reference, with a section per file and a row per pattern.
+  /// Fills in the reference page and appends the number of files and patterns in each folder.
   static func markdown(_ files: [PatternFile], head: String) -> String {
     var text = head.replacing("@PATTERNS@", with: "\(files.flatMap(\.patterns).count)")
       .replacing("@FILES@", with: "\(files.count)")
-    for file in files {
-      text += "\n## \(file.name.dropFirst("patterns/".count))\n\n"
-      text +=
-        "| id | log | level | versions | meaning | 含义 | event |\n|---|---|---|---|---|---|---|\n"
-      for pattern in file.patterns { text += row(pattern) + "\n" }
+    text += "\n| Folder | Files | Patterns |\n|---|--:|--:|\n"
+    let folders = Dictionary(grouping: files) { Path($0.name).parent.text }
+    for (folder, members) in folders.sorted(by: { $0.key < $1.key }) {
+      text += "| `\(folder)` | \(members.count) | \(members.flatMap(\.patterns).count) |\n"
     }
     return text
-  }
-
-  private static func row(_ pattern: PatternDefinition) -> String {
-    let marks = [
-      pattern.event.map { "`\($0)`" }, pattern.isHarmless ? "*harmless*" : nil,
-      pattern.trouble.map { "*\($0.severity)*" },
-    ]
-    let event = marks.compactMap(\.self).joined(separator: ", ")
-    let logs = pattern.isReason ? "all" : pattern.logs.map(\.name).joined(separator: ", ")
-    let cells = [
-      "`\(pattern.id)`", logs, pattern.level,
-      pattern.versions, pattern.english, pattern.chinese, event,
-    ]
-    return "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
   }
 
   /// The JSON Schema of a pattern file, for editors.

@@ -1,4 +1,5 @@
 package import Analysis
+import EmbeddedPatterns
 
 /// Loads the built-in patterns and those of `--patterns` directories.
 ///
@@ -10,29 +11,38 @@ package enum PatternLoading {
     case file(PatternFileError)
   }
 
-  /// Loads the patterns; each expression is compiled on first use.
-  ///
-  /// Unless `whole` is set, the built-in patterns may lack samples, classes and versions. These are slow to parse, and
-  /// only commands that show or check patterns need them.
-  /// - Returns: the plan and the SHA-256 of all pattern files' texts.
+  /// The amount of information that a command needs about each built-in pattern.
+  package enum Detail {
+    /// The tables for matching lines.
+    case matching
+    /// The tables plus each pattern's source, location and sample lines.
+    case explaining
+    /// Everything in the YAML files, which takes about ten times as long to load.
+    case complete
+  }
+
+  /// Loads the built-in patterns and the user's patterns; expressions are compiled on first use.
+  /// - Returns: The extraction plan and a SHA-256 hash that identifies all pattern files.
   package static func load(
-    directories: [String], files extra: [String] = [], whole: Bool = false
+    directories: [String], files extra: [String] = [], detail: Detail = .matching
   ) throws(Failure) -> (plan: ExtractionPlan, hash: String) {
     var given: [(name: String, bytes: [UInt8])] = []
     for directory in directories { given += try texts(in: directory) }
     for name in extra { given.append((name, try bytes(of: Path(name)))) }
     do throws(PatternFileError) {
-      if directories.isEmpty, extra.isEmpty, !whole {
-        return (try ExtractionPlan.shipped(), ShippedPatterns.hash)
+      if directories.isEmpty, extra.isEmpty, detail != .complete {
+        let plan = try ExtractionPlan.shipped(withDetails: detail == .explaining)
+        return (plan, ShippedPatterns.hash)
       }
       var files = try ShippedPatterns.load(vocabulary: .events)
       for (name, bytes) in given {
         files.append(try PatternFile(name: name, text: SmallFile.text(bytes), vocabulary: .events))
       }
       var digest = SHA256()
-      for shipped in ShippedPatterns.files { digest.update(Array(shipped.text.utf8).span) }
+      digest.update(Array(ShippedPatterns.hash.utf8).span)
       for (_, bytes) in given { digest.update(bytes.span) }
-      return (ExtractionPlan(try PatternSet(files)), SHA256.hexadecimal(digest: digest.finish()))
+      let hash = given.isEmpty ? ShippedPatterns.hash : SHA256.hexadecimal(digest: digest.finish())
+      return (ExtractionPlan(try PatternSet(files)), hash)
     } catch {
       throw .file(error)
     }

@@ -228,6 +228,9 @@ enum CardWords {
   static var `level`: Bilingual { ("level", "级别") }
   static var `source`: Bilingual { ("source", "出处") }
   static var `versions`: Bilingual { (", versions ", "，版本 ") }
+  static var `basis`: Bilingual { ("basis", "依据") }
+  static var `alias`: Bilingual { ("alias", "别名") }
+  static var `before`: Bilingual { ("before", "优先于") }
   static var `file`: Bilingual { ("file", "文件") }
   static var `sample`: Bilingual { ("sample", "样例") }
   static var `refuses`: Bilingual { ("refuses", "反例") }

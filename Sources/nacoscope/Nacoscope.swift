@@ -152,6 +152,8 @@ struct EventOutcome {
 /// The description of a pattern or rule that `list` and `show` print.
 struct Card: Sendable {
   var id: String
+  /// Former ids that `show` also accepts.
+  var aliases: [String] = []
   /// The logs of a pattern, or the severities of a rule.
   var group: Bilingual
   /// A one-line summary.
@@ -165,6 +167,8 @@ struct PatternCheck: Sendable {
   var samples: Int
   /// The failure messages, each in the form `file:line:column: …`.
   var failures: [Bilingual]
+  /// Likely mistakes that do not fail the check.
+  var warnings: [Bilingual] = []
 }
 
 /// The callbacks and settings of a `follow` run, used from one thread.

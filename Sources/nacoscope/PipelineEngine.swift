@@ -24,7 +24,7 @@ struct PipelineEngine: Engine {
   }
 
   func analyze(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Report {
-    let patterns = try proved(options)
+    let patterns = try proved(options, surroundings)
     var plan = try plan(options, surroundings, patterns)
     plan.leavesOutOlder = true
     var run = BatchRun(plan, patterns.plan)
@@ -47,7 +47,7 @@ struct PipelineEngine: Engine {
   }
 
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report? {
-    let patterns = try proved(options)
+    let patterns = try proved(options, session.surroundings)
     let plan = try plan(options, session.surroundings, patterns)
     var loop = try FollowLoop(plan, patterns.plan, options, session)
     while !loop.isOver {
@@ -60,7 +60,7 @@ struct PipelineEngine: Engine {
   /// Reloads patterns, known issues and alert receivers; an invalid file does not stop `follow`.
   private func reload(_ loop: inout FollowLoop, _ options: Options, _ session: FollowSession) {
     again(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) { () throws(UsageError) in
-      let patterns = try proved(options)
+      let patterns = try proved(options, session.surroundings)
       loop.beginAnew(with: patterns.plan, hash: patterns.hash)
     }
     if let file = options.knownFile {
@@ -91,7 +91,7 @@ struct PipelineEngine: Engine {
   }
 
   func trace(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Trace {
-    let patterns = try proved(options)
+    let patterns = try proved(options, surroundings)
     guard let subject = options.subject.flatMap(TraceSubject.init) else {
       throw UsageError(RunWords.noSubject)
     }
@@ -105,7 +105,7 @@ struct PipelineEngine: Engine {
   func events(
     _ options: Options, _ surroundings: Surroundings, _ body: @escaping (EventRow) -> Bool
   ) throws(UsageError) -> EventOutcome {
-    let patterns = try proved(options)
+    let patterns = try proved(options, surroundings)
     let plan = try plan(options, surroundings, patterns)
     var filter = options.events?.filter ?? EventLog.Filter()
     filter.subject = options.events?.about.flatMap(TraceSubject.init)
@@ -127,7 +127,7 @@ struct PipelineEngine: Engine {
   func explain(
     _ options: Options, _ surroundings: Surroundings, _ body: (Explanation) -> Bool
   ) throws(UsageError) -> [Report.Trouble] {
-    let patterns = try proved(options, whole: true)
+    let patterns = try proved(options, surroundings, detail: .explaining)
     let run = ExplainRun(
       patterns.plan, log: options.log, layouts: try LayoutLoading.load(options, surroundings))
     var troubles: [Report.Trouble] = []
@@ -174,24 +174,24 @@ struct PipelineEngine: Engine {
   }
 
   func patterns(_ options: Options) throws(UsageError) -> [Card] {
-    try load(options, whole: true).plan.patterns.definitions.map { Card($0) }
+    try load(options, detail: .complete).plan.patterns.definitions.map { Card($0) }
   }
 
   func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheck {
-    let set = try load(options, files: files, whole: true).plan.patterns
+    let set = try load(options, files: files, detail: .complete).plan.patterns
     let check = SampleCheck(set, wholly: true)
     let refused = set.definitions.reduce(0) { $0 + $1.refuses.count }
     return PatternCheck(
       patterns: set.count, samples: check.samples + refused,
-      failures: check.errors.map(\.message))
+      failures: check.errors.map(\.message), warnings: set.warnings.map(\.message))
   }
 
   private func load(
-    _ options: Options, files: [String] = [], whole: Bool = false
+    _ options: Options, files: [String] = [], detail: PatternLoading.Detail = .matching
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
     do throws(PatternLoading.Failure) {
       return try PatternLoading.load(
-        directories: options.patternDirectories, files: files, whole: whole)
+        directories: options.patternDirectories, files: files, detail: detail)
     } catch {
       switch error {
       case .directory(let path, let reason):
@@ -205,12 +205,14 @@ struct PipelineEngine: Engine {
   ///
   /// The test suite covers the samples of the shipped files.
   private func proved(
-    _ options: Options, whole: Bool = false
+    _ options: Options, _ surroundings: Surroundings, detail: PatternLoading.Detail = .matching
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
-    let patterns = try load(options, whole: whole)
+    let patterns = try load(options, detail: detail)
     let set = patterns.plan.patterns
-    let shipped = Set(ShippedPatterns.files.map(\.name))
-    let given = Set(set.definitions.map(\.file)).subtracting(shipped)
+    if options.talk != .quiet {
+      for warning in set.warnings { surroundings.remark(warning.message) }
+    }
+    let given = Set(set.definitions.filter { !$0.isBuiltIn }.map(\.file))
     var failures: [Bilingual] = []
     for file in given.sorted() { failures += SampleCheck(set, file: file).errors.map(\.message) }
     guard failures.isEmpty else {

@@ -8,7 +8,7 @@ struct RuleCardTests {
   static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
 
-  @Test("The schema lists all rules (run tools/list-rules.py)")
+  @Test("The report schema lists every rule")
   func listed() throws {
     let schema = try String(
       contentsOf: Self.root.appending(path: "schema/nacoscope.report-1.schema.json"),

@@ -1,4 +1,5 @@
 import Analysis
+import EmbeddedPatterns
 import Foundation
 
 /// Frames log bytes and extracts their events, as the tool does.

@@ -1,3 +1,4 @@
+import EmbeddedPatterns
 import Testing
 
 @testable import Analysis

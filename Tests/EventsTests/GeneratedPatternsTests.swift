@@ -1,3 +1,4 @@
+import EmbeddedPatterns
 import Foundation
 import Testing
 
@@ -12,7 +13,8 @@ struct GeneratedPatternsTests {
   func current() throws {
     for file in try GeneratedFile.all(of: Self.files) {
       let there = try String(contentsOf: Self.root.appending(path: file.path), encoding: .utf8)
-      #expect(there == file.text, "\(file.path) is stale: swift run generate-patterns")
+      let isCurrent = there == file.text
+      #expect(isCurrent, "\(file.path) is stale: swift run generate-patterns")
     }
   }
 
@@ -20,7 +22,7 @@ struct GeneratedPatternsTests {
     name: String, text: String
   )] {
     let folder = root.appending(path: directory)
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+    let names = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
       .filter { $0.hasSuffix(ending) }.sorted()
     return try names.map { name in
       let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
@@ -51,9 +53,9 @@ struct GeneratedPatternsTests {
   @Test("A pattern set survives a round trip through its serialized tables")
   func roundTrip() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
-    let text = set.compiledText(hash: "h")
-    let read = try #require(PatternSet(compiledText: Array(text.utf8), hash: "h"))
-    #expect(read.compiledText(hash: "h") == text)
+    let read = try ShippedPatterns.set(vocabulary: .events, withDetails: true)
+    // Only the YAML files have `refuses`, so this shows that the embedded tables were used.
+    #expect(read.definitions.flatMap(\.refuses).isEmpty)
     #expect(read.fields == set.fields)
     #expect(read.programs == set.programs && read.dispatch == set.dispatch)
     for (a, b) in zip(read.definitions, set.definitions) {
@@ -61,15 +63,18 @@ struct GeneratedPatternsTests {
       #expect(a.isHarmless == b.isHarmless && a.constants == b.constants && a.file == b.file)
       #expect(a.english == b.english && a.chinese == b.chinese)
       #expect(a.trouble == b.trouble && a.isReason == b.isReason)
+      #expect(a.fileLine == b.fileLine && a.sourceClass == b.sourceClass)
+      #expect(a.versions == b.versions && a.samples.map(\.line) == b.samples.map(\.line))
     }
   }
 
   @Test("Tables that are truncated or have a different hash or format version are rejected")
   func refused() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let few = Array(try ShippedPatterns.set(vocabulary: .events).definitions.suffix(20))
+    let set = PatternSet(few, few.map { PatternTables($0) })
     let text = set.compiledText(hash: "h")
     #expect(PatternSet(compiledText: Array(text.utf8), hash: "other") == nil)
-    let layout = text.replacing("h\n5 ", with: "h\n6 ", maxReplacements: 1)
+    let layout = text.replacing("h\n", with: "h\n9", maxReplacements: 1)
     #expect(PatternSet(compiledText: Array(layout.utf8), hash: "h") == nil)
     for part in 1..<8 {
       let cut = Array(text.utf8.prefix(text.utf8.count * part / 8))

@@ -1,4 +1,5 @@
 import Analysis
+import EmbeddedPatterns
 import Testing
 
 @Suite("Workers share one set of patterns, compiled when first needed")

@@ -1,4 +1,6 @@
 import Analysis
+import EmbeddedPatterns
+import Foundation
 import Testing
 
 @Suite("The shipped pattern files are valid")
@@ -12,11 +14,21 @@ struct ShippedPatternTests {
     #expect(check.samples > 2_000)
   }
 
-  @Test("Every 'follows' entry is a prefix of a pattern id")
-  func follows() throws {
-    let all = try ExtractionPlan.shipped().patterns.definitions
-    let named = Set(all.flatMap { $0.trouble?.follows ?? [] })
-    #expect(named.filter { name in !all.contains { $0.id.hasPrefix(name) } } == [])
+  @Test("Every released id is still an id or an alias, and can be overridden")
+  func releasedIDs() throws {
+    let list = EventReading.root.appending(path: "fixtures/released-pattern-ids.txt")
+    let ids = try String(contentsOf: list, encoding: .utf8).split(separator: "\n").map(String.init)
+    try #require(ids.count > 2_000)
+    let files = try ShippedPatterns.load(vocabulary: .events)
+    let known = Set(files.flatMap(\.patterns).flatMap { [$0.id] + $0.aliases })
+    #expect(Set(ids).subtracting(known) == [])
+    var text = "log: nacos\npatterns:\n"
+    for id in ids {
+      text += "  - {id: \(id), override: true, says: {en: x, zh: y}, match: '^x', "
+      text += "source: {class: C, versions: all}, samples: [{line: x}]}\n"
+    }
+    let overrides = try PatternFile(name: "own.yml", text: text, vocabulary: .events)
+    #expect(try PatternSet(files + [overrides]).warnings == [])
   }
 
   @Test("Every 'until' entry is a pattern with the event 'reached'")
@@ -41,12 +53,9 @@ struct ShippedPatternTests {
     #expect(missing == [])
   }
 
-  @Test("Every id starts with its file's name, and every description has both languages")
-  func ids() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
-    for pattern in set.definitions {
-      let theme = pattern.file.dropFirst("patterns/".count).dropLast(".yml".count)
-      #expect(pattern.id.hasPrefix(theme + "."), "\(pattern.id) in \(pattern.file)")
+  @Test("Every pattern has a description in both languages")
+  func descriptions() throws {
+    for pattern in try ExtractionPlan.shipped().patterns.definitions {
       #expect(!pattern.english.isEmpty && !pattern.chinese.isEmpty, "\(pattern.id)")
     }
   }

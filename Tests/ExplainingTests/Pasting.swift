@@ -1,4 +1,5 @@
 import Analysis
+import EmbeddedPatterns
 import Foundation
 import Synchronization
 
@@ -8,7 +9,7 @@ import Synchronization
 enum Pasting {
   static let plan: ExtractionPlan = {
     do {
-      return ExtractionPlan(try PatternSet(try ShippedPatterns.load(vocabulary: .events)))
+      return try ExtractionPlan.shipped(withDetails: true)
     } catch {
       fatalError("\(error)")
     }

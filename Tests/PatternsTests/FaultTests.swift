@@ -1,4 +1,5 @@
 import Analysis
+import EmbeddedPatterns
 import Testing
 
 @Suite("Error definitions in pattern files are parsed, validated and matched")

@@ -276,6 +276,9 @@ CardWords:
   level: {en: 'level', zh: '级别'}
   source: {en: 'source', zh: '出处'}
   versions: {en: ', versions ', zh: '，版本 '}
+  basis: {en: 'basis', zh: '依据'}
+  alias: {en: 'alias', zh: '别名'}
+  before: {en: 'before', zh: '优先于'}
   file: {en: 'file', zh: '文件'}
   sample: {en: 'sample', zh: '样例'}
   refuses: {en: 'refuses', zh: '反例'}

@@ -226,6 +226,30 @@ PatternWords:
   misplacedReason:
     en: 'a ''reason'' has neither ''match'' nor ''log'' nor ''event'''
     zh: '有 ''reason'' 时不能有 ''match''、''log'' 或 ''event'''
+  misplacedBefore:
+    en: '''before'' is only for a ''reason'''
+    zh: '''before'' 只能与 ''reason'' 一起使用'
+  unknownBefore:
+    en: '''before'' names ''{id}'', but no reason has that id'
+    zh: '''before'' 中的 ''{id}'' 不是任何 ''reason'' 的 id'
+  unknownFollows:
+    en: '''follows'' names ''{id}'', but no pattern has that id'
+    zh: '''follows'' 中的 ''{id}'' 不是任何模式的 id'
+  beforeCycle:
+    en: '''before'' forms a cycle: {ids}; remove one of these entries'
+    zh: '''before'' 形成了循环：{ids}；请删去其中一项'
+  unusedOverride:
+    en: '''override'' replaces nothing: no earlier pattern has this id, so this one is added; see ''patterns list'''
+    zh: '''override'' 没有替换任何模式：此前没有这个 id，因此作为新模式加入；见 ''patterns list'''
+  lostSample:
+    en: 'the reason ''{other}'' wins on this sample; add ''before: [{other}]'', or make that reason stricter'
+    zh: '这个样例被 ''{other}'' 抢先匹配；请加上 ''before: [{other}]''，或把它写得更严格'
+  yieldedSample:
+    en: 'the reason ''{other}'' wins on this sample, and ''before'' cannot help a reason with ''wraps'' or ''severity: info''; choose another sample'
+    zh: '这个样例最终匹配 ''{other}''，而 ''before'' 对带有 ''wraps'' 或 ''severity: info'' 的模式无效；请换一个样例'
+  skippedSample:
+    en: 'the search for reasons skips this sample; use a single line that is neither a stack frame nor a shell trace'
+    zh: '查找原因时会跳过这个样例；请使用单独的一行，且不能是堆栈帧或 shell 跟踪输出'
   matchOfAccess: {en: 'access logs are matched by ''request'', not by ''match''', zh: '访问日志用 ''request'' 匹配，不用 ''match'''}
   constant: {en: 'constant', zh: '常量'}
   notANumber: {en: '''{text}'' is not a whole number', zh: '''{text}'' 不是整数'}

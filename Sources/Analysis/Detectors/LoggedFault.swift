@@ -145,7 +145,7 @@ package struct LoggedFault: Sendable {
     let causes =
       (isExplained ? reason?.follows ?? [] : [])
       + (isExplained && reason != nil && isOfClient ? [] : trouble.follows)
-    return causes.contains { other.pattern.hasPrefix($0) || other.cause.hasPrefix($0) }
+    return causes.contains(other.pattern) || causes.contains(other.cause)
   }
 
   /// True if the error may be a bug that its text does not mention, because no pattern gives a cause or a fixed

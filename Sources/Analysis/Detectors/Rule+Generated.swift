@@ -1,6 +1,7 @@
-// Made by tools/list-rules.py of the cards. Do not edit.
+// Made by `swift run generate-patterns` of the files under patterns/rules/. Do not edit.
+// swift-format-ignore-file
 
-/// Every finding the tool can make, by its stable id.
+/// The stable id of each kind of finding.
 package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
   case clusterMisconfigured = "cluster-misconfigured"
@@ -58,7 +59,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case writeNotForwarded = "write-not-forwarded"
   case zoneMixed = "zone-mixed"
 
-  /// All that is known of it.
+  /// The rule's detector, severities, limits and texts.
   package var card: RuleCard {
     switch self {
     case .clockSkew: .clockSkew

@@ -106,12 +106,6 @@ package struct ExtractionPlan: Sendable {
     self.groups = groups + [UInt8](repeating: UInt8(CapturedGroup.noGroup), count: Captured.places)
   }
 
-  /// Returns the plan for the built-in patterns.
-  /// - Throws: `PatternFileError` if they are invalid, which the tests rule out.
-  package static func shipped() throws(PatternFileError) -> ExtractionPlan {
-    ExtractionPlan(try ShippedPatterns.set(vocabulary: .events))
-  }
-
   /// Returns a plan that skips digests and ordinals for drafts of kinds that are never cited, saving a pass over their
   /// bytes.
   /// - Complexity: O(number of patterns)

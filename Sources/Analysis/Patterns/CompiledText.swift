@@ -1,4 +1,4 @@
-/// Encodes and decodes the pattern tables embedded in the binary, as a plain-text sequence of numbers and lines.
+/// Encodes and decodes the plain-text format of the embedded pattern tables.
 ///
 ///     3 5 -1 10⏎            numbers, each followed by a space or newline
 ///     ^Client connection…⏎   a line
@@ -10,7 +10,7 @@
 struct CompiledText {
   private(set) var bytes: [UInt8]
   private(set) var isBroken = false
-  private let isReading: Bool
+  let isReading: Bool
   /// The offset of the next byte to decode.
   private var at = 0
   /// Length of the line of numbers that is being written.
@@ -80,6 +80,24 @@ struct CompiledText {
     column = 0
     bytes += line.utf8
     bytes.append(10)
+  }
+
+  /// Writes or reads a string that may contain line feeds, preceded by their count.
+  mutating func codeMultiline(_ text: inout String) {
+    var lineFeeds = isReading ? 0 : text.utf8.count { $0 == 10 }
+    pass(&lineFeeds)
+    if isReading {
+      pass(&text)
+      while lineFeeds > 0, !isBroken {
+        text += "\n" + readLine()
+        lineFeeds -= 1
+      }
+    } else {
+      for part in text.utf8.split(separator: 10, omittingEmptySubsequences: false) {
+        var line = String(decoding: part, as: UTF8.self)
+        pass(&line)
+      }
+    }
   }
 
   private mutating func readLine() -> String {

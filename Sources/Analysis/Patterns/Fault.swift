@@ -69,8 +69,7 @@ package struct Fault: Equatable, Sendable {
   package var isLasting = false
   /// Whether the error merely wraps an underlying cause, and is omitted when that cause is reported.
   package var isWrapper = false
-  /// Ids or id prefixes of the patterns whose errors cause this one; this error is omitted when one of them is
-  /// reported.
+  /// The ids of the patterns whose errors cause this one and are reported instead of it.
   package var follows: [String] = []
   /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
   package var until: [String] = []

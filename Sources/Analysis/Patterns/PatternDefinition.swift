@@ -46,8 +46,18 @@ package struct PatternDefinition: Sendable {
     var place: YamlPlace
   }
 
-  /// The pattern's unique id, such as `naming-server.client-connect`.
+  /// The stable id, which is unique in the set and independent of the file.
   package var id = ""
+  /// The former ids of this pattern and of patterns that were merged into it.
+  package var aliases: [String] = []
+  /// The ids of the reasons that must be tried after this one.
+  package var before: [String] = []
+  /// The position of the `before` list in the file.
+  var beforePlace = YamlPlace()
+  /// The `priority` of the pattern's file; higher values are tried first.
+  var priority: Int64 = 0
+  /// Whether the pattern ships with nacoscope rather than coming from a user's file.
+  package var isBuiltIn = false
   /// The logs in which the pattern occurs; empty only for a reason pattern, which applies to all logs.
   package var logs: [LogKind] = []
   /// The English description of what a matching line means.
@@ -80,6 +90,8 @@ package struct PatternDefinition: Sendable {
   /// The Java class that logs the line; `versions` lists the releases that do.
   package var sourceClass = ""
   package var versions = ""
+  /// The origin of the samples (`log`, `source`, `thread` or `unverified`), or "" if the file gives none.
+  package var basis = ""
   /// Example lines that must match; a pattern file must give at least one.
   package var samples: [Sample] = []
   /// Similar lines that must not match.

@@ -23,13 +23,17 @@ package struct PatternFile: Sendable {
   /// The file's name as given.
   package let name: String
   package let patterns: [PatternDefinition]
+  let isBuiltIn: Bool
 
   /// Parses and validates the text of a pattern file.
   /// - Throws: `YamlFileError` for the first mistake in the file.
-  package init(name: String, text: String, vocabulary: PatternVocabulary) throws(YamlFileError) {
+  package init(
+    name: String, text: String, vocabulary: PatternVocabulary, isBuiltIn: Bool = false
+  ) throws(YamlFileError) {
+    self.isBuiltIn = isBuiltIn
     self.name = name
     var reader = PatternFileReader(
-      file: try YamlFile(name: name, text: text), vocabulary: vocabulary)
+      file: try YamlFile(name: name, text: text), vocabulary: vocabulary, isBuiltIn: isBuiltIn)
     patterns = try reader.patterns()
   }
 }

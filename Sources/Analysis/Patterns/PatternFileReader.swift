@@ -3,20 +3,26 @@
 struct PatternFileReader {
   var file: YamlFile
   let vocabulary: PatternVocabulary
+  let isBuiltIn: Bool
 
   private static let patternKeys = [
     "id", "says", "level", "log", "match", "request", "event", "set", "source", "samples",
-    "refuses", "override", "harmless", "reason", "trouble",
+    "refuses", "override", "harmless", "reason", "trouble", "aliases", "before",
   ]
   private static let levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"]
+  private static let bases = ["log", "source", "thread", "unverified"]
 
   mutating func patterns() throws(YamlFileError) -> [PatternDefinition] {
-    try file.check(keysOf: file.root, ["log", "patterns"])
+    try file.check(keysOf: file.root, ["log", "priority", "patterns"])
+    let priority = try file.root["priority"].map { node throws(YamlFileError) in try number(node) }
     let logs = try file.root["log"].map { node throws(YamlFileError) in try logKinds(node) }
     var result: [PatternDefinition] = []
     for item in try file.items(of: file.value("patterns", in: file.root)) {
       file.subject = nil
-      result.append(try pattern(item, logs: logs))
+      var definition = try pattern(item, logs: logs)
+      definition.priority = priority ?? 0
+      definition.isBuiltIn = isBuiltIn
+      result.append(definition)
     }
     return result
   }
@@ -26,8 +32,7 @@ struct PatternFileReader {
   ) throws(YamlFileError) -> PatternDefinition {
     try file.check(keysOf: node, Self.patternKeys)
     let idNode = try file.value("id", in: node)
-    let id = try file.text(idNode)
-    guard Self.isID(id) else { throw file.failure(PatternWords.notAnID(id: id), at: idNode) }
+    let id = try patternID(idNode)
     file.subject = id
     var ownLogs = node["reason"] == nil ? logs : []
     if let log = node["log"] { ownLogs = try logKinds(log) }
@@ -49,7 +54,8 @@ struct PatternFileReader {
     }
     if let set = node["set"] { pattern.constants = try constants(set) }
     let source = try file.value("source", in: node)
-    try file.check(keysOf: source, ["class", "versions"])
+    try file.check(keysOf: source, ["class", "versions", "basis"])
+    pattern.basis = try file.word("basis", of: Self.bases, in: source) ?? ""
     pattern.sourceClass = try file.text(file.value("class", in: source))
     pattern.versions = try file.text(file.value("versions", in: source))
     pattern.samples = try samples(file.value("samples", in: node))
@@ -62,6 +68,12 @@ struct PatternFileReader {
     if let harmless = node["harmless"] { pattern.isHarmless = try truth(harmless) }
     if let override = node["override"] { pattern.overrides = try truth(override) }
     pattern.isReason = node["reason"] != nil
+    if let aliases = node["aliases"] { pattern.aliases = try patternIDs(aliases) }
+    if let before = node["before"] {
+      guard pattern.isReason else { throw file.failure(PatternWords.misplacedBefore, at: before) }
+      pattern.before = try patternIDs(before)
+      pattern.beforePlace = before.place
+    }
     if let trouble = node["trouble"] {
       guard case .expression(let source) = pattern.shape, pattern.isReason || !pattern.isHarmless
       else {
@@ -128,6 +140,16 @@ extension PatternFileReader {
   private static func isID(_ text: String) -> Bool {
     !text.isEmpty && text.first != "." && text.last != "."
       && text.utf8.allSatisfy { $0.isKeySign && $0 != UInt8(ascii: "_") }
+  }
+
+  private func patternID(_ node: YamlNode) throws(YamlFileError) -> String {
+    let id = try file.text(node)
+    guard Self.isID(id) else { throw file.failure(PatternWords.notAnID(id: id), at: node) }
+    return id
+  }
+
+  private func patternIDs(_ node: YamlNode) throws(YamlFileError) -> [String] {
+    try file.items(of: node).map { item throws(YamlFileError) in try patternID(item) }
   }
 
   func text(inBothLanguages node: YamlNode, otherKeys: [String] = []) throws(YamlFileError)

@@ -1,17 +1,15 @@
 extension PatternSet {
   /// The format version of `compiledText`.
-  private static var layout: Int { 6 }
+  private static var layout: Int { 7 }
 
-  /// Serializes the data needed for matching to text that loads twenty times faster than the pattern files.
-  ///
-  /// Source classes, versions, samples and file locations are omitted.
+  /// Serializes the set as tables that load much faster than the YAML files.
   ///
   ///     hash⏎ layout count⏎
-  ///     for each pattern: its definition, the literals it is tried for, its program; all on lines of its own
+  ///     for each pattern: the definition, literals and program that matching needs
+  ///     for each pattern: the details that `explain` needs (only if `fileNames` is given)
   ///
-  /// Offsets are relative to each pattern, so editing a pattern changes only its own lines. `hash` identifies the
-  /// source files.
-  package func compiledText(hash: String) -> String {
+  /// `hash` identifies the YAML files. A file is stored as its index in `fileNames`, so renaming it does not change the tables.
+  package func compiledText(hash: String, fileNames: [String]? = nil) -> String {
     var text = CompiledText()
     var (hash, layout, count) = (hash, PatternSet.layout, definitions.count)
     text.pass(&hash)
@@ -21,11 +19,16 @@ extension PatternSet {
       var tables = PatternTables(definition)
       definition.pass(&tables, through: &text)
     }
+    if let fileNames {
+      for var definition in definitions { definition.codeDetails(fileNames, through: &text) }
+    }
     return String(decoding: text.bytes, as: UTF8.self)
   }
 
-  /// Decodes the output of `compiledText`; nil if it is malformed or its format version or hash differs.
-  package convenience init?(compiledText: [UInt8], hash: String) {
+  /// Reads the tables of the built-in patterns, or fails if their layout or hash differs.
+  ///
+  /// The details for `explain` are read only if `fileNames` is given.
+  package convenience init?(compiledText: [UInt8], hash: String, fileNames: [String]? = nil) {
     var text = CompiledText(reading: compiledText)
     var (found, layout, count) = ("", 0, 0)
     text.pass(&found)
@@ -38,8 +41,13 @@ extension PatternSet {
       var (definition, own) = (PatternDefinition(), PatternTables())
       definition.pass(&own, through: &text)
       guard !text.isBroken, own.literals.isSound, own.program.isSound else { return nil }
+      definition.isBuiltIn = true
       definitions.append(definition)
       tables.append(own)
+    }
+    if let fileNames {
+      for index in definitions.indices { definitions[index].codeDetails(fileNames, through: &text) }
+      guard !text.isBroken else { return nil }
     }
     self.init(definitions, tables)
   }
@@ -51,7 +59,6 @@ extension PatternDefinition {
     text.pass(&id)
     text.pass(&english)
     text.pass(&chinese)
-    text.pass(&file)
     var event = event ?? ""
     text.pass(&event)
     self.event = event.isEmpty ? nil : event
@@ -84,6 +91,19 @@ extension PatternDefinition {
     tables.literals.pass(through: &text)
     tables.program.pass(through: &text)
     if isReason { text.pass(bytes: &tables.words) }
+  }
+
+  /// Writes or reads the pattern's location, source and sample lines.
+  fileprivate mutating func codeDetails(_ fileNames: [String], through text: inout CompiledText) {
+    var fileIndex = text.isReading ? -1 : fileNames.firstIndex(of: file) ?? -1
+    text.pass(&fileIndex)
+    if fileNames.indices.contains(fileIndex) { file = fileNames[fileIndex] }
+    text.pass(&place.line)
+    text.pass(&sourceClass)
+    text.pass(&versions)
+    text.pass(&samples, of: Sample(line: "", place: YamlPlace())) { text, sample in
+      text.codeMultiline(&sample.line)
+    }
   }
 }
 

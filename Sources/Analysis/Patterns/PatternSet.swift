@@ -10,12 +10,14 @@ package final class PatternSet: Sendable {
     package var group: Int
   }
 
-  /// The patterns in file order, indexed by `PatternIndex`.
+  /// The patterns in matching order, indexed by `PatternIndex`.
   package let definitions: [PatternDefinition]
   /// The fields of each pattern, in the order of their groups; a request has none.
   package let fields: [[Field]]
   /// The patterns that identify the cause of an error, in definition order.
   package let reasons: [PatternIndex]
+  /// Likely mistakes in the pattern files that do not prevent their use.
+  package let warnings: [YamlFileError]
   let dispatch: Dispatch
   let requests: RequestTable
   let expressions: [LazyPattern]
@@ -25,42 +27,31 @@ package final class PatternSet: Sendable {
   private let byID: [String: Int]
   private let reasonSlot = AtomicLazyReference<ReasonSearch>()
 
-  /// Merges pattern files; a pattern with `override: true` replaces one from an earlier file.
-  /// - Throws: `YamlFileError` if an id is used twice.
-  /// - Complexity: O(total length of the patterns)
+  /// Combines pattern files into one set and builds its matching tables.
+  /// - Throws: An error for a duplicate id, an unknown id or a cycle in `before`.
   package convenience init(_ files: [PatternFile]) throws(YamlFileError) {
-    var definitions: [PatternDefinition] = []
-    var byID: [String: Int] = [:]
-    for pattern in files.flatMap(\.patterns) {
-      guard let earlier = byID[pattern.id] else {
-        byID[pattern.id] = definitions.count
-        definitions.append(pattern)
-        continue
-      }
-      let first = definitions[earlier]
-      guard pattern.overrides, pattern.file != first.file else {
-        let place = "\(first.file):\(first.fileLine)"
-        throw pattern.failure(PatternWords.usedID(id: pattern.id, place: place), at: pattern.place)
-      }
-      definitions[earlier] = pattern
-    }
-    self.init(definitions, definitions.map { PatternTables($0) })
+    let linker = try PatternLinker(files)
+    let tables = linker.definitions.map { PatternTables($0) }
+    self.init(linker.definitions, tables, warnings: linker.warnings)
   }
 
-  convenience init(_ definitions: [PatternDefinition], _ tables: [PatternTables]) {
+  convenience init(
+    _ definitions: [PatternDefinition], _ tables: [PatternTables], warnings: [YamlFileError] = []
+  ) {
     var programs = FieldPrograms()
     for own in tables { programs.append(own.program) }
     self.init(
       definitions: definitions, fields: tables.map(\.fields),
       dispatch: Dispatch(zip(tables, definitions).map { ($0.literals, $1.logs) }),
-      programs: programs, words: tables.map(\.words))
+      programs: programs, words: tables.map(\.words), warnings: warnings)
   }
 
   /// Creates a set from prebuilt tables.
   init(
     definitions: [PatternDefinition], fields: [[Field]], dispatch: Dispatch,
-    programs: FieldPrograms, words: [[UInt8]]
+    programs: FieldPrograms, words: [[UInt8]], warnings: [YamlFileError] = []
   ) {
+    self.warnings = warnings
     self.words = words
     self.definitions = definitions
     self.fields = fields

@@ -89,6 +89,7 @@ package struct SampleCheck: ~Copyable {
       return
     }
     if case .expression = pattern.shape { compare(sample, of: pattern, index, bytes) }
+    if isWhole, pattern.isReason { checkWinner(of: sample, is: pattern) }
     for log in pattern.logs {
       // Dispatch must select this pattern, and no other pattern may match.
       for other in ofLog[log] ?? []
@@ -112,6 +113,25 @@ package struct SampleCheck: ~Copyable {
       case .expression(let source) = pattern.shape
     else { return false }
     return !PatternProof.hasFixedText(PatternShape(source))
+  }
+
+  /// Reports a sample for which the matcher does not choose the sample's own reason.
+  private mutating func checkWinner(
+    of sample: PatternDefinition.Sample, is pattern: PatternDefinition
+  ) {
+    let bytes = Array(sample.line.utf8)
+    guard let index = matcher.reason(in: ByteRange(0, bytes.count), of: bytes.span) else {
+      return report(pattern, sample.place, PatternWords.skippedSample)
+    }
+    let winner = set[index]
+    // Users' reasons are meant to win over built-in ones.
+    guard winner.id != pattern.id, winner.isBuiltIn || !pattern.isBuiltIn else { return }
+    let yields = pattern.trouble.map { $0.isWrapper || $0.severity == .info } ?? false
+    let isTriedFirst = (set.index(of: pattern.id) ?? index).rawValue < index.rawValue
+    report(
+      pattern, sample.place,
+      yields && isTriedFirst
+        ? PatternWords.yieldedSample(other: winner.id) : PatternWords.lostSample(other: winner.id))
   }
 
   private mutating func compare(

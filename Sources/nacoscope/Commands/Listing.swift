@@ -19,7 +19,7 @@ struct Listing {
       return .finished
     }
     let id = parsed.operands.first ?? ""
-    guard let card = cards.first(where: { $0.id == id }) else {
+    guard let card = cards.first(where: { $0.id == id || $0.aliases.contains(id) }) else {
       throw UsageError(
         CardWords.unknown(kind: kind, id: id), nearest: Nearest.name(to: id, in: cards.map(\.id)))
     }
@@ -43,6 +43,9 @@ enum PatternsCommand {
   private static func check(
     _ outcome: PatternCheck, _ options: Options, _ surroundings: Surroundings
   ) -> ExitStatus {
+    if options.talk != .quiet {
+      for warning in outcome.warnings { surroundings.remark(warning) }
+    }
     for failure in outcome.failures {
       surroundings.say(Redaction.apply(surroundings.language.pick(failure)) + "\n")
     }
@@ -65,7 +68,8 @@ extension Card {
   init(_ pattern: PatternDefinition) {
     let logs = pattern.logs.map(\.name).joined(separator: ",")
     self.init(
-      id: pattern.id, group: (logs, logs), says: (pattern.english, pattern.chinese),
+      id: pattern.id, aliases: pattern.aliases, group: (logs, logs),
+      says: (pattern.english, pattern.chinese),
       text: { Card.text(pattern, logs, $0) })
   }
 
@@ -95,6 +99,9 @@ extension Card {
     row(
       CardWords.source,
       pattern.sourceClass + language.pick(CardWords.versions) + "\(pattern.versions)")
+    if !pattern.basis.isEmpty { row(CardWords.basis, pattern.basis) }
+    for id in pattern.aliases { row(CardWords.alias, id) }
+    for id in pattern.before { row(CardWords.before, id) }
     row(CardWords.file, "\(pattern.file):\(pattern.fileLine)")
     // Samples come from real logs, so redact them.
     for sample in pattern.samples {

@@ -242,27 +242,52 @@ enum Unseen {
 ///     Try to reconnect to a new server, server is  not appointed
 ///                                          └──┴── the words on both sides
 struct WideBlanks {
-  /// The number of spaces between each word pair that always has more than one.
+  private let samples: [String]
+  /// The gap width for each word pair that some sample separates by several spaces.
   private var known: [[ArraySlice<UInt8>]: Int] = [:]
+  /// Caches whether another sample separates such a pair by a single space.
+  private var hasSingleSpace: [[ArraySlice<UInt8>]: Bool] = [:]
 
-  /// Learns the spacing from sample Nacos messages.
-  /// - Complexity: O(length of all `samples`)
+  /// Collects the wide gaps in the sample messages.
+  ///
+  /// Only the few samples with a double space are split into words, which keeps the start of `explain` fast.
   init(_ samples: [String]) {
-    for sample in samples {
+    self.samples = samples
+    for sample in WideBlanks.filter(samples, containing: [0x20, 0x20]) {
       WideBlanks.gaps(Array(sample.utf8)) { words, width, _ in
-        known[words] = known[words] == 1 ? 1 : width
+        if width > 1 { known[words] = width }
       }
     }
-    known = known.filter { $0.value > 1 }
+  }
+
+  private static func filter(_ samples: [String], containing needle: [UInt8]) -> [String] {
+    samples.filter { sample in
+      unsafe Scan.holds(needle, count: needle.count, in: sample, from: 0, to: sample.utf8.count)
+    }
+  }
+
+  /// Returns the gap width for a word pair that no sample separates by a single space.
+  private mutating func wideGap(between pair: [ArraySlice<UInt8>]) -> Int? {
+    guard let gap = known[pair] else { return nil }
+    if hasSingleSpace[pair] == nil {
+      var found = false
+      for sample in WideBlanks.filter(samples, containing: Array(pair.joined(separator: [0x20]))) {
+        WideBlanks.gaps(Array(sample.utf8)) { words, width, _ in
+          if width == 1, words == pair { found = true }
+        }
+      }
+      hasSingleSpace[pair] = found
+    }
+    return hasSingleSpace[pair] == true ? nil : gap
   }
 
   /// Returns `line` with collapsed spaces restored, or nil if none are missing.
   /// - Complexity: O(`line.count`)
-  func restored(_ line: [UInt8]) -> [UInt8]? {
+  mutating func restored(_ line: [UInt8]) -> [UInt8]? {
     var result: [UInt8] = []
     var copied = 0
     WideBlanks.gaps(line) { words, width, end in
-      guard width == 1, let wanted = known[words] else { return }
+      guard width == 1, let wanted = wideGap(between: words) else { return }
       result += line[copied..<end] + repeatElement(0x20, count: wanted - 1)
       copied = end
     }

@@ -1,0 +1,37 @@
+import Foundation
+import Testing
+
+@Suite("Pattern aliases and overrides on the command line")
+struct PatternOverrideTests {
+  private static let yaml = """
+    patterns:
+      - id: own.quota
+        aliases: [own.limit]
+        override: true
+        log: nacos
+        says: {en: x, zh: y}
+        match: '^tenant quota was raised$'
+        source: {class: C, versions: all}
+        samples: [{line: tenant quota was raised}]
+    """
+
+  private func run(_ words: [String]) throws -> Tool.Answer {
+    try Scratch.with { folder in
+      try Data(Self.yaml.utf8).write(to: folder.appendingPathComponent("own.yml"))
+      return try Tool.run(words + ["--patterns", folder.path])
+    }
+  }
+
+  @Test("An override that replaces nothing is used, with a warning")
+  func unusedOverride() throws {
+    let answer = try run(["explain", "tenant quota was raised"])
+    #expect(answer.status == 0 && answer.out.contains("own.quota"))
+    #expect(answer.err.contains("own.yml:2:9: 'own.quota': 'override' replaces nothing"))
+  }
+
+  @Test("The command 'patterns show' accepts an alias")
+  func showAlias() throws {
+    let answer = try run(["patterns", "show", "own.limit"])
+    #expect(answer.status == 0 && answer.out.hasPrefix("own.quota\n"))
+  }
+}
