@@ -1,37 +1,39 @@
 // swift-tools-version: 6.2
-// The rooms of nacoscope, in the order the data meets them (ARCHITECTURE.md). An arrow only points
-// upstream: what a target lists here is all it may import.
+// The modules of nacoscope, in the order in which data flows through them (see ARCHITECTURE.md).
+// A target may import only the dependencies listed here.
 import PackageDescription
 
-// The runtime inside the program: half the start-up, and calls into it that need no table.
-var runtime = ["-static-stdlib"]
+// Linking the Swift runtime statically halves the start-up time and makes calls into it direct.
+var runtimeFlags = ["-static-stdlib"]
 
-// With NACOSCOPE_STATIC=1 tools/build-release makes a program that needs no library of its machine. Debian has no static ISA-L: zlib does its work there.
-var isal = Target.systemLibrary(
+// NACOSCOPE_STATIC=1 builds a fully static executable (tools/build-release). It uses zlib, because Debian has no static ISA-L.
+var isalTarget = Target.systemLibrary(
   name: "CIsal", pkgConfig: "libisal", providers: [.apt(["libisal-dev"])])
-var linked: [String] = []
-var packed: [LinkerSetting] = []
-var meant: [CSetting] = []
+var linkerFlags: [String] = []
+var compressionLibraries: [LinkerSetting] = []
+var cDefines: [CSetting] = []
 if Context.environment["NACOSCOPE_STATIC"] != nil {
-  runtime = ["-static-executable"]
-  // The allocator of `CBytes` stands in front of that of the C library, which here is in the same program.
-  linked += ["-Xlinker", "-z", "-Xlinker", "muldefs"]
-  isal = .target(name: "CIsal", path: "Sources/CIsalStatic")
-  meant = [.define("NACOSCOPE_STATIC")]
-  // What libarchive needs; its own description names far more.
-  packed = ["z", "bz2", "lzma", "zstd", "lz4"].map { .linkedLibrary($0) }
+  runtimeFlags = ["-static-executable"]
+  // `CBytes` replaces the allocator of the C library, so a static link sees both definitions.
+  linkerFlags += ["-Xlinker", "-z", "-Xlinker", "muldefs"]
+  isalTarget = .target(name: "CIsal", path: "Sources/CIsalStatic")
+  cDefines = [.define("NACOSCOPE_STATIC")]
+  // The libraries that libarchive needs here. Its pkg-config file lists many more.
+  compressionLibraries = ["z", "bz2", "lzma", "zstd", "lz4"].map { .linkedLibrary($0) }
 }
 
-// Which paths of `Analysis` are hot, for the optimiser. A compiler reads the profiles of older ones only.
-var profile: [String] = []
+// Profile-guided optimisation for `Analysis`. Older compilers cannot read a profile recorded with Swift 6.3.
+var profileFlags: [String] = []
 #if compiler(>=6.3)
-  profile = ["-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/Benchmarks/hot.profdata"]
+  profileFlags = [
+    "-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/Benchmarks/hot.profdata",
+  ]
 #endif
-// Benchmarks/profile.sh builds a program that counts them. Beside the static runtime it would get no arguments (Swift 6.3).
-if let counting = Context.environment["NACOSCOPE_COUNTING_RUNTIME"] {
-  profile = ["-Xfrontend", "-ir-profile-generate"]
-  runtime = []
-  linked = ["-Xlinker", "-u__llvm_profile_runtime", counting]
+// Benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
+if let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"] {
+  profileFlags = ["-Xfrontend", "-ir-profile-generate"]
+  runtimeFlags = []
+  linkerFlags = ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
 }
 
 let settings: [SwiftSetting] = [
@@ -42,15 +44,15 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
   .strictMemorySafety(),
   .treatAllWarnings(as: .error),
-  // Without the check at run time that nothing is changed while it is read, which the tests make (measured: 9 % of a whole analysis).
-  .unsafeFlags(runtime + ["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+  // Run-time exclusivity checks cost 9 % of an analysis, so only debug builds and tests have them.
+  .unsafeFlags(runtimeFlags + ["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
-// Optimised file by file, on all cores. Only what every line passes gains from being optimised as a whole, on one core.
-let byFile: SwiftSetting = .unsafeFlags(
+// Per-file optimisation uses all cores. Only `Analysis` gains from whole-module optimisation, which uses one.
+let perFileOptimisation: SwiftSetting = .unsafeFlags(
   ["-no-whole-module-optimization"], .when(configuration: .release))
 
-func room(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: settings + [byFile])
+func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+  .target(name: name, dependencies: dependencies, swiftSettings: settings + [perFileOptimisation])
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
@@ -61,51 +63,52 @@ let package = Package(
   name: "nacoscope",
   products: [.executable(name: "nacoscope", targets: ["nacoscope"])],
   targets: [
-    // Outside things, each seen by one room only.
-    .target(name: "CBytes", cSettings: meant),
+    // C code and system libraries. Each is imported by one module only.
+    .target(name: "CBytes", cSettings: cDefines),
     .systemLibrary(
       name: "CPCRE2", pkgConfig: "libpcre2-8", providers: [.apt(["libpcre2-dev"])]),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
-    isal,
+    isalTarget,
     .systemLibrary(
       name: "CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]),
     .systemLibrary(name: "CNettle", pkgConfig: "nettle", providers: [.apt(["nettle-dev"])]),
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(name: "CJansson", pkgConfig: "jansson", providers: [.apt(["libjansson-dev"])]),
 
-    // What every line passes, from bytes to findings: one module, through which the compiler sees.
+    // The per-line hot path, from bytes to findings. It is one module so that the compiler can inline across its stages.
     .target(
       name: "Analysis",
       dependencies: ["CBytes", "CPCRE2", "CYaml", "CNettle", "CIsal", "CArchive"],
-      swiftSettings: settings + [.unsafeFlags(profile, .when(configuration: .release))]),
+      swiftSettings: settings + [.unsafeFlags(profileFlags, .when(configuration: .release))]),
 
     // The built-in patterns. `Analysis` does not depend on them, so a pattern edit does not recompile it.
     .target(name: "CPatterns", exclude: ["tables.txt"]),
-    room("EmbeddedPatterns", ["Analysis", "CPatterns"]),
+    module("EmbeddedPatterns", ["Analysis", "CPatterns"]),
 
-    // The data's way.
-    room("Explaining", ["Analysis"]),
-    room("Reports", ["Analysis", "Explaining", "CJansson"]),
-    room("Export", ["Analysis", "Reports", "CSQLite"]),
-    room("Alerts", ["Analysis", "Reports"]),
-    room("Pipeline", ["Analysis", "EmbeddedPatterns", "Explaining", "Reports", "Export"]),
-    room("Arguments", ["Analysis"]),
+    // The modules built on `Analysis`.
+    module("Explaining", ["Analysis"]),
+    module("Reports", ["Analysis", "Explaining", "CJansson"]),
+    module("Export", ["Analysis", "Reports", "CSQLite"]),
+    module("Alerts", ["Analysis", "Reports"]),
+    module("Pipeline", ["Analysis", "EmbeddedPatterns", "Explaining", "Reports", "Export"]),
+    module("Arguments", ["Analysis"]),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
         "Arguments", "Analysis", "Explaining", "Reports", "Export", "Alerts",
         "Pipeline",
       ],
-      swiftSettings: settings + [byFile],
-      linkerSettings: [.unsafeFlags(runtime + linked, .when(configuration: .release))] + packed),
+      swiftSettings: settings + [perFileOptimisation],
+      linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
+        + compressionLibraries),
 
-    // Writes what is made of the pattern files: `swift run generate-patterns`.
+    // Generates tables, code and documentation from patterns/: `swift run generate-patterns`.
     .executableTarget(
       name: "generate-patterns",
       dependencies: ["Analysis"],
       path: "Sources/GeneratePatterns", swiftSettings: settings),
 
-    // Hand-made events, shared by the tests of two rooms.
+    // Hand-written event scenarios, shared by two test targets.
     .target(
       name: "Scenes", dependencies: ["Analysis"],
       path: "Tests/Scenes", swiftSettings: settings),
@@ -143,11 +146,11 @@ let package = Package(
   ]
 )
 
-// With the names of tests of `Analysis` in NACOSCOPE_ONLY_TESTS nothing downstream is built: the sanitizer needs none of it.
-if let only = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(separator: " ") {
+// NACOSCOPE_ONLY_TESTS names test targets of `Analysis`. Sanitizer builds use it to skip the modules that those do not need.
+if let selectedTests = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(separator: " ") {
   package.products = []
   package.targets.removeAll {
-    let isLibrary = $0.name.hasPrefix("C") && !$0.isTest
-    return !isLibrary && !(only + ["Analysis", "EmbeddedPatterns"]).contains($0.name[...])
+    let isCTarget = $0.name.hasPrefix("C") && !$0.isTest
+    return !isCTarget && !(selectedTests + ["Analysis", "EmbeddedPatterns"]).contains($0.name[...])
   }
 }
