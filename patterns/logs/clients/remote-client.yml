@@ -139,7 +139,12 @@ patterns:
       severity: warning
       after: {count: 3, seconds: 10}
       unless: [starting, disturbed, reconnected]
-      follows: [remote-client.own-host, remote-client.check-failed, reasons-java.grpc-, reasons-others.refused-grpc, reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only, reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings, reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown, reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown]
+      follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
+        reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
+        reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only,
+        reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings,
+        reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown,
+        reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown]
       title: {en: '{node} cannot connect to a Nacos server', zh: '{node} 无法连接 Nacos 服务端'}
       cause: {en: 'No server in the list answered over gRPC.', zh: '列表中没有服务端通过 gRPC 响应。'}
       remedy: {en: 'Check that a server runs and that this host can reach its ports 8848 and 9848 (the main port + 1000, which a proxy must forward as plain TCP). If the line begins with [Cluster-…], a node calls another node: check port 9849.', zh: '确认服务端在运行，且此处能访问其 8848 与 9848 端口（主端口 + 1000，代理须按 TCP 转发）。以 [Cluster-…] 开头的行是节点之间的调用，请检查 9849 端口。'}

@@ -113,7 +113,11 @@ patterns:
     reason: '^.*(?:get config forbidden|(?:request return error code|Request Error, code is|Server Error Status:|error code \[:) ?40[13]\b|error code: 403, result code: 500, message: (?!\[Invalid signature))'
     trouble:
       severity: warning
-      follows: [client-common.login-failed, reasons-java.login-, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing, reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired, reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown, reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
+      follows: [client-common.login-failed, reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow,
+        reasons-java.login-unreached, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing,
+        reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired,
+        reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown,
+        reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
       title: {en: 'the server refuses the request of the client (401 or 403)', zh: '服务端拒绝了客户端的请求（401 或 403）'}
       cause: {en: 'The client sends no login or a wrong one. Otherwise the user may not use that namespace.', zh: '客户端没有配置账号或账号有误；也可能是该用户无权使用该命名空间。'}
       remedy: {en: 'Give the client a username and password that work in the console (nacos-sdk-go: Username and Password in ClientConfig). If it has them, let the user read and write the namespace. If it still fails, update the SDK and compare the token key of the nodes.', zh: '为客户端配置能登录控制台的用户名和密码（nacos-sdk-go：ClientConfig 的 Username 和 Password）。若已配置，授予该用户命名空间的读写权限。仍失败则升级 SDK，并核对各节点的 token 密钥。'}

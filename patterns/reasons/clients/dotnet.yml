@@ -333,7 +333,12 @@ patterns:
     trouble:
       severity: warning
       unless: [reconnected]
-      follows: [remote-client.own-host, remote-client.check-failed, reasons-java.grpc-, reasons-others.refused-grpc, reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only, reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings, reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown, reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown]
+      follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
+        reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
+        reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only,
+        reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings,
+        reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown,
+        reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown]
       title: {en: 'the .NET client has no connection to Nacos', zh: '.NET 客户端没有连上 Nacos'}
       cause: {en: 'The client uses gRPC on the main port plus 1000. Most often that port is closed, or the server is 1.x. A proxy or an old .NET runtime can also block gRPC.', zh: '客户端通过主端口 +1000 使用 gRPC。最常见的是该端口不通或服务端仍是 1.x；代理或较旧的 .NET 运行时也可能导致 gRPC 连不上。'}
       remedy: {en: 'Run on the client host: nc -vz HOST 9848 (main port + 1000). If it fails, open the port. If it answers, bypass the system proxy and update the SDK and .NET. To use HTTP instead, set ConfigUseRpc and NamingUseRpc to false.', zh: '在客户端主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则放行该端口；若能通，绕过系统代理并升级 SDK 和 .NET。也可把 ConfigUseRpc 和 NamingUseRpc 设为 false，改用 HTTP。'}
@@ -362,7 +367,12 @@ patterns:
     trouble:
       severity: warning
       unless: [starting, disturbed, reconnected]
-      follows: [remote-client.own-host, remote-client.check-failed, reasons-java.grpc-, reasons-others.refused-grpc, reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only, reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings, reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown, reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown, reasons-work.abilities]
+      follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
+        reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
+        reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only,
+        reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings,
+        reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown,
+        reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown, reasons-work.abilities]
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}
       cause: {en: 'Port 9848 (the main port plus 1000) is closed, or the address is wrong. Other causes: the server is down or is 1.x, a proxy or VPN is in the way, libraries conflict, or the client starts too slowly (little CPU or memory).', zh: '9848 端口（主端口 +1000）不通或地址有误；也可能是服务端未运行或仍是 1.x、经过了代理或 VPN、依赖冲突，或客户端启动太慢（CPU、内存不足）。'}
       remedy: {en: 'Run on the client host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port (Docker: -p 9848:9848; nginx: stream; Kubernetes: a NodePort 1000 above the main one). If it answers, check the address that the client uses, that any proxy forwards this port as TCP and not as HTTP, and the first error in its log. With a 1.x server set ConfigUseRpc and NamingUseRpc to false.', zh: '在客户端主机执行 nc -vz HOST 9848（主端口 +1000）。不通则启动 Nacos 或放行该端口（Docker：-p 9848:9848；nginx：用 stream 转发；Kubernetes：NodePort 须比主端口大 1000）。若能通，检查客户端实际使用的地址、代理是否以 TCP（而非 HTTP）转发该端口，以及客户端日志中的第一条错误。服务端为 1.x 时把 ConfigUseRpc 和 NamingUseRpc 设为 false。'}

@@ -924,7 +924,12 @@ patterns:
     trouble:
       severity: warning
       unless: [starting, disturbed, reconnected]
-      follows: [remote-client.own-host, remote-client.check-failed, reasons-java.grpc-, reasons-others.refused-grpc, reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only, reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings, reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown, reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown, reasons-work.abilities]
+      follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
+        reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
+        reasons-network.http-proxy, reasons-network.tls-mismatch, reasons-network.tls-refused, reasons-network.proxy-http-only,
+        reasons-network.not-nacos, reasons-network.message-size-odd, reasons-network.message-too-large, reasons-network.too-many-pings,
+        reasons-network.no-route, reasons-network.header-too-large, reasons-network.peer-group-unknown,
+        reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown, reasons-work.abilities]
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}
       cause: {en: 'Port 9848 (the main port plus 1000) is closed, or the address is wrong. Other causes: the server is down or is 1.x, a proxy or VPN is in the way, libraries conflict, or the client starts too slowly (little CPU or memory).', zh: '9848 端口（主端口 +1000）不通或地址有误；也可能是服务端未运行或仍是 1.x、经过了代理或 VPN、依赖冲突，或客户端启动太慢（CPU、内存不足）。'}
       remedy: {en: 'Run on the client host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port (Docker: -p 9848:9848; nginx: stream; Kubernetes: a NodePort 1000 above the main one). If it answers, check the address that the client uses, that any proxy forwards this port as TCP and not as HTTP, and the first error in its log. Try the IP in place of a host name.', zh: '在客户端主机执行 nc -vz HOST 9848（主端口 +1000）。不通则启动 Nacos 或放行该端口（Docker：-p 9848:9848；nginx：用 stream 转发；Kubernetes：NodePort 须比主端口大 1000）。若能通，检查客户端实际使用的地址、代理是否以 TCP（而非 HTTP）转发该端口，以及客户端日志中的第一条错误。可尝试用 IP 代替主机名。'}

@@ -314,7 +314,11 @@ patterns:
     reason: '^.*load (?:derby-)?schema\.sql error'
     trouble:
       severity: critical
-      follows: [reasons.derby-taken, reasons.derby-start, reasons-usual.derby-directory, reasons-config-database.derby-, reasons.derby-schema]
+      follows: [reasons.derby-taken, reasons.derby-start, reasons-usual.derby-directory, reasons-config-database.derby-damaged,
+        reasons-config-database.derby-directory, reasons-config-database.derby-duplicate, reasons-config-database.derby-half-made,
+        reasons-config-database.derby-history, reasons-config-database.derby-lock, reasons-config-database.derby-login,
+        reasons-config-database.derby-newer, reasons-config-database.derby-not-found, reasons-config-database.derby-slow,
+        reasons-config-database.derby-statement-of-mysql, reasons-config-database.derby-table-there, reasons.derby-schema]
       title: {en: 'the embedded database could not create its tables', zh: '内嵌数据库无法建表'}
       cause: {en: 'Another Nacos uses data/derby-data, a hard stop left it damaged, or it is not writable. On a slow machine Derby may take longer to start than the pool waits for it.', zh: '另一个 Nacos 正在使用 data/derby-data，或该目录因强制停止而损坏，或不可写。机器较慢时，Derby 的启动时间也可能超过连接池的等待时间。'}
       remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l).', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。'}

@@ -642,7 +642,8 @@ patterns:
     reason: '^.*(?:[Uu]ser not found!|[Uu]nknown user!|[Cc]ode\W{0,8}403\b.{0,60}(?:[Uu]ser not found|[Uu]nknown user)|^ {0,8}user not found$|^ {0,8}unknown user$|403\W{3}.{0,40}unknown user|403\W{3}.{0,40}user not found)'
     trouble:
       severity: warning
-      follows: [reasons-java.login-, reasons-java.cross-login]
+      follows: [reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow, reasons-java.login-unreached,
+        reasons-java.cross-login]
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The client sends no login or a wrong one: its settings are not loaded, a placeholder is not filled in, or special characters are not escaped. Or the server has no such user. Its login request may also have failed; that goes to the main port, over plain HTTP unless the client is set up for HTTPS.', zh: '客户端没有带账号或账号有误：配置未加载、占位符未替换，或特殊字符没有转义；或者服务端没有该用户。也可能是登录请求本身失败了；登录走主端口，未配置 HTTPS 时使用 HTTP。'}
       remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password). If the console refuses them too, the server may lack that user. A new server of 2.4 or later has none until you set the admin password in the console; after a move to a new database, look at the tables users and roles. Every other client in the program needs them too: Seata (below both registry.nacos and config.nacos), Dubbo, Sentinel, and a ConfigService or NamingService that your code creates. If all have them, check that they are really loaded, and look for an earlier login error in the log of the client.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password）。若控制台也无法登录，服务端可能没有该用户：2.4 起的新服务端需先在控制台设置管理员密码；换过数据库时请检查 users 和 roles 表。程序中的其他客户端也要各自配置：Seata（registry.nacos 和 config.nacos 下都要）、Dubbo、Sentinel，以及代码中自行创建的 ConfigService 或 NamingService。若都已配置，确认它们确实生效，并在客户端日志中查找更早的登录错误。'}
@@ -695,7 +696,11 @@ patterns:
     reason: '^.*(?<!ORA-01031: )[Ii]nsufficient privilege\b'
     trouble:
       severity: warning
-      follows: [client-common.login-failed, reasons-java.login-, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing, reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired, reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown, reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
+      follows: [client-common.login-failed, reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow,
+        reasons-java.login-unreached, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing,
+        reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired,
+        reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown,
+        reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
       title: {en: 'Nacos refused the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The client prints this for every 403. It may send no login (nacos-sdk-python before 0.1.16 leaves it out of some requests), the login may be wrong, or the role may lack permission for the namespace.', zh: '客户端对所有 403 都输出这句话。可能是没有携带登录信息（0.1.16 之前的 nacos-sdk-python 在部分请求中不携带）、账号密码有误，或角色没有该命名空间的权限。'}
       remedy: {en: 'Give the client a username and password that work in the console. In Python use nacos-sdk-python 0.1.16 or later: older versions do not always send them. If it still fails, give the role of the user read and write permission for the namespace.', zh: '为客户端配置能登录控制台的用户名和密码。Python 请使用 nacos-sdk-python 0.1.16 及以上版本，旧版本不一定会发送账号。若仍失败，给该用户的角色授予命名空间的读写权限。'}
@@ -868,7 +873,11 @@ patterns:
     reason: '^.*(?:ErrCode: ?403|errCode: ?403|http error,? code ?= ?403|HTTP Error 403|"status":403.{0,300}"path":"/nacos)'
     trouble:
       severity: warning
-      follows: [client-common.login-failed, reasons-java.login-, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing, reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired, reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown, reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
+      follows: [client-common.login-failed, reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow,
+        reasons-java.login-unreached, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing,
+        reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired,
+        reasons-login.session-unknown, reasons-login.token-invalid, reasons-login.console-no-user, reasons-login.user-unknown,
+        reasons-login.bad-credentials, reasons-login.not-allowed, reasons-login.any-403, reasons-login.ldap]
       title: {en: 'the server refuses the client (403)', zh: '服务端拒绝了客户端（403）'}
       cause: {en: 'The client sends no login or a wrong one. The user may also lack permission for the namespace, the token may have expired, or a proxy may have answered.', zh: '客户端没有配置账号或账号有误；也可能是用户没有该命名空间的权限、token 已过期，或 403 来自代理。'}
       remedy: {en: 'Set a username and password that work in the console (in Spring Cloud spring.cloud.nacos.username and .password; other clients have their own settings). If they are set, check that the user may read and write the namespace. If it begins only after hours, the token expired: upgrade the client, and give all nodes the same token key and lifetime.', zh: '配置能登录控制台的用户名和密码（Spring Cloud 为 spring.cloud.nacos.username 和 .password，其他客户端需各自设置）。若已配置，确认该用户有命名空间的读写权限。若运行数小时后才出现，则是 token 过期：升级客户端，并让所有节点使用相同的 token 密钥和有效期。'}
