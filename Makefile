@@ -1,5 +1,6 @@
 # make report    install what is missing, build plainly, and report on the example incident
 # make test      install what is missing, run every test
+# make test-fast the same without the end-to-end tests, which take most of the time
 # make install   build the tuned program and install it below PREFIX (/usr/local); make uninstall
 # make static    the tuned program as one file for any Linux: .build/static/release/nacoscope
 # make deb       the same as a Debian package, in dist
@@ -9,7 +10,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := report
-.PHONY: report build dependencies test install uninstall static deb release format lint bench score clean
+.PHONY: report build dependencies test test-fast install uninstall static deb release format lint bench score clean
 
 tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
@@ -55,11 +56,15 @@ dependencies:
 test: dependencies
 	@tools/run-tests
 
+test-fast: dependencies
+	@tools/run-tests --skip 'NacoscopeTests|ProcessTests'
+
 format:
 	@swift format --in-place --recursive $(sources)
 
 lint:
 	@swift format lint --strict --recursive $(sources)
+	@tools/lint-python
 
 # SIZE=1G for the size the goals are stated for.
 bench: build
