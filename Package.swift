@@ -112,6 +112,7 @@ let package = Package(
     .target(
       name: "Scenes", dependencies: ["Analysis"],
       path: "Tests/Scenes", swiftSettings: settings),
+    .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
 
     tests("BytesTests", ["Analysis"]),
     tests("PcreTests", ["Analysis"]),
@@ -133,16 +134,16 @@ let package = Package(
     tests(
       "AlertsTests",
       ["Alerts", "Analysis", "Reports"]),
-    tests("ReportsTests", ["Reports", "Analysis", "EmbeddedPatterns"]),
+    tests("ReportsTests", ["ProcessSupport", "Reports", "Analysis", "EmbeddedPatterns"]),
     tests(
       "ArgumentsTests",
       [
-        "Arguments", "Analysis", "Explaining", "Export", "Pipeline", "Reports",
+        "ProcessSupport", "Arguments", "Analysis", "Explaining", "Export", "Pipeline", "Reports",
         "nacoscope",
       ]),
     tests(
       "NacoscopeTests",
-      ["Pipeline", "Reports", "Analysis", "nacoscope"]),
+      ["ProcessSupport", "Pipeline", "Reports", "Analysis", "nacoscope"]),
   ]
 )
 

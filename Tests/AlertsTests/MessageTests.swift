@@ -112,7 +112,10 @@ struct MessageTests {
     "the URL and text are in curl's config, not on its command line")
   func curl() throws {
     let receiver = try Made.receiver(.dingtalk) { $0.secret = "SECdemo" }
-    guard case .web(let address) = receiver.way else { return }
+    guard case .web(let address) = receiver.way else {
+      Issue.record("expected a web receiver")
+      return
+    }
     let request = CurlRequest(
       Array("{\"a\":\"\\\\ \n\"}".utf8), to: receiver, at: address, wall: 1_599_360_473_000)
     let text = String(decoding: request.configuration, as: UTF8.self)

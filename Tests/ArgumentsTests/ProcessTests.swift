@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Glibc
 import Testing
 
@@ -17,7 +18,7 @@ struct ProcessTests {
     process.standardInput = FileHandle.nullDevice
     let err = Pipe()
     process.standardError = err
-    try process.run()
+    try process.runWithDeadline()
     let said = err.fileHandleForReading.readDataToEndOfFile()
     process.waitUntilExit()
     #expect(process.terminationReason == .exit)
@@ -66,7 +67,7 @@ struct ProcessTests {
     process.standardInput = input
     process.standardOutput = FileHandle.nullDevice
     process.standardError = FileHandle.nullDevice
-    try process.run()
+    try process.runWithDeadline()
     let line = "2026-11-23 07:20:58,084 INFO Client connection 10.9.0.2:8080#true connect\n"
     try input.fileHandleForWriting.write(contentsOf: Data(line.utf8))
     // Once the line is consumed, the signal handlers must be installed.

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Reports
 import Testing
 
@@ -49,7 +50,7 @@ struct AlertTests {
       process.arguments = ["-c", Self.server, log.path]
       let out = Pipe()
       process.standardOutput = out
-      try process.run()
+      try process.runWithDeadline()
       defer {
         // Child processes inherit a blocked SIGTERM from the test threads.
         kill(process.processIdentifier, SIGKILL)
@@ -215,7 +216,7 @@ struct AlertTests {
       ]
       process.standardOutput = try FileHandle(forWritingTo: out)
       process.standardError = FileHandle.nullDevice
-      try process.run()
+      try process.runWithDeadline()
       let began = Date()
       while try sent().isEmpty, began.timeIntervalSinceNow > -20 { usleep(20_000) }
       #expect(try sent().count == 1)

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Testing
 
 @Suite("follow --state remembers reported findings")
@@ -150,8 +151,10 @@ struct FollowStateTests {
       // Nobody reads this pipe: a full pipe must not prevent shutdown.
       process.standardOutput = Pipe()
       process.standardError = FileHandle.nullDevice
-      try process.run()
-      while !FileManager.default.fileExists(atPath: report.path) { usleep(20_000) }
+      try process.runWithDeadline()
+      while process.isRunning, !FileManager.default.fileExists(atPath: report.path) {
+        usleep(20_000)
+      }
       let second = try Tool.run(Self.words + ["--state", state])
       #expect(second.status == 64 && second.err.contains("another nacoscope"), "\(second.err)")
       process.terminate()

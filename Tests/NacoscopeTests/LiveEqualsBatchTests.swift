@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import ProcessSupport
 import Reports
 import Pipeline
 import Testing
@@ -159,7 +160,7 @@ private final class Growth {
     process.arguments = ["-dc", url.path]
     let pipe = Pipe()
     process.standardOutput = pipe
-    try process.run()
+    try process.runWithDeadline()
     let bytes = pipe.fileHandleForReading.readDataToEndOfFile()
     process.waitUntilExit()
     return bytes

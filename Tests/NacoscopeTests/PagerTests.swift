@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Testing
 
 @Suite("Long terminal output goes through a pager")
@@ -35,7 +36,7 @@ struct PagerTests {
     process.environment = environment
     let out = Pipe()
     process.standardOutput = out
-    try process.run()
+    try process.runWithDeadline()
     let seen = try out.fileHandleForReading.readToEnd() ?? Data()
     process.waitUntilExit()
     return String(decoding: seen, as: UTF8.self)

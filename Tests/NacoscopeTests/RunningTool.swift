@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 
 /// A nacoscope process that runs in the background during a test.
 struct RunningTool {
@@ -19,7 +20,7 @@ struct RunningTool {
       process.standardInput = FileHandle.nullDevice
       process.standardOutput = try FileHandle(forWritingTo: out)
       process.standardError = try FileHandle(forWritingTo: err)
-      try process.run()
+      try process.runWithDeadline()
       defer {
         process.terminate()
         process.waitUntilExit()

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Glibc
 
 /// Runs the built executable, or another program, as a subprocess.
@@ -30,7 +31,7 @@ enum Tool {
       for file in [out, err] { try Data().write(to: file) }
       process.standardOutput = try FileHandle(forWritingTo: out)
       process.standardError = try FileHandle(forWritingTo: err)
-      try process.run()
+      try process.runWithDeadline()
       process.waitUntilExit()
       return Answer(
         status: process.terminationStatus,

@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import ProcessSupport
 import Testing
 
 @testable import Reports
@@ -160,7 +161,7 @@ struct PictureTests {
     process.arguments = ["python3", "-c", check]
     let (input, output) = (Pipe(), Pipe())
     (process.standardInput, process.standardOutput) = (input, output)
-    try process.run()
+    try process.runWithDeadline()
     input.fileHandleForWriting.write(Data(page.utf8))
     try input.fileHandleForWriting.close()
     let said = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)

@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import ProcessSupport
 import Testing
 
 @testable import Reports
@@ -97,7 +98,7 @@ struct SchemaTests {
     process.arguments = ["python3"] + arguments
     let output = Pipe()
     process.standardOutput = output
-    try process.run()
+    try process.runWithDeadline()
     let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
     process.waitUntilExit()
     #expect(process.terminationStatus == 0)
