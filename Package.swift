@@ -110,23 +110,23 @@ let package = Package(
 
     // Hand-written event scenarios, shared by two test targets.
     .target(
-      name: "Scenes", dependencies: ["Analysis"],
-      path: "Tests/Scenes", swiftSettings: settings),
+      name: "Scenarios", dependencies: ["Analysis"],
+      path: "Tests/Scenarios", swiftSettings: settings),
     .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
 
     tests("BytesTests", ["Analysis"]),
     tests("PcreTests", ["Analysis"]),
     tests("SecretsTests", ["Analysis"]),
-    tests("WrappingTests", ["Analysis"]),
-    tests("IntakeTests", ["Analysis"]),
+    tests("PreprocessingTests", ["Analysis"]),
+    tests("InputTests", ["Analysis"]),
     tests("RecordsTests", ["Analysis"]),
     tests("PatternsTests", ["Analysis", "EmbeddedPatterns"]),
     tests("EventsTests", ["Analysis", "EmbeddedPatterns", "generate-patterns"]),
     tests("TimelinesTests", ["Analysis"]),
-    tests("ClusterTests", ["Scenes", "Analysis"]),
+    tests("ClusterTests", ["Scenarios", "Analysis"]),
     tests(
       "DetectorsTests",
-      ["Scenes", "Analysis"]),
+      ["Scenarios", "Analysis"]),
     tests(
       "ExplainingTests",
       ["Explaining", "Reports", "Analysis", "EmbeddedPatterns"]),

@@ -6,7 +6,7 @@
 #
 # DHAT counts every malloc of the whole process, by who asked, over a corpus and over one that goes on for twice as long:
 # the same seed, the same instances and services. What the second costs more, divided by its additional records, is what a
-# record costs after everything was seen: all in all, and on its way from the file to the event alone (Intake, Records,
+# record costs after everything was seen: all in all, and on its way from the file to the event alone (Input, Records,
 # Patterns, Events). Needs valgrind, python3 and strip (binutils).
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -63,10 +63,10 @@ def room(frame):
 def within(names, classes):
     return [room(f) in names or bool(re.search(r": \$s(%s)" % classes, f)) for f in profile["ftbl"]]
 
-early = within({"Intake", "Records", "Patterns", "Events"}, "8Pipeline10(SourceRun|FileSource)")
-late = within({"Timelines", "Cluster", "Detectors"}, "7Reports|8Pipeline11Conclusions")
+early = within({"Input", "Recognition", "Records", "Patterns", "Events"}, "8Pipeline(10FileSource)")
+late = within({"Timelines", "Cluster", "Detectors"}, "7Reports|8Pipeline8Analyzer")
 # The first lines of a file are looked at more closely, however long it is.
-first = [bool(re.search(r": \$s8Analysis(?:7Mending|4Peek)", f)) for f in profile["ftbl"]]
+first = [bool(re.search(r": \$s8Analysis(?:14LineNormalizer|9FileProbe)", f)) for f in profile["ftbl"]]
 points = [p for p in profile["pps"] if not any(first[i] for i in p["fs"])]
 print(sum(p["tbk"] for p in points))
 print(sum(p["tbk"] for p in points if any(early[i] for i in p["fs"]) and not any(late[i] for i in p["fs"])))

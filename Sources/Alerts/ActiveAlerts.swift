@@ -11,11 +11,11 @@ internal import Reports
 /// Source: Prometheus, "Sending alerts" (alerts_api, clients).
 struct ActiveAlerts: AlertFeed {
   var receiver: AlertReceiver {
-    didSet { pacing = Pacing(receiver) }
+    didSet { pacing = AlertRateLimiter(receiver) }
   }
   private var alerts: [Alert] = []
   private var leftOut = 0
-  private var pacing: Pacing
+  private var pacing: AlertRateLimiter
   private var lastRound: Int64 = .min / 2
   private var since: Int64 = 0
   /// The revision numbers and dropped count of the alerts being sent, or nil if no request is in flight.
@@ -23,15 +23,15 @@ struct ActiveAlerts: AlertFeed {
   private var number = 0
 
   /// The maximum number of alerts; beyond it, the least severe are dropped and counted.
-  private let most: Int
+  private let maxCount: Int
   /// The interval at which all alerts are resent, in ms.
-  static let round: Int64 = 60_000
+  static let resendIntervalMs: Int64 = 60_000
   /// How long an alert stays active if it ended before it was sent or vanished from the reports, in ms.
   ///
   /// Alertmanager notifies nobody of an alert that is already resolved.
-  static let shortly: Int64 = 300_000
+  static let gracePeriodMs: Int64 = 300_000
 
-  private enum End: Equatable {
+  private enum AlertEnd: Equatable {
     case none
     /// The alert ended at this time, in ms since the epoch.
     case at(Int64)
@@ -41,28 +41,28 @@ struct ActiveAlerts: AlertFeed {
   private struct Alert {
     var change: AlertChange
     var start: Int64
-    var end = End.none
-    var isTold = false
+    var end = AlertEnd.none
+    var isSent = false
     /// True if the alert was delivered at least once.
-    var isKnown = false
+    var wasDelivered = false
     /// A revision number that changes with every update of the alert.
     var number: Int
     /// When the finding disappeared from the reports, or nil while it is present.
     var missing: Int64?
   }
 
-  init(_ receiver: AlertReceiver, most: Int = 500) {
+  init(_ receiver: AlertReceiver, maxCount most: Int = 500) {
     self.receiver = receiver
-    self.most = most
-    pacing = Pacing(receiver)
+    self.maxCount = most
+    pacing = AlertRateLimiter(receiver)
   }
 
-  var waiting: Int { alerts.count { !$0.isTold } }
+  var waiting: Int { alerts.count { !$0.isSent } }
 
   var due: Int64? {
     guard !alerts.isEmpty, sending == nil else { return nil }
-    let isNews = alerts.contains { !$0.isTold }
-    return max(isNews ? since + AlertQueue.gathering : lastRound + ActiveAlerts.round, pacing.next)
+    let isNews = alerts.contains { !$0.isSent }
+    return max(isNews ? since + AlertQueue.batchDelayMs : lastRound + ActiveAlerts.resendIntervalMs, pacing.next)
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
@@ -70,22 +70,22 @@ struct ActiveAlerts: AlertFeed {
     let isFormer = { (alert: Alert) in
       alert.end == .none && ActiveAlerts.isSame(alert.change, change)
     }
-    if change.isBad {
+    if change.isFiring {
       // Replace an alert with the same labels, and an earlier version that was never delivered.
       alerts.removeAll {
         $0.change.id == change.id && $0.change.severity == change.severity
-          || !$0.isKnown && isFormer($0)
+          || !$0.wasDelivered && isFormer($0)
       }
     }
     // Severity is a label, so a new severity is a new alert.
-    for place in alerts.indices where isFormer(alerts[place]) { end(place, wall) }
-    guard change.isBad else { return }
+    for index in alerts.indices where isFormer(alerts[index]) { end(index, wall) }
+    guard change.isFiring else { return }
     number += 1
     alerts.append(
       Alert(
         change: change, start: min(change.at ?? wall, wall),
         end: change.isOver == false ? .none : .shortly, number: number))
-    if alerts.count > most { makeRoom() }
+    if alerts.count > maxCount { dropLeastSevere() }
   }
 
   /// True if both changes concern the same finding, whose id can change when a later line refines its subject.
@@ -95,29 +95,29 @@ struct ActiveAlerts: AlertFeed {
 
   /// Ends alerts that have been absent from the reports for long, because their logs are gone or they were
   /// acknowledged.
-  mutating func see(_ present: Set<String>, now: Int64, wall: Int64) {
-    for place in alerts.indices where alerts[place].end == .none {
-      guard !alerts[place].change.signs.contains(where: present.contains) else {
-        alerts[place].missing = nil
+  mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64) {
+    for index in alerts.indices where alerts[index].end == .none {
+      guard !alerts[index].change.identityKeys.contains(where: present.contains) else {
+        alerts[index].missing = nil
         continue
       }
-      let since = alerts[place].missing ?? now
-      alerts[place].missing = since
-      guard now - since >= ActiveAlerts.shortly else { continue }
+      let since = alerts[index].missing ?? now
+      alerts[index].missing = since
+      guard now - since >= ActiveAlerts.gracePeriodMs else { continue }
       if waiting == 0 { self.since = now }
-      end(place, wall)
+      end(index, wall)
     }
   }
 
   /// Resolves an alert; one that was never delivered stays active briefly, so that users still see it.
-  private mutating func end(_ place: Int, _ wall: Int64) {
-    alerts[place].end = alerts[place].isKnown ? .at(wall) : .shortly
+  private mutating func end(_ index: Int, _ wall: Int64) {
+    alerts[index].end = alerts[index].wasDelivered ? .at(wall) : .shortly
     number += 1
-    alerts[place].number = number
-    alerts[place].isTold = false
+    alerts[index].number = number
+    alerts[index].isSent = false
   }
 
-  private mutating func makeRoom() {
+  private mutating func dropLeastSevere() {
     let least = alerts.indices.min { alerts[$0].change.severity < alerts[$1].change.severity }
     if let least { alerts.remove(at: least) }
     leftOut += 1
@@ -127,15 +127,15 @@ struct ActiveAlerts: AlertFeed {
     guard let due, now >= due || isLast && waiting > 0, pacing.isOpen(now, isLast: isLast) else {
       return nil
     }
-    if now - lastRound >= ActiveAlerts.round {
+    if now - lastRound >= ActiveAlerts.resendIntervalMs {
       lastRound = now
-      for place in alerts.indices { alerts[place].isTold = false }
+      for index in alerts.indices { alerts[index].isSent = false }
     }
     var writer = JsonWriter()
     var numbers: [Int] = []
     writer.beginArray()
-    for alert in alerts where !alert.isTold {
-      guard writer.bytes.count < AlertMessage.longestBody else { break }
+    for alert in alerts where !alert.isSent {
+      guard writer.bytes.count < AlertMessage.maxBodyBytes else { break }
       write(alert, wall, to: &writer)
       numbers.append(alert.number)
     }
@@ -146,11 +146,11 @@ struct ActiveAlerts: AlertFeed {
     return writer.bytes
   }
 
-  mutating func settle(_ outcome: AlertOutcome, now: Int64) -> Int {
+  mutating func recordOutcome(_ outcome: DeliveryOutcome, now: Int64) -> Int {
     guard let sent = sending else { return 0 }
     sending = nil
     if case .later(_, let least) = outcome {
-      pacing.fail(now, least: least)
+      pacing.fail(now, minDelayMs: least)
       return 0
     }
     pacing.succeed()
@@ -159,9 +159,9 @@ struct ActiveAlerts: AlertFeed {
     if !isRefused { leftOut -= sent.leftOut }
     // Do not retry rejected alerts. Those updated in the meantime have a new number and stay.
     alerts.removeAll { numbers.contains($0.number) && (isRefused || $0.end != .none) }
-    for place in alerts.indices where numbers.contains(alerts[place].number) {
-      alerts[place].isTold = true
-      alerts[place].isKnown = true
+    for index in alerts.indices where numbers.contains(alerts[index].number) {
+      alerts[index].isSent = true
+      alerts[index].wasDelivered = true
     }
     return isRefused ? numbers.count : 0
   }
@@ -186,7 +186,7 @@ struct ActiveAlerts: AlertFeed {
     switch alert.end {
     case .none: break
     case .at(let end): writer.member("endsAt", RFC3339.text(max(end, alert.start + 1)))
-    case .shortly: writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.shortly))
+    case .shortly: writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.gracePeriodMs))
     }
     writer.endObject()
   }
@@ -202,7 +202,7 @@ struct ActiveAlerts: AlertFeed {
       $0.member("summary", WordingAlert.leftOut(receiver.language, ["count": String(leftOut)]))
     }
     writer.member("startsAt", RFC3339.text(wall))
-    writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.shortly))
+    writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.gracePeriodMs))
     writer.endObject()
   }
 

@@ -8,15 +8,15 @@ struct AlertMessage: Equatable {
   var count: Int
 
   /// The maximum bytes of JSON per HTTP request, so that the escaped body fits on one line of a curl config.
-  static let longestBody = 40_000
+  static let maxBodyBytes = 40_000
   /// The maximum bytes of JSON lines passed to one run of a command.
-  static let longestInput = 1_000_000
+  static let maxInputBytes = 1_000_000
 
   /// Builds a message from changes in arrival order; the body is empty if there is nothing to send.
   ///
   /// `leftOut` counts earlier changes that were dropped.
   init(_ changes: ArraySlice<AlertChange>, leftOut: Int, to receiver: AlertReceiver, wall: Int64) {
-    guard receiver.preset.isForPeople else {
+    guard receiver.preset.isChat else {
       self = AlertMessage(lines: changes, leftOut: leftOut, receiver)
       return
     }
@@ -33,11 +33,11 @@ struct AlertMessage: Equatable {
   }
 
   private init(lines changes: ArraySlice<AlertChange>, leftOut: Int, _ receiver: AlertReceiver) {
-    let room = receiver.needsCurl ? AlertMessage.longestBody : AlertMessage.longestInput
+    let maxBytes = receiver.needsCurl ? AlertMessage.maxBodyBytes : AlertMessage.maxInputBytes
     count = 0
     body = []
     for change in changes {
-      guard body.isEmpty || body.count + change.line.count <= room else { break }
+      guard body.isEmpty || body.count + change.line.count <= maxBytes else { break }
       body += change.line
       count += 1
     }
@@ -64,7 +64,7 @@ struct AlertMessage: Equatable {
     case .feishu:
       if let secret = receiver.secret {
         writer.member("timestamp", String(wall / 1_000))
-        writer.member("sign", Signature.feishu(secret, seconds: wall / 1_000))
+        writer.member("sign", WebhookSignature.feishu(secret, seconds: wall / 1_000))
       }
       writer.member("msg_type", "text")
       writer.object("content") { $0.member("text", plain(text)) }
@@ -89,7 +89,7 @@ struct AlertMessage: Equatable {
 /// A change of a finding to send to receivers, already redacted and masked.
 package struct AlertChange: Sendable, Equatable {
   package var id = ""
-  package var kind = TerminalLine.Change.new
+  package var kind = FindingLine.Change.new
   /// The rule id, or the kind of node problem.
   package var rule = ""
   package var severity = Report.Severity.info
@@ -110,33 +110,33 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   /// Creates a change from a finding that is already redacted.
-  package init(_ finding: Report.Finding, _ kind: TerminalLine.Change, line: [UInt8]) {
+  package init(_ finding: Report.Finding, _ kind: FindingLine.Change, line: [UInt8]) {
     id = finding.id
     self.kind = kind
     rule = finding.rule
     severity = finding.severity
     at = finding.interval.from ?? finding.interval.to
-    isOver = finding.healed ?? (finding.goesOn ? false : nil)
+    isOver = finding.healed ?? (finding.isOngoing ? false : nil)
     let nodes = finding.nodes
     node =
       nodes.affected.isEmpty
       ? nodes.to ?? nodes.executed ?? nodes.operated ?? "" : nodes.affected.joined(separator: ",")
     title = finding.title
-    if isBad {
+    if isFiring {
       advice = finding.advice.first ?? advice
     }
     self.line = line
   }
 
   /// Keys that identify the finding even if its id changes because a later line refines its subject.
-  var signs: [String] { AlertChange.signs(id, rule, at) }
+  var identityKeys: [String] { AlertChange.identityKeys(id, rule, at) }
 
-  static func signs(_ id: String, _ rule: String, _ at: Int64?) -> [String] {
+  static func identityKeys(_ id: String, _ rule: String, _ at: Int64?) -> [String] {
     [id] + (at.map { ["\(rule) \($0)"] } ?? [])
   }
 
   /// True if the finding is new or worse, false if it was resolved or retracted.
-  var isBad: Bool { kind == .new || kind == .worsened }
+  var isFiring: Bool { kind == .new || kind == .worsened }
 
   var size: Int {
     200 + line.count + title.en.utf8.count + title.zh.utf8.count + advice.en.utf8.count
@@ -155,7 +155,7 @@ extension AlertChange {
 
   init(decoding reader: inout StateReader) throws(CheckpointError) {
     id = try reader.readText()
-    guard let kind = TerminalLine.Change(rawValue: try reader.readText()) else {
+    guard let kind = FindingLine.Change(rawValue: try reader.readText()) else {
       throw .damaged("an alert of no kind")
     }
     self.kind = kind
@@ -183,12 +183,12 @@ protocol AlertFeed: Sendable {
   /// The destination; setting it resets any retry delay.
   var receiver: AlertReceiver { get set }
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64)
-  /// Updates the feed with the findings in the latest report, identified by `AlertChange.signs`.
-  mutating func see(_ present: Set<String>, now: Int64, wall: Int64)
-  /// The message that is due, if any; no other is returned until `settle` is called.
+  /// Updates the feed with the findings in the latest report, identified by `AlertChange.identityKeys`.
+  mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64)
+  /// The message that is due, if any; no other is returned until `recordOutcome` is called.
   mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]?
   /// Records the delivery outcome of the last message, and returns the number of changes permanently dropped.
-  mutating func settle(_ outcome: AlertOutcome, now: Int64) -> Int
+  mutating func recordOutcome(_ outcome: DeliveryOutcome, now: Int64) -> Int
   /// The earliest time at which `next` may return a message, or nil if nothing is pending.
   var due: Int64? { get }
   /// The number of changes not yet delivered.
@@ -199,5 +199,5 @@ protocol AlertFeed: Sendable {
 
 extension AlertFeed {
   /// Does nothing by default, since most receivers get each change only once.
-  mutating func see(_ present: Set<String>, now: Int64, wall: Int64) {}
+  mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64) {}
 }

@@ -3,15 +3,15 @@ package import Reports
 
 /// A destination for alerts, with its delivery settings.
 package struct AlertReceiver: Sendable {
-  package enum Way: Sendable, Equatable {
+  package enum Transport: Sendable, Equatable {
     /// A command for the shell; it gets JSON lines on standard input.
     case command(String)
-    case web(WebAddress)
+    case web(WebhookURL)
   }
 
   /// The receiver's display name, which contains no secret.
   package var name: String
-  package var way: Way
+  package var transport: Transport
   package var preset = AlertPreset.json
   /// The key for signing messages, if the chat bot requires one.
   package var secret: String?
@@ -19,7 +19,7 @@ package struct AlertReceiver: Sendable {
   package var title: String
   /// A keyword that the chat bot requires in each message.
   package var keyword: String?
-  package var least = Report.Severity.warning
+  package var minSeverity = Report.Severity.warning
   package var language = Language.en
   package var perMinute: Int
   /// A hash of the `--alert` argument, which identifies the receiver's queue in the state file.
@@ -29,38 +29,38 @@ package struct AlertReceiver: Sendable {
   /// - Throws: The reason why the argument is invalid.
   package init(
     _ typed: String, language: Language, cluster: String? = nil
-  ) throws(WebAddress.Refusal) {
+  ) throws(WebhookURL.InvalidURLError) {
     title = cluster ?? "Nacos"
     self.language = language
     key = AlertReceiver.key(of: typed)
-    if typed.hasPrefix(AlertReceiver.commandSign) {
-      let command = typed.dropFirst(AlertReceiver.commandSign.count)
+    if typed.hasPrefix(AlertReceiver.commandPrefix) {
+      let command = typed.dropFirst(AlertReceiver.commandPrefix.count)
       // Variable assignments before the command may contain secrets.
       guard let program = command.split(separator: " ").first(where: { !$0.contains("=") }) else {
-        throw WebAddress.Refusal(reason: ReceiverWords.noCommand)
+        throw WebhookURL.InvalidURLError(reason: ReceiverWords.noCommand)
       }
-      name = AlertReceiver.commandSign + (program.split(separator: "/").last ?? program)
-      way = .command(String(command))
+      name = AlertReceiver.commandPrefix + (program.split(separator: "/").last ?? program)
+      transport = .command(String(command))
     } else {
-      let address = try WebAddress(typed)
+      let address = try WebhookURL(typed)
       name = address.host
-      way = .web(address)
+      transport = .web(address)
       preset = AlertPreset(of: address)
     }
     perMinute = preset.perMinute
   }
 
-  static let commandSign = "exec:"
+  static let commandPrefix = "exec:"
 
   static func key(of typed: String) -> String {
     String(SHA256.hexadecimal(Array(typed.utf8).span).prefix(16))
   }
 
   /// True if the receiver gets the JSON lines that `--format jsonl` prints.
-  package var takesLines: Bool { preset == .json }
+  package var acceptsJSONLines: Bool { preset == .json }
   /// True if ongoing alerts are resent periodically, rather than once per change.
-  var tellsWhatGoesOn: Bool { preset == .alertmanager }
-  package var needsCurl: Bool { if case .web = way { true } else { false } }
+  var resendsActiveAlerts: Bool { preset == .alertmanager }
+  package var needsCurl: Bool { if case .web = transport { true } else { false } }
 }
 
 extension AlertReceiver {
@@ -88,7 +88,7 @@ extension AlertReceiver {
     guard let address = try file.text("address", in: root), let place = root["address"] else {
       throw file.missing("address", in: root)
     }
-    do throws(WebAddress.Refusal) {
+    do throws(WebhookURL.InvalidURLError) {
       try self.init(address, language: language, cluster: cluster)
     } catch {
       throw file.failure(ReceiverWords.ofAddress(reason: error.reason), at: place)
@@ -111,7 +111,7 @@ extension AlertReceiver {
     secret = try file.text("secret", in: root)
     title = try file.text("title", in: root) ?? title
     keyword = try file.text("keyword", in: root)
-    least = try choice("severity") ?? least
+    minSeverity = try choice("severity") ?? minSeverity
     self.language = try choice("language") ?? language
     if let word = try file.text("rate", in: root) {
       guard let number = Int(word), 1...600 ~= number else {
@@ -128,7 +128,7 @@ package enum AlertPreset: String, Sendable, CaseIterable {
   case json
 
   /// Infers the preset from a chat service's host name or from Alertmanager's path.
-  package init(of address: WebAddress) {
+  package init(of address: WebhookURL) {
     switch address.host {
     case "oapi.dingtalk.com", "oapi.dingtalk.io": self = .dingtalk
     case "qyapi.weixin.qq.com": self = .wecom
@@ -154,15 +154,15 @@ package enum AlertPreset: String, Sendable, CaseIterable {
   }
 
   /// True for chat services, where a burst of changes is summarised in one message with a few examples.
-  package var isForPeople: Bool { self != .alertmanager && self != .json }
+  package var isChat: Bool { self != .alertmanager && self != .json }
 
   /// The maximum size of a chat message's text, in bytes.
   ///
   /// WeCom accepts 4,096 bytes of Markdown, and longer messages are hard to read in a chat.
-  static let longestText = 4_000
+  static let maxTextBytes = 4_000
 }
 
-enum AlertOutcome: Sendable, Equatable {
+enum DeliveryOutcome: Sendable, Equatable {
   case delivered
   /// Delivery failed but can be retried; holds the reason and the minimum delay in ms.
   case later(Report.Text, Int64 = 0)
@@ -170,7 +170,7 @@ enum AlertOutcome: Sendable, Equatable {
   case refused(Report.Text)
 }
 
-extension AlertOutcome {
+extension DeliveryOutcome {
   /// Derives the outcome from a command's exit status.
   init(command status: Int32) {
     let words = WordingAlert.exit.filled(["code": String(status)])
@@ -181,19 +181,19 @@ extension AlertOutcome {
   /// Derives the outcome from curl's exit status and output: the response body, then a line with the HTTP status.
   init(curl status: Int32, _ answer: [UInt8], _ preset: AlertPreset) {
     guard status == 0 else {
-      self = .later(AlertOutcome.failure(curl: status))
+      self = .later(DeliveryOutcome.failure(curl: status))
       return
     }
     let end = answer.lastIndex(of: 0x0A) ?? answer.startIndex
     let code = Int(String(decoding: answer[end...].drop { $0 == 0x0A }, as: UTF8.self)) ?? 0
     let words = { (wording: WordingAlert) in wording.filled(["code": String(code)]) }
     switch code {
-    case 200...299: self = AlertOutcome.ofAnswer(answer[..<end], preset)
+    case 200...299: self = DeliveryOutcome.ofAnswer(answer[..<end], preset)
     case 300...399: self = .refused(words(.redirect))
-    case 429: self = .later(words(.tooFast), AlertOutcome.minute)
+    case 429: self = .later(words(.tooFast), DeliveryOutcome.minute)
     case 408, 425: self = .later(words(.status))
-    case 400 where AlertOutcome.number("code", in: answer[..<end]) == AlertOutcome.larkTooFast:
-      self = .later(words(.tooFast), AlertOutcome.minute)
+    case 400 where DeliveryOutcome.number("code", in: answer[..<end]) == DeliveryOutcome.larkTooFast:
+      self = .later(words(.tooFast), DeliveryOutcome.minute)
     case 401, 403, 404, 410: self = .refused(words(.address))
     case 400...499: self = .refused(words(.status))
     default: self = .later(words(.status))
@@ -211,7 +211,7 @@ extension AlertOutcome {
   /// Derives the outcome from a 2xx response body, in which chat bots report errors by a code.
   ///
   /// Only the code is shown, because the error text may echo the request.
-  private static func ofAnswer(_ body: ArraySlice<UInt8>, _ preset: AlertPreset) -> AlertOutcome {
+  private static func ofAnswer(_ body: ArraySlice<UInt8>, _ preset: AlertPreset) -> DeliveryOutcome {
     let key: String
     switch preset {
     case .dingtalk, .wecom: key = "errcode"

@@ -16,7 +16,7 @@ struct AlertText {
 
   private static let examples = 5
   /// The maximum number of characters in a title or piece of advice.
-  private static let longestWords = 240
+  private static let maxTextLength = 240
 
   /// Summarises the changes, using `escape` for untrusted text; `leftOut` counts earlier changes that were dropped.
   init(
@@ -24,7 +24,7 @@ struct AlertText {
     escape: (String) -> String
   ) {
     let language = receiver.language
-    let settled = AlertText.settled(changes)
+    let settled = AlertText.latestChanges(changes)
     isEmpty = settled.isEmpty && leftOut == 0
     var head = receiver.title
     if let keyword = receiver.keyword, !head.contains(keyword) { head += " \(keyword)" }
@@ -33,25 +33,25 @@ struct AlertText {
     let colon = language == .zh ? "：" : ": "
     self.head = counts.isEmpty ? head : head + colon + counts.joined(separator: comma)
     var lines: [String] = []
-    var room = AlertPreset.longestText - self.head.utf8.count - 200
-    var told = 0
+    var remainingBytes = AlertPreset.maxTextBytes - self.head.utf8.count - 200
+    var listedCount = 0
     for group in AlertText.groups(settled).prefix(AlertText.examples) {
       let example = AlertText.lines(of: group, language, escape)
       let size = example.reduce(0) { $0 + $1.utf8.count + 2 }
-      guard size <= room else { break }
-      room -= size
-      told += group.count
+      guard size <= remainingBytes else { break }
+      remainingBytes -= size
+      listedCount += group.count
       lines += example
     }
-    if told < settled.count {
-      lines.append(WordingAlert.rest(language, ["count": String(settled.count - told)]))
+    if listedCount < settled.count {
+      lines.append(WordingAlert.rest(language, ["count": String(settled.count - listedCount)]))
     }
     if leftOut > 0 { lines.append(WordingAlert.leftOut(language, ["count": String(leftOut)])) }
     self.lines = lines
   }
 
   /// The latest change of each finding, omitting findings that were both raised and retracted in this batch.
-  private static func settled(_ changes: [AlertChange]) -> [AlertChange] {
+  private static func latestChanges(_ changes: [AlertChange]) -> [AlertChange] {
     var places: [String: Int] = [:]
     var result: [AlertChange?] = []
     for change in changes {
@@ -75,13 +75,13 @@ struct AlertText {
 
   /// Groups similar changes: the most severe first, resolved ones last, and otherwise in arrival order.
   private static func groups(_ changes: [AlertChange]) -> [[AlertChange]] {
-    func rank(_ change: AlertChange) -> Int { (change.isBad ? 10 : 0) + change.severity.rank }
+    func rank(_ change: AlertChange) -> Int { (change.isFiring ? 10 : 0) + change.severity.rank }
     return changes.grouped { "\($0.rule) \($0.kind) \($0.severity)" }
       .sorted { rank($0[0]) > rank($1[0]) }
   }
 
   private static func counts(_ changes: [AlertChange], _ language: Language) -> [String] {
-    let bad = changes.filter(\.isBad)
+    let bad = changes.filter(\.isFiring)
     var counts = Report.Severity.allCases.reversed().compactMap { severity -> String? in
       let count = bad.count { $0.severity == severity }
       let word = language.pick(severity.text)
@@ -89,7 +89,7 @@ struct AlertText {
         ? nil : WordingAlert.severityCount(language, ["count": String(count), "severity": word])
     }
     for (kind, words) in [
-      (TerminalLine.Change.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
+      (FindingLine.Change.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
     ] {
       let count = changes.count { $0.kind == kind }
       if count > 0 { counts.append(words(language, ["count": String(count)])) }
@@ -106,9 +106,9 @@ struct AlertText {
     if change.kind == .new, change.isOver == true {
       word += language == .zh ? "（已恢复）" : " (over)"
     }
-    let time = change.time ?? change.at.map { TimeText.second($0) } ?? ""
+    let time = change.time ?? change.at.map { TimeFormatter.second($0) } ?? ""
     func clean(_ text: Report.Text) -> String {
-      escape(language.pick(text).clipped(to: longestWords))
+      escape(language.pick(text).clipped(to: maxTextLength))
     }
     var line = WordingAlert.example(
       language, ["change": word, "time": time, "title": clean(change.title)])
@@ -122,7 +122,7 @@ struct AlertText {
 
 extension WordingAlert {
   func callAsFunction(_ language: Language, _ places: [String: String] = [:]) -> String {
-    Template.text(language.pick(text), places)
+    MessageTemplate.text(language.pick(text), places)
   }
 
   func filled(_ places: [String: String]) -> Report.Text {

@@ -3,7 +3,7 @@
 
 
 
-enum TroubleWords {
+enum InputErrorWords {
   static var `notFound`: Bilingual { ("no such file or directory", "文件或目录不存在") }
   static var `emptyName`: Bilingual { ("the name of the file or directory is empty; perhaps a variable is not set", "空字符串不是文件或目录；可能是变量未设置") }
   static func `unreadable`(reason: some CustomStringConvertible) -> Bilingual { ("cannot be opened: \(reason)", "无法打开：\(reason)") }

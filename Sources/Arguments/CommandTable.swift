@@ -61,7 +61,7 @@ package struct CommandSpec: Sendable {
 package struct OptionSpec: Sendable {
   /// The long name without dashes: `fail-on`.
   ///
-  /// This is the key for look-ups in `Parsed`.
+  /// This is the key for look-ups in `ParsedArguments`.
   package var name: String
   package var short: Character?
   package var value: ValueKind
@@ -97,9 +97,9 @@ package enum ValueKind: Sendable, Equatable {
   /// One of these languages, perhaps as part of a locale's name: `zh_CN.UTF-8`, `zh-Hans`.
   case language([String])
   case integer(String, ClosedRange<Int>)
-  /// A length of time (`DurationWord`), not negative.
+  /// A length of time (`DurationArgument`), not negative.
   case duration(String)
-  /// A moment (`TimeWord`).
+  /// A moment (`TimeArgument`).
   case time(String)
   /// `KEY=VALUE` with both sides non-empty, such as `NODE=+1.5s`.
   case pair(String)
@@ -120,20 +120,20 @@ extension CommandTable {
   /// Returns a copy of the table with these report formats added to `--format`.
   package func writing(formats: [String]) -> CommandTable {
     var table = self
-    for place in options.indices where options[place].name == "format" {
-      guard case .choice(let others) = options[place].value else { continue }
-      table.options[place].value = .choice(formats + others)
+    for index in options.indices where options[index].name == "format" {
+      guard case .choice(let others) = options[index].value else { continue }
+      table.options[index].value = .choice(formats + others)
     }
-    for place in commands.indices {
-      if commands[place].name == "analyze" { table.commands[place].formats = formats }
-      if commands[place].name == "follow" { table.commands[place].formats = formats + ["jsonl"] }
+    for index in commands.indices {
+      if commands[index].name == "analyze" { table.commands[index].formats = formats }
+      if commands[index].name == "follow" { table.commands[index].formats = formats + ["jsonl"] }
     }
     return table
   }
 
   /// Suggests a replacement for an unknown command or option: a synonym, or an option with that value (`--format json`
   /// for `--json`).
-  func meaning(of word: String) -> String? {
+  func suggestion(of word: String) -> String? {
     if let synonym = synonyms[word] { return synonym }
     guard word.hasPrefix("--") else { return nil }
     let value = String(word.dropFirst(2))

@@ -5,7 +5,7 @@ package import Analysis
 /// The scripts in `ShellScript` only display them, so all shells offer the same completions.
 package struct Completion: Equatable, Sendable {
   /// A completion candidate with its description.
-  package struct Word: Equatable, Sendable {
+  package struct Candidate: Equatable, Sendable {
     package var word: String
     /// A one-line description, which may be empty.
     package var says: String
@@ -16,12 +16,12 @@ package struct Completion: Equatable, Sendable {
     }
   }
 
-  package enum Paths: String, Sendable {
+  package enum PathKind: String, Sendable {
     case files, directories
   }
 
-  package private(set) var words: [Word] = []
-  package private(set) var paths: Paths?
+  package private(set) var words: [Candidate] = []
+  package private(set) var paths: PathKind?
   private let language: Language
 
   /// The output for the shell script: one line per candidate with the word, a tab and its description.
@@ -37,11 +37,11 @@ package struct Completion: Equatable, Sendable {
   /// `names` supplies the current names of a kind, such as rules or nodes.
   package init(
     _ table: CommandTable, _ typed: [String], in language: Language = .en,
-    names: (NameKind) -> [Word]
+    names: (CompletionNameKind) -> [Candidate]
   ) {
     self.language = language
     let open = typed.last ?? ""
-    let line = TypedLine(table, typed.dropLast())
+    let line = PartialCommandLine(table, typed.dropLast())
     if let option = line.awaiting {
       offer(option.value, of: option.name, after: "", open, names)
     } else if line.isLiteral || !open.hasPrefix("-") || open == "-" && line.command != nil {
@@ -57,15 +57,15 @@ package struct Completion: Equatable, Sendable {
     words.removeAll { !$0.word.hasPrefix(open) }
   }
 
-  private mutating func offerOptions(_ table: CommandTable, _ line: TypedLine, _ open: String) {
+  private mutating func offerOptions(_ table: CommandTable, _ line: PartialCommandLine, _ open: String) {
     let known = line.command.map(table.options(of:)) ?? table.options
     for option in known where option.repeats || !line.options.contains(option.name) {
-      words.append(Word(option.spelling, language.pick(option.says)))
+      words.append(Candidate(option.spelling, language.pick(option.says)))
     }
   }
 
   private mutating func offerOperand(
-    _ table: CommandTable, _ line: TypedLine, _ open: String, _ names: (NameKind) -> [Word]
+    _ table: CommandTable, _ line: PartialCommandLine, _ open: String, _ names: (CompletionNameKind) -> [Candidate]
   ) {
     guard let name = line.command else {
       words += table.commandNames.map { name in
@@ -73,14 +73,14 @@ package struct Completion: Equatable, Sendable {
         let says =
           rows.count == 1
           ? language.pick(rows[0].says) : rows.map { $0.words[1] }.joined(separator: ", ")
-        return Word(name, says)
+        return Candidate(name, says)
       }
       paths = .files
       return
     }
     let rows = table.rows(of: name)
     if rows.count > 1, line.operands == 0 {
-      words += rows.map { Word($0.words[1], language.pick($0.says)) }
+      words += rows.map { Candidate($0.words[1], language.pick($0.says)) }
       return
     }
     guard let row = rows.first(where: { rows.count == 1 || $0.words.last == line.verb }) else {
@@ -91,38 +91,38 @@ package struct Completion: Equatable, Sendable {
     let placeholders = row.operands.split(separator: " ")
     guard let placeholder = placeholders.prefix(count + 1).last else { return }
     switch placeholder {
-    case "[COMMAND]": words += table.commandNames.map { Word($0) }
-    case "ID": words += NameKind(rawValue: name).map(names) ?? []
+    case "[COMMAND]": words += table.commandNames.map { Candidate($0) }
+    case "ID": words += CompletionNameKind(rawValue: name).map(names) ?? []
     default: paths = .files
     }
   }
 
   private mutating func offer(
     _ value: ValueKind, of option: String, after prefix: String, _ open: String,
-    _ names: (NameKind) -> [Word]
+    _ names: (CompletionNameKind) -> [Candidate]
   ) {
-    var found: [Word] = []
+    var found: [Candidate] = []
     switch value {
-    case .choice(let words), .language(let words): found = words.map { Word($0) }
+    case .choice(let words), .language(let words): found = words.map { Candidate($0) }
     case .text("FILE"): paths = .files
     case .text("DIR"): paths = .directories
-    case .text("WHERE"): found = ["exec:", "https://", "@"].map { Word($0) }
+    case .text("WHERE"): found = ["exec:", "https://", "@"].map { Candidate($0) }
     case .text("[NODE=]ZONE"):
       let given = open.dropFirst(prefix.count)
       let node = given.firstIndex(of: "=").map { String(given[...$0]) } ?? ""
-      found = names(.zones).map { Word(node + $0.word, $0.says) }
-      if node.isEmpty { found += names(.nodes).map { Word($0.word + "=", $0.says) } }
-    case .pair("NODE=OFFSET"): found = names(.nodes).map { Word($0.word + "=", $0.says) }
+      found = names(.zones).map { Candidate(node + $0.word, $0.says) }
+      if node.isEmpty { found += names(.nodes).map { Candidate($0.word + "=", $0.says) } }
+    case .pair("NODE=OFFSET"): found = names(.nodes).map { Candidate($0.word + "=", $0.says) }
     case .text(let placeholder), .pair(let placeholder):
-      found = NameKind(placeholder: placeholder).map(names) ?? []
+      found = CompletionNameKind(placeholder: placeholder).map(names) ?? []
     case .flag, .integer, .duration, .time: break
     }
-    words += found.map { Word(prefix + $0.word, $0.says) }
+    words += found.map { Candidate(prefix + $0.word, $0.says) }
   }
 }
 
 /// A category of names that shell completion can offer.
-package enum NameKind: String, Sendable, CaseIterable {
+package enum CompletionNameKind: String, Sendable, CaseIterable {
   case rules, patterns
   /// Rule limits, in the form `RULE.KEY=`.
   case limits
@@ -146,7 +146,7 @@ package enum NameKind: String, Sendable, CaseIterable {
 }
 
 /// An incomplete command line, parsed leniently for completion.
-private struct TypedLine {
+private struct PartialCommandLine {
   /// The first word of the command; nil if none has been typed yet.
   var command: String?
   /// The second word, of a command that has two.
@@ -163,16 +163,16 @@ private struct TypedLine {
       if awaiting != nil {
         awaiting = nil
       } else if isLiteral || word == "-" || !word.hasPrefix("-") {
-        take(word, table)
+        addOperand(word, table)
       } else if word == "--" {
         isLiteral = true
       } else {
-        note(word, table)
+        addOption(word, table)
       }
     }
   }
 
-  private mutating func take(_ word: String, _ table: CommandTable) {
+  private mutating func addOperand(_ word: String, _ table: CommandTable) {
     if command == nil {
       let isCommand = !isLiteral && table.commandNames.contains(word)
       command = isCommand ? word : table.defaultCommand
@@ -182,7 +182,7 @@ private struct TypedLine {
     operands += 1
   }
 
-  private mutating func note(_ word: String, _ table: CommandTable) {
+  private mutating func addOption(_ word: String, _ table: CommandTable) {
     let option = table.options.first { option in
       word.hasPrefix("--")
         ? word.dropFirst(2).prefix { $0 != "=" } == option.name || word == "--no-" + option.name

@@ -6,19 +6,19 @@ package import Analysis
 ///
 /// Memory use is bounded by the longest record, regardless of the input size.
 package struct Explainer: ~Copyable {
-  private let reading: RecordReading
-  private var pasted: PastedLines
+  private let reading: RecordInterpreter
+  private var pasted: PasteParser
   private var framer: RecordFramer
   /// The number of lines passed to the framer.
   private var fedLines = 0
   private var fedBytes: Int64 = 0
   /// The input line numbers and cleanup details of the lines that the framer still holds, oldest first.
-  private var notes: [Note] = []
+  private var lineOrigins: [LineOrigin] = []
   private let file: String?
   private let log: LogKind
   private let hint: LogKind
 
-  private struct Note {
+  private struct LineOrigin {
     var fed: Int
     var input: Int
     var line: PastedLine
@@ -38,9 +38,9 @@ package struct Explainer: ~Copyable {
     _ plan: ExtractionPlan, log: LogKind = .unknown, hint: LogKind = .unknown, file: String? = nil,
     formats: [LineFormat] = []
   ) {
-    reading = RecordReading(plan)
-    pasted = PastedLines(
-      KnownRecords(reading, log), formats: formats, isWhole: file != nil,
+    reading = RecordInterpreter(plan)
+    pasted = PasteParser(
+      PatternLineRecognizer(reading, log), formats: formats, isWhole: file != nil,
       hasDividers: log != .startOut)
     framer = Explainer.newFramer()
     self.log = log
@@ -50,9 +50,9 @@ package struct Explainer: ~Copyable {
 
   /// Consumes more input and calls `body` with the explanation of each completed record.
   /// - Complexity: O(bytes)
-  package mutating func take(_ bytes: [UInt8], _ body: (Explanation) -> Void) {
-    pasted.take(bytes)
-    handReady(body)
+  package mutating func consume(_ bytes: [UInt8], _ body: (Explanation) -> Void) {
+    pasted.append(bytes)
+    feedReadyLines(body)
   }
 
   /// Ends the input and explains the remaining records.
@@ -60,32 +60,32 @@ package struct Explainer: ~Copyable {
   /// The explainer can then be reused; line numbers restart at 1.
   package mutating func finish(_ body: (Explanation) -> Void) {
     pasted.finish()
-    handReady(body)
+    feedReadyLines(body)
     framer.finish()
     explain(body)
     framer = Explainer.newFramer()
     (fedLines, fedBytes) = (0, 0)
-    notes.removeAll()
+    lineOrigins.removeAll()
   }
 
   private static func newFramer() -> RecordFramer {
     RecordFramer(source: SourceID(0), readSize: readSize, longest: longest)
   }
 
-  private mutating func handReady(_ body: (Explanation) -> Void) {
-    for made in pasted.handOver() { hand(made.line, made.number, body) }
+  private mutating func feedReadyLines(_ body: (Explanation) -> Void) {
+    for made in pasted.drain() { feedLine(made.line, made.number, body) }
   }
 
   /// Passes a cleaned line, which may have been split into several, to the framer.
-  private mutating func hand(_ line: PastedLine, _ number: Int, _ body: (Explanation) -> Void) {
-    let log = LogKindVote.kind(named: line.file)
+  private mutating func feedLine(_ line: PastedLine, _ number: Int, _ body: (Explanation) -> Void) {
+    let log = LogKindDetector.kind(named: line.file)
     let parts = line.text.split(separator: 0x0A, omittingEmptySubsequences: false)
     for (index, part) in parts.enumerated() {
       // Each line that was split off may have its own prefix and suffix to remove.
       let text = index > 0 ? pasted.find(Array(part)).text : Array(part)
       fedLines += 1
       if line.isChanged || log != .unknown || fedLines != number {
-        notes.append(Note(fed: fedLines, input: number, line: line, log: log))
+        lineOrigins.append(LineOrigin(fed: fedLines, input: number, line: line, log: log))
       }
       feed(text + [0x0A], body)
     }
@@ -111,54 +111,54 @@ package struct Explainer: ~Copyable {
     for record in framer.batch.records {
       let bytes = Array(framer.batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
       let first = Int(record.ref.line)
-      for piece in RecordReading.pieces(of: record, bytes) {
+      for piece in RecordInterpreter.pieces(of: record, bytes) {
         let line = first + piece.line
-        let own = notes.filter { $0.fed >= line && $0.fed < line + piece.lineCount }
+        let own = lineOrigins.filter { $0.fed >= line && $0.fed < line + piece.lineCount }
         let hint = own.first { $0.log != .unknown }?.log ?? self.hint
         var made = reading.explain(piece, log: log, hint: hint)
         made.file = file
         made.line = own.first { $0.fed == line }?.input ?? line
         // The lines of a record are usually decorated alike, so show only the first one's changes.
         if let first = own.first?.line {
-          (made.front, made.behind, made.isMended) = (first.front, first.behind, first.isMended)
+          (made.removedPrefix, made.removedSuffix, made.isRepaired) = (first.front, first.trailing, first.isNormalized)
         }
         body(made)
       }
       let end = first + Int(record.lineCount)
-      notes.removeAll { $0.fed < end }
+      lineOrigins.removeAll { $0.fed < end }
     }
   }
 }
 
 /// Lets the paste cleaner ask whether a line matches a pattern.
-package final class KnownRecords: LineKnowledge {
+package final class PatternLineRecognizer: LineRecognizer {
   private lazy var reading = make()
-  private let make: () -> RecordReading
+  private let make: () -> RecordInterpreter
   private let log: LogKind
 
   /// Creates a lookup in the patterns of `log`, or of all logs for `unknown`.
-  init(_ reading: RecordReading, _ log: LogKind) {
+  init(_ reading: RecordInterpreter, _ log: LogKind) {
     make = { reading }
     self.log = log
   }
 
   /// Creates a lookup in the patterns of all logs, deferring its setup until first use.
   package init(_ plan: ExtractionPlan) {
-    make = { RecordReading(plan) }
+    make = { RecordInterpreter(plan) }
     log = .unknown
   }
 
   package var samples: [String] { reading.samples }
 
-  package func knows(_ text: [UInt8]) -> Bool { reading.knows(text, log) }
+  package func recognizes(_ text: [UInt8]) -> Bool { reading.knows(text, log) }
 
   package func log(of line: [UInt8]) -> UInt8? { reading.onlyLog(of: line)?.rawValue }
 
-  package func tellsFailure(_ text: [UInt8], isFew: Bool) -> Bool {
-    reading.tellsFailure(text, isFew: isFew)
+  package func reportsFailure(_ text: [UInt8], isFew: Bool) -> Bool {
+    reading.reportsFailure(text, isFew: isFew)
   }
 
-  package func beginsRecord(_ line: [UInt8]) -> Bool { Layout(ofLine: line.span) != .plain }
+  package func beginsRecord(_ line: [UInt8]) -> Bool { LogLineLayout(ofLine: line.span) != .plain }
 }
 
 /// Matches a pasted line whose beginning is missing, as often happens when text is selected by hand.
@@ -169,36 +169,36 @@ package final class KnownRecords: LineKnowledge {
 ///
 /// A permissive pattern would then match any text, so the text must contain words that the pattern requires. Each word
 /// is masked in turn, and counts as required if the pattern no longer matches.
-struct MissingFront {
+struct TruncatedLineMatcher {
   /// The minimum total bytes of required words; in trials on the shipped samples, fewer bytes fitted many patterns.
-  private static let leastInsisted = 10
+  private static let minRequiredBytes = 10
   /// The maximum number of leading words to skip, since they may be truncated or differ from the sample's values.
-  private static let mostSkipped = 4
+  private static let maxSkippedWords = 4
   private static let longest = 4096
 
   /// Whether `text` is the end of a match of `pattern`, which is at `index`.
   /// - Complexity: O(samples × words) matches
   static func fits(
-    _ text: [UInt8], _ pattern: PatternDefinition, _ index: PatternIndex, _ matcher: inout Matcher
+    _ text: [UInt8], _ pattern: PatternDefinition, _ index: PatternIndex, _ matcher: inout PatternMatcher
   ) -> Bool {
     guard text.count <= longest else { return false }
     let words = text.split(separator: 0x20)
-    for word in words.prefix(mostSkipped + 1) where word.count > 2 {
+    for word in words.prefix(maxSkippedWords + 1) where word.count > 2 {
       for sample in pattern.samples {
         let line = Array(sample.line.utf8)
         let same = line.split(separator: 0x20).first { $0 == word }
         guard let at = same?.startIndex else { continue }
         let whole = Array(line[..<at]) + text[word.startIndex...]
         guard matches(whole, index, &matcher) else { continue }
-        if insisted(whole, from: at, index, &matcher) >= leastInsisted { return true }
+        if requiredBytes(whole, from: at, index, &matcher) >= minRequiredBytes { return true }
       }
     }
     return false
   }
 
   /// Returns the total length of the words after `start` that the pattern needs in order to match.
-  private static func insisted(
-    _ line: [UInt8], from start: Int, _ index: PatternIndex, _ matcher: inout Matcher
+  private static func requiredBytes(
+    _ line: [UInt8], from start: Int, _ index: PatternIndex, _ matcher: inout PatternMatcher
   ) -> Int {
     var count = 0
     for word in line[start...].split(separator: 0x20) {
@@ -210,7 +210,7 @@ struct MissingFront {
   }
 
   private static func matches(
-    _ line: [UInt8], _ index: PatternIndex, _ matcher: inout Matcher
+    _ line: [UInt8], _ index: PatternIndex, _ matcher: inout PatternMatcher
   ) -> Bool {
     matcher.matches(index, record: ByteRange(0, line.count), in: line.span)
   }

@@ -9,24 +9,24 @@ package struct Explanation: Sendable {
     package var value: [UInt8]
   }
 
-  package struct Reading: Sendable {
+  package struct Interpretation: Sendable {
     /// The logs in which the record matches this pattern.
     package var logs: [LogKind]
     package var pattern: PatternDefinition
     /// The error that the record reports; `reason` holds the underlying cause if one of its lines names it.
-    package var fault: Told?
-    package var reason: Told?
+    package var fault: MatchedError?
+    package var reason: MatchedError?
     /// The captured fields, in the order of the pattern's groups or the request's parts.
     package var fields: [Field] = []
     /// The events that the record produces; empty if no rule needs it.
-    package var events: [EventFacts] = []
+    package var events: [ResolvedEvent] = []
     /// Whether the record is routine traffic, which is counted and stored for the rules but not added to the merged
     /// timeline.
     package var isRoutine = false
     /// The conclusions that the record's events or request allow; nil if it has neither.
     package var meaning: EventMeaning?
     /// Whether the record is a truncated match (usually missing its end), and so has no fields or events.
-    package var isCut = false
+    package var isTruncated = false
     /// Whether the truncated record lacks its beginning rather than its end.
     package var isFrontMissing = false
     /// A description of how a node handles the request; nil for other records, or if the pattern's description is
@@ -35,12 +35,12 @@ package struct Explanation: Sendable {
   }
 
   /// An error definition with the captured fields that fill its placeholders.
-  package struct Told: Sendable {
-    package var fault: Fault
+  package struct MatchedError: Sendable {
+    package var fault: ErrorDefinition
     package var fields: [Field]
   }
 
-  package struct Near: Sendable {
+  package struct NearMatch: Sendable {
     package var pattern: PatternDefinition
     /// The byte offset in the message at which the pattern stopped matching.
     package var byte: Int
@@ -53,27 +53,27 @@ package struct Explanation: Sendable {
   /// The record's text after cleanup, with newlines between its lines.
   package var text: [UInt8]
   package var message: ByteRange
-  /// The text removed before the pasted record; `behind` is the text removed after it.
-  package var front: [UInt8] = []
-  package var behind: [UInt8] = []
-  /// Whether the pasted text had to be repaired (see `PastedLine.isMended`).
-  package var isMended = false
-  package var layout = Layout.plain
+  /// The text removed before the pasted record; `removedSuffix` is the text removed after it.
+  package var removedPrefix: [UInt8] = []
+  package var removedSuffix: [UInt8] = []
+  /// Whether the pasted text had to be repaired (see `PastedLine.isNormalized`).
+  package var isRepaired = false
+  package var layout = LogLineLayout.plain
   /// Whether the text is a bare request rather than an access log line, so it does not show what the server did.
   package var isRequest = false
   package var level = Record.Level.none
-  /// The record's timestamp (see `Record.stamp`).
-  package var stamp = Record.noStamp
+  /// The record's timestamp (see `Record.timestamp`).
+  package var timestamp = Record.noTimestamp
   /// The record's UTC offset in minutes (see `Record.zoneMinutes`).
   package var zoneMinutes = Record.noZone
   /// The logs whose patterns were tried; empty means all logs.
   package var logs: [LogKind] = []
   /// The interpretations of the record, best first; empty if no pattern matches.
-  package var readings: [Reading] = []
+  package var interpretations: [Interpretation] = []
   /// The most similar patterns, best first; filled only if no pattern matches.
-  package var nearest: [Near] = []
+  package var nearest: [NearMatch] = []
 
-  package var isKnown: Bool { !readings.isEmpty }
+  package var isKnown: Bool { !interpretations.isEmpty }
 }
 
 /// Describes what an event kind proves, what it does not prove, and which rules use it.

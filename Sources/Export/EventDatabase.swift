@@ -56,7 +56,7 @@ package final class EventDatabase {
   /// Appends an event.
   /// - Throws: `Failure`, for example if the disk is full.
   package func write(_ row: EventRow, _ options: RenderOptions) throws(Failure) {
-    try insert(EventColumns.values(Outgoing(row, options)))
+    try insert(EventColumns.values(Redacted(row, options)))
     rows += 1
     if rows % EventDatabase.batch == 0 { try run("COMMIT; BEGIN") }
   }

@@ -21,10 +21,10 @@ package struct EventRow: Sendable {
   package var length = 0
   /// Id of the pattern that matched, or nil if the event comes from no single pattern.
   package var pattern: String?
-  package var facts: EventFacts
+  package var facts: ResolvedEvent
 
   /// Creates a row; the caller sets the location fields afterwards.
-  package init(at: Int64, written: Int64, zoneMinutes: Int, facts: EventFacts) {
+  package init(at: Int64, written: Int64, zoneMinutes: Int, facts: ResolvedEvent) {
     self.at = at
     self.written = written
     self.zoneMinutes = zoneMinutes
@@ -32,7 +32,7 @@ package struct EventRow: Sendable {
   }
 }
 
-extension EventRow: HoldingTexts {
+extension EventRow: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     node.mapTexts(change)
     file.mapTexts(change)
@@ -41,7 +41,7 @@ extension EventRow: HoldingTexts {
 }
 
 /// A text format for exporting events, one per line.
-package enum EventText: String, Sendable {
+package enum EventTextFormat: String, Sendable {
   /// JSON Lines, following schema/nacoscope.event-1.schema.json.
   case jsonl
   /// CSV (RFC 4180) with a header row; cells that look like spreadsheet formulas are escaped.
@@ -53,11 +53,11 @@ package enum EventText: String, Sendable {
   }
 
   package func bytes(_ row: EventRow, _ options: RenderOptions) -> [UInt8] {
-    let row = Outgoing(row, options)
-    return self == .csv ? EventText.line(row) : EventText.object(row)
+    let row = Redacted(row, options)
+    return self == .csv ? EventTextFormat.line(row) : EventTextFormat.object(row)
   }
 
-  private static func line(_ row: Outgoing<EventRow>) -> [UInt8] {
+  private static func line(_ row: Redacted<EventRow>) -> [UInt8] {
     let cells = EventColumns.values(row).map { value in
       switch value {
       case .text(let text): Escaping.csv(text)
@@ -68,7 +68,7 @@ package enum EventText: String, Sendable {
     return Array((cells.joined(separator: ",") + "\r\n").utf8)
   }
 
-  private static func object(_ outgoing: Outgoing<EventRow>) -> [UInt8] {
+  private static func object(_ outgoing: Redacted<EventRow>) -> [UInt8] {
     let row = outgoing.value
     return JsonWriter.document("nacoscope.event/1", openDepth: 0) { json in
       json.member("at", RFC3339.text(row.at))
@@ -106,7 +106,7 @@ package enum EventColumns {
   static let numbers: Set<String> = ["at_ms", "low_ms", "high_ms", "line", "offset", "length"]
 
   /// The row's column values, with control characters escaped.
-  static func values(_ outgoing: Outgoing<EventRow>) -> [Value] {
+  static func values(_ outgoing: Redacted<EventRow>) -> [Value] {
     let row = outgoing.value
     func text(_ text: String?) -> Value { text.map { .text(Escaping.visible($0)) } ?? .null }
     var json = JsonWriter()

@@ -9,7 +9,7 @@ enum GeneratePatterns {
   static func main() {
     do {
       for file in try GeneratedFile.all(of: files) {
-        let before = try? SavedText.bytes(of: Path(file.path), file.text.utf8.count + 1)
+        let before = try? TextFileReader.bytes(of: Path(file.path), file.text.utf8.count + 1)
         guard before != Array(file.text.utf8) else { continue }
         try write(file.text, to: file.path)
         print("wrote \(file.path)")
@@ -23,9 +23,9 @@ enum GeneratePatterns {
   /// Reads the files with the given suffix in a directory and its subdirectories.
   private static func files(
     in directory: String, ending: String
-  ) throws(Refused) -> [(name: String, text: String)] {
+  ) throws(GenerationError) -> [(name: String, text: String)] {
     guard let names = SmallFile.names(in: Path(directory)) else {
-      throw Refused(description: "there is no directory '\(directory)' here")
+      throw GenerationError(description: "there is no directory '\(directory)' here")
     }
     var files: [(name: String, text: String)] = []
     for name in names.map(\.text) {
@@ -36,23 +36,23 @@ enum GeneratePatterns {
       }
       guard name.hasSuffix(ending) else { continue }
       guard let bytes = SmallFile.bytes(of: Path(path)) else {
-        throw Refused(description: "\(path) cannot be read")
+        throw GenerationError(description: "\(path) cannot be read")
       }
       files.append((path, String(decoding: bytes, as: UTF8.self)))
     }
     return files
   }
 
-  private static func write(_ text: String, to path: String) throws(Refused) {
+  private static func write(_ text: String, to path: String) throws(GenerationError) {
     guard let file = unsafe fopen(path, "w"),
       unsafe fwrite(text, 1, text.utf8.count, file) == text.utf8.count,
       unsafe fclose(file) == 0
-    else { throw Refused(description: "\(path) cannot be written") }
+    else { throw GenerationError(description: "\(path) cannot be written") }
   }
 }
 
 /// An error that stops the generation.
-struct Refused: Error, CustomStringConvertible { let description: String }
+struct GenerationError: Error, CustomStringConvertible { let description: String }
 
 /// A file generated from the pattern files.
 struct GeneratedFile {
@@ -69,7 +69,7 @@ struct GeneratedFile {
   ) throws -> [GeneratedFile] {
     func template(_ name: String) throws -> String {
       guard let file = try files("patterns/templates", "\(name).in").first else {
-        throw Refused(description: "patterns/templates: there is no '\(name).in'")
+        throw GenerationError(description: "patterns/templates: there is no '\(name).in'")
       }
       return file.text
     }
@@ -94,9 +94,9 @@ struct GeneratedFile {
 
   /// Returns `text` as a raw Swift string literal, with enough `#` delimiters that nothing needs escaping.
   private static func literal(_ text: String) -> String {
-    var signs = "#"
-    while text.contains("\"\"\"" + signs) || text.contains("\\" + signs) { signs += "#" }
-    return "\(signs)\"\"\"\n\(text)\n\"\"\"\(signs)"
+    var delimiter = "#"
+    while text.contains("\"\"\"" + delimiter) || text.contains("\\" + delimiter) { delimiter += "#" }
+    return "\(delimiter)\"\"\"\n\(text)\n\"\"\"\(delimiter)"
   }
 }
 
@@ -122,8 +122,8 @@ enum PatternReference {
     let places = [
       "@LOGS@": list(LogKind.allCases.filter { $0 != .unknown }.map(\.name)),
       "@EVENTS@": list(vocabulary.events.sorted() + ["none"]),
-      "@SEVERITIES@": list(Fault.Severity.allCases.map { "\($0)" }),
-      "@EXCUSES@": list(Fault.Excuse.allCases.map(\.rawValue)),
+      "@SEVERITIES@": list(ErrorDefinition.Severity.allCases.map { "\($0)" }),
+      "@EXCUSES@": list(ErrorDefinition.SuppressionCondition.allCases.map(\.rawValue)),
       "@CONSTANTS@": constants.joined(separator: ", "),
       "@FIELDS@": fields.joined(separator: ",\n                  "),
     ]

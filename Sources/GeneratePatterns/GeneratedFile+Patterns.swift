@@ -22,7 +22,7 @@ extension GeneratedFile {
     let tables = set.compiledText(hash: hash, fileNames: names)
     let read = PatternSet(compiledText: Array(tables.utf8), hash: hash, fileNames: names)
     guard read?.compiledText(hash: hash, fileNames: names) == tables else {
-      throw Refused(description: "the tables do not read as they were written")
+      throw GenerationError(description: "the tables do not read as they were written")
     }
     return [
       GeneratedFile(path: "Sources/CPatterns/tables.txt", text: tables),

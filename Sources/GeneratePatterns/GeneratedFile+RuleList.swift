@@ -29,7 +29,7 @@ extension GeneratedFile {
     text += "package enum Rule: String, CaseIterable, Sendable {\n"
     for id in ids { text += "  case \(camelCase(id)) = \"\(id)\"\n" }
     text += "\n  /// The rule's detector, severities, limits and texts.\n"
-    text += "  package var card: \(RuleCard.self) {\n    switch self {\n"
+    text += "  package var card: \(RuleDescriptor.self) {\n    switch self {\n"
     for name in ids.map(camelCase) { text += "    case .\(name): .\(name)\n" }
     return GeneratedFile(
       path: "Sources/Analysis/Detectors/Rule+Generated.swift", text: text + "    }\n  }\n}\n")
@@ -50,7 +50,7 @@ extension GeneratedFile {
     guard let rule = text.firstRange(of: "\n    \"rule\": {\n"),
       let start = text[rule.upperBound...].firstRange(of: "\"enum\": [\n"),
       let end = text[start.upperBound...].firstRange(of: "\n      ]")
-    else { throw Refused(description: "\(schema.name) has no list of rules") }
+    else { throw GenerationError(description: "\(schema.name) has no list of rules") }
     let list = ids.map { "        \"\($0)\"" }.joined(separator: ",\n")
     text.replaceSubrange(start.upperBound..<end.lowerBound, with: list)
     return GeneratedFile(path: schema.name, text: text)

@@ -12,7 +12,7 @@ extension GeneratedFile {
       for entry in file.root.entries ?? [] {
         guard let rule = Rule(rawValue: entry.key) else { continue }
         guard texts[rule] == nil else {
-          throw Refused(
+          throw GenerationError(
             description: "\(name):\(entry.line): another file has '\(entry.key)' already")
         }
         texts[rule] = try RuleTexts(entry.value, of: rule.card, file)
@@ -23,7 +23,7 @@ extension GeneratedFile {
     text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule.rawValue {\n"
     for rule in Rule.allCases {
       guard let says = texts[rule] else {
-        throw Refused(description: "patterns/rules: there is no '\(rule.rawValue)'")
+        throw GenerationError(description: "patterns/rules: there is no '\(rule.rawValue)'")
       }
       text +=
         "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.card.variants))\n"
@@ -68,13 +68,13 @@ extension GeneratedFile {
   /// Generates the Swift source for one file in patterns/words.
   static func words(of file: (name: String, text: String)) throws -> GeneratedFile {
     let yaml = try YamlFile(name: file.name, text: file.text)
-    let reader = try WordReader(yaml, parts: yaml.root["parts"])
+    let reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
     switch file.name {
     case "patterns/words/causes.yml":
       return try topics(
         reader, in: "Reports/Incidents", "package import Analysis", as: "WordingCauses")
     case "patterns/words/reports.yml":
-      return try topics(reader, in: "Reports/Words", "package import Analysis")
+      return try topics(reader, in: "Reports/Localization", "package import Analysis")
     case "patterns/words/alerts.yml":
       return try topics(reader, in: "Alerts", "package import Reports")
     case "patterns/words/input.yml": return try messages(reader, in: "Analysis")
@@ -85,13 +85,13 @@ extension GeneratedFile {
     case "patterns/words/command-line.yml": return try commandLine(reader)
     case "patterns/words/disturbances.yml": return try disturbances(reader)
     case "patterns/words/events.yml": return try events(reader)
-    default: throw Refused(description: "\(file.name): nothing is made of this file")
+    default: throw GenerationError(description: "\(file.name): nothing is made of this file")
     }
   }
 
   /// Generates, for each YAML section, a new enum or an extension of an existing one that maps each case to its text.
   private static func topics(
-    _ reader: WordReader, in room: String, _ imports: String, as name: String = "Wording"
+    _ reader: BilingualTextReader, in folder: String, _ imports: String, as name: String = "Wording"
   ) throws(YamlFileError) -> GeneratedFile {
     var text = head(reader.file.name, imports)
     for topic in reader.file.root.entries ?? [] {
@@ -110,7 +110,7 @@ extension GeneratedFile {
       }
       text += "    }\n  }\n}\n"
     }
-    return GeneratedFile(path: "Sources/\(room)/\(name)+Generated.swift", text: text)
+    return GeneratedFile(path: "Sources/\(folder)/\(name)+Generated.swift", text: text)
   }
 
   /// Generates an enum per YAML section with a member per text; placeholders become parameters, so the compiler catches
@@ -119,9 +119,9 @@ extension GeneratedFile {
   /// A section without placeholders also gets `all`, a table by name. A section named `extension Type` adds a `words`
   /// property to that enum.
   private static func messages(
-    _ reader: WordReader, in room: String
+    _ reader: BilingualTextReader, in folder: String
   ) throws(YamlFileError) -> GeneratedFile {
-    var text = head(reader.file.name, room == "Analysis" ? "" : "import Analysis")
+    var text = head(reader.file.name, folder == "Analysis" ? "" : "import Analysis")
     for section in reader.file.root.entries ?? [] {
       let entries = try reader.file.entries(of: section.value)
       var members = ""
@@ -141,7 +141,7 @@ extension GeneratedFile {
       }
       text += "\nenum \(section.key) {\n\(members)}\n"
     }
-    return GeneratedFile(path: "Sources/\(room)/Messages+Generated.swift", text: text)
+    return GeneratedFile(path: "Sources/\(folder)/Messages+Generated.swift", text: text)
   }
 
   /// Generates the property or function for one text.
@@ -165,7 +165,7 @@ extension GeneratedFile {
   }
 
   /// Generates the `CommandTable` with nacoscope's commands and options.
-  private static func commandLine(_ reader: WordReader) throws -> GeneratedFile {
+  private static func commandLine(_ reader: BilingualTextReader) throws -> GeneratedFile {
     let (file, root) = (reader.file, reader.file.root)
     func list(_ words: [String]) -> String { "[\(words.map(quoted).joined(separator: ", "))]" }
     func texts(_ node: YamlNode?) -> [String] { (node?.items ?? []).compactMap(\.text) }
@@ -211,9 +211,9 @@ extension GeneratedFile {
       text: text + "], synonyms: [\(lines(synonyms))])\n}\n")
   }
 
-  private static func disturbances(_ reader: WordReader) throws(YamlFileError) -> GeneratedFile {
+  private static func disturbances(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
     let root = reader.file.root
-    var text = head("patterns/words/disturbances.yml", "extension Wording.Said {")
+    var text = head("patterns/words/disturbances.yml", "extension Wording.ProblemTexts {")
     for entry in root.entries ?? [] {
       try reader.file.check(entry.value, ["title", "text", "many", "manyAdvice", "advice"])
       text += "  static var \(entry.key): Self {\n    Self(\n"
@@ -225,10 +225,10 @@ extension GeneratedFile {
       text += "advice: [\(lines(advice.map { "Report.Text(\(literal($0)))" }))])\n  }\n"
     }
     return GeneratedFile(
-      path: "Sources/Reports/Incidents/WordingSaid+Generated.swift", text: text + "}\n")
+      path: "Sources/Reports/Incidents/ProblemTexts+Generated.swift", text: text + "}\n")
   }
 
-  private static func events(_ reader: WordReader) throws(YamlFileError) -> GeneratedFile {
+  private static func events(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
     let root = reader.file.root
     try reader.file.check(root, EventKind.allCases.map(\.rawValue))
     var text = head("patterns/words/events.yml", "import Analysis\n\nextension EventMeaning {")

@@ -3,23 +3,23 @@ package import Reports
 
 /// Analyses a fixed set of logs from start to end and builds the report.
 package struct BatchRun {
-  private let plan: Plan
+  private let plan: RunOptions
   private let patterns: ExtractionPlan
-  private let input: KeptInput
+  private let input: SpooledInput
   private(set) var sources: [FileSource] = []
-  private(set) var discovery: Discovery
+  private(set) var discovery: SourceDiscovery
   /// The sources as discovered, before sorting.
   ///
   /// Kept, like `subject`, for a second pass.
-  private let found: Discovery
+  private let found: SourceDiscovery
   private let subject: TraceSubject?
   /// The result of the first pass, or nil during the first pass.
-  private let hindsight: Hindsight?
+  private let firstPass: FirstPassResult?
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
   /// True if there are no server logs, in which case application logs are read instead.
   private let readsClients: Bool
-  var conclusions: Conclusions
+  var analyzer: Analyzer
   /// Node names indexed by node id; index 0 is unused.
   package private(set) var nodeNames: [String]
 
@@ -27,91 +27,91 @@ package struct BatchRun {
   ///
   /// Events about `subject` are collected for `traced`. `eventLog` receives every event in timeline order.
   package init(
-    _ plan: Plan, _ patterns: ExtractionPlan, tracing subject: TraceSubject? = nil,
-    telling eventLog: EventLog? = nil
+    _ plan: RunOptions, _ patterns: ExtractionPlan, tracing subject: TraceSubject? = nil,
+    loggingTo eventLog: EventLog? = nil
   ) {
-    let input = KeptInput(plan.input)
-    var discovery = Discovery(
+    let input = SpooledInput(plan.input)
+    var discovery = SourceDiscovery(
       plan.sources, layouts: plan.layouts, zones: plan.zones, input: input,
-      mender: plan.mender(patterns))
-    var probe = KindProbe(patterns.patterns)
-    discovery.leaveOut { probe.kind(of: $0) == .unknown }
+      normalizer: plan.normalizer(patterns))
+    var probe = LogKindProbe(patterns.patterns)
+    discovery.skipStreams { probe.kind(of: $0) == .unknown }
     if plan.sources.allSatisfy({ $0.node == nil }) {
-      discovery.sortApplications { probe.verdict(on: $0).writer }
+      discovery.groupByApplication { probe.verdict(on: $0).writer }
     }
     discovery.setAsideUndated { probe.kind(of: $0) }
-    LastDays.find(of: &discovery.nodes)
-    if plan.leavesOutOlder, plan.since == nil, plan.until == nil { discovery.leaveOutOlder() }
-    self.init(plan, patterns, discovery, input, &probe, tracing: subject, telling: eventLog)
+    LogDateInference.find(of: &discovery.nodes)
+    if plan.leavesOutOlder, plan.since == nil, plan.until == nil { discovery.skipOlderFiles() }
+    self.init(plan, patterns, discovery, input, &probe, tracing: subject, loggingTo: eventLog)
   }
 
   private init(
-    _ plan: Plan, _ patterns: ExtractionPlan, _ found: Discovery, _ input: KeptInput,
-    _ probe: inout KindProbe, tracing subject: TraceSubject? = nil,
-    telling eventLog: EventLog? = nil, knowing hindsight: Hindsight? = nil
+    _ plan: RunOptions, _ patterns: ExtractionPlan, _ found: SourceDiscovery, _ input: SpooledInput,
+    _ probe: inout LogKindProbe, tracing subject: TraceSubject? = nil,
+    loggingTo eventLog: EventLog? = nil, after firstPassResult: FirstPassResult? = nil
   ) {
     self.plan = plan
     self.input = input
     self.found = found
     self.subject = subject
-    self.hindsight = hindsight
+    self.firstPass = firstPassResult
     discovery = found
     let isShown = subject != nil || eventLog != nil
-    self.patterns = isShown ? patterns : patterns.citingNone(where: \.isForTimelineOnly)
+    self.patterns = isShown ? patterns : patterns.skippingDigests(where: \.isForTimelineOnly)
     let given = Set(plan.sources.compactMap(\.node))
-    let logs = SourceSorting.sort(
-      &discovery, given: given, hindsight ?? Hindsight(), &probe, patterns.patterns)
+    let logs = SourceClassifier.sort(
+      &discovery, given: given, firstPassResult ?? FirstPassResult(), &probe, patterns.patterns)
     // An empty file, such as error.log, does not show whether a server or an application wrote the logs.
     let written = logs.joined().filter {
       $0.stream.files.contains { $0.size > 0 || $0.isStandardInput }
     }
     readsClients = !(written.isEmpty ? Array(logs.joined()) : written).contains {
-      $0.kind.isOfServer || $0.kind == .unknown
+      $0.kind.isServerLog || $0.kind == .unknown
     }
     if readsClients {
       // The file name of a short paste is not the name of the application.
       let isPasted =
         given.isEmpty && discovery.nodes.count == 1
-        && discovery.nodes[0].streams.allSatisfy(\.isAsked)
+        && discovery.nodes[0].streams.allSatisfy(\.isUserExcerpt)
       for i in discovery.nodes.indices
       where isPasted || discovery.nodes[i].name == DiscoveredNode.nameless {
         discovery.nodes[i].name = DiscoveredNode.namelessApplication
       }
     }
-    var setup = Setup(plan, discovery)
+    var setup = TimelineSetup(plan, discovery)
     setup.options.deliversAll = isShown
     // Timestamps without a date cannot be compared with epoch times to infer a zone.
-    let isDated = !logs.joined().contains { $0.stream.files.contains(where: \.reading.isUndated) }
+    let isDated = !logs.joined().contains { $0.stream.files.contains(where: \.readOptions.isUndated) }
     setup.options.guessesZones =
       !readsClients || discovery.nodes.count == 1 && isDated
       || discovery.nodes.allSatisfy { $0.zone != nil }
     for i in logs.indices {
-      for step in logs[i].first?.steps ?? [] { setup.nodes[i].pass(step.setting) }
+      for step in logs[i].first?.steps ?? [] { setup.nodes[i].adjustZoneChanges(step.setting) }
     }
     nodeNames = setup.nodeNames
-    conclusions = Conclusions(
+    analyzer = Analyzer(
       nodes: setup.nodes, options: setup.options, limits: plan.limits, patterns: patterns.patterns)
     if let subject {
-      conclusions.trace([TraceLog(subject, plan.window), TraceLog(subject.asPart, plan.window)])
+      analyzer.trace([TraceLog(subject, plan.window), TraceLog(subject.asPart, plan.window)])
     }
-    conclusions.eventLog = eventLog
+    analyzer.eventLog = eventLog
     for (index, node) in discovery.nodes.enumerated() {
       for log in logs[index] {
         let (stream, kind) = (log.stream, log.kind)
         let isStandardInput = stream.files.contains(where: \.isStandardInput)
-        guard isStandardInput || kind.isOfServer || readsClients && kind == .client else {
+        guard isStandardInput || kind.isServerLog || readsClients && kind == .client else {
           let files = stream.isClientLog ? [] : stream.files.filter { $0.size > 0 }
           discovery.skip(files, of: node.name, kind == .client ? .clientLog : .unrecognised)
           continue
         }
         let id = SourceID(UInt16(sources.count))
         let nodeID = NodeID(UInt16(index + 1))
-        conclusions.world.routines.append(RoutineTable(source: id, node: nodeID))
-        conclusions.timeline.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
-        let run = SourceRun(
+        analyzer.clusterState.routines.append(HeartbeatTable(source: id, node: nodeID))
+        analyzer.timeline.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
+        let run = SourceProcessor(
           id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
-          redacts: plan.redacts, isAsked: stream.isAsked)
-        run.reader.clock = SteadyClock(log.steps)
+          redacts: plan.redacts, isAsked: stream.isUserExcerpt)
+        run.reader.clock = ClockChangeCorrector(log.steps)
         run.watcher = eventLog?.watcher(node: nodeID)
         sources.append(FileSource(stream, run, input: input))
       }
@@ -137,37 +137,37 @@ package struct BatchRun {
   /// Events from one read, with interned names, not yet merged into the timeline.
   ///
   /// This is a class because an array cannot hold noncopyable values.
-  final class Slice {
+  final class ExtractedChunk {
     var source = SourceID(0)
     var events = EventBatch()
     /// The newest timestamp of the read, as written in the log.
-    var newest = Record.noStamp
+    var newest = Record.noTimestamp
     var isLast = false
   }
 
   /// Holds the timeline while another thread prepares it.
-  private final class Lent: @unchecked Sendable {
+  private final class TimelineHandoff: @unchecked Sendable {
     private var timeline = Timeline(nodes: [])
-    private var isThere = false
+    private var holdsTimeline = false
 
-    func take(_ timeline: inout Timeline) {
+    func acquire(_ timeline: inout Timeline) {
       swap(&timeline, &self.timeline)
-      isThere = true
+      holdsTimeline = true
     }
 
     func prepare() { timeline.prepare() }
 
-    func giveBack(_ timeline: inout Timeline) {
-      guard isThere else { return }
+    func restore(_ timeline: inout Timeline) {
+      guard holdsTimeline else { return }
       swap(&timeline, &self.timeline)
-      isThere = false
+      holdsTimeline = false
     }
   }
 
   /// The number of reads between two timeline updates, each of which visits every source.
   private static let readsPerRound = 4
   /// The number of events that each read adds to a round's delivery budget, even if it produced none.
-  private static let leastPerRead = 64
+  private static let minBudgetPerRead = 64
 
   /// Reads all sources to the end and returns the report.
   ///
@@ -179,58 +179,58 @@ package struct BatchRun {
   ///     a worker:      prepare ─ read ─ read ─┴ read ─ read ─ read ─ read ─┴ prepare …
   package mutating func run(progress: (Progress) -> Bool = { _ in true }) -> Report {
     let ahead = ReadAhead(
-      sources, order: conclusions.timeline.readingOrder, threads: plan.threads - 1)
-    let lent = Lent()
-    let round = (0..<BatchRun.readsPerRound).map { _ in Slice() }
+      sources, order: analyzer.timeline.readingOrder, threads: plan.threads - 1)
+    let handoff = TimelineHandoff()
+    let round = (0..<BatchRun.readsPerRound).map { _ in ExtractedChunk() }
     var rounds = 0
     while true {
       var count = 0
       var owed = 0
       while count < round.count, let next = ahead.next() {
-        name(next.portion, of: next.source, into: round[count])
-        ahead.giveBack(next.portion)
+        extractEvents(next.scannedChunk, of: next.source, into: round[count])
+        ahead.recycle(next.scannedChunk)
         // About half of the events are used only by the timeline.
-        owed += round[count].events.count + BatchRun.leastPerRead
+        owed += round[count].events.count + BatchRun.minBudgetPerRead
         count += 1
       }
       ahead.finish()
-      lent.giveBack(&conclusions.timeline)
-      conclusions.drain(budget: owed)
-      ahead.tell(conclusions.timeline)
+      handoff.restore(&analyzer.timeline)
+      analyzer.drain(budget: owed)
+      ahead.updateZones(analyzer.timeline)
       for slice in round[..<count] {
-        conclusions.take(slice.events, source: slice.source, newest: slice.newest)
-        if slice.isLast { conclusions.timeline.end(slice.source) }
+        analyzer.append(slice.events, source: slice.source, newest: slice.newest)
+        if slice.isLast { analyzer.timeline.end(slice.source) }
       }
       rounds += 1
       guard count > 0, rounds % 4 != 0 || progress(reached) else { break }
-      lent.take(&conclusions.timeline)
-      ahead.begin { lent.prepare() }
+      handoff.acquire(&analyzer.timeline)
+      ahead.begin { handoff.prepare() }
     }
     ahead.stop()
-    conclusions.finish()
-    if let again = revised() {
+    analyzer.finish()
+    if let again = secondPass() {
       self = again
       return run(progress: progress)
     }
     var report = report()
     if !readsClients, var beside = applications() {
-      let suffered = beside.run()
-      report.take(applications: suffered, of: beside.conclusions.world)
-      report.troubles += suffered.troubles.filter(\.isRejection)
+      let applicationReport = beside.run()
+      report.merge(applications: applicationReport, of: beside.analyzer.clusterState)
+      report.inputProblems += applicationReport.inputProblems.filter(\.isRejection)
     }
     return report
   }
 
   /// Returns a second pass if this one found logs out of order or a clock change, otherwise nil.
-  private func revised() -> BatchRun? {
+  private func secondPass() -> BatchRun? {
     // Applications start and stop independently, so a pause in one of their logs does not imply a clock change.
     guard !readsClients || discovery.nodes.count == 1 else { return nil }
-    guard hindsight == nil, conclusions.eventLog == nil, onDisk > 0,
+    guard firstPass == nil, analyzer.eventLog == nil, onDisk > 0,
       sources.allSatisfy(\.run.isOver),
-      let shown = Hindsight(sources, conclusions, nodeNames: nodeNames)
+      let shown = FirstPassResult(sources, analyzer, nodeNames: nodeNames)
     else { return nil }
-    var probe = KindProbe(patterns.patterns)
-    let again = BatchRun(plan, patterns, found, input, &probe, tracing: subject, knowing: shown)
+    var probe = LogKindProbe(patterns.patterns)
+    let again = BatchRun(plan, patterns, found, input, &probe, tracing: subject, after: shown)
     let isSame =
       again.sources.map(\.stream.files.count) == sources.map(\.stream.files.count)
       && again.discovery.skipped.count == discovery.skipped.count
@@ -240,25 +240,25 @@ package struct BatchRun {
 
   /// Returns a separate run for the application logs found next to the server logs, or nil if there are none.
   private func applications() -> BatchRun? {
-    guard let first = conclusions.firstAt, let last = conclusions.lastAt, first <= last else {
+    guard let first = analyzer.firstAt, let last = analyzer.lastAt, first <= last else {
       return nil
     }
     var found = discovery
     // Containers often log in UTC even when their hosts do not.
-    let zones = [conclusions.timeline.zones(of: NodeID(1)).last?.minutes, 0].compactMap { $0 }
+    let zones = [analyzer.timeline.zones(of: NodeID(1)).last?.minutes, 0].compactMap { $0 }
     found.readClientsAlone(in: zones, during: first.milliseconds - 3_600_000...last.milliseconds)
     guard !found.nodes.isEmpty else { return nil }
-    var probe = KindProbe(patterns.patterns)
+    var probe = LogKindProbe(patterns.patterns)
     return BatchRun(plan, patterns, found, input, &probe)
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.
-  mutating func name(_ portion: Portion, of source: SourceID, into slice: Slice) {
+  mutating func extractEvents(_ scannedChunk: ScannedChunk, of source: SourceID, into slice: ExtractedChunk) {
     let index = Int(source.rawValue)
     let run = sources[index].run
     slice.source = source
-    run.take(
-      portion, names: conclusions.world.names, routine: &conclusions.world.routines[index],
+    run.extractEvents(
+      scannedChunk, names: analyzer.clusterState.names, routine: &analyzer.clusterState.routines[index],
       into: &slice.events)
     slice.newest = run.newest
     slice.isLast = run.isOver
@@ -285,23 +285,23 @@ package struct BatchRun {
   ///
   /// Falls back to substring matches if no name matches exactly. Both lists are empty if nothing is traced.
   package func traced(_ report: Report) -> (rows: [Report.TraceRow], timelines: [Report.Timeline]) {
-    for (place, trace) in conclusions.traces.enumerated() {
+    for (traceIndex, trace) in analyzer.traces.enumerated() {
       let rows = rows(of: trace, report)
       guard !rows.isEmpty else { continue }
-      return (rows, report.timelines.filter { $0.trace.map { $0 <= place } ?? false })
+      return (rows, report.timelines.filter { $0.trace.map { $0 <= traceIndex } ?? false })
     }
     return ([], [])
   }
 
   private func rows(of trace: TraceLog, _ report: Report) -> [Report.TraceRow] {
-    let written = trace.rows(nodeNames: nodeNames, names: conclusions.world.names, texts: texts())
+    let written = trace.rows(nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts())
     let workedOut = trace.operationRows(report, beside: written)
       .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
-    let told = Set(written.compactMap(\.evidence))
+    let listed = Set(written.compactMap(\.evidence))
     let rows = BatchRun.merged(
-      BatchRun.merged(written, workedOut), searchedRows(trace.subject, beside: told))
-    guard let end = conclusions.lastAt else { return rows }
-    return rows.filter { plan.window.holds($0.at, end: end) }
+      BatchRun.merged(written, workedOut), searchedRows(trace.subject, excluding: listed))
+    guard let end = analyzer.lastAt else { return rows }
+    return rows.filter { plan.window.contains($0.at, end: end) }
   }
 
   /// Merges two sorted lists by time; a row without a time stays after its predecessor.
@@ -309,37 +309,37 @@ package struct BatchRun {
     _ rows: [Report.TraceRow], _ others: [Report.TraceRow]
   ) -> [Report.TraceRow] {
     var all: [Report.TraceRow] = []
-    var rest = others[...]
+    var remaining = others[...]
     for row in rows {
-      while let next = rest.first, let at = row.at, at > next.at ?? Int64.min {
-        all.append(rest.removeFirst())
+      while let next = remaining.first, let at = row.at, at > next.at ?? Int64.min {
+        all.append(remaining.removeFirst())
       }
       all.append(row)
     }
-    return all + rest
+    return all + remaining
   }
 
   /// Returns the lines about `subject` that produced no event, such as heartbeats, sorted by time and node.
   ///
   /// Lines whose `file:line` is in the given set are skipped.
   private func searchedRows(
-    _ subject: TraceSubject, beside told: Set<String>
+    _ subject: TraceSubject, excluding listed: Set<String>
   ) -> [Report.TraceRow] {
-    var search = TraceSearch(subject: subject, window: plan.window, told: told)
+    var search = TraceSearch(subject: subject, window: plan.window, listedLocations: listed)
     for source in sources {
       var row = Report.TraceRow()
       row.node = nodeNames[Int(source.run.node.rawValue)]
       row.log = source.run.kind.name
-      search.take(
+      search.scan(
         source.stream, row,
-        zoneMinutes: conclusions.timeline.zones(of: source.run.node).last?.minutes ?? 0,
-        ahead: Int64(conclusions.timeline.latestClock(of: source.run.node)?.applied ?? 0))
+        zoneMinutes: analyzer.timeline.zones(of: source.run.node).last?.minutes ?? 0,
+        ahead: Int64(analyzer.timeline.latestClock(of: source.run.node)?.applied ?? 0))
     }
     return search.sorted()
   }
 
-  private func texts() -> ReadBack {
-    var texts = ReadBack()
+  private func texts() -> RecordRereader {
+    var texts = RecordRereader()
     for source in sources {
       texts.add(source.run.id, files: source.stream.files, descriptors: source.descriptors)
     }
@@ -352,8 +352,8 @@ package struct BatchRun {
       sources: sources.map {
         ReportFacts.Source($0.run, files: $0.stream.files, readsClients: readsClients)
       },
-      troubles: discovery.troubles, skipped: discovery.skipped, duplicates: discovery.duplicates,
-      conclusions: conclusions, countsSkipped: true)
+      troubles: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
+      analyzer: analyzer, countsSkipped: true)
     var report = facts.report(texts())
     report.clusters = discovery.clusters
     return report

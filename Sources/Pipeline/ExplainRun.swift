@@ -19,14 +19,14 @@ package struct ExplainRun {
 
   package func explain(_ text: [UInt8], _ body: (Explanation) -> Void) {
     var explainer = Explainer(plan, log: log, formats: layouts?.formats ?? [])
-    explainer.take(text, body)
+    explainer.consume(text, body)
     explainer.finish(body)
   }
 
   /// Explains standard input until it ends or `body` returns false.
   ///
   /// `body` may still be called for records that were already read.
-  package func explainStandardInput(_ body: (Explanation) -> Bool) throws(Trouble) {
+  package func explainStandardInput(_ body: (Explanation) -> Bool) throws(InputError) {
     let stream = DiscoveredStream(
       directory: Path("-"), name: "stdin", files: [DiscoveredFile.standardInput])
     // The explainer describes the collector's wrapping of each line, so the wrapping must be kept.
@@ -36,15 +36,15 @@ package struct ExplainRun {
   }
 
   /// Explains every record of a plain or `.gz` file until `body` returns false.
-  package func explain(file: String, _ body: (Explanation) -> Bool) throws(Trouble) {
+  package func explain(file: String, _ body: (Explanation) -> Bool) throws(InputError) {
     let stream = try stream(file)
-    var probe = KindProbe(plan.patterns)
+    var probe = LogKindProbe(plan.patterns)
     try explain(
       StreamReader(stream, source: SourceID(0)),
       Explainer(plan, log: log, hint: probe.kind(of: stream), file: file), body)
   }
 
-  private func stream(_ file: String) throws(Trouble) -> DiscoveredStream {
+  private func stream(_ file: String) throws(InputError) -> DiscoveredStream {
     let path = Path(file)
     return DiscoveredStream(
       directory: path.parent, name: path.lastComponent.text,
@@ -54,12 +54,12 @@ package struct ExplainRun {
   private func explain(
     _ reader: consuming StreamReader, _ explainer: consuming Explainer,
     _ body: (Explanation) -> Bool
-  ) throws(Trouble) {
+  ) throws(InputError) {
     var goesOn = true
     var buffer = [UInt8](repeating: 0, count: 64 * 1024)
     while goesOn {
       switch unsafe buffer.withUnsafeMutableBytes({ unsafe reader.read(into: $0) }) {
-      case .chunk(let chunk): explainer.take(Array(buffer[..<chunk.count])) { goesOn = body($0) }
+      case .chunk(let chunk): explainer.consume(Array(buffer[..<chunk.count])) { goesOn = body($0) }
       case .failed(let trouble): throw trouble
       case .end: return explainer.finish { _ = body($0) }
       }
@@ -68,10 +68,10 @@ package struct ExplainRun {
 
   /// Explains the record that contains a line of a plain or `.gz` file, or returns nil if the line is missing or blank.
   /// - Complexity: O(bytes of the file up to the line)
-  package func explain(file: String, line: Int) throws(Trouble) -> Explanation? {
+  package func explain(file: String, line: Int) throws(InputError) -> Explanation? {
     let stream = try stream(file)
     guard let (first, bytes) = try record(stream, line) else { return nil }
-    var probe = KindProbe(plan.patterns)
+    var probe = LogKindProbe(plan.patterns)
     var explainer = Explainer(plan, log: log, hint: probe.kind(of: stream), file: file)
     var answer: Explanation?
     let choose = { (made: Explanation) in
@@ -80,7 +80,7 @@ package struct ExplainRun {
       answer = made
       answer?.line = itsFirst
     }
-    explainer.take(bytes, choose)
+    explainer.consume(bytes, choose)
     explainer.finish(choose)
     return answer
   }
@@ -88,14 +88,14 @@ package struct ExplainRun {
   /// Returns the first line number and the bytes of the record that contains `line`.
   private func record(
     _ stream: DiscoveredStream, _ line: Int
-  ) throws(Trouble) -> (first: Int, bytes: [UInt8])? {
-    var failure: Trouble?
+  ) throws(InputError) -> (first: Int, bytes: [UInt8])? {
+    var failure: InputError?
     var found: (first: Int, bytes: [UInt8])?
-    let fails = { (trouble: Trouble) in
+    let fails = { (trouble: InputError) in
       failure = trouble
       return false
     }
-    BareRecords.read(stream, readSize: 64 * 1024, behind: fails) { batch in
+    RawRecordReader.read(stream, readSize: 64 * 1024, onError: fails) { batch in
       for record in batch.records {
         let first = Int(record.ref.line)
         guard line >= first, line < first + Int(record.lineCount) else { continue }
@@ -111,8 +111,8 @@ package struct ExplainRun {
 /// Tracks which pattern produced each event of one source, for the `events` command.
 ///
 /// On request it also adds the routine requests that the extractor only counts.
-final class RecordWatcher {
-  private struct Note {
+final class EventPatternTracker {
+  private struct MatchedPatterns {
     var patterns: [PatternIndex]
     /// The number of the record's events that have not been delivered yet.
     var left: Int
@@ -120,13 +120,13 @@ final class RecordWatcher {
 
   private let plan: ExtractionPlan
   private let withRoutine: Bool
-  private var routine: RoutineReader
-  private var notes: [RecordRef: Note] = [:]
+  private var routine: RoutineRequestReader
+  private var notes: [RecordRef: MatchedPatterns] = [:]
 
   init(_ plan: ExtractionPlan, node: NodeID, withRoutine: Bool) {
     self.plan = plan
     self.withRoutine = withRoutine
-    routine = RoutineReader(plan: plan, node: node)
+    routine = RoutineRequestReader(plan: plan, node: node)
   }
 
   func pattern(of event: Event) -> PatternIndex? {
@@ -139,7 +139,7 @@ final class RecordWatcher {
   /// Records the patterns that matched in a batch, and adds routine requests to `events` if they were requested.
   func watch(
     _ batch: borrowing RecordBatch, _ found: borrowing ScannedBatch, _ kind: LogKind,
-    names: Names, events: inout [Event]
+    names: SymbolTable, events: inout [Event]
   ) {
     if kind == .access, withRoutine { addRoutine(batch, names: names, events: &events) }
     var counts: [RecordRef: Int] = [:]
@@ -153,18 +153,18 @@ final class RecordWatcher {
       next = matches.upperBound
       let made = counts[record.ref] ?? 0
       // A record without a timestamp produces its events in a later batch, one per pattern.
-      guard made > 0 || record.stamp == Record.noStamp else { continue }
+      guard made > 0 || record.timestamp == Record.noTimestamp else { continue }
       let patterns =
         kind == .access
         ? request(record, in: batch.buffer.span) : patterns(record, matches, found)
       guard !patterns.isEmpty else { continue }
-      notes[record.ref] = Note(patterns: patterns, left: made > 0 ? made : patterns.count)
+      notes[record.ref] = MatchedPatterns(patterns: patterns, left: made > 0 ? made : patterns.count)
     }
   }
 
   private func request(_ record: Record, in buffer: Span<UInt8>) -> [PatternIndex] {
-    guard record.stamp != Record.noStamp,
-      let line = AccessLine(buffer, message: record.message),
+    guard record.timestamp != Record.noTimestamp,
+      let line = AccessLogLine(buffer, message: record.message),
       let pattern = plan.patterns.request(method: line.method, path: line.path, in: buffer)
     else { return [] }
     return [pattern.index]
@@ -173,32 +173,32 @@ final class RecordWatcher {
   private func patterns(
     _ record: Record, _ matches: Range<Int>, _ found: borrowing ScannedBatch
   ) -> [PatternIndex] {
-    let isStamped = record.stamp != Record.noStamp
+    let isStamped = record.timestamp != Record.noTimestamp
     // Each line of a banner may match a pattern. A line with only a time of day produces no event.
     guard isStamped || record.message.start == record.bytes.start else { return [] }
     var patterns: [PatternIndex] = []
     for match in matches {
       guard let pattern = found.pattern(of: match) else { continue }
       if isStamped || plan.kind(of: pattern) != .none { patterns.append(pattern) }
-      if !isStamped, plan.isTrouble(pattern) { patterns.append(pattern) }
+      if !isStamped, plan.declaresError(pattern) { patterns.append(pattern) }
     }
     return patterns
   }
 
   /// Inserts events for routine requests among the other events, in file order.
-  private func addRoutine(_ batch: borrowing RecordBatch, names: Names, events: inout [Event]) {
+  private func addRoutine(_ batch: borrowing RecordBatch, names: SymbolTable, events: inout [Event]) {
     var merged: [Event] = []
     var next = 0
     let buffer = batch.buffer.span
     for record in batch.records {
-      var isTold = false
+      var hasEvent = false
       while next < events.count, events[next].evidence == record.ref {
         let kind = events[next].kind
-        if !kind.isPulse, kind != .version { isTold = true }
+        if !kind.isPulse, kind != .version { hasEvent = true }
         merged.append(events[next])
         next += 1
       }
-      if let event = routine.event(record, in: buffer, names: names), !isTold {
+      if let event = routine.event(record, in: buffer, names: names), !hasEvent {
         merged.append(event)
       }
     }

@@ -67,7 +67,7 @@ package enum PatternLoading {
 }
 
 /// Determines a stream's log kind from its first records, reusing one buffer for all streams.
-struct KindProbe: ~Copyable {
+struct LogKindProbe: ~Copyable {
   /// The maximum number of bytes sampled per file.
   static let reach = 256 * 1024
   /// The size of one read in bytes.
@@ -75,39 +75,39 @@ struct KindProbe: ~Copyable {
   /// A few dozen records identify most logs.
   private static let readSize = 16 * 1024
 
-  private var matcher: Matcher
+  private var matcher: PatternMatcher
   private var memory = RecordBatch()
 
-  init(_ patterns: PatternSet) { matcher = Matcher(patterns) }
+  init(_ patterns: PatternSet) { matcher = PatternMatcher(patterns) }
 
   /// Returns a stream's log kind, or `.unknown` if neither its content nor its name is recognised.
   mutating func kind(of stream: DiscoveredStream) -> LogKind { verdict(on: stream).kind }
 
   /// The classification of a stream, based on its current content.
-  struct Verdict {
+  struct Classification {
     var kind: LogKind
     /// Whether the log kind is certain to stay the same as the stream grows.
     var isFinal = true
     /// Whether the log kind was derived from the file name alone.
     var isByName = false
     /// Whether a server or an application wrote the stream, or nil if that is uncertain.
-    var writer: Discovery.Writer?
+    var writer: SourceDiscovery.LogOrigin?
   }
 
-  mutating func verdict(on stream: DiscoveredStream) -> Verdict {
-    if stream.isClientLog { return Verdict(kind: .client, writer: .application) }
+  mutating func verdict(on stream: DiscoveredStream) -> Classification {
+    if stream.isClientLog { return Classification(kind: .client, writer: .application) }
     var isFinal = false
-    var vote = LogKindVote(
-      fileName: stream.name + (stream.name.contains(".") ? "" : ".log"), isAsked: stream.isAsked)
+    var vote = LogKindDetector(
+      fileName: stream.name + (stream.name.contains(".") ? "" : ".log"), isAsked: stream.isUserExcerpt)
     for file in stream.files where !file.isStandardInput {
       var one = stream
       one.files = [file]
       var reader = StreamReader(one, source: SourceID(0))
-      var framer = RecordFramer(source: SourceID(0), readSize: KindProbe.readSize)
+      var framer = RecordFramer(source: SourceID(0), readSize: LogKindProbe.readSize)
       framer.borrow(&memory)
       var read = 0
-      while read < KindProbe.reach, vote.decision == nil {
-        guard case .chunk(let chunk) = unsafe framer.take({ unsafe reader.read(into: $0) }) else {
+      while read < LogKindProbe.reach, vote.decision == nil {
+        guard case .chunk(let chunk) = unsafe framer.readRecords({ unsafe reader.read(into: $0) }) else {
           framer.finish()
           vote.observe(framer.batch, matcher: &matcher)
           break
@@ -116,16 +116,16 @@ struct KindProbe: ~Copyable {
         read += chunk.count - chunk.fillers
       }
       framer.giveBack(&memory)
-      isFinal = read >= KindProbe.reach
+      isFinal = read >= LogKindProbe.reach
       if vote.decision != nil { break }
     }
     var kind = vote.decision ?? vote.conclusion
     let isByName = vote.isByName && kind != .client
-    let writer: Discovery.Writer? =
-      kind == .client ? .application : kind.isOfServer && vote.showsServer ? .server : nil
+    let writer: SourceDiscovery.LogOrigin? =
+      kind == .client ? .application : kind.isServerLog && vote.showsServer ? .server : nil
     // Undated text is read only if it reports a failure, which comes from an application, a proxy or the system.
-    if kind == .unknown, stream.files.contains(where: \.reading.isUndated) { kind = .client }
-    return Verdict(
+    if kind == .unknown, stream.files.contains(where: \.readOptions.isUndated) { kind = .client }
+    return Classification(
       kind: kind, isFinal: isFinal || vote.decision != nil, isByName: isByName, writer: writer)
   }
 }

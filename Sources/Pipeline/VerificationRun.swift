@@ -3,11 +3,11 @@ package import Reports
 
 /// Checks the lines that a report cites against the log files, even if those were moved or rotated.
 package struct VerificationRun {
-  private let plan: Plan
+  private let plan: RunOptions
   private let patterns: ExtractionPlan
 
   /// Creates a run that uses the read options of `plan` and ignores its sources.
-  package init(_ plan: Plan, _ patterns: ExtractionPlan) {
+  package init(_ plan: RunOptions, _ patterns: ExtractionPlan) {
     self.plan = plan
     self.patterns = patterns
   }
@@ -16,7 +16,7 @@ package struct VerificationRun {
   ///
   /// Files are searched for in `root` if it is given, otherwise at their original locations and then in `directories`.
   /// - Complexity: O(files found), plus O(bytes) of the logs that were rotated
-  package func verify(_ report: Report, root: String?, directories: [String]) -> Verification {
+  package func verify(_ report: Report, root: String?, directories: [String]) -> EvidenceVerification {
     let evidence = report.evidence.all
     let names = Set(evidence.map(\.file)).filter { !VerificationRun.isStream($0) }
     var sources =
@@ -25,17 +25,17 @@ package struct VerificationRun {
         .map { SourceArgument(node: $0.node, path: $0.location) } : []
     var streams = discover(sources)
     if streams.isEmpty {
-      sources = LogPlaces.sources(of: names, in: root.map { [$0] } ?? directories)
+      sources = LogLocator.sources(of: names, in: root.map { [$0] } ?? directories)
       if sources.isEmpty, let root { sources = [SourceArgument(path: root)] }
       streams = discover(sources)
     }
-    var states = Search(evidence: evidence, streams: streams)
-    states.lookInPlace()
+    var states = CitedLineLocator(evidence: evidence, streams: streams)
+    states.checkOriginalOffsets()
     // If a source is a single file, its rotated files are next to it.
     let places = root == nil ? places(ofFiles: sources) : []
-    let beside = places.isEmpty ? [] : LogPlaces.sources(of: Set(states.lost), in: places)
-    states.lookElsewhere(among: beside.isEmpty ? [] : discover(beside))
-    return Verification(rows: states.rows(), places: Set(sources.map(\.path)).sorted())
+    let beside = places.isEmpty ? [] : LogLocator.sources(of: Set(states.lost), in: places)
+    states.searchOtherFiles(among: beside.isEmpty ? [] : discover(beside))
+    return EvidenceVerification(rows: states.rows(), places: Set(sources.map(\.path)).sorted())
   }
 
   /// Whether a name is that of standard input.
@@ -44,20 +44,20 @@ package struct VerificationRun {
   /// Returns the grandparent directory of each source that is a file: `/logs` for `/logs/node1/naming-server.log`.
   private func places(ofFiles sources: [SourceArgument]) -> [String] {
     let files = sources.map { Path($0.path) }
-      .filter { (try? System.status(of: $0).kind) != .directory }
+      .filter { (try? SystemCalls.status(of: $0).kind) != .directory }
     return Set(files.map { $0.parent.parent.text }).sorted()
   }
 
   private func discover(_ sources: [SourceArgument]) -> [DiscoveredStream] {
     guard !sources.isEmpty else { return [] }
-    let found = Discovery(
-      sources, layouts: plan.layouts, zones: plan.zones, mender: plan.mender(patterns))
+    let found = SourceDiscovery(
+      sources, layouts: plan.layouts, zones: plan.zones, normalizer: plan.normalizer(patterns))
     return found.nodes.flatMap(\.streams) + found.skipped.map { DiscoveredStream($0.file) }
   }
 }
 
 /// Searches for a report's cited lines and tracks which have been found.
-private struct Search {
+private struct CitedLineLocator {
   let evidence: [Report.Evidence]
   let streams: [DiscoveredStream]
   private(set) var found: [Int: (file: String, line: Int, isMoved: Bool)] = [:]
@@ -76,58 +76,58 @@ private struct Search {
   }
 
   /// Checks the cited offsets in files with the cited names, including compressed copies.
-  mutating func lookInPlace() {
-    let byName = Dictionary(grouping: streams.flatMap(\.files)) { Search.bareName($0.shown) }
+  mutating func checkOriginalOffsets() {
+    let byName = Dictionary(grouping: streams.flatMap(\.files)) { CitedLineLocator.bareName($0.shown) }
     for (name, places) in Dictionary(grouping: missing, by: { evidence[$0].file }) {
-      let alike = (byName[Search.bareName(name)] ?? [])
-        .map { (file: $0, common: Search.commonTail($0.shown, name)) }
+      let alike = (byName[CitedLineLocator.bareName(name)] ?? [])
+        .map { (file: $0, common: CitedLineLocator.commonTail($0.shown, name)) }
         .sorted { ($0.common, $1.file.shown) > ($1.common, $0.file.shown) }
       // Accept a file in the same directory, or the only file with that name.
       if let best = alike.first, best.common > 1 || alike.count == 1 || !name.contains("/") {
         present[name] = best.file
       }
-      var rest = places
-      for (file, _) in alike where !rest.isEmpty { read(file, &rest, name) }
+      var remaining = places
+      for (file, _) in alike where !remaining.isEmpty { read(file, &remaining, name) }
     }
   }
 
   private mutating func read(_ file: DiscoveredFile, _ places: inout [Int], _ name: String) {
-    var readBack = ReadBack()
+    var readBack = RecordRereader()
     readBack.add(SourceID(0), files: [file])
-    let refs = places.map { place in
+    let refs = places.map { index in
       RecordRef(
-        source: SourceID(0), file: 0, offset: evidence[place].offset,
-        length: UInt32(clamping: evidence[place].length), line: 0)
+        source: SourceID(0), file: 0, offset: evidence[index].offset,
+        length: UInt32(clamping: evidence[index].length), line: 0)
     }
     let texts = readBack.read(refs, cap: LineSearch.longest)
     let isSame = file.shown.split(separator: "/").last == name.split(separator: "/").last
-    places = zip(places, texts).compactMap { place, text in
-      guard let text, SHA256.hexadecimal(text.span) == evidence[place].sha256 else { return place }
-      found[place] = (file.shown, evidence[place].line, !isSame)
+    places = zip(places, texts).compactMap { index, text in
+      guard let text, SHA256.hexadecimal(text.span) == evidence[index].sha256 else { return index }
+      found[index] = (file.shown, evidence[index].line, !isSame)
       return nil
     }
   }
 
   /// Searches the rotated files of the same log for missing lines, then all other logs for lines whose file is gone.
-  mutating func lookElsewhere(among others: [DiscoveredStream]) {
+  mutating func searchOtherFiles(among others: [DiscoveredStream]) {
     let all = streams + others
     let sets = Set(lost.map { DiscoveredStream.name(of: $0) })
-    look(missing, all.filter { sets.contains($0.name) })
-    look(
+    scan(missing, all.filter { sets.contains($0.name) })
+    scan(
       missing.filter { present[evidence[$0].file] == nil }, all.filter { !sets.contains($0.name) })
   }
 
-  private mutating func look(_ places: [Int], _ streams: [DiscoveredStream]) {
+  private mutating func scan(_ places: [Int], _ streams: [DiscoveredStream]) {
     guard !places.isEmpty else { return }
     var search = LineSearch(places, of: evidence)
-    for file in streams.flatMap(\.files) where search.missing > 0 { search.look(in: file) }
-    for (place, there) in search.found { found[place] = (there.file, there.line, true) }
+    for file in streams.flatMap(\.files) where search.missing > 0 { search.scan(in: file) }
+    for (index, there) in search.found { found[index] = (there.file, there.line, true) }
   }
 
-  func rows() -> [Verification.Row] {
-    evidence.enumerated().map { place, one in
-      var row = Verification.Row(one, isCheckable(one) ? lostState(one) : .unchecked)
-      if let there = found[place] {
+  func rows() -> [EvidenceVerification.CheckedLine] {
+    evidence.enumerated().map { index, one in
+      var row = EvidenceVerification.CheckedLine(one, isCheckable(one) ? lostState(one) : .unchecked)
+      if let there = found[index] {
         row.state = there.isMoved ? .moved : .holds
         row.foundIn = there.file
         row.foundLine = there.line
@@ -137,19 +137,19 @@ private struct Search {
   }
 
   /// Classifies a line that was not found: gone if its file is missing or now starts later, otherwise changed.
-  private func lostState(_ one: Report.Evidence) -> Verification.State {
+  private func lostState(_ one: Report.Evidence) -> EvidenceVerification.LineStatus {
     guard let file = present[one.file] else { return .gone }
-    guard let first = file.firstStamp, let written = Search.stamp(one.written) else {
+    guard let first = file.firstTimestamp, let written = CitedLineLocator.timestamp(one.written) else {
       return .changed
     }
     return first > written ? .gone : .changed
   }
 
   /// Parses a timestamp such as `2026-11-23 07:12:20,427` into ms, as if it were UTC.
-  private static func stamp(_ written: String) -> Int64? {
+  private static func timestamp(_ written: String) -> Int64? {
     let numbers = written.split { !$0.isNumber }.compactMap { Int($0) }
     guard numbers.count >= 6, written.hasPrefix("2") else { return nil }
-    return Civil.milliseconds(
+    return CivilCalendar.milliseconds(
       year: numbers[0], month: numbers[1], day: numbers[2], hour: numbers[3], minute: numbers[4],
       second: numbers[5]
     ).map { $0 + Int64(numbers.count > 6 ? numbers[6] : 0) }
@@ -184,17 +184,17 @@ struct LineSearch {
   init(_ places: [Int], of evidence: [Report.Evidence]) {
     self.evidence = evidence
     missing = places.count
-    for place in places {
-      let one = evidence[place]
+    for index in places {
+      let one = evidence[index]
       let written = Array((one.written.isEmpty ? one.text : one.written).utf8)
-      let sign = one.written.isEmpty ? LineSearch.sign(written[...]) : Fingerprint.of(written.span)
-      wanted[sign, default: []].append(place)
+      let key = one.written.isEmpty ? LineSearch.fingerprint(written[...]) : Fingerprint.of(written.span)
+      wanted[key, default: []].append(index)
     }
   }
 
   /// Scans a file from the start until all records are found or the file ends.
   /// - Complexity: O(bytes)
-  mutating func look(in file: DiscoveredFile) {
+  mutating func scan(in file: DiscoveredFile) {
     var reader = StreamReader(DiscoveredStream(file), source: SourceID(0))
     var bytes: [UInt8] = []
     var line = 1
@@ -205,21 +205,21 @@ struct LineSearch {
       let result = unsafe bytes.withUnsafeMutableBytes { buffer in
         unsafe reader.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer[known...]))
       }
-      let chunk: Chunk? = if case .chunk(let chunk) = result { chunk } else { nil }
+      let chunk: FileChunk? = if case .chunk(let chunk) = result { chunk } else { nil }
       isOver = chunk?.endsFile ?? true
       bytes.removeLast(bytes.count - known - (chunk?.count ?? 0))
-      let seen = take(bytes, file.shown, line: &line, isLast: isOver)
+      let seen = scanLines(bytes, file.shown, line: &line, isLast: isOver)
       bytes.removeFirst(seen)
     }
   }
 
   /// Checks each line that is followed by enough bytes for a whole record, and returns the number of bytes consumed.
-  private mutating func take(
+  private mutating func scanLines(
     _ bytes: [UInt8], _ file: String, line: inout Int, isLast: Bool
   ) -> Int {
     var start = 0
     while start < bytes.count, isLast || start + LineSearch.longest <= bytes.count {
-      let end = Scan.find(0x0A, in: bytes.span, from: start) ?? bytes.count
+      let end = ByteSearch.find(0x0A, in: bytes.span, from: start) ?? bytes.count
       if end == bytes.count, !isLast { break }
       compare(bytes, start, end, file, line)
       start = end + 1
@@ -231,20 +231,20 @@ struct LineSearch {
   private mutating func compare(
     _ bytes: [UInt8], _ start: Int, _ end: Int, _ file: String, _ line: Int
   ) {
-    let sign = LineSearch.sign(bytes[start..<end])
-    guard let places = wanted[sign] else { return }
-    for place in places where found[place] == nil {
-      let length = min(Int(evidence[place].length), LineSearch.longest)
+    let key = LineSearch.fingerprint(bytes[start..<end])
+    guard let places = wanted[key] else { return }
+    for index in places where found[index] == nil {
+      let length = min(Int(evidence[index].length), LineSearch.longest)
       guard start + length <= bytes.count,
-        SHA256.hexadecimal(Array(bytes[start..<start + length]).span) == evidence[place].sha256
+        SHA256.hexadecimal(Array(bytes[start..<start + length]).span) == evidence[index].sha256
       else { continue }
-      found[place] = (file, line)
+      found[index] = (file, line)
       missing -= 1
     }
   }
 
   /// Returns a hash of the line's timestamp, or of its first bytes if it has none.
-  private static func sign(_ line: ArraySlice<UInt8>) -> UInt64 {
+  private static func fingerprint(_ line: ArraySlice<UInt8>) -> UInt64 {
     func isDigit(_ byte: UInt8?) -> Bool { byte?.isDigit ?? false }
     var part = line.prefix(16).prefix { $0 != 0x0A }
     if line.count >= 23, isDigit(line.first), line.dropFirst(4).first == UInt8(ascii: "-") {
@@ -266,20 +266,20 @@ extension DiscoveredStream {
 }
 
 /// Reads the records of a stream without matching patterns or extracting events.
-enum BareRecords {
+enum RawRecordReader {
   /// Calls `body` with each batch of records until the stream ends or `body` returns false.
   ///
   /// `input` supplies standard input, including the bytes already read from it. Read errors go to the error closure,
   /// which returns false to stop. By default they are skipped, because the main run reports them.
   /// - Complexity: O(bytes read)
   static func read(
-    _ stream: DiscoveredStream, readSize: Int = 256 * 1024, input: KeptInput? = nil,
-    behind goesOn: (Trouble) -> Bool = { _ in true }, _ body: (borrowing RecordBatch) -> Bool
+    _ stream: DiscoveredStream, readSize: Int = 256 * 1024, input: SpooledInput? = nil,
+    onError goesOn: (InputError) -> Bool = { _ in true }, _ body: (borrowing RecordBatch) -> Bool
   ) {
     var reader = StreamReader(stream, source: SourceID(0), input: input)
     var framer = RecordFramer(source: SourceID(0), readSize: readSize)
     while true {
-      switch unsafe framer.take({ unsafe reader.read(into: $0) }) {
+      switch unsafe framer.readRecords({ unsafe reader.read(into: $0) }) {
       case .chunk: guard body(framer.batch) else { return }
       case .failed(let trouble): guard goesOn(trouble) else { return }
       case .end:
@@ -292,10 +292,10 @@ enum BareRecords {
 
   /// Whether a file has a record whose timestamp, as written, lies in the range.
   /// - Complexity: O(bytes in front of the first such record)
-  static func hold(_ time: ClosedRange<Int64>, in file: DiscoveredFile) -> Bool {
+  static func hasRecord(_ time: ClosedRange<Int64>, in file: DiscoveredFile) -> Bool {
     var isFound = false
     read(DiscoveredStream(file), readSize: 64 * 1024) { batch in
-      isFound = batch.records.contains { time.contains($0.stamp) }
+      isFound = batch.records.contains { time.contains($0.timestamp) }
       return !isFound
     }
     return isFound

@@ -217,7 +217,7 @@ enum OutputWords {
   static func `notWritten`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("'\(path)' cannot be written: \(reason.en)", "'\(path)' 无法写入：\(reason.zh)") }
 }
 
-enum CardWords {
+enum RuleListingWords {
   static var `rule`: Bilingual { ("rule", "规则") }
   static var `log`: Bilingual { ("log", "日志") }
   static var `noEvent`: Bilingual { ("none: the line is known, but no rule needs it", "无：可识别，但规则用不到") }

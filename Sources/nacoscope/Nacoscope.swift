@@ -10,21 +10,21 @@ enum Nacoscope {
   /// The version shown by `--version` and in reports.
   static let version = "0.1.0"
 
-  static func main() { exitProcess(run(Surroundings.process(), PipelineEngine())) }
+  static func main() { exitProcess(run(ProcessEnvironment.process(), PipelineEngine())) }
 
   /// Runs the command line without touching global state, so that tests can call it.
-  static func run(_ surroundings: Surroundings, _ engine: some Engine) -> ExitStatus {
-    var surroundings = surroundings
+  static func run(_ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine) -> ExitStatus {
+    var processEnvironment = processEnvironment
     do throws(UsageError) {
-      return try dispatch(&surroundings, engine)
+      return try dispatch(&processEnvironment, engine)
     } catch {
-      surroundings.complain(error.message)
+      processEnvironment.printError(error.message)
       return .usage
     }
   }
 
   /// Whether a command may use the pager: not if it runs indefinitely or reads stdin.
-  private static func isPaged(_ parsed: Parsed) -> Bool {
+  private static func isPaged(_ parsed: ParsedArguments) -> Bool {
     if parsed.isOn("help") { return true }
     return switch parsed.command.name {
     case "follow", "mcp": false
@@ -34,13 +34,13 @@ enum Nacoscope {
   }
 
   /// Parses the arguments, using piped input if no source is given; nil if there are neither arguments nor input.
-  private static func parse(_ surroundings: Surroundings) throws(UsageError) -> Parsed? {
-    let (table, words) = (ReportFormat.table, surroundings.words)
-    do { return try table.parse(words, exists: surroundings.exists) } catch {
+  private static func parse(_ processEnvironment: ProcessEnvironment) throws(UsageError) -> ParsedArguments? {
+    let (table, words) = (ReportFormat.table, processEnvironment.words)
+    do { return try table.parse(words, exists: processEnvironment.exists) } catch {
       if let operands = error.missingOperands, operands != "ID",
         !["mcp", "collect"].contains(words.first),
-        let piped = try? table.parse(words + ["-"], exists: surroundings.exists),
-        surroundings.hasInput()
+        let piped = try? table.parse(words + ["-"], exists: processEnvironment.exists),
+        processEnvironment.hasInput()
       {
         return piped
       }
@@ -50,42 +50,42 @@ enum Nacoscope {
   }
 
   private static func dispatch(
-    _ surroundings: inout Surroundings, _ engine: some Engine
+    _ processEnvironment: inout ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
-    guard let parsed = try parse(surroundings) else { return HelpCommand.hint(surroundings) }
-    if isPaged(parsed) { surroundings.pages() }
-    if parsed.isOn("help") { return try HelpCommand.run(of: parsed, surroundings) }
+    guard let parsed = try parse(processEnvironment) else { return HelpCommand.hint(processEnvironment) }
+    if isPaged(parsed) { processEnvironment.startPaging() }
+    if parsed.isOn("help") { return try HelpCommand.run(of: parsed, processEnvironment) }
     if parsed.isOn("version") {
-      surroundings.say("nacoscope \(version) (PCRE2 \(engine.pcre2Version))\n")
+      processEnvironment.printOutput("nacoscope \(version) (PCRE2 \(engine.pcre2Version))\n")
       return .finished
     }
-    var options = try Options(parsed, surroundings, rules: engine.rules.map(\.id))
-    surroundings.redacts = options.redacts
-    try options.readCluster(parsed.text("cluster"), surroundings)
-    Ineffective.tell(options, parsed, surroundings)
+    var options = try Options(parsed, processEnvironment, rules: engine.rules.map(\.id))
+    processEnvironment.redacts = options.redacts
+    try options.readCluster(parsed.text("cluster"), processEnvironment)
+    IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if parsed.command.name == "follow" { throw UsageError(FetchWords.notFollowed) }
-      options.sources = try Fetching.sources(of: options, surroundings)
+      options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
     }
     if options.mask != nil, !options.sources.isEmpty {
-      try options.readMask(surroundings, engine, isGrowing: parsed.command.name == "follow")
+      try options.readMask(processEnvironment, engine, isGrowing: parsed.command.name == "follow")
     }
     switch parsed.command.words.first {
-    case "follow": return try FollowCommand.run(options, surroundings, engine)
-    case "trace": return try TraceCommand.run(options, surroundings, engine)
-    case "events": return try EventsCommand.run(options, surroundings, engine)
+    case "follow": return try FollowCommand.run(options, processEnvironment, engine)
+    case "trace": return try TraceCommand.run(options, processEnvironment, engine)
+    case "events": return try EventsCommand.run(options, processEnvironment, engine)
     case "collect":
-      return try CollectCommand.run(options, redacts: parsed.isOn("redact"), surroundings, engine)
-    case "mcp": return try AssistantServer(parsed.operands, surroundings, engine).run()
-    case "verify": return try VerifyCommand.run(options, surroundings, engine)
-    case "diff": return DiffCommand.run(options, surroundings)
-    case "fleet": return FleetCommand.run(options, surroundings, engine)
-    case "explain": return try ExplainCommand.run(options, surroundings, engine)
-    case "patterns": return try PatternsCommand.run(parsed, options, surroundings, engine)
+      return try CollectCommand.run(options, redacts: parsed.isOn("redact"), processEnvironment, engine)
+    case "mcp": return try MCPServer(parsed.operands, processEnvironment, engine).run()
+    case "verify": return try VerifyCommand.run(options, processEnvironment, engine)
+    case "diff": return DiffCommand.run(options, processEnvironment)
+    case "fleet": return FleetCommand.run(options, processEnvironment, engine)
+    case "explain": return try ExplainCommand.run(options, processEnvironment, engine)
+    case "patterns": return try PatternsCommand.run(parsed, options, processEnvironment, engine)
     case "rules":
-      return try Listing(kind: CardWords.rule, cards: engine.rules).run(parsed, surroundings)
-    case "help": return try HelpCommand.run(parsed, options, surroundings, engine)
-    default: return try AnalyzeCommand.run(options, surroundings, engine)
+      return try CatalogCommand(kind: RuleListingWords.rule, cards: engine.rules).run(parsed, processEnvironment)
+    case "help": return try HelpCommand.run(parsed, options, processEnvironment, engine)
+    default: return try AnalyzeCommand.run(options, processEnvironment, engine)
     }
   }
 }
@@ -93,48 +93,48 @@ enum Nacoscope {
 /// The analysis operations that subcommands use.
 ///
 /// The program uses `PipelineEngine`; tests substitute a fake.
-protocol Engine {
+protocol AnalysisEngine {
   /// All rules, in listing order.
-  var rules: [Card] { get }
+  var rules: [CatalogEntry] { get }
   var pcre2Version: String { get }
 
   /// Creates the address mask, with a key derived from the logs.
   ///
   /// Standard input is spooled to a file for this, and `options` is updated to read that file.
-  func mask(_ options: inout Options, _ surroundings: Surroundings) throws(UsageError) -> Mask
+  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> AddressMask
 
-  func analyze(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Report
+  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> Report
   /// Reads the existing logs and follows them until `session` requests a stop or the sources become idle.
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report?
   /// Reads the logs once and collects the lines about `options.subject`.
-  func trace(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Trace
+  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> TraceResult
   /// Reads the logs once and passes the selected events to `body` in order, until it returns false.
   func events(
-    _ options: Options, _ surroundings: Surroundings, _ body: @escaping (EventRow) -> Bool
-  ) throws(UsageError) -> EventOutcome
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: @escaping (EventRow) -> Bool
+  ) throws(UsageError) -> EventExportResult
 
   /// Passes an explanation of each requested record to `body` until it returns false, and returns the unreadable
   /// inputs.
   func explain(
-    _ options: Options, _ surroundings: Surroundings, _ body: (Explanation) -> Bool
-  ) throws(UsageError) -> [Report.Trouble]
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: (Explanation) -> Bool
+  ) throws(UsageError) -> [Report.InputProblem]
 
   /// Rereads the lines that a report cites; without `--root`, also searches `directories` for the logs.
   func verify(
-    _ report: Report, _ options: Options, _ surroundings: Surroundings, in directories: [String]
-  ) throws(UsageError) -> Verification
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment, in directories: [String]
+  ) throws(UsageError) -> EvidenceVerification
 
   /// Finds the files of the sources.
-  func files(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Discovery
+  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> SourceDiscovery
 
   /// The shipped patterns and those of `--patterns`.
-  func patterns(_ options: Options) throws(UsageError) -> [Card]
+  func patterns(_ options: Options) throws(UsageError) -> [CatalogEntry]
   /// Tests the samples of the shipped patterns, those of `--patterns` and those in `files`.
-  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheck
+  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult
 }
 
 /// The result of `trace`: the log lines and timelines about one subject.
-struct Trace {
+struct TraceResult {
   /// Sorted by time, node, log.
   var rows: [Report.TraceRow]
   var timelines: [Report.Timeline] = []
@@ -142,7 +142,7 @@ struct Trace {
   var report: Report
 }
 
-struct EventOutcome {
+struct EventExportResult {
   /// The full report, whose input problems and coverage determine the exit status.
   var report: Report
   var routine: (beats: Int, reads: Int, requests: Int) = (0, 0, 0)
@@ -150,7 +150,7 @@ struct EventOutcome {
 }
 
 /// The description of a pattern or rule that `list` and `show` print.
-struct Card: Sendable {
+struct CatalogEntry: Sendable {
   var id: String
   /// Former ids that `show` also accepts.
   var aliases: [String] = []
@@ -162,7 +162,7 @@ struct Card: Sendable {
   var text: @Sendable (Language) -> String
 }
 
-struct PatternCheck: Sendable {
+struct PatternCheckResult: Sendable {
   var patterns: Int
   var samples: Int
   /// The failure messages, each in the form `file:line:column: …`.
@@ -176,20 +176,20 @@ struct FollowSession {
   /// Prints a new, worsened, healed or retracted finding with its evidence, best first.
   ///
   /// Returns false if it was not delivered because the reader is slow or gone.
-  var tell: (Report.Finding, TerminalLine.Change, [Report.Evidence]) -> Bool
+  var reportChange: (Report.Finding, FindingLine.Change, [Report.Evidence]) -> Bool
   /// Rewrites the `-o` files with the current report.
   var publish: (Report) -> Void
   /// Whether the run should stop, because a signal arrived or stdout was closed.
   ///
   /// Call this at least once a second.
-  var stops: () -> Bool
+  var shouldStop: () -> Bool
   /// Returns true once for each request to reload the patterns.
-  var reloads: () -> Bool = { false }
+  var shouldReload: () -> Bool = { false }
   /// Receives the nodes before findings are printed, so that times can be shown in their zone.
-  var seeNodes: ([Report.Node]) -> Void = { _ in }
+  var setNodes: ([Report.Node]) -> Void = { _ in }
   /// Sends alerts; nil without `--alert`.
-  var alarm: Alarm?
+  var alarm: FollowAlerts?
   /// The known issues, which reports list separately and other outputs suppress.
-  var known: [Report.Known] = []
-  var surroundings: Surroundings
+  var known: [Report.KnownIssue] = []
+  var processEnvironment: ProcessEnvironment
 }

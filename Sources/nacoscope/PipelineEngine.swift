@@ -5,39 +5,39 @@ import Export
 import Pipeline
 import Reports
 
-/// The production engine, which builds a `Plan` from the options and runs the pipeline.
-struct PipelineEngine: Engine {
+/// The production engine, which builds a `RunOptions` from the options and runs the pipeline.
+struct PipelineEngine: AnalysisEngine {
   var pcre2Version: String { Pattern.version }
 
-  var rules: [Card] { RuleCards.all }
+  var rules: [CatalogEntry] { RuleCatalogEntries.all }
 
-  func mask(_ options: inout Options, _ surroundings: Surroundings) throws(UsageError) -> Mask {
+  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> AddressMask {
     let patterns = try load(options)
-    var plan = try plan(options, surroundings, patterns)
-    guard options.readsStandardInput else { return Mask(logs: plan.oldestLines(patterns.plan)) }
-    do throws(Trouble) { plan.input = try KeptInput.whole(plan.input) } catch {
+    var plan = try plan(options, processEnvironment, patterns)
+    guard options.readsStandardInput else { return AddressMask(logs: plan.oldestLines(patterns.plan)) }
+    do throws(InputError) { plan.input = try SpooledInput.spoolAll(plan.input) } catch {
       throw UsageError(RefusalWords.mask(source: error.source, reason: error.words))
     }
     options.inputDescriptor = plan.input.descriptor
     defer { plan.input.rewind() }
-    return Mask(logs: plan.oldestLines(patterns.plan))
+    return AddressMask(logs: plan.oldestLines(patterns.plan))
   }
 
-  func analyze(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Report {
-    let patterns = try proved(options, surroundings)
-    var plan = try plan(options, surroundings, patterns)
+  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> Report {
+    let patterns = try loadValidated(options, processEnvironment)
+    var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
     var run = BatchRun(plan, patterns.plan)
-    return readAll(&run, options, surroundings)
+    return readAll(&run, options, processEnvironment)
   }
 
   /// Runs the batch to its end or until `goesOn` returns false, showing progress if enabled.
   private func readAll(
-    _ run: inout BatchRun, _ options: Options, _ surroundings: Surroundings,
+    _ run: inout BatchRun, _ options: Options, _ processEnvironment: ProcessEnvironment,
     while goesOn: () -> Bool = { true }
   ) -> Report {
-    Ineffective.tell(options, nodes: run.nodeNames, surroundings)
-    let progress = ProgressLine(options, surroundings)
+    IneffectiveOptionWarnings.warn(options, nodes: run.nodeNames, processEnvironment)
+    let progress = ProgressLine(options, processEnvironment)
     let report = run.run { reached in
       progress.show(reached)
       return goesOn()
@@ -47,141 +47,141 @@ struct PipelineEngine: Engine {
   }
 
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report? {
-    let patterns = try proved(options, session.surroundings)
-    let plan = try plan(options, session.surroundings, patterns)
+    let patterns = try loadValidated(options, session.processEnvironment)
+    let plan = try plan(options, session.processEnvironment, patterns)
     var loop = try FollowLoop(plan, patterns.plan, options, session)
     while !loop.isOver {
       loop.step()
-      if session.reloads() { reload(&loop, options, session) }
+      if session.shouldReload() { reload(&loop, options, session) }
     }
     return loop.finish()
   }
 
   /// Reloads patterns, known issues and alert receivers; an invalid file does not stop `follow`.
   private func reload(_ loop: inout FollowLoop, _ options: Options, _ session: FollowSession) {
-    again(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) { () throws(UsageError) in
-      let patterns = try proved(options, session.surroundings)
-      loop.beginAnew(with: patterns.plan, hash: patterns.hash)
+    attemptReload(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) { () throws(UsageError) in
+      let patterns = try loadValidated(options, session.processEnvironment)
+      loop.restart(with: patterns.plan, hash: patterns.hash)
     }
     if let file = options.knownFile {
-      again(session, RunWords.reloaded(file: file), or: RunWords.oldKnownIssues) {
+      attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldKnownIssues) {
         () throws(UsageError) in
-        loop.know(try KnownFile.entries(file, rules: rules.map(\.id)))
+        loop.setKnownIssues(try KnownIssuesFile.entries(file, rules: rules.map(\.id)))
       }
     }
     let receivers = options.alerts.filter { $0.hasPrefix("@") }.map { String($0.dropFirst()) }
     guard let alarm = session.alarm, !receivers.isEmpty else { return }
     let file = receivers.joined(separator: ", ")
-    again(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) { () throws(UsageError) in
+    attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) { () throws(UsageError) in
       try alarm.reload(options)
     }
   }
 
   /// Runs one reload step and prints `done`, or on failure the error followed by `stays`.
-  private func again(
+  private func attemptReload(
     _ session: FollowSession, _ done: Bilingual, or stays: Bilingual,
     _ read: () throws(UsageError) -> Void
   ) {
     do throws(UsageError) {
       try read()
-      session.surroundings.remark(done)
+      session.processEnvironment.printMessage(done)
     } catch {
-      session.surroundings.complain(RunWords.both(first: error.message, second: stays))
+      session.processEnvironment.printError(RunWords.both(first: error.message, second: stays))
     }
   }
 
-  func trace(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Trace {
-    let patterns = try proved(options, surroundings)
+  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> TraceResult {
+    let patterns = try loadValidated(options, processEnvironment)
     guard let subject = options.subject.flatMap(TraceSubject.init) else {
       throw UsageError(RunWords.noSubject)
     }
     var run = BatchRun(
-      try plan(options, surroundings, patterns), patterns.plan, tracing: subject)
-    let report = readAll(&run, options, surroundings)
+      try plan(options, processEnvironment, patterns), patterns.plan, tracing: subject)
+    let report = readAll(&run, options, processEnvironment)
     let traced = run.traced(report)
-    return Trace(rows: traced.rows, timelines: traced.timelines, report: report)
+    return TraceResult(rows: traced.rows, timelines: traced.timelines, report: report)
   }
 
   func events(
-    _ options: Options, _ surroundings: Surroundings, _ body: @escaping (EventRow) -> Bool
-  ) throws(UsageError) -> EventOutcome {
-    let patterns = try proved(options, surroundings)
-    let plan = try plan(options, surroundings, patterns)
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: @escaping (EventRow) -> Bool
+  ) throws(UsageError) -> EventExportResult {
+    let patterns = try loadValidated(options, processEnvironment)
+    let plan = try plan(options, processEnvironment, patterns)
     var filter = options.events?.filter ?? EventLog.Filter()
     filter.subject = options.events?.about.flatMap(TraceSubject.init)
     filter.log = options.log
     filter.since = plan.since
     filter.until = plan.until
     let log = EventLog(patterns.plan, filter, body)
-    var run = BatchRun(plan, patterns.plan, telling: log)
-    let report = readAll(&run, options, surroundings) { !log.isStopped }
-    var outcome = EventOutcome(report: report)
+    var run = BatchRun(plan, patterns.plan, loggingTo: log)
+    let report = readAll(&run, options, processEnvironment) { !log.isStopped }
+    var outcome = EventExportResult(report: report)
     if !filter.withRoutine {
       outcome.routine = run.routine
-      outcome.routine.requests -= log.toldRequests
+      outcome.routine.requests -= log.extractedRequests
     }
     outcome.patterns = patterns.plan.patterns.definitions.map { ($0.id, $0.english, $0.chinese) }
     return outcome
   }
 
   func explain(
-    _ options: Options, _ surroundings: Surroundings, _ body: (Explanation) -> Bool
-  ) throws(UsageError) -> [Report.Trouble] {
-    let patterns = try proved(options, surroundings, detail: .explaining)
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: (Explanation) -> Bool
+  ) throws(UsageError) -> [Report.InputProblem] {
+    let patterns = try loadValidated(options, processEnvironment, detail: .explaining)
     let run = ExplainRun(
-      patterns.plan, log: options.log, layouts: try LayoutLoading.load(options, surroundings))
-    var troubles: [Report.Trouble] = []
+      patterns.plan, log: options.log, layouts: try LayoutLoader.load(options, processEnvironment))
+    var troubles: [Report.InputProblem] = []
     var goesOn = true
-    func tell(_ made: Explanation) -> Bool {
+    func emit(_ made: Explanation) -> Bool {
       if goesOn { goesOn = body(made) }
       return goesOn
     }
     let questions =
-      surroundings.isConfined
-      ? options.asked.map(Question.text) : Question.of(options.asked, exists: surroundings.exists)
+      processEnvironment.isConfined
+      ? options.explainOperands.map(ExplainInput.text) : ExplainInput.of(options.explainOperands, exists: processEnvironment.exists)
     for question in questions where goesOn {
-      do throws(Trouble) {
+      do throws(InputError) {
         switch question {
-        case .text(let text): run.explain(Array(text.utf8)) { _ = tell($0) }
-        case .standardInput: try run.explainStandardInput(tell)
-        case .file(let file): try run.explain(file: file, tell)
+        case .text(let text): run.explain(Array(text.utf8)) { _ = emit($0) }
+        case .standardInput: try run.explainStandardInput(emit)
+        case .file(let file): try run.explain(file: file, emit)
         case .place(let file, let line):
           guard let made = try run.explain(file: file, line: line) else {
-            throw Trouble(file, .noSuchLine(line))
+            throw InputError(file, .noSuchLine(line))
           }
-          _ = tell(made)
+          _ = emit(made)
         }
       } catch {
-        troubles.append(Report.Trouble(error.source, Report.Text(error.words)))
+        troubles.append(Report.InputProblem(error.source, Report.Text(error.words)))
       }
     }
     return troubles
   }
 
   func verify(
-    _ report: Report, _ options: Options, _ surroundings: Surroundings, in directories: [String]
-  ) throws(UsageError) -> Verification {
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment, in directories: [String]
+  ) throws(UsageError) -> EvidenceVerification {
     let patterns = try load(options)
-    let run = VerificationRun(try plan(options, surroundings, patterns), patterns.plan)
+    let run = VerificationRun(try plan(options, processEnvironment, patterns), patterns.plan)
     return run.verify(report, root: options.root, directories: directories)
   }
 
-  func files(_ options: Options, _ surroundings: Surroundings) throws(UsageError) -> Discovery {
+  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> SourceDiscovery {
     let patterns = try load(options)
     var whole = options
     (whole.since, whole.until) = (nil, nil)
-    return try plan(whole, surroundings, patterns).discovery(patterns.plan)
+    return try plan(whole, processEnvironment, patterns).discovery(patterns.plan)
   }
 
-  func patterns(_ options: Options) throws(UsageError) -> [Card] {
-    try load(options, detail: .complete).plan.patterns.definitions.map { Card($0) }
+  func patterns(_ options: Options) throws(UsageError) -> [CatalogEntry] {
+    try load(options, detail: .complete).plan.patterns.definitions.map { CatalogEntry($0) }
   }
 
-  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheck {
+  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult {
     let set = try load(options, files: files, detail: .complete).plan.patterns
-    let check = SampleCheck(set, wholly: true)
+    let check = PatternSampleChecker(set, thorough: true)
     let refused = set.definitions.reduce(0) { $0 + $1.refuses.count }
-    return PatternCheck(
+    return PatternCheckResult(
       patterns: set.count, samples: check.samples + refused,
       failures: check.errors.map(\.message), warnings: set.warnings.map(\.message))
   }
@@ -204,17 +204,17 @@ struct PipelineEngine: Engine {
   /// Loads the patterns and rejects user files whose samples fail.
   ///
   /// The test suite covers the samples of the shipped files.
-  private func proved(
-    _ options: Options, _ surroundings: Surroundings, detail: PatternLoading.Detail = .matching
+  private func loadValidated(
+    _ options: Options, _ processEnvironment: ProcessEnvironment, detail: PatternLoading.Detail = .matching
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
     let patterns = try load(options, detail: detail)
     let set = patterns.plan.patterns
-    if options.talk != .quiet {
-      for warning in set.warnings { surroundings.remark(warning.message) }
+    if options.verbosity != .quiet {
+      for warning in set.warnings { processEnvironment.printMessage(warning.message) }
     }
     let given = Set(set.definitions.filter { !$0.isBuiltIn }.map(\.file))
     var failures: [Bilingual] = []
-    for file in given.sorted() { failures += SampleCheck(set, file: file).errors.map(\.message) }
+    for file in given.sorted() { failures += PatternSampleChecker(set, file: file).errors.map(\.message) }
     guard failures.isEmpty else {
       throw UsageError(
         (failures.map(\.en).joined(separator: "\n"), failures.map(\.zh).joined(separator: "\n")))
@@ -223,15 +223,15 @@ struct PipelineEngine: Engine {
   }
 
   private func plan(
-    _ options: Options, _ surroundings: Surroundings,
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
     _ patterns: (plan: ExtractionPlan, hash: String)
-  ) throws(UsageError) -> Plan {
-    var plan = Plan()
-    plan.layouts = try LayoutLoading.load(options, surroundings)
-    plan.input = surroundings.keeping
+  ) throws(UsageError) -> RunOptions {
+    var plan = RunOptions()
+    plan.layouts = try LayoutLoader.load(options, processEnvironment)
+    plan.input = processEnvironment.spoolLocation
     plan.input.descriptor = options.inputDescriptor
     if options.showsProgress, options.readsStandardInput {
-      let line = ProgressLine(options, surroundings)
+      let line = ProgressLine(options, processEnvironment)
       line.show(BatchRun.Progress(bytes: 0, share: nil))
       plan.input.progress = { line.show(BatchRun.Progress(bytes: $0, share: nil)) }
     }
@@ -240,14 +240,14 @@ struct PipelineEngine: Engine {
     plan.patternsHash = patterns.hash
     plan.sources = options.sources.map { source in
       var argument = SourceArgument(node: source.node, path: source.location)
-      argument.copy = source.copy.map { Path(Path(source.location), kept: $0) }
-      (argument.failure, argument.isConfined) = (source.failure, surroundings.isConfined)
+      argument.copy = source.copy.map { Path(Path(source.location), temporaryFile: $0) }
+      (argument.failure, argument.isConfined) = (source.failure, processEnvironment.isConfined)
       return argument
     }
-    plan.places = options.sources.map {
-      Report.Source(node: $0.node, location: surroundings.whole($0.location))
+    plan.sourceLocations = options.sources.map {
+      Report.Source(node: $0.node, location: processEnvironment.absolutePath($0.location))
     }
-    plan.typed = options.repeated + options.sources.map(\.typed).filter { !$0.isEmpty }
+    plan.typed = options.rerunArguments + options.sources.map(\.typed).filter { !$0.isEmpty }
     plan.filters = options.filters
     plan.wait = options.waitMilliseconds
     plan.threads = options.threads
@@ -281,13 +281,13 @@ struct PipelineEngine: Engine {
           ? RefusalWords.noLimits(rule: rule)
           : RefusalWords.noSuchLimit(rule: rule, key: key, keys: Language.list(keys)))
     }
-    guard let number = Int64(value) ?? DurationWord.milliseconds(value), number > 0 else {
+    guard let number = Int64(value) ?? DurationArgument.milliseconds(value), number > 0 else {
       throw UsageError(RefusalWords.noNumber(rule: rule, key: key, value: value))
     }
     return number
   }
 
-  private static func bound(_ word: TimeWord) -> Plan.Bound {
+  private static func bound(_ word: TimeArgument) -> RunOptions.TimeBound {
     switch word {
     case .instant(let milliseconds): .instant(Instant(milliseconds))
     case .local(let milliseconds): .local(milliseconds)

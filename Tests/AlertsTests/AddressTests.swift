@@ -14,7 +14,7 @@ struct AddressTests {
       ("http://127.0.0.1:9093", "127.0.0.1"), ("http://[::1]:9093/x", "[::1]"),
       ("http://alertmanager:9093/", "alertmanager"), ("http://127.0.0.1#@example.com", "127.0.0.1"),
     ] {
-      #expect(try WebAddress(typed).host == host, "\(typed)")
+      #expect(try WebhookURL(typed).host == host, "\(typed)")
     }
   }
 
@@ -27,7 +27,7 @@ struct AddressTests {
       "https://example.com:99999/", "https://example.com:x/", "https://exämple.com/",
       "https://a\n/",
     ] {
-      #expect(throws: WebAddress.Refusal.self, "\(typed)") { try WebAddress(typed) }
+      #expect(throws: WebhookURL.InvalidURLError.self, "\(typed)") { try WebhookURL(typed) }
     }
   }
 

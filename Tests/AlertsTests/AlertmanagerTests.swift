@@ -14,8 +14,8 @@ struct AlertmanagerTests {
 
   @Test("an alert is sent every minute, then once with its end time, and its labels never change")
   func active() throws {
-    var feed = ActiveAlerts(try Made.receiver(.alertmanager))
-    feed.add(Made.change(1), now: 0, wall: Self.start)
+    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
     var labels: [JsonValue?] = []
     for now in [Int64(2_000), 62_000, 122_000] {
       #expect(try alerts(&feed, at: now - 1) == nil)
@@ -23,61 +23,61 @@ struct AlertmanagerTests {
       #expect(sent.count == 1 && sent[0]["endsAt"] == nil)
       #expect(sent[0]["startsAt"]?.string == "2026-05-20T13:24:00.000Z")
       labels.append(sent[0]["labels"])
-      _ = feed.settle(.delivered, now: now)
+      _ = feed.recordOutcome(.delivered, now: now)
     }
-    feed.add(Made.change(1, .healed, isOver: true), now: 130_000, wall: Self.start + 130_000)
+    feed.add(AlertSamples.change(1, .healed, isOver: true), now: 130_000, wall: Self.start + 130_000)
     let last = try alerts(&feed, at: 132_000) ?? []
     #expect(last[0]["endsAt"]?.string == "2026-05-20T13:27:10.000Z")
     labels.append(last[0]["labels"])
     #expect(labels.allSatisfy { $0 == labels[0] })
     // The resolution is retried until it is delivered.
-    _ = feed.settle(.later(Report.Text(en: "down", zh: "")), now: 132_000)
+    _ = feed.recordOutcome(.later(Report.Text(en: "down", zh: "")), now: 132_000)
     #expect(try alerts(&feed, at: 200_000)?.count == 1)
-    _ = feed.settle(.delivered, now: 200_000)
+    _ = feed.recordOutcome(.delivered, now: 200_000)
     #expect(feed.due == nil)
   }
 
   @Test("an alert that ended before it was sent stays active for a while")
   func changes() throws {
-    var feed = ActiveAlerts(try Made.receiver(.alertmanager))
-    feed.add(Made.change(1), now: 0, wall: Self.start)
-    feed.add(Made.change(1, .worsened, .critical), now: 0, wall: Self.start)
-    feed.add(Made.change(2, isOver: true), now: 0, wall: Self.start)
+    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
+    feed.add(AlertSamples.change(1, .worsened, .critical), now: 0, wall: Self.start)
+    feed.add(AlertSamples.change(2, isOver: true), now: 0, wall: Self.start)
     // The id has changed because a later line refined the finding.
-    feed.add(Made.change(3, .takenBack, .critical), now: 1_000, wall: Self.start + 1_000)
+    feed.add(AlertSamples.change(3, .takenBack, .critical), now: 1_000, wall: Self.start + 1_000)
     let sent = try alerts(&feed, at: 2_000) ?? []
-    let told = sent.map {
+    let summaries = sent.map {
       "\($0["labels"]?["severity"]?.string ?? "") \($0["endsAt"]?.string ?? "goes on")"
     }
     #expect(
-      told == ["critical 2026-05-20T13:30:02.000Z", "warning 2026-05-20T13:30:02.000Z"])
-    _ = feed.settle(.delivered, now: 2_000)
+      summaries == ["critical 2026-05-20T13:30:02.000Z", "warning 2026-05-20T13:30:02.000Z"])
+    _ = feed.recordOutcome(.delivered, now: 2_000)
     #expect(feed.due == nil)
   }
 
   @Test("an alert ends after a long absence from the reports, but survives a change of id")
   func missing() throws {
-    var feed = ActiveAlerts(try Made.receiver(.alertmanager))
-    feed.add(Made.change(1), now: 0, wall: Self.start)
+    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
     _ = try alerts(&feed, at: 2_000)
-    _ = feed.settle(.delivered, now: 2_000)
-    let renamed: Set = Set(AlertChange.signs("f-7", "sync-delay", 1_779_283_440_000))
-    feed.see(renamed, now: 10_000, wall: Self.start)
-    feed.see(renamed, now: 900_000, wall: Self.start)
+    _ = feed.recordOutcome(.delivered, now: 2_000)
+    let renamed: Set = Set(AlertChange.identityKeys("f-7", "sync-delay", 1_779_283_440_000))
+    feed.reconcile(renamed, now: 10_000, wall: Self.start)
+    feed.reconcile(renamed, now: 900_000, wall: Self.start)
     #expect(try alerts(&feed, at: 900_000)?.first?["endsAt"] == nil)
-    _ = feed.settle(.delivered, now: 900_000)
-    feed.see([], now: 910_000, wall: Self.start)
+    _ = feed.recordOutcome(.delivered, now: 900_000)
+    feed.reconcile([], now: 910_000, wall: Self.start)
     #expect(feed.waiting == 0)
-    feed.see([], now: 1_210_000, wall: Self.start + 1_210_000)
+    feed.reconcile([], now: 1_210_000, wall: Self.start + 1_210_000)
     #expect(
       try alerts(&feed, at: 1_212_000)?.first?["endsAt"]?.string == "2026-05-20T13:45:10.000Z")
   }
 
   @Test("only the most severe alerts are kept, and an extra alert counts the dropped ones")
   func bounded() throws {
-    var feed = ActiveAlerts(try Made.receiver(.alertmanager), most: 10)
-    feed.add(Made.change(0, .new, .critical), now: 0, wall: Self.start)
-    for i in 1..<30 { feed.add(Made.change(i), now: 0, wall: Self.start) }
+    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager), maxCount: 10)
+    feed.add(AlertSamples.change(0, .new, .critical), now: 0, wall: Self.start)
+    for i in 1..<30 { feed.add(AlertSamples.change(i), now: 0, wall: Self.start) }
     let sent = try alerts(&feed, at: 2_000) ?? []
     #expect(sent.count == 11 && sent[0]["labels"]?["severity"]?.string == "critical")
     #expect(sent[10]["annotations"]?["summary"]?.string?.hasPrefix("20 earlier") == true)

@@ -28,9 +28,9 @@ struct MessageTests {
 
   @Test("an alert storm is one message: worst first, similar changes merged, the rest counted")
   func storm() throws {
-    var changes = (0..<4_000).map { Made.change($0, rule: "rule-\($0 % 50)") }
-    changes.append(Made.change(9_999, .new, .critical, title: "node3 was cut off"))
-    let body = try json(changes, leftOut: 7, Made.receiver(.slack))
+    var changes = (0..<4_000).map { AlertSamples.change($0, rule: "rule-\($0 % 50)") }
+    changes.append(AlertSamples.change(9_999, .new, .critical, title: "node3 was cut off"))
+    let body = try json(changes, leftOut: 7, AlertSamples.receiver(.slack))
     let lines = try #require(shown(.slack, body)).split(separator: "\n")
     #expect(lines.count <= 12)
     #expect(lines[0] == "Nacos: 1 critical, 4000 warning")
@@ -42,13 +42,13 @@ struct MessageTests {
   @Test("only a finding's latest state is sent, and nothing if it was raised and retracted")
   func settled() throws {
     let changes = [
-      Made.change(1), Made.change(2), Made.change(1, .takenBack), Made.change(3, .healed),
-      Made.change(2, .worsened, .critical), Made.change(2, .healed, .critical, isOver: true),
+      AlertSamples.change(1), AlertSamples.change(2), AlertSamples.change(1, .takenBack), AlertSamples.change(3, .healed),
+      AlertSamples.change(2, .worsened, .critical), AlertSamples.change(2, .healed, .critical, isOver: true),
     ]
-    let text = try #require(shown(.slack, json(changes, Made.receiver(.slack))))
+    let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
     #expect(text.hasPrefix("Nacos: 1 critical, 1 healed\nCRITICAL new (over) 13:24:00Z"))
     let none = AlertMessage(
-      [Made.change(1), Made.change(1, .takenBack)], leftOut: 0, to: try Made.receiver(.slack),
+      [AlertSamples.change(1), AlertSamples.change(1, .takenBack)], leftOut: 0, to: try AlertSamples.receiver(.slack),
       wall: Self.wall)
     #expect(none.body.isEmpty && none.count == 2)
   }
@@ -64,9 +64,9 @@ struct MessageTests {
   @Test(
     "log text creates no mention, link or image, and the size limit holds", arguments: hostile)
   func nobodyIsCalled(_ title: String) throws {
-    for preset in AlertPreset.allCases where preset.isForPeople {
-      let changes = (0..<9).map { Made.change($0, rule: "r\($0)", title: title) }
-      let body = try json(changes, Made.receiver(preset))
+    for preset in AlertPreset.allCases where preset.isChat {
+      let changes = (0..<9).map { AlertSamples.change($0, rule: "r\($0)", title: title) }
+      let body = try json(changes, AlertSamples.receiver(preset))
       let text = try #require(shown(preset, body))
       #expect(text.utf8.count <= 4_096, "\(preset)")
       #expect(body["at"]?["isAtAll"]?.bool != true)
@@ -82,10 +82,10 @@ struct MessageTests {
 
   @Test("each chat service gets its own format, keyword and signature")
   func forms() throws {
-    let changes = [Made.change(1)]
+    let changes = [AlertSamples.change(1)]
     let ding = try json(
       changes,
-      Made.receiver(.dingtalk) {
+      AlertSamples.receiver(.dingtalk) {
         $0.title = "prod"
         $0.keyword = "alarm"
         $0.language = .zh
@@ -93,16 +93,16 @@ struct MessageTests {
     #expect(ding["msgtype"]?.string == "markdown" && ding["at"]?["isAtAll"]?.bool == false)
     #expect(ding["markdown"]?["title"]?.string == "prod alarm：警告 1 项")
     #expect(shown(.dingtalk, ding)?.contains("alarm") == true)
-    let feishu = try json(changes, Made.receiver(.feishu) { $0.secret = "demo" })
+    let feishu = try json(changes, AlertSamples.receiver(.feishu) { $0.secret = "demo" })
     #expect(feishu["timestamp"]?.string == "1779283500" && feishu["sign"]?.string?.count == 44)
     #expect(feishu["msg_type"]?.string == "text")
-    #expect(try json(changes, Made.receiver(.wecom))["msgtype"]?.string == "markdown")
+    #expect(try json(changes, AlertSamples.receiver(.wecom))["msgtype"]?.string == "markdown")
   }
 
   @Test("a JSON receiver gets as many lines as fit, and the count of dropped changes")
   func lines() throws {
-    let changes = (0..<5_000).map { Made.change($0) }
-    let message = AlertMessage(changes[...], leftOut: 3, to: try Made.receiver(.json), wall: 0)
+    let changes = (0..<5_000).map { AlertSamples.change($0) }
+    let message = AlertMessage(changes[...], leftOut: 3, to: try AlertSamples.receiver(.json), wall: 0)
     let lines = String(decoding: message.body, as: UTF8.self).split(separator: "\n")
     #expect(message.count == lines.count - 1 && (1_000..<5_000).contains(message.count))
     #expect(lines.last == "{\"schema\":\"nacoscope.left-out/1\",\"changes\":3}")
@@ -111,8 +111,8 @@ struct MessageTests {
   @Test(
     "the URL and text are in curl's config, not on its command line")
   func curl() throws {
-    let receiver = try Made.receiver(.dingtalk) { $0.secret = "SECdemo" }
-    guard case .web(let address) = receiver.way else {
+    let receiver = try AlertSamples.receiver(.dingtalk) { $0.secret = "SECdemo" }
+    guard case .web(let address) = receiver.transport else {
       Issue.record("expected a web receiver")
       return
     }
@@ -124,7 +124,7 @@ struct MessageTests {
         "hook?key=SECRETKEY&timestamp=1599360473000&sign=tGWkA5eQOQNCNPDgphtxIoNLO%2B%2FgD8"))
     #expect(text.contains(#"data = "{\"a\":\"\\\\ \n\"}""#))
     #expect(text.contains("proto = \"=https\""))
-    #expect(!text.contains("location") && !CurlRequest.words.joined().contains("SECRET"))
+    #expect(!text.contains("location") && !CurlRequest.commandLine.joined().contains("SECRET"))
     #expect(!receiver.name.contains("SECRET"))
   }
 

@@ -8,32 +8,32 @@ import Testing
 struct QueueTests {
   @Test("changes are batched, and messages slow down during a storm until it ends")
   func pace() throws {
-    var queue = AlertQueue(try Made.receiver(.slack))
+    var queue = AlertQueue(try AlertSamples.receiver(.slack))
     var sent: [Int64] = []
     for second in Int64(0)..<600 {
       let now = second * 1_000
-      if second < 300 { queue.add(Made.change(Int(second), rule: "r\(second)"), now: now, wall: 0) }
+      if second < 300 { queue.add(AlertSamples.change(Int(second), rule: "r\(second)"), now: now, wall: 0) }
       guard queue.text(at: now) != nil else { continue }
       sent.append(second)
-      #expect(queue.settle(.delivered, now: now) == 0)
+      #expect(queue.recordOutcome(.delivered, now: now) == 0)
     }
     #expect(sent.first == 2)
     #expect(sent.count <= 10 && sent.count >= 5, "\(sent)")
     #expect(queue.waiting == 0 && queue.due == nil)
-    queue.add(Made.change(1), now: 700_000, wall: 0)
+    queue.add(AlertSamples.change(1), now: 700_000, wall: 0)
     #expect(queue.due == 702_000)
   }
 
   @Test("retry delays grow to ten minutes, and the backlog is then sent as one message")
   func retries() throws {
-    var queue = AlertQueue(try Made.receiver(.dingtalk))
-    queue.add(Made.change(1), now: 0, wall: 0)
+    var queue = AlertQueue(try AlertSamples.receiver(.dingtalk))
+    queue.add(AlertSamples.change(1), now: 0, wall: 0)
     var now: Int64 = 2_000
     var pauses: [Int64] = []
     for i in 0..<12 {
       #expect(queue.text(at: now) != nil)
-      #expect(queue.settle(.later(Report.Text(en: "down", zh: "")), now: now) == 0)
-      queue.add(Made.change(10 + i), now: now, wall: 0)
+      #expect(queue.recordOutcome(.later(Report.Text(en: "down", zh: "")), now: now) == 0)
+      queue.add(AlertSamples.change(10 + i), now: now, wall: 0)
       let due = try #require(queue.due)
       #expect(queue.text(at: due - 1) == nil)
       pauses.append(due - now)
@@ -42,28 +42,28 @@ struct QueueTests {
     #expect(pauses.prefix(3) == [6_000, 10_000, 20_000] && pauses.last == 600_000, "\(pauses)")
     let text = queue.text(at: now) ?? ""
     #expect(text.contains("13 warning"), "\(text)")
-    #expect(queue.settle(.delivered, now: now) == 0 && queue.waiting == 0)
+    #expect(queue.recordOutcome(.delivered, now: now) == 0 && queue.waiting == 0)
   }
 
   @Test("rejected changes are not retried, and the next message counts them")
   func refused() throws {
-    var queue = AlertQueue(try Made.receiver(.slack))
-    for i in 0..<3 { queue.add(Made.change(i), now: 0, wall: 0) }
+    var queue = AlertQueue(try AlertSamples.receiver(.slack))
+    for i in 0..<3 { queue.add(AlertSamples.change(i), now: 0, wall: 0) }
     #expect(queue.text(at: 2_000) != nil)
-    queue.add(Made.change(9), now: 2_500, wall: 0)
-    #expect(queue.settle(.refused(Report.Text(en: "gone", zh: "")), now: 3_000) == 3)
+    queue.add(AlertSamples.change(9), now: 2_500, wall: 0)
+    #expect(queue.recordOutcome(.refused(Report.Text(en: "gone", zh: "")), now: 3_000) == 3)
     #expect(queue.waiting == 1)
     #expect(queue.text(at: 60_000)?.contains("3 earlier changes could not be delivered.") == true)
-    _ = queue.settle(.delivered, now: 60_000)
-    queue.add(Made.change(10), now: 200_000, wall: 0)
+    _ = queue.recordOutcome(.delivered, now: 60_000)
+    queue.add(AlertSamples.change(10), now: 200_000, wall: 0)
     #expect(queue.text(at: 300_000)?.contains("earlier") == false)
   }
 
   @Test("a full queue drops the least severe and says how many")
   func full() throws {
-    var queue = AlertQueue(try Made.receiver(.slack), room: 20_000)
-    queue.add(Made.change(0, .new, .critical, title: "node1 was down"), now: 0, wall: 0)
-    for i in 1..<1_000 { queue.add(Made.change(i), now: 0, wall: 0) }
+    var queue = AlertQueue(try AlertSamples.receiver(.slack), capacityBytes: 20_000)
+    queue.add(AlertSamples.change(0, .new, .critical, title: "node1 was down"), now: 0, wall: 0)
+    for i in 1..<1_000 { queue.add(AlertSamples.change(i), now: 0, wall: 0) }
     let kept = queue.waiting
     #expect((50..<100).contains(kept))
     let text = queue.text(at: 2_000) ?? ""
@@ -74,11 +74,11 @@ struct QueueTests {
   @Test("a failing command is retried a limited number of times")
   func command() throws {
     var queue = AlertQueue(try AlertReceiver("exec:/bin/page --all", language: .en))
-    queue.add(Made.change(1), now: 0, wall: 0)
+    queue.add(AlertSamples.change(1), now: 0, wall: 0)
     var tries = 0
     while let due = queue.due, tries < 100 {
       #expect(queue.text(at: due) != nil)
-      _ = queue.settle(AlertOutcome(command: 1), now: due)
+      _ = queue.recordOutcome(DeliveryOutcome(command: 1), now: due)
       tries += 1
     }
     #expect(tries == 8)
@@ -86,26 +86,26 @@ struct QueueTests {
 
   @Test("a receiver that got an alert also gets its resolution, even below its severity threshold")
   func ends() throws {
-    let desk = AlertDesk([try Made.receiver(.slack) { $0.least = .critical }]) { _ in }
+    let desk = AlertDispatcher([try AlertSamples.receiver(.slack) { $0.minSeverity = .critical }]) { _ in }
     let size = { desk.sections.values.reduce(0) { $0 + $1.count } }
     let empty = size()
-    desk.take(Made.change(1, .healed, isOver: true), now: 0, wall: 0)
+    desk.enqueue(AlertSamples.change(1, .healed, isOver: true), now: 0, wall: 0)
     #expect(size() == empty)
-    desk.take(Made.change(1, .new, .critical), now: 0, wall: 0)
+    desk.enqueue(AlertSamples.change(1, .new, .critical), now: 0, wall: 0)
     let one = size()
-    desk.take(Made.change(1, .healed, isOver: true), now: 0, wall: 0)
+    desk.enqueue(AlertSamples.change(1, .healed, isOver: true), now: 0, wall: 0)
     #expect(one > empty && size() > one)
   }
 
   @Test("queues survive a restart, and damaged state is an error")
   func restart() throws {
     for preset in [AlertPreset.slack, .alertmanager] {
-      let receiver = try Made.receiver(preset)
-      let desk = AlertDesk([receiver]) { _ in }
-      for i in 0..<3 { desk.take(Made.change(i), now: 0, wall: 1_779_283_500_000) }
+      let receiver = try AlertSamples.receiver(preset)
+      let desk = AlertDispatcher([receiver]) { _ in }
+      for i in 0..<3 { desk.enqueue(AlertSamples.change(i), now: 0, wall: 1_779_283_500_000) }
       let sections = desk.sections
       #expect(!sections.description.contains("SECRETKEY"))
-      let next = AlertDesk([receiver]) { _ in }
+      let next = AlertDispatcher([receiver]) { _ in }
       try next.restore(sections)
       #expect(next.sections == sections)
       let cut = sections.mapValues { Array($0.dropLast(3)) }
@@ -118,7 +118,7 @@ struct QueueTests {
   )
   func answers() {
     func outcome(_ preset: AlertPreset, _ answer: String, curl: Int32 = 0) -> String {
-      switch AlertOutcome(curl: curl, Array(answer.utf8), preset) {
+      switch DeliveryOutcome(curl: curl, Array(answer.utf8), preset) {
       case .delivered: "delivered"
       case .later(let words, let least): "later \(least / 60_000) \(words.en)"
       case .refused(let words): "refused \(words.en)"

@@ -11,7 +11,7 @@ struct ReceiverTests {
     let short = try AlertReceiver(
       file: "a.yml", "address: 'https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=SECRET'\n",
       language: .zh)
-    #expect(short.preset == .wecom && short.language == .zh && short.least == .warning)
+    #expect(short.preset == .wecom && short.language == .zh && short.minSeverity == .warning)
     #expect(short.perMinute == 10 && short.name == "a.yml")
     let long = try AlertReceiver(
       file: "a.yml",
@@ -26,12 +26,12 @@ struct ReceiverTests {
       rate: 5
       """, language: .zh)
     #expect(long.preset == .feishu && long.secret == "demo" && long.perMinute == 5)
-    #expect(long.title == "prod" && long.keyword == "alarm" && long.least == .critical)
+    #expect(long.title == "prod" && long.keyword == "alarm" && long.minSeverity == .critical)
     // Changing the bot's token keeps the queue.
     #expect(long.key == short.key)
     let command = try AlertReceiver(
       file: "b.yml", "address: exec:KEY=1 /bin/page\nseverity: info\n", language: .en)
-    #expect(command.way == .command("KEY=1 /bin/page") && command.least == .info)
+    #expect(command.transport == .command("KEY=1 /bin/page") && command.minSeverity == .info)
     #expect(try AlertReceiver("exec:KEY=1 /bin/page -v", language: .en).name == "exec:page")
   }
 
@@ -72,15 +72,15 @@ struct ReceiverTests {
     let input = [UInt8](repeating: 0x61, count: 1_000_000)
     for command in ["sleep 60", "exec yes", "sleep 60 & sleep 60"] {
       let child = try ChildProcess(["/bin/sh", "-c", command], input: input, .answer)
-      for _ in 0..<5 { #expect(child.look() == nil) }
-      #expect(child.answer.count <= 2 * ChildProcess.longestAnswer)
-      child.end()
-      #expect(child.look() == 137)
+      for _ in 0..<5 { #expect(child.pollStatus() == nil) }
+      #expect(child.capturedOutput.count <= 2 * ChildProcess.retainedOutputBytes)
+      child.terminate()
+      #expect(child.pollStatus() == 137)
     }
     let counting = try ChildProcess(["wc", "-c"], input: input, .answer)
     let deadline = ContinuousClock.now + .seconds(60)
-    while counting.look() == nil, ContinuousClock.now < deadline {}
-    #expect(counting.look() == 0 && String(decoding: counting.answer, as: UTF8.self) == "1000000\n")
+    while counting.pollStatus() == nil, ContinuousClock.now < deadline {}
+    #expect(counting.pollStatus() == 0 && String(decoding: counting.capturedOutput, as: UTF8.self) == "1000000\n")
     #expect(throws: SystemError.self) {
       try ChildProcess(["/nowhere/nothing"], input: [], .answer)
     }

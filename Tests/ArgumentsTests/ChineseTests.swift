@@ -11,9 +11,9 @@ struct ChineseTests {
     text.unicodeScalars.contains { 0x4E00...0x9FFF ~= $0.value }
   }
 
-  private func run(_ words: [String], _ engine: ToyEngine = ToyEngine()) -> Desk {
-    let desk = Desk()
-    let around = desk.surroundings(words, environment: ["LANG": "zh_CN.UTF-8"])
+  private func run(_ words: [String], _ engine: FakeEngine = FakeEngine()) -> FakeProcess {
+    let desk = FakeProcess()
+    let around = desk.processEnvironment(words, environment: ["LANG": "zh_CN.UTF-8"])
     _ = Nacoscope.run(around, engine)
     return desk
   }
@@ -41,12 +41,12 @@ struct ChineseTests {
     #expect(run(["rules", "list"]).out == "sync-delay  警告  迟到\nlog-gap     提示  文件提前结束\n")
     let rules = PipelineEngine().rules
     for rule in rules { #expect(Self.isChinese(rule.says.zh) && Self.isChinese(rule.group.zh)) }
-    let desk = Desk()
-    let shown = Listing(kind: ("rule", "规则"), cards: rules)
-    let around = desk.surroundings(["rules", "list"], environment: ["LANG": "zh_CN"])
+    let desk = FakeProcess()
+    let shown = CatalogCommand(kind: ("rule", "规则"), cards: rules)
+    let around = desk.processEnvironment(["rules", "list"], environment: ["LANG": "zh_CN"])
     _ = try shown.run(ReportFormat.table.parse(around.words, exists: around.exists), around)
     let starts = zip(desk.out.split(separator: "\n"), rules).map { line, rule in
-      Columns.width(String(line.dropLast(rule.says.zh.count)))
+      TextColumns.width(String(line.dropLast(rule.says.zh.count)))
     }
     #expect(starts.count == rules.count && Set(starts).count == 1)
   }
@@ -93,9 +93,9 @@ struct ChineseTests {
   }
 
   @Test("the error for a time range without logs is translated") func otherTime() {
-    var report = ToyEngine.recognised()
-    report.otherTime = Report.OtherTime(from: 0, to: 60_000, zoneMinutes: 480, offset: 0)
-    let desk = run(["logs", "--since", "2026-05-20"], ToyEngine(report: report))
+    var report = FakeEngine.recognised()
+    report.actualLogRange = Report.LogTimeRange(from: 0, to: 60_000, zoneMinutes: 480, offset: 0)
+    let desk = run(["logs", "--since", "2026-05-20"], FakeEngine(report: report))
     #expect(desk.err.hasPrefix("错误：--since '2026-05-20'：这段时间内没有任何日志；现有日志从 '1970-01-01 "))
     #expect(desk.err.hasSuffix("（时区 +08:00）\n"))
   }
@@ -117,7 +117,7 @@ struct ChineseTests {
   }
 
   @Test("failures of patterns check are translated") func patterns() {
-    let engine = ToyEngine(failures: [("a.yml:9:7: no sample", "a.yml:9:7: 没有样例")])
+    let engine = FakeEngine(failures: [("a.yml:9:7: no sample", "a.yml:9:7: 没有样例")])
     let desk = run(["patterns", "check"], engine)
     #expect(desk.out == "a.yml:9:7: 没有样例\n" && desk.err == "2 个中有 1 个不成立\n")
   }

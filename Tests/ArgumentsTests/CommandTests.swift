@@ -9,15 +9,15 @@ import Testing
 
 @Suite("Commands write results to stdout and messages to stderr, and set the exit status")
 struct CommandTests {
-  let desk = Desk()
+  let desk = FakeProcess()
 
-  func run(_ words: [String], _ engine: ToyEngine = ToyEngine()) -> Status {
-    Nacoscope.run(desk.surroundings(words), engine)
+  func run(_ words: [String], _ engine: FakeEngine = FakeEngine()) -> Status {
+    Nacoscope.run(desk.processEnvironment(words), engine)
   }
 
   /// A report with one finding of this severity.
   func report(_ severity: Report.Severity) -> Report {
-    var report = ToyEngine.recognised()
+    var report = FakeEngine.recognised()
     var finding = Report.Finding()
     finding.severity = severity
     report.findings = [finding]
@@ -27,8 +27,8 @@ struct CommandTests {
   @Test("the report goes to stdout") func analyze() {
     #expect(run(["logs"]) == .finished)
     #expect(desk.out.hasPrefix("# ") && desk.err.isEmpty)
-    let json = Desk()
-    #expect(Nacoscope.run(json.surroundings(["logs", "--format=json"]), ToyEngine()) == .finished)
+    let json = FakeProcess()
+    #expect(Nacoscope.run(json.processEnvironment(["logs", "--format=json"]), FakeEngine()) == .finished)
     #expect(json.out.hasPrefix("{") && json.out.contains("nacoscope.report/1"))
   }
 
@@ -40,7 +40,7 @@ struct CommandTests {
       (["--fail-on", "never"], .critical, .finished), (["--fail-on", "info"], .info, .findings),
     ]) func severity(_ words: [String], _ severity: Report.Severity, _ expected: Status)
   {
-    #expect(run(words + ["logs"], ToyEngine(report: report(severity))) == expected)
+    #expect(run(words + ["logs"], FakeEngine(report: report(severity))) == expected)
   }
 
   @Test(
@@ -53,27 +53,27 @@ struct CommandTests {
   {
     var found = report(hasTask ? .notice : .warning)
     found.findings[0].healed = true
-    var open = Report.OpenEnd()
+    var open = Report.UnresolvedIssue()
     open.isCertain = true
-    found.open = hasTask ? [open] : []
-    #expect(run(words + ["logs"], ToyEngine(report: found)) == expected)
+    found.unresolvedIssues = hasTask ? [open] : []
+    #expect(run(words + ["logs"], FakeEngine(report: found)) == expected)
   }
 
   @Test("piped input is read if no source is given", arguments: [[], ["--brief"], ["trace", "x"]])
   func piped(_ words: [String]) {
-    var around = desk.surroundings(words)
-    #expect(Nacoscope.run(around, ToyEngine()) == .usage)
+    var around = desk.processEnvironment(words)
+    #expect(Nacoscope.run(around, FakeEngine()) == .usage)
     around.hasInput = { true }
-    #expect(Nacoscope.run(around, ToyEngine()) == .finished && !desk.out.isEmpty)
+    #expect(Nacoscope.run(around, FakeEngine()) == .finished && !desk.out.isEmpty)
   }
 
   @Test("the answer has colours on a terminal only, and COLUMNS is its width") func terminal() {
-    let narrow = desk.surroundings(["logs"], environment: ["COLUMNS": "40"], terminal: true)
-    #expect(Nacoscope.run(narrow, ToyEngine()) == .finished)
+    let narrow = desk.processEnvironment(["logs"], environment: ["COLUMNS": "40"], terminal: true)
+    #expect(Nacoscope.run(narrow, FakeEngine()) == .finished)
     #expect(desk.out.hasPrefix("\u{1B}[32m✓ ") && desk.err.contains("-o report.html"))
-    #expect(desk.out.split(separator: "\n").allSatisfy { Columns.width(String($0)) <= 40 })
-    let piped = Desk()
-    _ = Nacoscope.run(piped.surroundings(["logs", "--brief"]), ToyEngine())
+    #expect(desk.out.split(separator: "\n").allSatisfy { TextColumns.width(String($0)) <= 40 })
+    let piped = FakeProcess()
+    _ = Nacoscope.run(piped.processEnvironment(["logs", "--brief"]), FakeEngine())
     #expect(piped.out.hasPrefix("✓ ") && piped.err.isEmpty)
   }
 
@@ -82,33 +82,33 @@ struct CommandTests {
     defer { try? FileManager.default.removeItem(at: file) }
     try "my notes".write(to: file, atomically: true, encoding: .utf8)
     #expect(run(["logs", "-o", file.path]) == .usage && desk.err.contains("--force"))
-    let shown = Desk()
-    let around = shown.surroundings(["logs", "-o", file.path, "--force"], terminal: true)
-    #expect(Nacoscope.run(around, ToyEngine(report: report(.warning))) == .findings)
+    let shown = FakeProcess()
+    let around = shown.processEnvironment(["logs", "-o", file.path, "--force"], terminal: true)
+    #expect(Nacoscope.run(around, FakeEngine(report: report(.warning))) == .findings)
     #expect(shown.err.hasPrefix("wrote \u{1B}]8;;file://") && shown.err.contains("%20a.md\u{1B}"))
     #expect(shown.err.hasSuffix(" KB)\nNothing to do now.\n"), "\(shown.err)")
   }
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {
     var troubled = report(.critical)
-    var trouble = Report.Trouble("", Report.Text())
+    var trouble = Report.InputProblem("", Report.Text())
     trouble.source = "n1/x\u{1b}[2J.gz"
-    trouble.says = Report.Text(en: "cut short", zh: "不完整")
-    troubled.troubles = [trouble]
-    #expect(run(["logs"], ToyEngine(report: troubled)) == .incomplete)
+    trouble.message = Report.Text(en: "cut short", zh: "不完整")
+    troubled.inputProblems = [trouble]
+    #expect(run(["logs"], FakeEngine(report: troubled)) == .incomplete)
     #expect(desk.err == "n1/x\\u{1b}[2J.gz: cut short\n")
-    let quiet = Desk()
+    let quiet = FakeProcess()
     let status = Nacoscope.run(
-      quiet.surroundings(["-q", "logs"]), ToyEngine(report: troubled))
+      quiet.processEnvironment(["-q", "logs"]), FakeEngine(report: troubled))
     #expect(status == .incomplete && quiet.err.isEmpty)
   }
 
   @Test("unrecognised input exits with 2") func unrecognised() {
-    #expect(run(["logs"], ToyEngine(report: Report())) == .incomplete)
+    #expect(run(["logs"], FakeEngine(report: Report())) == .incomplete)
   }
 
   @Test("a usage error from the engine prints one line and exits with 64") func refusal() {
-    let engine = ToyEngine(refusal: UsageError(("patterns/raft.yml:12:12: no sample", "")))
+    let engine = FakeEngine(refusal: UsageError(("patterns/raft.yml:12:12: no sample", "")))
     #expect(run(["logs"], engine) == .usage)
     #expect(desk.err == "error: patterns/raft.yml:12:12: no sample\n" && desk.out.isEmpty)
   }
@@ -120,7 +120,7 @@ struct CommandTests {
 
   @Test("a closed stdout changes no status") func closedPipe() {
     desk.closed.store(true, ordering: .relaxed)
-    #expect(run(["logs"], ToyEngine(report: report(.warning))) == .findings)
+    #expect(run(["logs"], FakeEngine(report: report(.warning))) == .findings)
     #expect(run(["rules", "list"]) == .finished)
     #expect(desk.err.isEmpty)
   }
@@ -133,8 +133,8 @@ struct CommandTests {
   @Test("--help and --version need no operands") func help() {
     #expect(run(["trace", "--help"]) == .finished)
     #expect(desk.out.hasPrefix("Usage:\n  nacoscope trace [OPTION…] WHAT SOURCE…\n"))
-    let version = Desk()
-    #expect(Nacoscope.run(version.surroundings(["--version"]), ToyEngine()) == .finished)
+    let version = FakeProcess()
+    #expect(Nacoscope.run(version.processEnvironment(["--version"]), FakeEngine()) == .finished)
     #expect(version.out == "nacoscope \(Nacoscope.version) (PCRE2 10.42)\n")
   }
 
@@ -146,22 +146,22 @@ struct CommandTests {
         log-gap     notice   a file ends early
 
         """)
-    let shown = Desk()
+    let shown = FakeProcess()
     #expect(
-      Nacoscope.run(shown.surroundings(["patterns", "show", "raft.leader"]), ToyEngine())
+      Nacoscope.run(shown.processEnvironment(["patterns", "show", "raft.leader"]), FakeEngine())
         == .finished)
     #expect(shown.out == "raft.leader\n")
-    let wrong = Desk()
-    #expect(Nacoscope.run(wrong.surroundings(["rules", "show", "log-gup"]), ToyEngine()) == .usage)
+    let wrong = FakeProcess()
+    #expect(Nacoscope.run(wrong.processEnvironment(["rules", "show", "log-gup"]), FakeEngine()) == .usage)
     #expect(wrong.err == "error: there is no rule 'log-gup'; did you mean 'log-gap'?\n")
   }
 
   @Test("patterns check lists the failing samples") func check() {
     #expect(run(["patterns", "check"]) == .finished)
     #expect(desk.out == "1 patterns, 2 samples and counterexamples: all passed\n")
-    let failing = Desk()
-    let engine = ToyEngine(failures: [("raft.yml:9:7: sample 1 is not matched", "")])
-    #expect(Nacoscope.run(failing.surroundings(["patterns", "check"]), engine) == .findings)
+    let failing = FakeProcess()
+    let engine = FakeEngine(failures: [("raft.yml:9:7: sample 1 is not matched", "")])
+    #expect(Nacoscope.run(failing.processEnvironment(["patterns", "check"]), engine) == .findings)
     #expect(failing.out == "raft.yml:9:7: sample 1 is not matched\n")
     #expect(failing.err == "1 of 2 failed\n")
   }
@@ -171,22 +171,22 @@ struct CommandTests {
     var finding = Report.Finding()
     finding.rule = "sync-delay"
     finding.title = Report.Text(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到")
-    var engine = ToyEngine(following: { [finding] in _ = $0.tell(finding, .new, []) })
+    var engine = FakeEngine(following: { [finding] in _ = $0.reportChange(finding, .new, []) })
     #expect(run(["follow", "logs"], engine) == .finished)
     #expect(desk.out.contains("10.0.1.21 came late [sync-delay, "))
     #expect(!desk.out.contains("# "))
-    let asked = Desk()
+    let asked = FakeProcess()
     let words = ["follow", "logs", "-o", "-", "--mask", "addresses"]
-    #expect(Nacoscope.run(asked.surroundings(words), engine) == .finished)
+    #expect(Nacoscope.run(asked.processEnvironment(words), engine) == .finished)
     #expect(asked.out.contains(#/ip-[0-9a-v]{7} came late/#) && asked.out.contains("\n# "))
-    let closed = Desk()
+    let closed = FakeProcess()
     closed.closed.store(true, ordering: .relaxed)
     engine.following = { [finding] session in
-      #expect(!session.stops())
-      _ = session.tell(finding, .new, [])
-      #expect(session.stops())
+      #expect(!session.shouldStop())
+      _ = session.reportChange(finding, .new, [])
+      #expect(session.shouldStop())
     }
-    #expect(Nacoscope.run(closed.surroundings(["follow", "logs"]), engine) == .finished)
+    #expect(Nacoscope.run(closed.processEnvironment(["follow", "logs"]), engine) == .finished)
   }
 
   @Test("trace prints its table, masked like everything else") func trace() {
@@ -213,7 +213,7 @@ struct CommandTests {
       .appendingPathComponent("nacoscope-\(UUID().uuidString).md")
     desk.interrupted.store(SIGTERM, ordering: .relaxed)
     let words = ["follow", logs, "-o", report.path]
-    #expect(Nacoscope.run(desk.surroundings(words), PipelineEngine()) == .finished)
+    #expect(Nacoscope.run(desk.processEnvironment(words), PipelineEngine()) == .finished)
     #expect(desk.err == "stopped before all logs were read, so no report was written\n")
     #expect(!FileManager.default.fileExists(atPath: report.path))
   }

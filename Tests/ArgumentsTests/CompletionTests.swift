@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Shell completion follows the command table")
 struct CompletionTests {
-  private static let names: [NameKind: [String]] = [
+  private static let names: [CompletionNameKind: [String]] = [
     .rules: ["log-gap", "sync-delay"], .patterns: ["raft.leader"], .limits: ["sync-delay.late="],
     .kinds: ["push", "register"], .logs: ["access"], .zones: ["Asia/Shanghai", "UTC"],
     .nodes: ["node1", "node2"],
@@ -12,7 +12,7 @@ struct CompletionTests {
 
   private func complete(_ words: String...) -> Completion {
     Completion(CommandTable.sample, words) { kind in
-      (CompletionTests.names[kind] ?? []).map { Completion.Word($0) }
+      (CompletionTests.names[kind] ?? []).map { Completion.Candidate($0) }
     }
   }
 
@@ -48,7 +48,7 @@ struct CompletionTests {
     ]) func values(_ typed: [String], _ offered: [String])
   {
     let completion = Completion(CommandTable.sample, typed) { kind in
-      (CompletionTests.names[kind] ?? []).map { Completion.Word($0) }
+      (CompletionTests.names[kind] ?? []).map { Completion.Candidate($0) }
     }
     #expect(words(completion) == offered)
     #expect(completion.paths == nil)

@@ -290,7 +290,7 @@ struct HelpTests {
     for text in table.commands.map({ table.help(of: $0.words, in: language, width: width) ?? "" })
       + general
     {
-      let wide = text.split(separator: "\n").filter { Columns.width(String($0)) > width }
+      let wide = text.split(separator: "\n").filter { TextColumns.width(String($0)) > width }
       #expect(!text.isEmpty && wide.isEmpty, "\(wide)")
     }
   }
@@ -324,15 +324,15 @@ struct HelpTests {
     var rows = table.commands.map { (name: "  " + $0.name, says: $0.says) }
     rows += table.options.map { option in
       (
-        option.name == "format" ? "      --format FORMAT" : "  " + Help.spelling(option),
-        Help.remark(option)
+        option.name == "format" ? "      --format FORMAT" : "  " + HelpFormatter.spelling(option),
+        HelpFormatter.remark(option)
       )
     }
     for (name, says) in rows {
       let place = try #require(
         lines.firstIndex { $0 == name || $0.hasPrefix(name + "  ") }, "\(name)")
       let line = lines[place] == name ? lines[place + 1] : lines[place]
-      #expect(Columns.width(String(line.prefix(30))) == 30)
+      #expect(TextColumns.width(String(line.prefix(30))) == 30)
       #expect(line.dropFirst(30).hasPrefix(language.pick(says).prefix(4)), "\(line)")
     }
   }

@@ -7,15 +7,15 @@ import Testing
 
 @Suite("Arguments are validated and converted to typed options")
 struct OptionsTests {
-  let desk = Desk()
+  let desk = FakeProcess()
 
   @Test("without options everything is at its default") func defaults() throws {
     let options = try desk.options(["logs"])
-    #expect(options.outputs == [Output(path: nil, format: .markdown)])
+    #expect(options.outputs == [OutputDestination(path: nil, format: .markdown)])
     #expect(!options.outputsAreNamed)
     #expect(options.failOn == .warning)
     #expect(options.redacts && options.mask == nil && !options.colours)
-    #expect(options.talk == .normal && !options.showsProgress)
+    #expect(options.verbosity == .normal && !options.showsProgress)
     #expect(options.waitMilliseconds == nil && options.untilIdleMilliseconds == nil)
   }
 
@@ -32,10 +32,10 @@ struct OptionsTests {
 
   @Test("cores are those the process may use")
   func cores() {
-    #expect(Surroundings.allowedCores("Name:\tx\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n") == 2)
-    #expect(Surroundings.allowedCores("Cpus_allowed:\tff,ffffffff\n") == 40)
-    #expect(Surroundings.allowedCores("Cpus_allowed:\t0\n") == 1)
-    #expect(Surroundings.allowedCores("") == 1)
+    #expect(ProcessEnvironment.allowedCores("Name:\tx\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n") == 2)
+    #expect(ProcessEnvironment.allowedCores("Cpus_allowed:\tff,ffffffff\n") == 40)
+    #expect(ProcessEnvironment.allowedCores("Cpus_allowed:\t0\n") == 1)
+    #expect(ProcessEnvironment.allowedCores("") == 1)
   }
 
   @Test("sources name their node, unless the whole word is a file") func sources() throws {
@@ -93,8 +93,8 @@ struct OptionsTests {
       (["LC_ALL": "", "LANG": "zh"], .zh), ([:], .en),
     ]) func language(_ environment: [String: String], _ expected: Language)
   {
-    #expect(desk.surroundings(["logs"], environment: environment).language == expected)
-    let asked = desk.surroundings(["logs", "--lang", "zh"], environment: environment)
+    #expect(desk.processEnvironment(["logs"], environment: environment).language == expected)
+    let asked = desk.processEnvironment(["logs", "--lang", "zh"], environment: environment)
     #expect(asked.language == .zh)
   }
 
@@ -120,7 +120,7 @@ struct OptionsTests {
       ("en", .en),
     ] as [(String, Language)])
   func locale(_ word: String, _ expected: Language) {
-    #expect(desk.surroundings(["logs", "--lang", word]).language == expected)
+    #expect(desk.processEnvironment(["logs", "--lang", word]).language == expected)
   }
 
   @Test("--fail-on never removes the threshold") func failOn() throws {

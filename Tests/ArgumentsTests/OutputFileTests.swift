@@ -73,9 +73,9 @@ struct OutputFileTests {
   @Test("a report is recognised by its title or schema comment") func known() {
     for head in ["Nacos cluster report\n=====\n", "<!doctype html>\n<!-- nacoscope.report/1 -->\n"]
     {
-      #expect(OwnOutput(head: Array(head.utf8)[...]) == .report)
+      #expect(ToolOutputKind(head: Array(head.utf8)[...]) == .report)
     }
-    #expect(OwnOutput(head: Array("Nacos cluster report\nof May\n".utf8)[...]) == nil)
+    #expect(ToolOutputKind(head: Array("Nacos cluster report\nof May\n".utf8)[...]) == nil)
   }
 
   @Test("a file created by someone else during the run is preserved") func appeared() throws {
@@ -83,7 +83,7 @@ struct OutputFileTests {
       let file = OutputFile(directory + "/r.md", .report)
       #expect(file.obstacle == nil)
       let notes = unsafe open(file.path, O_WRONLY | O_CREAT, 0o600)
-      try System.write(notes, Array("my notes".utf8))
+      try SystemCalls.write(notes, Array("my notes".utf8))
       close(notes)
       let reason = (
         en: "exists and is not a report; choose another name, or add --force",

@@ -2,7 +2,7 @@ import Arguments
 import Testing
 
 /// A command line and its expected parse result.
-struct Line: Sendable, CustomTestStringConvertible {
+struct ParsingCase: Sendable, CustomTestStringConvertible {
   var words: [String]
   var command: String
   var operands: [String] = []
@@ -11,7 +11,7 @@ struct Line: Sendable, CustomTestStringConvertible {
 }
 
 /// Parses against the tool's own table; only `logs` and `trace.d` exist.
-func parse(_ words: [String]) throws(UsageError) -> Parsed {
+func parse(_ words: [String]) throws(UsageError) -> ParsedArguments {
   try CommandTable.sample.parse(words) { $0 == "logs" || $0 == "trace.d" }
 }
 
@@ -20,51 +20,51 @@ struct ParsingTests {
   @Test(
     "valid command lines are parsed",
     arguments: [
-      Line(words: ["logs"], command: "analyze", operands: ["logs"]),
-      Line(words: ["./follow"], command: "analyze", operands: ["./follow"]),
-      Line(words: ["n1=here"], command: "analyze", operands: ["n1=here"]),
-      Line(words: ["-"], command: "analyze", operands: ["-"]),
-      Line(words: ["--", "follow"], command: "analyze", operands: ["follow"]),
-      Line(words: ["analyze", "gone"], command: "analyze", operands: ["gone"]),
-      Line(
+      ParsingCase(words: ["logs"], command: "analyze", operands: ["logs"]),
+      ParsingCase(words: ["./follow"], command: "analyze", operands: ["./follow"]),
+      ParsingCase(words: ["n1=here"], command: "analyze", operands: ["n1=here"]),
+      ParsingCase(words: ["-"], command: "analyze", operands: ["-"]),
+      ParsingCase(words: ["--", "follow"], command: "analyze", operands: ["follow"]),
+      ParsingCase(words: ["analyze", "gone"], command: "analyze", operands: ["gone"]),
+      ParsingCase(
         words: ["trace", "10.0.1.21", "logs"], command: "trace", operands: ["10.0.1.21", "logs"]),
-      Line(words: ["trace.d"], command: "analyze", operands: ["trace.d"]),
-      Line(words: ["patterns", "check"], command: "patterns check"),
-      Line(
+      ParsingCase(words: ["trace.d"], command: "analyze", operands: ["trace.d"]),
+      ParsingCase(words: ["patterns", "check"], command: "patterns check"),
+      ParsingCase(
         words: ["patterns", "show", "raft.leader"], command: "patterns show",
         operands: ["raft.leader"]),
-      Line(
+      ParsingCase(
         words: ["-q", "follow", "logs"], command: "follow", operands: ["logs"],
         values: ["quiet": [""]]),
-      Line(
+      ParsingCase(
         words: ["-qv", "logs"], command: "analyze", operands: ["logs"],
         values: ["quiet": [""], "verbose": [""]]),
-      Line(
+      ParsingCase(
         words: ["-oa.json", "logs", "-o", "b.md", "--output=c=d.txt"], command: "analyze",
         operands: ["logs"], values: ["output": ["a.json", "b.md", "c=d.txt"]]),
-      Line(
+      ParsingCase(
         words: ["-qo", "a.md", "logs"], command: "analyze", operands: ["logs"],
         values: ["output": ["a.md"]]),
-      Line(
+      ParsingCase(
         words: ["-o-", "logs"], command: "analyze", operands: ["logs"], values: ["output": ["-"]]),
-      Line(
+      ParsingCase(
         words: ["-o", "-", "logs"], command: "analyze", operands: ["logs"],
         values: ["output": ["-"]]),
-      Line(
+      ParsingCase(
         words: ["logs", "--since", "-15m", "--until=2026-05-20 21:24"], command: "analyze",
         operands: ["logs"], values: ["since": ["-15m"], "until": ["2026-05-20 21:24"]]),
-      Line(
+      ParsingCase(
         words: ["logs", "--clock", "node2=-0.25s", "--clock=node3=+4s"], command: "analyze",
         operands: ["logs"], values: ["clock": ["node2=-0.25s", "node3=+4s"]]),
-      Line(
+      ParsingCase(
         words: ["logs", "--", "-q"], command: "analyze", operands: ["logs", "-q"],
         values: ["quiet": []]),
-      Line(
+      ParsingCase(
         words: ["follow", "logs", "--until-idle", "2.5", "--state", "s"], command: "follow",
         operands: ["logs"], values: ["until-idle": ["2.5"], "state": ["s"]]),
-      Line(words: ["trace", "--help"], command: "trace"),
-      Line(words: ["patterns", "--help"], command: "patterns list"),
-    ]) func words(_ line: Line) throws
+      ParsingCase(words: ["trace", "--help"], command: "trace"),
+      ParsingCase(words: ["patterns", "--help"], command: "patterns list"),
+    ]) func words(_ line: ParsingCase) throws
   {
     let parsed = try parse(line.words)
     #expect(parsed.command.name == line.command)
@@ -97,7 +97,7 @@ struct ParsingTests {
 }
 
 @Suite("Duration and time arguments")
-struct TimeTests {
+struct TimeArgumentTests {
   @Test(
     arguments: [
       ("3", 3000), ("0.5", 500), ("250ms", 250), ("1.5s", 1500), ("15m", 900_000),
@@ -107,14 +107,14 @@ struct TimeTests {
       ("-1", nil), ("1.2.3", nil), ("99999999999", nil),
     ] as [(String, Int64?)]) func durations(_ word: String, _ expected: Int64?)
   {
-    #expect(DurationWord.milliseconds(word) == expected)
+    #expect(DurationArgument.milliseconds(word) == expected)
   }
 
   @Test("a sign is accepted only for signed durations") func signs() {
-    #expect(DurationWord.milliseconds("+1.5s", signed: true) == 1500)
-    #expect(DurationWord.milliseconds("-200ms", signed: true) == -200)
-    #expect(DurationWord.milliseconds("+1.5s") == nil)
-    #expect(DurationWord.milliseconds("+-1", signed: true) == nil)
+    #expect(DurationArgument.milliseconds("+1.5s", signed: true) == 1500)
+    #expect(DurationArgument.milliseconds("-200ms", signed: true) == -200)
+    #expect(DurationArgument.milliseconds("+1.5s") == nil)
+    #expect(DurationArgument.milliseconds("+-1", signed: true) == nil)
   }
 
   @Test(
@@ -133,8 +133,8 @@ struct TimeTests {
       ("-15m", .before(900_000)), ("--15m", nil), ("15m", .before(900_000)),
       ("2h ago", .before(7_200_000)), ("15", nil), ("today", .local(172_800_000)),
       ("yesterday", .local(86_400_000)),
-    ] as [(String, TimeWord?)]) func moments(_ word: String, _ expected: TimeWord?)
+    ] as [(String, TimeArgument?)]) func moments(_ word: String, _ expected: TimeArgument?)
   {
-    #expect(TimeWord(word, now: 200_000_000) == expected)
+    #expect(TimeArgument(word, now: 200_000_000) == expected)
   }
 }

@@ -43,8 +43,8 @@ struct ReportFormatTests {
   func recognised(_ format: ReportFormat) {
     for report in [Report(), Self.report("node1 was cut off")] {
       for language in Language.allCases {
-        let head = Self.written(format, report, language).prefix(OwnOutput.headCount)
-        #expect(OwnOutput(head: head) == Output(path: nil, format: format).kind)
+        let head = Self.written(format, report, language).prefix(ToolOutputKind.headCount)
+        #expect(ToolOutputKind(head: head) == OutputDestination(path: nil, format: format).kind)
       }
     }
   }

@@ -106,12 +106,12 @@ struct UsageTests {
       ("xyz", nil), ("f", nil), ("", nil),
     ] as [(String, String?)]) func nearest(_ word: String, _ expected: String?)
   {
-    #expect(Nearest.name(to: word, in: CommandTable.sample.commandNames) == expected)
+    #expect(SpellingSuggestion.name(to: word, in: CommandTable.sample.commandNames) == expected)
   }
 }
 
 @Suite("The command table is consistent")
-struct TableTests {
+struct CommandTableTests {
   let table = CommandTable.sample
 
   @Test("names are unique and exact") func names() {

@@ -19,14 +19,14 @@ struct ZoneTests {
       ("America/New_York", -240), ("zone.tab", nil),
     ] as [(String, Int16?)]) func words(_ word: String, _ expected: Int16?)
   {
-    #expect(ZoneWord.minutes(word, at: ZoneTests.summer) == expected)
+    #expect(ZoneArgument.minutes(word, at: ZoneTests.summer) == expected)
   }
 
   @Test("the offset depends on the date") func seasons() {
-    #expect(ZoneWord.minutes("Europe/Berlin", at: ZoneTests.winter) == 60)
-    #expect(ZoneWord.minutes("Asia/Shanghai", at: -2_500_000_000) == 485)
+    #expect(ZoneArgument.minutes("Europe/Berlin", at: ZoneTests.winter) == 60)
+    #expect(ZoneArgument.minutes("Asia/Shanghai", at: -2_500_000_000) == 485)
     // Shanghai had summer time in 1990.
-    #expect(ZoneWord.minutes("Asia/Shanghai", at: 646_000_000) == 540)
+    #expect(ZoneArgument.minutes("Asia/Shanghai", at: 646_000_000) == 540)
   }
 
   @Test("zones with a stable rule work without system zone data") func bare()
@@ -34,8 +34,8 @@ struct ZoneTests {
   {
     let nowhere = "/nonexistent"
     for name in ["Asia/Shanghai", "Europe/Berlin", "America/New_York", "Australia/Sydney", "UTC"] {
-      let zone = try #require(ZoneWord.zone(name))
-      let ruled = try #require(ZoneWord.zone(name, in: nowhere))
+      let zone = try #require(ZoneArgument.zone(name))
+      let ruled = try #require(ZoneArgument.zone(name, in: nowhere))
       // 2018 to 2036.
       for day in 17_532..<24_107 {
         let time = Int64(day) * 86_400
@@ -43,14 +43,14 @@ struct ZoneTests {
       }
     }
     // Brazil had summer time until 2019.
-    #expect(ZoneWord.zone("America/Sao_Paulo", in: nowhere) == nil)
-    #expect(ZoneWord.lack(of: "America/Sao_Paulo", in: nowhere) != nil)
-    #expect(ZoneWord.lack(of: "America/Sao_Paulo", in: ZoneWord.directory) == nil)
-    #expect(ZoneWord.names(in: nowhere).contains("Asia/Shanghai"))
+    #expect(ZoneArgument.zone("America/Sao_Paulo", in: nowhere) == nil)
+    #expect(ZoneArgument.missingDataMessage(of: "America/Sao_Paulo", in: nowhere) != nil)
+    #expect(ZoneArgument.missingDataMessage(of: "America/Sao_Paulo", in: ZoneArgument.directory) == nil)
+    #expect(ZoneArgument.names(in: nowhere).contains("Asia/Shanghai"))
   }
 
   @Test("truncated or corrupt zone files are rejected without a crash") func cuts() throws {
-    let whole = try #require(SmallFile.bytes(of: Path(ZoneWord.directory + "/Europe/Berlin")))
+    let whole = try #require(SmallFile.bytes(of: Path(ZoneArgument.directory + "/Europe/Berlin")))
     for count in 0..<whole.count {
       #expect(ZoneFile(Array(whole[..<count])) == nil)
     }
@@ -81,7 +81,7 @@ struct ZoneTests {
     for change: Int64 in [1_774_746_000, 1_792_890_000] {
       #expect(berlin.offset(at: change - 1) != berlin.offset(at: change))
     }
-    let listed = try #require(ZoneWord.zone("Europe/Berlin"))
+    let listed = try #require(ZoneArgument.zone("Europe/Berlin"))
     for day in 0..<3_650 {
       let time = ZoneTests.winter + Int64(day) * 86_400
       #expect(listed.offset(at: time) == berlin.offset(at: time))
@@ -108,7 +108,7 @@ struct ZoneTests {
   }
 
   @Test("suggested zone names come from the system") func names() {
-    let names = ZoneWord.names()
+    let names = ZoneArgument.names()
     #expect(names.contains("Asia/Shanghai") && names.contains("Europe/Berlin"))
   }
 }

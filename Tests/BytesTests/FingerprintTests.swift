@@ -6,12 +6,12 @@ struct FingerprintTests {
   @Test("Changing any byte or the length changes the fingerprint")
   func distinct() {
     var seen: [UInt64: String] = [:]
-    func take(_ bytes: [UInt8], _ what: String) {
+    func expectUnique(_ bytes: [UInt8], _ what: String) {
       let print = Fingerprint.of(bytes.span)
       #expect(seen[print] == nil, "\(what) like \(seen[print] ?? "")")
       seen[print] = what
     }
-    for count in 1...130 { take(Array(repeating: 0, count: count), "\(count) zeros") }
+    for count in 1...130 { expectUnique(Array(repeating: 0, count: count), "\(count) zeros") }
     let text = Array(
       "2026-11-23 08:00:00,629 INFO [PUSH-SUCC] 21ms, all delay time 596ms, SLA 617ms, Service".utf8
     )
@@ -19,12 +19,12 @@ struct FingerprintTests {
       for bit in 0..<8 {
         var changed = text
         changed[i] ^= 1 << UInt8(bit)
-        take(changed, "byte \(i), bit \(bit)")
+        expectUnique(changed, "byte \(i), bit \(bit)")
       }
-      take(Array(text[..<i]), "cut at \(i)")
+      expectUnique(Array(text[..<i]), "cut at \(i)")
       var moved = text
       moved.swapAt(i, (i + 8) % text.count)
-      if moved != text { take(moved, "\(i) and \(i + 8) swapped") }
+      if moved != text { expectUnique(moved, "\(i) and \(i + 8) swapped") }
     }
   }
 

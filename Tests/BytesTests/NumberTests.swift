@@ -103,14 +103,14 @@ struct NumberTests {
       ("2026-11-23 07:30:48,93x", nil), ("2026-11-23 07:30:48", nil), ("", nil),
     ] as [(String, Int64?)])
   func dated(text: String, value: Int64?) {
-    var reader = StampReader()
+    var reader = TimestampParser()
     #expect(dated(text, &reader) == value)
     #expect(dated(text, &reader) == value, "once more, from memory")
   }
 
-  private func dated(_ text: String, _ reader: inout StampReader) -> Int64? {
+  private func dated(_ text: String, _ reader: inout TimestampParser) -> Int64? {
     let bytes = Array(text.utf8)
-    guard bytes.count >= StampReader.datedCount else { return nil }
+    guard bytes.count >= TimestampParser.datedCount else { return nil }
     return unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return nil }
       return unsafe reader.dated(base, at: 0)
@@ -129,7 +129,7 @@ struct NumberTests {
     ] as [(String, Int64?, Int16?)])
   func access(text: String, stamp: Int64?, zone: Int16?) {
     let bytes = Array(text.utf8)
-    var reader = StampReader()
+    var reader = TimestampParser()
     for _ in 0..<2 {
       let found = reader.access(bytes.span)
       #expect(found?.stamp == stamp)
@@ -139,8 +139,8 @@ struct NumberTests {
 
   @Test("the cache never returns the value of a different timestamp")
   func memory() {
-    var reader = StampReader()
-    var random = Seeded(seed: 5)
+    var reader = TimestampParser()
+    var random = SplitMix64Generator(seed: 5)
     for _ in 0..<2000 {
       let ms = Int64.random(in: 1_795_419_048_000...1_795_419_050_000, using: &random)
       let text = RFC3339.text(ms).replacing("T", with: " ").replacing("Z", with: "")
@@ -150,19 +150,19 @@ struct NumberTests {
 
   @Test("days and dates are inverse over four centuries")
   func civil() {
-    var before = Civil.days(year: 1799, month: 12, day: 31)
+    var before = CivilCalendar.days(year: 1799, month: 12, day: 31)
     for year in 1800...2200 {
       for month in 1...12 {
-        for day in 1...Civil.daysIn(month: month, year: year) {
-          let days = Civil.days(year: year, month: month, day: day)
+        for day in 1...CivilCalendar.daysIn(month: month, year: year) {
+          let days = CivilCalendar.days(year: year, month: month, day: day)
           if days != before + 1 { Issue.record("\(year)-\(month)-\(day) is \(days)") }
           before = days
-          let date = Civil.date(days: days)
+          let date = CivilCalendar.date(days: days)
           if date != (year, month, day) { Issue.record("\(date) is not \(year)-\(month)-\(day)") }
         }
       }
     }
-    #expect(Civil.days(year: 1970, month: 1, day: 1) == 0)
+    #expect(CivilCalendar.days(year: 1970, month: 1, day: 1) == 0)
   }
 
   @Test(
@@ -196,8 +196,8 @@ struct NumberTests {
   func percent(text: String, expected: String) {
     var out: [UInt8] = [1, 2, 3]
     let bytes = Array(text.utf8)
-    Percent.decode(bytes.span, into: &out)
+    PercentDecoding.decode(bytes.span, into: &out)
     #expect(String(decoding: out, as: UTF8.self) == expected)
-    #expect(Percent.isEncoded(bytes.span) == text.contains { $0 == "%" || $0 == "+" })
+    #expect(PercentDecoding.isEncoded(bytes.span) == text.contains { $0 == "%" || $0 == "+" })
   }
 }

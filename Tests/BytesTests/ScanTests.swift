@@ -5,7 +5,7 @@ import Testing
 struct ScanTests {
   @Test("near and far agree with a plain search for every start, end and target")
   func agree() {
-    var random = Seeded(seed: 11)
+    var random = SplitMix64Generator(seed: 11)
     for round in 0..<200 {
       let bytes = (0..<Int.random(in: 1...40, using: &random)).map { _ in
         UInt8.random(in: 97...101, using: &random)
@@ -15,9 +15,9 @@ struct ScanTests {
         for from in 0...bytes.count {
           let to = Int.random(in: from...bytes.count, using: &random)
           let expected = bytes[from..<to].firstIndex(of: 99) ?? to
-          let near = unsafe Scan.near(99, in: base, from: from, to: to)
-          let far = unsafe Scan.far(99, in: base, from: from, to: to)
-          let last = unsafe Scan.last(99, in: base, from: from, to: to)
+          let near = unsafe ByteSearch.near(99, in: base, from: from, to: to)
+          let far = unsafe ByteSearch.far(99, in: base, from: from, to: to)
+          let last = unsafe ByteSearch.last(99, in: base, from: from, to: to)
           #expect(near == expected, "seed 11, round \(round)")
           #expect(far == expected, "seed 11, round \(round)")
           #expect(last == bytes[from..<to].lastIndex(of: 99), "seed 11, round \(round)")
@@ -36,7 +36,7 @@ struct ScanTests {
         let same = unsafe text.withUnsafeBytes { a in
           unsafe other.withUnsafeBytes { b in
             guard let a = a.baseAddress, let b = b.baseAddress else { return count == 0 }
-            return unsafe Words.equal(a, b, count: count)
+            return unsafe PackedBytes.equal(a, b, count: count)
           }
         }
         #expect(same == (changed < 0), "\(count) bytes, \(changed)")
@@ -51,8 +51,8 @@ struct ScanTests {
       if place < 16 { bytes[place] = 32 }
       unsafe bytes.withUnsafeBytes { raw in
         guard let base = raw.baseAddress else { return }
-        let first = unsafe Scan.first(below: 33, of16: base)
-        let none = unsafe Scan.first(below: 32, of16: base)
+        let first = unsafe ByteSearch.first(below: 33, of16: base)
+        let none = unsafe ByteSearch.first(below: 32, of16: base)
         #expect(first == place)
         #expect(none == 16)
       }
@@ -65,7 +65,7 @@ struct ScanTests {
     unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return }
       for byte in bytes {
-        let near = unsafe Scan.near(byte, in: base, from: 0, to: 256)
+        let near = unsafe ByteSearch.near(byte, in: base, from: 0, to: 256)
         #expect(near == Int(byte))
       }
     }
@@ -78,12 +78,12 @@ struct ScanTests {
     for length in 6...70 {
       let others = Array(String(repeating: "CausedCxxxxd", count: 6).utf8.prefix(length))
         .map { $0 == UInt8(ascii: "u") ? UInt8(ascii: "x") : $0 }
-      #expect(Scan.find("Caused", in: others.span) == nil)
+      #expect(ByteSearch.find("Caused", in: others.span) == nil)
       for place in 0...length - 6 {
         var bytes = others
         bytes.replaceSubrange(place..<place + 6, with: "Caused".utf8)
-        #expect(Scan.find("Caused", in: bytes.span) == place)
-        #expect(Scan.find("Caused", in: bytes.span.extracting(0..<place + 5)) == nil)
+        #expect(ByteSearch.find("Caused", in: bytes.span) == place)
+        #expect(ByteSearch.find("Caused", in: bytes.span.extracting(0..<place + 5)) == nil)
       }
     }
   }
@@ -92,41 +92,41 @@ struct ScanTests {
   func spans() {
     let bytes = Array("PUT /nacos/v1 HTTP/1.1".utf8)
     let span = bytes.span
-    #expect(Scan.find(UInt8(ascii: "/"), in: span) == 4)
-    #expect(Scan.find(UInt8(ascii: "/"), in: span, from: 5) == 10)
-    #expect(Scan.find(UInt8(ascii: "?"), in: span) == nil)
-    #expect(Scan.find(UInt8(ascii: "/"), in: span, from: 99) == nil)
-    #expect(Scan.find("HTTP/", in: span) == 14)
-    #expect(Scan.find("HTTP/2", in: span) == nil)
-    #expect(Scan.find("", in: span) == nil)
-    #expect(Scan.hasPrefix("PUT ", in: span) == true)
-    #expect(Scan.hasPrefix("/nacos", in: span, from: 4) == true)
-    #expect(Scan.hasPrefix("1.1 and more", in: span, from: 19) == false)
-    #expect(Scan.hasPrefix("x", in: span, from: 23) == false)
-    #expect(Scan.equals(span, "PUT /nacos/v1 HTTP/1.1") == true)
-    #expect(Scan.equals(span, "PUT") == false)
+    #expect(ByteSearch.find(UInt8(ascii: "/"), in: span) == 4)
+    #expect(ByteSearch.find(UInt8(ascii: "/"), in: span, from: 5) == 10)
+    #expect(ByteSearch.find(UInt8(ascii: "?"), in: span) == nil)
+    #expect(ByteSearch.find(UInt8(ascii: "/"), in: span, from: 99) == nil)
+    #expect(ByteSearch.find("HTTP/", in: span) == 14)
+    #expect(ByteSearch.find("HTTP/2", in: span) == nil)
+    #expect(ByteSearch.find("", in: span) == nil)
+    #expect(ByteSearch.hasPrefix("PUT ", in: span) == true)
+    #expect(ByteSearch.hasPrefix("/nacos", in: span, from: 4) == true)
+    #expect(ByteSearch.hasPrefix("1.1 and more", in: span, from: 19) == false)
+    #expect(ByteSearch.hasPrefix("x", in: span, from: 23) == false)
+    #expect(ByteSearch.equals(span, "PUT /nacos/v1 HTTP/1.1") == true)
+    #expect(ByteSearch.equals(span, "PUT") == false)
     let none: [UInt8] = []
-    #expect(Scan.find(1, in: none.span) == nil)
-    #expect(Scan.hasPrefix("", in: none.span) == true)
+    #expect(ByteSearch.find(1, in: none.span) == nil)
+    #expect(ByteSearch.hasPrefix("", in: none.span) == true)
   }
   @Test("a search in a range stays within that range")
   func ranges() {
     let bytes = Array("GET /a?ip=1 HTTP/1.1".utf8)
     let span = bytes.span
     let query = ByteRange(7, 11)
-    #expect(Scan.find(UInt8(ascii: "="), in: span, range: query) == 9)
-    #expect(Scan.find(UInt8(ascii: " "), in: span, range: query) == nil)
-    #expect(Scan.find("=1", in: span, range: query) == 9)
-    #expect(Scan.find("1 ", in: span, range: query) == nil)
-    #expect(Scan.hasPrefix("ip=", in: span, range: query) == true)
-    #expect(Scan.hasPrefix("ip=1 ", in: span, range: query) == false)
-    #expect(Scan.equals(span, range: query, "ip=1") == true)
-    #expect(Scan.equals(span, range: query, "ip=") == false)
-    #expect(Scan.equals(span, range: ByteRange(7, 7), "") == true)
+    #expect(ByteSearch.find(UInt8(ascii: "="), in: span, range: query) == 9)
+    #expect(ByteSearch.find(UInt8(ascii: " "), in: span, range: query) == nil)
+    #expect(ByteSearch.find("=1", in: span, range: query) == 9)
+    #expect(ByteSearch.find("1 ", in: span, range: query) == nil)
+    #expect(ByteSearch.hasPrefix("ip=", in: span, range: query) == true)
+    #expect(ByteSearch.hasPrefix("ip=1 ", in: span, range: query) == false)
+    #expect(ByteSearch.equals(span, range: query, "ip=1") == true)
+    #expect(ByteSearch.equals(span, range: query, "ip=") == false)
+    #expect(ByteSearch.equals(span, range: ByteRange(7, 7), "") == true)
     for none in [ByteRange.none, ByteRange(9, 7), ByteRange(7, 99)] {
-      #expect(Scan.find(UInt8(ascii: "="), in: span, range: none) == nil)
-      #expect(Scan.find("=", in: span, range: none) == nil)
-      #expect(Scan.hasPrefix("", in: span, range: none) == false)
+      #expect(ByteSearch.find(UInt8(ascii: "="), in: span, range: none) == nil)
+      #expect(ByteSearch.find("=", in: span, range: none) == nil)
+      #expect(ByteSearch.hasPrefix("", in: span, range: none) == false)
     }
   }
 
@@ -134,7 +134,7 @@ struct ScanTests {
     "the bulk search finds line feeds for any start offset and line length",
     arguments: [1, 7, 64, 300, 5_000])
   func lineFeeds(longest: Int) {
-    var random = Seeded(seed: UInt64(longest))
+    var random = SplitMix64Generator(seed: UInt64(longest))
     var bytes: [UInt8] = []
     for _ in 0..<400 {
       // Blank lines in a row now and then, and bytes that share bits with a line feed.
@@ -146,7 +146,7 @@ struct ScanTests {
       bytes.append(10)
     }
     let ends = bytes.indices.filter { bytes[$0] == 10 }
-    var feeds = LineFeeds()
+    var feeds = LineFeedScanner()
     unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return }
       for limit in [bytes.count, bytes.count - 1, bytes.count / 2] {
@@ -167,7 +167,7 @@ struct ScanTests {
 }
 
 /// A generator whose numbers depend on its seed only (SplitMix64).
-struct Seeded: RandomNumberGenerator {
+struct SplitMix64Generator: RandomNumberGenerator {
   private var state: UInt64
   init(seed: UInt64) { state = seed }
   mutating func next() -> UInt64 {

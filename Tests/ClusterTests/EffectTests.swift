@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("The effect of an operation on each node")
@@ -9,22 +9,22 @@ struct EffectTests {
 
   /// The per-node effects of the operation with the given index.
   private static func effects(
-    _ scene: Scene, of number: Int = 0, to end: Double? = nil
-  ) throws -> [Effect] {
-    let world = scene.play(to: end)
-    try #require(world.operations.all.count > number)
-    return world.effects(of: world.operations[number])
+    _ scene: Scenario, of number: Int = 0, to end: Double? = nil
+  ) throws -> [OperationEffect] {
+    let clusterState = scene.play(to: end)
+    try #require(clusterState.operations.all.count > number)
+    return clusterState.effects(of: clusterState.operations[number])
   }
 
-  private static func words(_ effects: [Effect]) -> [String] {
+  private static func words(_ effects: [OperationEffect]) -> [String] {
     effects.map {
       [$0.state.rawValue, $0.reason?.rawValue].compactMap { $0 }.joined(separator: " ")
     }
   }
 
   /// One instance held and shown by every node, then the offline at second 30.
-  private static func offline(status: UInt16 = 200) -> Scene {
-    var scene = Scene()
+  private static func offline(status: UInt16 = 200) -> Scenario {
+    var scene = Scenario()
     scene.publish("orders", client, owner: 2, at: 1)
     scene.put(2, "orders", a, enabled: false, at: 30.1, took: 100, status: status)
     return scene
@@ -39,8 +39,8 @@ struct EffectTests {
     scene.pushAll("orders", 0, of: 1, at: 31)
     let effects = try Self.effects(scene)
     #expect(Self.words(effects) == ["applied", "applied", "applied"])
-    #expect(effects[0].from == Scene.at(30.94) - 5 && effects[0].to == Scene.at(31.02) + 5)
-    #expect(effects[2].from == Scene.at(30.94) - 50 && effects[2].to == Scene.at(31.02) + 50)
+    #expect(effects[0].from == Scenario.at(30.94) - 5 && effects[0].to == Scenario.at(31.02) + 5)
+    #expect(effects[2].from == Scenario.at(30.94) - 50 && effects[2].to == Scenario.at(31.02) + 50)
     // Processed from 29.9 until some time in second 30, with 5 ms of uncertainty at each end.
     #expect(effects[0].delayLow == -70)
     #expect(effects[0].delayHigh == 1_130)
@@ -79,7 +79,7 @@ struct EffectTests {
   @Test(
     "Without an earlier list, the previous state of an instance is unknown")
   func listsBeginLater() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 {
       scene.connect(node, Self.client, at: 1)
       scene.change(node, "orders", Self.client, at: 1)
@@ -87,7 +87,7 @@ struct EffectTests {
     scene.put(2, "orders", Self.a, enabled: true, at: 30.1)
     scene.push(1, "orders", 1, of: 1, at: 60)
     #expect(Self.words(try Self.effects(scene, to: 90))[0] == "not-evaluable no-push")
-    var gone = Scene()
+    var gone = Scenario()
     for node in 1...3 {
       gone.connect(node, Self.client, at: 1)
       gone.change(node, "orders", Self.client, at: 1)
@@ -116,7 +116,7 @@ struct EffectTests {
 
   @Test("A node without logs cannot be evaluated")
   func noLog() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for node in [1, 2] {
       scene.change(node, "orders", Self.client, at: 1)
       scene.push(node, "orders", 1, of: 1, at: 1.6)
@@ -142,7 +142,7 @@ struct EffectTests {
     scene.withdraw("orders", Self.client, owner: 2, at: 20)
     scene.pushAll("orders", 0, of: 0, at: 31)
     #expect(Set(Self.words(try Self.effects(scene))) == ["unchanged already"])
-    var never = Scene()
+    var never = Scenario()
     never.pushAll("orders", 0, of: 0, at: 5)
     never.put(2, "orders", Self.a, enabled: false, at: 30.1)
     never.pushAll("orders", 0, of: 0, at: 31)
@@ -191,7 +191,7 @@ struct EffectTests {
 
   @Test("An unidentified write has no known effect")
   func hidden() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.hiddenPut(1, at: 30)
     #expect(Set(Self.words(try Self.effects(scene))) == ["not-evaluable hidden-body"])
   }
@@ -206,7 +206,7 @@ struct EffectTests {
     scene.push(2, "orders", 0, of: 0, at: 90.6)
     scene.change(2, "orders", Self.client, at: 100)
     let effects = try Self.effects(scene, to: 120)
-    #expect(effects[0].back?.kind == .shownAgain && effects[0].back?.from == Scene.at(89.94))
+    #expect(effects[0].back?.kind == .shownAgain && effects[0].back?.from == Scenario.at(89.94))
     #expect(effects[1].back == nil && effects[2].back == nil)
   }
 
@@ -224,7 +224,7 @@ struct EffectTests {
 
   @Test("On 1.x datum lines show the effect, which reaches the receiving node late")
   func v1() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.datumAll(.datumAdded, "orders", Self.a, owner: 1, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.4, took: 30)
     scene.put(1, "orders", Self.a, enabled: false, by: .node(2), at: 30.4, took: 10)
@@ -239,7 +239,7 @@ struct EffectTests {
     "On 1.x a missing datum line counts once the log covers a retry and a verification"
   )
   func v1Missing() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.datumAll(.datumAdded, "orders", Self.a, owner: 1, at: 1)
     scene.put(1, "orders", Self.a, enabled: false, at: 30.4, took: 10)
     for node in [1, 2] { scene.datum(node, .datumDisabled, "orders", Self.a, at: 30.4) }
@@ -253,7 +253,7 @@ struct EffectTests {
 
   @Test("A list that shrinks in time is attributed to the offline of an unlogged instance")
   func stranger() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pushAll("orders", 2, of: 2, at: 20)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     for node in [1, 2] { scene.push(node, "orders", 1, of: 2, at: 31) }
@@ -266,7 +266,7 @@ struct EffectTests {
 
   @Test("The first list of a log does not show when an instance was hidden")
   func firstList() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { scene.change(node, "orders", Self.client, at: 1) }
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     scene.pushAll("orders", 0, of: 1, at: 40)
@@ -275,7 +275,7 @@ struct EffectTests {
 
   @Test("A later registration does not reveal the earlier state")
   func successor() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     scene.publish("orders", Self.client, owner: 2, at: 40)
     scene.withdraw("orders", Self.client, owner: 2, at: 60)
@@ -297,7 +297,7 @@ struct EffectTests {
 
   @Test("An online distinguishes listed, absent and still hidden instances")
   func onlines() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.change(1, "orders", Self.client, at: 1)
     scene.push(1, "orders", 1, of: 1, at: 1.6)
     scene.push(2, "orders", 0, of: 0, at: 1.6)
@@ -314,7 +314,7 @@ struct EffectTests {
 
   @Test("An online without a later list cannot be evaluated")
   func onlineNoPush() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: true, at: 30.1)
     #expect(Set(Self.words(try Self.effects(scene, to: 60))) == ["not-evaluable no-push"])
@@ -336,7 +336,7 @@ struct EffectTests {
 
   @Test("A removal takes effect with the next list, or 400–750 ms after its line")
   func removal() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     scene.remove(2, "orders", Self.client, at: 30.2)
@@ -345,14 +345,14 @@ struct EffectTests {
     let effects = try Self.effects(scene, to: 60)
     #expect(Self.words(effects) == ["applied", "applied", "not-applied silent"])
     #expect(effects[0].basis == .pushGap && effects[1].basis == .clientLine)
-    #expect(effects[1].from == Scene.at(30.6) - 5)
+    #expect(effects[1].from == Scenario.at(30.6) - 5)
     // The log ends before the sync of the removal can be called missing.
     #expect(Self.words(try Self.effects(scene, to: 33))[2] == "not-evaluable no-log")
   }
 
   @Test("An expiry soon after a failed removal is not that removal's effect")
   func failedAndExpired() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3, status: 500)
     scene.expire(2, "orders", Self.a, at: 35)
@@ -373,7 +373,7 @@ struct EffectTests {
     #expect(try Self.effects(scene, to: 80)[2].backEnded == nil)
     scene.push(3, "orders", 0, of: 1, at: 100)
     let ended = try #require(try Self.effects(scene, to: 120)[2].backEnded)
-    #expect(ended.changedAt > Scene.at(98))
+    #expect(ended.changedAt > Scenario.at(98))
   }
 
   @Test("Removing a hidden instance changes no list")
@@ -388,7 +388,7 @@ struct EffectTests {
 
   @Test("Removing an absent instance changes nothing")
   func removalAbsent() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pushAll("orders", 0, of: 0, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     #expect(Set(Self.words(try Self.effects(scene))) == ["unchanged absent"])
@@ -396,7 +396,7 @@ struct EffectTests {
 
   @Test("An expiry long after a removal is not that removal's effect")
   func expired() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(1, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     for node in [1, 2] { scene.remove(node, "orders", Self.client, at: 30.3) }
@@ -407,7 +407,7 @@ struct EffectTests {
 
   @Test("An HTTP DELETE does not affect the instance of a gRPC client")
   func removalOfGrpc() throws {
-    var scene = Scene()
+    var scene = Scenario()
     let id = "1795384800000_10.0.1.21_5000"
     scene.publish("orders", id, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
@@ -418,7 +418,7 @@ struct EffectTests {
 
   @Test("A failed removal is not expected to change anything")
   func removalFailed() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3, status: 500)
     #expect(Set(Self.words(try Self.effects(scene))) == ["not-evaluable failed"])
@@ -426,7 +426,7 @@ struct EffectTests {
 
   @Test("A gRPC deregistration reaches every node, and a new connection is no reappearance")
   func grpcRemoval() throws {
-    var scene = Scene()
+    var scene = Scenario()
     let id = "1795384800000_10.0.1.30_5000"
     scene.publish("orders", id, owner: 2, at: 1)
     scene.withdraw("orders", id, owner: 2, at: 30)
@@ -442,6 +442,6 @@ struct EffectTests {
     scene.clocks[1] = nil
     scene.pushAll("orders", 0, of: 1, at: 31)
     let effect = try Self.effects(scene)[0]
-    #expect(effect.from == Scene.at(30.94) - 500 && effect.to == Scene.at(31.02) + 500)
+    #expect(effect.from == Scenario.at(30.94) - 500 && effect.to == Scenario.at(31.02) + 500)
   }
 }

@@ -1,32 +1,32 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("Folding old observations does not change the final state")
 struct FoldingTests {
   /// One generated observation of the test service.
-  private struct Line {
+  private struct GeneratedObservation {
     var event: Event
-    var kind: Observation.Kind
+    var kind: ServiceObservation.Kind
     var lag: Int64 = 0
-    var marks: ServiceViews.Marks = []
+    var marks: ServiceViews.ObservationFlags = []
 
     /// When the change happened.
     var at: Instant { event.at - lag }
 
-    func tell(_ views: inout ServiceViews, view: Int) {
+    func append(_ views: inout ServiceViews, view: Int) {
       var lent = event
       views.append(&lent, kind, lag: lag, marks: marks, view: view)
     }
   }
 
   /// Longest delay from rebuilding a list to logging it, in ms.
-  private static let mostLag = 500
+  private static let maxLagMs = 500
 
   /// Generates a random history of one service on one node, with clients, 1.x instances and pushed lists.
-  private static func life(_ seed: UInt64) -> (lines: [Line], names: Names) {
+  private static func life(_ seed: UInt64) -> (lines: [GeneratedObservation], names: SymbolTable) {
     var random = Random(state: seed)
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     let service = scene.service("orders")
     let ids = [
       "10.0.1.1:80#true", "10.0.1.2:80#true", "10.0.1.3:80#true", "1795384800001_10.0.1.1_5000",
@@ -38,37 +38,37 @@ struct FoldingTests {
     var event = scene.events[0]
     var held: Set<Int> = []
     var at: Int64 = 0
-    var all: [Line] = []
+    var all: [GeneratedObservation] = []
     for _ in 0..<(20 + random.below(60)) {
       at += Int64(30 + random.below(random.below(4) == 0 ? 6_000 : 700))
-      event.at = Scene.start + at
+      event.at = Scenario.start + at
       let index = random.below(clients.count)
       switch random.below(10) {
       case 0...2:
         held.insert(index)
         event.client = clients[index]
-        all.append(Line(event: event, kind: .add))
+        all.append(GeneratedObservation(event: event, kind: .add))
       case 3...4:
         held.remove(index)
-        let marks: ServiceViews.Marks = random.below(2) == 0 ? .byDisconnect : []
+        let marks: ServiceViews.ObservationFlags = random.below(2) == 0 ? .byDisconnect : []
         event.client = clients[index]
-        all.append(Line(event: event, kind: .remove, marks: marks))
+        all.append(GeneratedObservation(event: event, kind: .remove, marks: marks))
       case 5:
-        let kinds: [Observation.Kind] = [.datumAdded, .datumRemoved, .datumEnabled, .datumDisabled]
+        let kinds: [ServiceObservation.Kind] = [.datumAdded, .datumRemoved, .datumEnabled, .datumDisabled]
         let kind = kinds[random.below(4)]
         event.instance = instances[random.below(2)]
-        all.append(Line(event: event, kind: kind))
+        all.append(GeneratedObservation(event: event, kind: kind))
       default:
         event.c = Int32(random.below(held.count + 1))
         event.d = random.below(5) == 0 ? -1 : Int32(held.count)
-        all.append(Line(event: event, kind: .push, lag: Int64(random.below(Self.mostLag))))
+        all.append(GeneratedObservation(event: event, kind: .push, lag: Int64(random.below(Self.maxLagMs))))
       }
     }
     _ = service
     return (all, scene.names)
   }
 
-  private static func told(_ state: ServiceView.State) -> [String] {
+  private static func summary(_ state: ServiceView.State) -> [String] {
     let clients = state.clients.map { "client \($0.key.rawValue) \($0.value)" }
     let instances = state.instances.map { "instance \($0.key.rawValue) \($0.value)" }
     let remembered = state.remembered.map { "remembered \($0.rawValue)" }
@@ -81,24 +81,24 @@ struct FoldingTests {
       let (lines, names) = Self.life(seed)
       var whole = ServiceViews()
       let one = whole.add(service: ServiceID(1), node: NodeID(1))
-      for each in lines { each.tell(&whole, view: one) }
-      let expected = Self.told(whole.replay(one, names: names).state)
+      for each in lines { each.append(&whole, view: one) }
+      let expected = Self.summary(whole.replay(one, names: names).state)
       var random = Random(state: seed &* 77)
       for _ in 0..<4 {
         var views = ServiceViews()
         _ = views.add(service: ServiceID(9), node: NodeID(1))
         let view = views.add(service: ServiceID(1), node: NodeID(1))
         for each in lines {
-          each.tell(&views, view: view)
+          each.append(&views, view: view)
           if random.below(5) == 0 {
             views.fold(
-              at: each.event.at + ServiceView.memory - Int64(Self.mostLag + random.below(3_000)),
-              operations: Operations(), names: names)
+              at: each.event.at + ServiceView.retentionMs - Int64(Self.maxLagMs + random.below(3_000)),
+              operations: OperationStore(), names: names)
           }
         }
         let kept = views.observationCount
         #expect(
-          Self.told(views.replay(view, names: names).state) == expected,
+          Self.summary(views.replay(view, names: names).state) == expected,
           "seed \(seed), \(kept) of \(lines.count) kept")
       }
     }
@@ -106,7 +106,7 @@ struct FoldingTests {
 
   @Test("Observations survive packing and unpacking")
   func packing() throws {
-    var scene = Scene(nodes: 2)
+    var scene = Scenario(nodes: 2)
     scene.add(2, .alive, .namingPush, at: 3)
     var event = scene.events[0]
     event.at = event.written + 17
@@ -141,14 +141,14 @@ struct FoldingTests {
     let view = views.add(service: ServiceID(1), node: NodeID(1))
     var pairs = lines
     for index in stride(from: 0, to: pairs.count - 1, by: 2) { pairs.swapAt(index, index + 1) }
-    for one in pairs { one.tell(&views, view: view) }
+    for one in pairs { one.append(&views, view: view) }
     #expect(views.observations(of: view).map(\.at) == lines.map(\.at).sorted())
     var whole = ServiceViews()
     _ = whole.add(service: ServiceID(1), node: NodeID(1))
-    for one in lines { one.tell(&whole, view: 0) }
+    for one in lines { one.append(&whole, view: 0) }
     #expect(
-      Self.told(views.replay(view, names: names).state)
-        == Self.told(whole.replay(0, names: names).state))
+      Self.summary(views.replay(view, names: names).state)
+        == Self.summary(whole.replay(0, names: names).state))
   }
 
   /// Partitions are folded in rotation, so each argument closes the operation at a different point of it.
@@ -163,10 +163,10 @@ struct FoldingTests {
     scene.push(1, "orders", 1, of: 1, at: 900.6)
     let early = scene.replay(1, to: 890)
     #expect(early.shown == [ReplayTests.clientA: .shown, ReplayTests.clientB: .hidden])
-    #expect(early.world.tableSizes.observations == 0)
-    #expect(early.world.tableSizes.operations == 0)
+    #expect(early.clusterState.tableSizes.observations == 0)
+    #expect(early.clusterState.tableSizes.operations == 0)
     let late = scene.replay(1)
-    #expect(late.told == ["gone \(ReplayTests.clientB) 900.6"])
+    #expect(late.summary == ["gone \(ReplayTests.clientB) 900.6"])
     #expect(late.transitions.first?.wasShown == false)
     #expect(late.unexplained.isEmpty)
   }
@@ -180,9 +180,9 @@ struct FoldingTests {
       scene.put(2, "orders", ReplayTests.b, enabled: !off, at: at)
       scene.pushAll("orders", off ? 1 : 2, of: 2, at: at + 0.7)
     }
-    let world = scene.play(to: 7_200)
-    #expect(world.tableSizes.operations <= 5)
-    #expect(world.tableSizes.observations <= 18)
+    let clusterState = scene.play(to: 7_200)
+    #expect(clusterState.tableSizes.operations <= 5)
+    #expect(clusterState.tableSizes.observations <= 18)
     let shown = scene.replay(2).shown
     #expect(shown == [ReplayTests.clientA: .shown, ReplayTests.clientB: .shown])
   }

@@ -1,13 +1,13 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("The tables of the cluster state do not grow over time")
 struct MemoryTests {
   /// A scenario in which every instance leaves and returns every two minutes, with occasional offlines and unidentified
   /// writes.
-  private static func churn(hours: Double, services: Int) -> Scene {
-    var scene = Scene()
+  private static func churn(hours: Double, services: Int) -> Scenario {
+    var scene = Scenario()
     var random = Random(state: 11)
     for number in 0..<services {
       let service = "service-\(number)"
@@ -42,8 +42,8 @@ struct MemoryTests {
     var one = scene.begin().tableSizes
     let two = scene.play(
       to: 7_200,
-      second: { second, world in
-        if second == Scene.at(3_600) { one = world.tableSizes }
+      second: { second, clusterState in
+        if second == Scenario.at(3_600) { one = clusterState.tableSizes }
       }
     ).tableSizes
     #expect(one.observations > 0 && one.posts > 0 && one.recent > 0 && one.operations > 0)
@@ -55,7 +55,7 @@ struct MemoryTests {
 
   @Test("Without operations the views keep a minute and a half")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     for number in 0..<50 {
       let client = "10.1.0.\(number + 1):8080#true"
       for at in stride(from: Double(number), to: 3_600, by: 60) {
@@ -70,7 +70,7 @@ struct MemoryTests {
   @Test("Unidentified writes retain no observations of unrelated services")
   func hiddenWrites() {
     func observations(writes: Bool) -> Int {
-      var scene = Scene()
+      var scene = Scenario()
       for number in 0..<50 {
         let client = "10.1.0.\(number + 1):8080#true"
         for at in stride(from: Double(number), to: 900, by: 60) {
@@ -88,7 +88,7 @@ struct MemoryTests {
 
   @Test("Heartbeats are kept a minute, however long they go on")
   func beats() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     for number in 0..<200 {
       scene.beats(1, "orders", "10.1.0.\(number):8080", from: 1, to: 1_800)
     }

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("A request and its forwarded copy form one operation")
@@ -7,7 +7,7 @@ struct OperationTests {
   static let a = "10.0.1.21:8080"
   static let b = "10.0.1.22:8080"
 
-  private static func all(_ scene: Scene, to end: Double? = nil) -> [Operation] {
+  private static func all(_ scene: Scenario, to end: Double? = nil) -> [Operation] {
     scene.play(to: end).operations.all
   }
 
@@ -20,14 +20,14 @@ struct OperationTests {
       (.curl("10.0.1.21"), .deregister), (.curl("10.0.9.8"), .delete), (.console, .delete),
     ])
   func removals(_ caller: Caller, _ kind: Operation.Kind) {
-    var scene = Scene()
+    var scene = Scenario()
     scene.delete(1, "orders", Self.a, by: caller, at: 10)
     #expect(Self.all(scene).map(\.kind) == [kind])
   }
 
   @Test("A removal through the client API is a deregistration, whatever the user agent")
   func clientInterface() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.request(
       1, .deregister, scene.instance("orders", Self.a), by: .curl("10.0.9.8"), at: 10,
       api: 3, isOfClientInterface: true)
@@ -38,7 +38,7 @@ struct OperationTests {
 
   @Test("A PUT is an offline, an online or an unidentified write; other updates are ignored")
   func puts() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10)
     scene.put(1, "orders", Self.a, enabled: true, at: 20)
     scene.hiddenPut(1, at: 30)
@@ -48,7 +48,7 @@ struct OperationTests {
 
   @Test("The loopback request with which 1.x expires an instance is not an operation")
   func loopback() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.request(
       1, .deregister, scene.instance("orders", Self.a), by: .curl("127.0.0.1"), at: 10,
       flags: [.loopback, .forwarded])
@@ -57,7 +57,7 @@ struct OperationTests {
 
   @Test("A gRPC deregistration is an operation only on the node with the connection")
   func grpc() {
-    var scene = Scene()
+    var scene = Scenario()
     let id = "1795384800000_10.0.1.30_5000"
     scene.publish("orders", id, owner: 2, at: 1)
     scene.withdraw("orders", id, owner: 2, at: 20)
@@ -69,7 +69,7 @@ struct OperationTests {
 
   @Test("A copy that a peer sends back does not make the connection that peer's")
   func sentBack() {
-    var scene = Scene()
+    var scene = Scenario()
     let id = "1795384800000_10.0.1.30_5000"
     scene.publish("orders", id, owner: 2, at: 1)
     scene.synced(2, id, at: 7)
@@ -79,7 +79,7 @@ struct OperationTests {
 
   @Test("Without naming-distro.log a connection cannot be distinguished from its copies")
   func grpcWithoutDistro() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     let id = "1795384800000_10.0.1.30_5000"
     for node in 1...3 {
@@ -92,7 +92,7 @@ struct OperationTests {
 
   @Test("A connection that ends deregisters nothing")
   func disconnect() {
-    var scene = Scene()
+    var scene = Scenario()
     let id = "1795384800000_10.0.1.30_5000"
     scene.publish("orders", id, owner: 2, at: 1)
     scene.disconnect(2, id, at: 20)
@@ -105,7 +105,7 @@ struct OperationTests {
     "A forwarded copy is joined with its request in either order",
     arguments: [true, false])
   func joined(_ copyFirst: Bool) throws {
-    var scene = Scene()
+    var scene = Scenario()
     if copyFirst {
       scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 10.2, took: 6)
     }
@@ -125,22 +125,22 @@ struct OperationTests {
   @Test(
     "The forwarded copy identifies a console form without a logged body", arguments: [true, false])
   func hiddenForm(_ copyFirst: Bool) {
-    var scene = Scene()
+    var scene = Scenario()
     if copyFirst { scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 10.2) }
     scene.hiddenPut(1, at: 10.3, took: 40)
     if !copyFirst { scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 10.2) }
-    let world = scene.play()
-    let all = world.operations.all
+    let clusterState = scene.play()
+    let all = clusterState.operations.all
     #expect(all.map(\.kind) == [.offline])
     #expect(all.first?.instance == scene.instance("orders", Self.a))
-    #expect(world.operations.hidden.isEmpty)
-    #expect(world.operations.of(scene.service("orders")).count == 1)
+    #expect(clusterState.operations.hidden.isEmpty)
+    #expect(clusterState.operations.of(scene.service("orders")).count == 1)
   }
 
   @Test(
     "A request that times out while its copy succeeds is one failed operation")
   func lateCopy() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 12.1, took: 2_007, status: 500)
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 15.2, took: 5_107)
     let all = Self.all(scene)
@@ -150,7 +150,7 @@ struct OperationTests {
 
   @Test("A copy that begins after the request has ended is a separate operation")
   func tooLate() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 20)
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 14, took: 6)
     #expect(Self.all(scene).count == 2)
@@ -158,7 +158,7 @@ struct OperationTests {
 
   @Test("In a burst of equal writes each request has its own copy")
   func burst() {
-    var scene = Scene()
+    var scene = Scenario()
     for round in 0..<3 {
       let at = 10 + Double(round) * 3
       scene.put(1, "orders", Self.a, enabled: false, at: at + 0.1, took: 30)
@@ -178,21 +178,21 @@ struct OperationTests {
 
   @Test("Console forms in the same second are each joined with at most one copy")
   func hiddenBurst() {
-    var scene = Scene()
+    var scene = Scenario()
     for _ in 0..<3 { scene.hiddenPut(1, at: 10.4, took: 50) }
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 10.4, took: 6)
     scene.put(2, "orders", Self.b, enabled: false, by: .node(1), at: 10.4, took: 6)
-    let world = scene.play()
-    #expect(world.operations.all.count == 3)
-    #expect(world.operations.all.filter { $0.executed != nil }.count == 2)
-    #expect(world.operations.hidden.count == 1)
+    let clusterState = scene.play()
+    #expect(clusterState.operations.all.count == 3)
+    #expect(clusterState.operations.all.filter { $0.executed != nil }.count == 2)
+    #expect(clusterState.operations.hidden.count == 1)
   }
 
   @Test(
     "Different instances are never joined, nor an online with an offline, nor two lines of one node"
   )
   func apart() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10.1)
     scene.put(2, "orders", Self.b, enabled: false, by: .node(1), at: 10.1)
     scene.put(1, "orders", Self.a, enabled: true, at: 20.1)
@@ -204,7 +204,7 @@ struct OperationTests {
 
   @Test("A request waits at most 15 s for its forwarded copy")
   func waiting() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 20)
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 40, took: 30_000)
     #expect(Self.all(scene).count == 2)
@@ -214,22 +214,22 @@ struct OperationTests {
 
   @Test("The next operation on the instance ends the window of the one before it")
   func closing() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 0)
     scene.put(1, "orders", Self.b, enabled: true, at: 15, took: 0)
     scene.put(1, "orders", Self.a, enabled: true, at: 20, took: 0, status: 500)
     scene.put(1, "orders", Self.a, enabled: true, at: 30, took: 0)
-    let world = scene.play()
-    let one = world.operations[0]
+    let clusterState = scene.play()
+    let one = clusterState.operations[0]
     #expect(one.closedBy == .online)
-    #expect(one.closedAt == Scene.at(30) - 5)
-    #expect(world.operations[3].closedAt == nil)
-    #expect(world.windowEnd(one) == Scene.at(30) - 5)
+    #expect(one.closedAt == Scenario.at(30) - 5)
+    #expect(clusterState.operations[3].closedAt == nil)
+    #expect(clusterState.windowEnd(one) == Scenario.at(30) - 5)
   }
 
   @Test("An operation stays open for ten minutes unless another one follows")
   func window() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 10, took: 0)
     let open = scene.play(to: 605)
     #expect(

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite(
@@ -9,8 +9,8 @@ struct PartialListTests {
   static let a = "10.0.1.21:8080"
 
   /// A scenario in which each change is pushed to several subscribers, with the given list sizes.
-  private func scene(_ lists: [(at: Double, sizes: [Int32])]) -> Scene {
-    var scene = Scene(nodes: 1)
+  private func scene(_ lists: [(at: Double, sizes: [Int32])]) -> Scenario {
+    var scene = Scenario(nodes: 1)
     scene.connect(1, Self.a + "#true", at: 1)
     scene.change(1, "orders", Self.a + "#true", at: 1.001)
     for list in lists {
@@ -28,9 +28,9 @@ struct PartialListTests {
     var scene = scene([(1.6, sizes), (60.9, [0, 0]), (120.9, sizes)])
     scene.put(1, "orders", Self.a, enabled: false, at: 60.3)
     scene.put(1, "orders", Self.a, enabled: true, at: 120.3)
-    let world = scene.play(to: 130)
-    #expect(world.replays(scene.service("orders"))[0].unexplained.isEmpty)
-    let effects = world.operations.all.map { world.effects(of: $0)[0] }
+    let clusterState = scene.play(to: 130)
+    #expect(clusterState.replays(scene.service("orders"))[0].unexplained.isEmpty)
+    let effects = clusterState.operations.all.map { clusterState.effects(of: $0)[0] }
     #expect(effects.map(\.state) == [.applied, .applied])
     #expect(effects.allSatisfy { ($0.delayHigh ?? 0) < 3_000 })
   }
@@ -48,7 +48,7 @@ struct PartialListTests {
     var scene = scene([(1.6, [1])])
     scene.push(1, "orders", 0, of: 1, at: 60)
     scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
-    let world = scene.play(to: 100)
-    #expect(world.lastDelivered(of: scene.service("orders"), on: world.allNodes[0]) == 1)
+    let clusterState = scene.play(to: 100)
+    #expect(clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.allNodes[0]) == 1)
   }
 }

@@ -14,15 +14,15 @@ struct TableSizes {
   var beats: Int
 }
 
-extension World {
+extension ClusterState {
   var tableSizes: TableSizes {
     let marks = [
       recent.installed, recent.unknownRemovals, recent.preVotes, recent.refusedByRaft,
-      recent.expiries, recent.forgotten, recent.checked, recent.flips,
+      recent.expiries, recent.metadataExpiries, recent.permissionChecks, recent.flips,
     ]
     let others = [
-      recent.weights.count, recent.leavings.count, recent.emptied.count, recent.reads.count,
-      recent.oddLists.count, recent.lostForwards.count,
+      recent.weights.count, recent.departures.count, recent.emptied.count, recent.reads.count,
+      recent.unexplainedLists.count, recent.lostForwards.count,
     ]
     return TableSizes(
       observations: views.observationCount, posts: posts.count,

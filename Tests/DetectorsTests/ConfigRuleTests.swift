@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("config-fetched-repeatedly: a client that fetches one configuration without end")
@@ -8,7 +8,7 @@ struct ConfigRuleTests {
     _ config: String, every pause: Double, for length: Double = 90, status: Int64 = 200,
     to end: Double = 195
   ) -> [Finding] {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100, through: 100 + length, by: pause) {
       scene.add(1, .configFetched, .config, at: second) {
         ($0.peer, $0.name, $0.a) = ($1.name("10.0.1.21"), $1.name(config), status)
@@ -36,7 +36,7 @@ struct ConfigRuleTests {
   @Test("Startup requests at regular intervals indicate a restart loop")
   func starts() {
     func found(_ names: [String], pauses: [Double], then rest: Double = 20) -> [Finding] {
-      var scene = Scene()
+      var scene = Scenario()
       var second = 100.0
       for pause in pauses {
         second += pause
@@ -68,7 +68,7 @@ struct ConfigRuleTests {
 @Suite("config-name-differs: a configuration was published under a slightly wrong name")
 struct ConfigNameRuleTests {
   private func found(published: String, asked: String, to end: Double = 200) -> [Finding] {
-    var scene = Scene()
+    var scene = Scenario()
     scene.add(1, .configChanged, .config, at: 100) { $0.name = $1.name(published) }
     scene.add(2, .configFetched, .config, at: 150) { $0.name = $1.name(asked) }
     return scene.judged(to: end).findings(.configNameDiffers)

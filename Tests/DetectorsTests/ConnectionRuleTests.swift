@@ -1,12 +1,12 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("connection-flapping: a client loses its connection again and again")
 struct ConnectionRuleTests {
   /// Connections of one address, each for `life` seconds, one every `every` seconds.
-  private static func flapping(_ times: Int, life: Double, every: Double) -> Scene {
-    var scene = Scene()
+  private static func flapping(_ times: Int, life: Double, every: Double) -> Scenario {
+    var scene = Scenario()
     for round in 0..<times {
       let at = 100 + Double(round) * every
       let client = "\(1_795_384_900_000 + round)_10.0.1.21_\(50_000 + round)"
@@ -23,7 +23,7 @@ struct ConnectionRuleTests {
     let one = try #require(found.first)
     #expect(one.detail == "10.0.1.21" && one.measured["count"] == 6 && one.healed == true)
     #expect(one.affected == [NodeID(1)] && one.evidence.count == 2)
-    #expect(one.began == Scene.at(100) && one.ended == Scene.at(187))
+    #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(187))
   }
 
   @Test("Few, long-lived or widely spaced connections are not reported")
@@ -44,7 +44,7 @@ struct ConnectionRuleTests {
 
   @Test("UDP subscribers are reported once, as normal behaviour")
   func pseudo() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for round in 0..<8 {
       for port in [40_001, 40_002] {
         let client = "10.0.9.4:\(port)#true"
@@ -59,7 +59,7 @@ struct ConnectionRuleTests {
 
   @Test("An HTTP instance that comes and goes is not a UDP subscriber")
   func instance() {
-    var scene = Scene()
+    var scene = Scenario()
     for round in 0..<8 {
       let at = 100 + Double(round) * 60
       scene.connect(2, "10.0.1.21:8080#true", at: at)
@@ -73,8 +73,8 @@ struct ConnectionRuleTests {
 @Suite("half-open-connection and sync-silent: a peer drops a client that its owner holds")
 struct CopyRuleTests {
   /// Node 1 holds `count` clients; node 2 drops its copies at 400 s.
-  private static func dropped(_ count: Int) -> Scene {
-    var scene = Scene()
+  private static func dropped(_ count: Int) -> Scenario {
+    var scene = Scenario()
     scene.sent(1, to: 2, ok: true, at: 1)
     for number in 0..<count {
       let client = "\(1_795_384_820_000 + number)_10.0.1.\(number + 21)_50001"

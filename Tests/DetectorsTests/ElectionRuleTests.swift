@@ -1,12 +1,12 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("raft-elections: the leadership of a group moves repeatedly")
 struct ElectionRuleTests {
   @Test("Three elections in one group within ten minutes are reported")
   func moves() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for (node, at) in [(1, 100.0), (2, 160), (1, 220)] {
       scene.raft(node, .raftBecameLeader, "naming_instance_metadata", at: at, peer: node)
     }
@@ -20,7 +20,7 @@ struct ElectionRuleTests {
 
   @Test("Two elections per group, or widely spaced ones, are not reported")
   func few() {
-    var scene = Scene()
+    var scene = Scenario()
     for group in ["naming_instance_metadata", "naming_service_metadata", "nacos_config"] {
       scene.raft(1, .raftBecameLeader, group, at: 100, peer: 1)
       scene.raft(2, .raftBecameLeader, group, at: 160, peer: 2)
@@ -31,7 +31,7 @@ struct ElectionRuleTests {
 
   @Test("A standalone node electing itself is not reported")
   func standalone() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     for at in [100.0, 160, 220] {
       scene.add(1, .raftBecameLeader, .alipayJraft, at: at) {
         $0.name = $1.name("naming_instance_metadata")
@@ -43,7 +43,7 @@ struct ElectionRuleTests {
 
   @Test("Elections during a cluster's start are not reported")
   func starting() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 { scene.life(node, .alive, at: 0) }
     for at in [40.0, 55, 70] {
@@ -55,7 +55,7 @@ struct ElectionRuleTests {
 
   @Test("Elections during a rolling restart are not reported")
   func rolling() {
-    var scene = Scene()
+    var scene = Scenario()
     for (node, at) in [(1, 100.0), (2, 200), (3, 300)] {
       scene.life(node, .nodeStopping, at: at)
       scene.life(node, .nodeStarted, at: at + 40)

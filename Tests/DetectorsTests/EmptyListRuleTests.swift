@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("empty-list-pushed: subscribers get an empty list although providers are alive")
@@ -8,7 +8,7 @@ struct EmptyListRuleTests {
 
   @Test("A node that started again pushes an empty list while the others show the instance")
   func restarted() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.life(3, .nodeStarted, at: 300)
     scene.push(3, "orders", 0, of: 0, at: 305)
@@ -22,8 +22,8 @@ struct EmptyListRuleTests {
 
   @Test(
     "An empty list from the node with the provider's connection is trusted")
-  func behind() {
-    var scene = Scene()
+  func laggingPeers() {
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.remove(1, "orders", Self.client, at: 300)
     scene.push(1, "orders", 0, of: 0, at: 300.5)
@@ -32,7 +32,7 @@ struct EmptyListRuleTests {
 
   @Test("An empty list after a dropped copy is reported while the owner lists the instance")
   func dropped() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.disconnect(3, Self.client, at: 300)
     scene.push(3, "orders", 0, of: 0, at: 300.5)
@@ -41,7 +41,7 @@ struct EmptyListRuleTests {
 
   @Test("The finding stays open while the node's list is empty")
   func unhealed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.life(3, .nodeStarted, at: 300)
     scene.push(3, "orders", 0, of: 0, at: 305)
@@ -50,7 +50,7 @@ struct EmptyListRuleTests {
 
   @Test("The departure of the last instance on all nodes is not reported")
   func left() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.withdraw("orders", Self.client, owner: 1, at: 300)
     #expect(scene.judged(to: 400).findings(.emptyListPushed).isEmpty)
@@ -58,7 +58,7 @@ struct EmptyListRuleTests {
 
   @Test("Empty lists before the first registration or after an offline are not reported")
   func early() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.push(3, "orders", 0, of: 0, at: 19)
     scene.publish("orders", Self.client, owner: 1, at: 20)
     scene.put(1, "orders", "10.0.1.21:8080", enabled: false, at: 200)
@@ -68,7 +68,7 @@ struct EmptyListRuleTests {
 
   @Test("An HTTP registration that was not forwarded is left to another rule")
   func notForwarded() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.connect(1, "10.0.1.21:8080#true", at: 20)
     scene.change(1, "orders", "10.0.1.21:8080#true", at: 20)
     scene.push(1, "orders", 1, of: 1, at: 20.5)

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite(
@@ -10,20 +10,20 @@ struct ExpiryRuleTests {
 
   @Test("An instance removed 33 s after its last heartbeat has expired")
   func expired() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.beats(2, "orders", Self.a, from: 10, to: 101)
     scene.expire(2, "orders", Self.a, at: 133.4)
     let found = scene.judged(to: 150).findings
     #expect(found.map(\.rule) == [.instanceExpired])
     #expect(found.map(\.grade) == ["notice proved"])
     let one = try #require(found.first)
-    #expect(one.measured["lastBeatBeforeMs"] == 33_400 && one.began == Scene.at(100))
+    #expect(one.measured["lastBeatBeforeMs"] == 33_400 && one.began == Scenario.at(100))
     #expect(one.key == Self.a && one.affected == [NodeID(2)])
   }
 
   @Test("An instance that still sends heartbeats to another node was removed while alive")
   func beating() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.beats(1, "orders", Self.a, from: 10, to: 200)
     scene.expire(3, "orders", Self.a, at: 133.4)
     let found = scene.judged(to: 150).findings
@@ -34,7 +34,7 @@ struct ExpiryRuleTests {
 
   @Test("Heartbeats answered with 500 get their own variant")
   func refused() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100.0, to: 131, by: 5) {
       scene.beat(1, "orders", Self.a, at: second, status: 500)
     }
@@ -46,7 +46,7 @@ struct ExpiryRuleTests {
 
   @Test("Heartbeats before a failed deregistration do not make a client alive")
   func goodbye() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100.0, through: 120, by: 5) {
       scene.beat(1, "orders", Self.a, at: second, took: 2_000, status: 500)
     }
@@ -64,7 +64,7 @@ struct ExpiryRuleTests {
 
   @Test("An expiry is reported even without logged heartbeats")
   func noBeats() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.expire(3, "orders", Self.a, at: 133.4)
     let found = scene.judged(to: 150).findings
     #expect(found.map(\.grade) == ["notice proved unheard"])
@@ -73,7 +73,7 @@ struct ExpiryRuleTests {
 
   @Test("The finding cites the last heartbeat and names its node")
   func lastBeat() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100.0, through: 120, by: 5) {
       scene.beat(1, "orders", Self.a, at: second)
     }
@@ -82,14 +82,14 @@ struct ExpiryRuleTests {
     let verdicts = scene.judged(to: 170)
     for rule in [Rule.expiredWhileBeating, .instanceExpired] {
       let found = try #require(verdicts.findings(rule).first)
-      #expect(found.evidence.count == 2 && found.evidence.last?.at == Scene.at(120))
+      #expect(found.evidence.count == 2 && found.evidence.last?.at == Scenario.at(120))
       #expect(found.from == NodeID(1))
     }
   }
 
   @Test("The node named is the one the client asked, not the one its request was forwarded to")
   func askedNode() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.beat(1, "orders", Self.a, at: 100, forwarded: true)
     scene.beat(3, "orders", Self.a, at: 100)
     scene.expire(2, "orders", Self.a, at: 131)
@@ -98,7 +98,7 @@ struct ExpiryRuleTests {
 
   @Test("A failed deregistration is recognised long after the last heartbeat")
   func longGone() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.beat(1, "orders", Self.a, at: 100)
     scene.delete(1, "orders", Self.a, by: .client("10.0.1.21"), at: 102, took: 2_000, status: 500)
     scene.expire(3, "orders", Self.a, at: 125)
@@ -108,7 +108,7 @@ struct ExpiryRuleTests {
 
   @Test("Up to three lines of one 1.x check round count as one removal")
   func once() {
-    var scene = Scene()
+    var scene = Scenario()
     for at in [133.4, 133.5, 135] { scene.expire(3, "orders", Self.a, at: at) }
     #expect(
       scene.judged(to: 250).findings(.instanceExpired).map(\.grade) == ["notice proved unheard"])
@@ -116,44 +116,44 @@ struct ExpiryRuleTests {
 
   @Test("Repeated expiries of an instance form one finding that ends with the last")
   func again() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100.0, to: 1_300, by: 100) {
       scene.expire(3, "orders", Self.a, at: second)
     }
     let found = scene.judged(to: 1_300).findings(.instanceExpired)
     #expect(found.map(\.grade) == ["notice proved again"])
     let one = try #require(found.first)
-    #expect(one.measured["count"] == 12 && one.ended == Scene.at(1_200))
-    #expect(one.evidence.map(\.at) == [Scene.at(100), Scene.at(1_200)])
+    #expect(one.measured["count"] == 12 && one.ended == Scenario.at(1_200))
+    #expect(one.evidence.map(\.at) == [Scenario.at(100), Scenario.at(1_200)])
   }
 
   @Test("An expiry after a standalone server's sleep is ignored", arguments: [false, true])
   func slept(_ isAsleep: Bool) {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     scene.add(1, .nodeStarted, .nacos, at: 0) { $0.name = $1.name("stand alone") }
     scene.expire(1, "orders", Self.a, at: 2_000)
-    scene.change(1) { $0.a = Scene.at(840).milliseconds }
+    scene.change(1) { $0.a = Scenario.at(840).milliseconds }
     scene.zones = [1: 0]
     if isAsleep { scene.pauses = [(node: 1, from: 842, to: 1_999)] }
     #expect(scene.judged(to: 2_020).findings(.instanceExpired).isEmpty == isAsleep)
   }
 
   @Test("The time of the last heartbeat is read from the removal line", arguments: [false, true])
-  func lineTells(_ isZoneKnown: Bool) throws {
-    var scene = Scene()
+  func lastBeatFromLine(_ isZoneKnown: Bool) throws {
+    var scene = Scenario()
     scene.expire(3, "orders", Self.a, at: 2_000)
     // The timestamp is in an unknown zone, eight hours off.
     let off: Int64 = isZoneKnown ? 0 : 8 * 3_600_000
-    scene.change(0) { $0.a = Scene.at(2_000 - 1_160).milliseconds - off }
+    scene.change(0) { $0.a = Scenario.at(2_000 - 1_160).milliseconds - off }
     scene.zones = isZoneKnown ? [3: 0] : [:]
     let one = try #require(scene.judged(to: 2_020).findings(.instanceExpired).first)
-    #expect(one.grade == "notice proved told" && one.began == Scene.at(840))
+    #expect(one.grade == "notice proved told" && one.began == Scenario.at(840))
     #expect(one.measured["lastBeatBeforeMs"] == 1_160_000)
   }
 
   @Test("A removal that failed removed nothing")
   func failed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.expire(3, "orders", Self.a, at: 133.4)
     scene.expire(3, "orders", Self.a, at: 133.5)
     scene.change(1) { $0.kind = .autoDeleteFailed }
@@ -162,7 +162,7 @@ struct ExpiryRuleTests {
 
   @Test("Expiries of one host within seconds form one finding across nodes")
   func host() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for port in 8080..<8084 {
       scene.expire(port % 3 + 1, "svc-\(port)", "10.0.1.21:\(port)", at: 133 + Double(port - 8080))
     }
@@ -175,14 +175,14 @@ struct ExpiryRuleTests {
 
   @Test("A round that spans a ten seconds' boundary is still one removal")
   func onceAcross() {
-    var scene = Scene()
+    var scene = Scenario()
     for at in [139.8, 140.1] { scene.expire(3, "orders", Self.a, at: at) }
     #expect(scene.judged(to: 250).findings(.instanceExpired).count == 1)
   }
 
   @Test("Two nodes that remove the same instance are two removals")
   func twoNodes() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.expire(1, "orders", Self.a, at: 133.4)
     scene.expire(3, "orders", Self.a, at: 136)
     let found = scene.judged(to: 250).findings(.instanceExpired)
@@ -190,8 +190,8 @@ struct ExpiryRuleTests {
   }
 
   /// A scenario in which node 3 removes `count` instances in a row whose heartbeats go to node 1.
-  private static func swept(_ count: Int, beating: Bool = true, apart: Double = 0.5) -> Scene {
-    var scene = Scene()
+  private static func swept(_ count: Int, beating: Bool = true, apart: Double = 0.5) -> Scenario {
+    var scene = Scenario()
     for number in 0..<count {
       let address = "10.0.1.\(number + 21):8080"
       scene.beats(1, "orders", address, from: 10, to: beating ? 400 : 100)
@@ -210,7 +210,7 @@ struct ExpiryRuleTests {
     #expect(found.map(\.grade) == ["critical likely"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(3)] && one.measured["count"] == 6)
-    #expect(one.evidence.count == 7 && one.evidence.first?.at == Scene.at(100))
+    #expect(one.evidence.count == 7 && one.evidence.first?.at == Scenario.at(100))
     #expect(all.findings(.expiredWhileBeating).count == 6)
   }
 

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("ghost-instance: an instance without heartbeats is never removed")
@@ -7,8 +7,8 @@ struct GhostRuleTests {
   static let a = "10.0.1.21:8080"
 
   /// An HTTP instance on three nodes whose heartbeats stop at `last`, while all logs continue.
-  private static func scene(last: Double = 100) -> Scene {
-    var scene = Scene()
+  private static func scene(last: Double = 100) -> Scenario {
+    var scene = Scenario()
     scene.hasAccessLogs = true
     scene.publish("orders", a + "#true", owner: 2, at: 1)
     scene.beats(2, "orders", a, from: 5, to: last + 1)
@@ -22,14 +22,14 @@ struct GhostRuleTests {
     #expect(found.map(\.grade) == ["warning likely"])
     #expect(one.key == Self.a && one.from == NodeID(2) && one.healed == false)
     #expect(one.affected == [NodeID(1), NodeID(2), NodeID(3)])
-    #expect(Scene.seconds(one.began) == 100 && one.measured["silentMs"] == 220_000)
+    #expect(Scenario.seconds(one.began) == 100 && one.measured["silentMs"] == 220_000)
     // The registration and the last heartbeat; pushed lists are not retained that long.
-    #expect(one.evidence.map { Scene.seconds($0.at).rounded() } == [1, 100])
+    #expect(one.evidence.map { Scenario.seconds($0.at).rounded() } == [1, 100])
   }
 
   @Test("A ghost instance on 1.x is detected from datum lines")
   func datum() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.hasAccessLogs = true
     scene.datumAll(.datumAdded, "orders", Self.a, owner: 1, at: 1)
     scene.beats(1, "orders", Self.a, from: 5, to: 100)
@@ -44,7 +44,7 @@ struct GhostRuleTests {
     scene.beats(3, "orders", Self.a, from: 300, to: 400)
     let found = scene.judged(to: 400).findings(.ghostInstance)
     #expect(found.map(\.healed) == [true])
-    #expect(try #require(found.first).ended <= Scene.at(360))
+    #expect(try #require(found.first).ended <= Scenario.at(360))
   }
 
   @Test("A removed, deregistered or unhealthy instance is not a ghost")
@@ -67,7 +67,7 @@ struct GhostRuleTests {
     var scene = Self.scene()
     scene.publish("orders", "1795384899000_10.0.1.21_41001", owner: 1, at: 99)
     #expect(scene.judged(to: 320).findings(.ghostInstance).isEmpty)
-    var only = Scene()
+    var only = Scenario()
     only.hasAccessLogs = true
     only.publish("orders", "1795384801000_10.0.1.21_41001", owner: 1, at: 1)
     #expect(only.judged(to: 320).findings(.ghostInstance).isEmpty)
@@ -95,14 +95,14 @@ struct GhostRuleTests {
 
   @Test("Five ineffective removals in a row are a loop, counting each check round once")
   func loop() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for second in stride(from: 100.0, to: 140, by: 5) {
       scene.expire(3, "orders", Self.a, at: second)
     }
     let found = scene.judged(to: 200).findings(.ghostInstance)
     #expect(found.map(\.grade) == ["warning proved loop"])
     #expect(found.first?.measured["count"] == 8 && found.first?.healed == true)
-    var round = Scene()
+    var round = Scenario()
     for second in [100.0, 100.1, 100.2, 105, 105.1, 105.2] {
       round.expire(3, "orders", Self.a, at: second)
     }

@@ -1,25 +1,25 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("health-check-failing: a persistent instance fails its health checks")
 struct HealthCheckRuleTests {
   static let a = "10.0.1.21:8080"
 
-  private func failing(isProbed: Bool = true) -> Scene {
-    var scene = Scene()
+  private func failing(isProbed: Bool = true) -> Scenario {
+    var scene = Scenario()
     scene.datum(1, .unhealthy, "orders", Self.a, at: 100)
     scene.change(scene.events.count - 1) { $0.b = isProbed ? 1 : 0 }
     return scene
   }
 
-  private func store(_ scene: inout Scene, _ kind: EventKind, at seconds: Double) {
+  private func store(_ scene: inout Scenario, _ kind: EventKind, at seconds: Double) {
     scene.datum(1, kind, "orders", Self.a, at: seconds)
     scene.change(scene.events.count - 1) { $0.flags.insert(.persistent) }
   }
 
   /// The grades of the findings if the node keeps logging until `end`.
-  private func grades(_ scene: Scene, to end: Double = 400) -> [String] {
+  private func grades(_ scene: Scenario, to end: Double = 400) -> [String] {
     var scene = scene
     for second in stride(from: 100, through: end, by: 10) {
       scene.add(1, .alive, .namingServer, at: second)

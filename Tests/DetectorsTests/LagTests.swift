@@ -1,4 +1,4 @@
-import Scenes
+import Scenarios
 import Testing
 
 @testable import Analysis
@@ -11,8 +11,8 @@ struct LagTests {
   /// An offline at second 30 that nodes 1 and 2 push.
   ///
   /// Node 3 logs nothing about it.
-  private func offline(hasSubscriberOnThird: Bool = true) -> Scene {
-    var scene = Scene()
+  private func offline(hasSubscriberOnThird: Bool = true) -> Scenario {
+    var scene = Scenario()
     for node in 1...3 {
       scene.change(node, "stock", Self.client, at: 1)
       if node < 3 || hasSubscriberOnThird { scene.push(node, "stock", 1, of: 1, at: 1.6) }
@@ -22,15 +22,15 @@ struct LagTests {
     return scene
   }
 
-  private func loseLeader(_ scene: inout Scene, from: Double, to: Double) {
+  private func loseLeader(_ scene: inout Scenario, from: Double, to: Double) {
     for second in stride(from: from, to: to, by: 5) {
       scene.raft(3, .raftPreVote, Connectivity.metadataGroup, at: second)
     }
   }
 
-  private func tasks(_ scene: Scene, at end: Double) -> [String] {
+  private func tasks(_ scene: Scenario, at end: Double) -> [String] {
     let verdicts = scene.judged(to: end)
-    return LastRequests(verdicts.judgements, verdicts.world).open.map {
+    return LastRequestAudit(verdicts.operationResults, verdicts.clusterState).open.map {
       "\($0.reason.rawValue) \($0.nodes.map(\.rawValue)) \($0.isCertain ? "certain" : "possible")"
     }
   }
@@ -74,12 +74,12 @@ struct LagTests {
     #expect(tasks(scene, at: 120).isEmpty)
     let finding = try #require(scene.judged(to: 120).findings(.syncMissing).first)
     #expect(finding.healed == true && finding.to == NodeID(3))
-    #expect((71...72).contains(Scene.seconds(finding.ended)))
+    #expect((71...72).contains(Scenario.seconds(finding.ended)))
   }
 
   /// Sizes that a node pushes when `changes` (second, published, delivered) happen: one list 0.55 s after each, merged as Nacos does.
   private func push(
-    _ changes: [(Double, Int32, Int32)], hasBothSizes: Bool, into scene: inout Scene
+    _ changes: [(Double, Int32, Int32)], hasBothSizes: Bool, into scene: inout Scenario
   ) {
     var rebuilt = 0.0
     for (second, _, _) in changes.sorted(by: <) where second > rebuilt {
@@ -97,7 +97,7 @@ struct LagTests {
   func rollingDeploy(hasBothSizes: Bool) {
     for offset in [-0.6, -0.2, 0.1, 0.53, 0.57, 0.9] {
       for lineDelay in [-0.05, 0, 0.05, 0.6] {
-        var scene = Scene()
+        var scene = Scenario()
         scene.hasAccessLogs = true
         for node in 1...3 {
           scene.change(node, "stock", Self.client, at: 1)
@@ -116,7 +116,7 @@ struct LagTests {
 
   @Test("A restarted instance that registers with the next offline is not blamed on a peer")
   func restartedWithNextOffline() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.hasAccessLogs = true
     let other = "10.3.0.8:9000"
     for node in 1...3 {

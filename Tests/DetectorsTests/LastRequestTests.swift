@@ -1,4 +1,4 @@
-import Scenes
+import Scenarios
 import Testing
 
 @testable import Analysis
@@ -9,8 +9,8 @@ struct LastRequestTests {
   private static let a = addresses[0]
 
   /// A scenario with `count` online instances of `orders`.
-  private func registered(_ count: Int = 1) -> Scene {
-    var scene = Scene()
+  private func registered(_ count: Int = 1) -> Scenario {
+    var scene = Scenario()
     for (place, address) in Self.addresses.prefix(count).enumerated() {
       scene.publish(
         "orders", address + "#true", owner: 2, at: 1 + 3 * Double(place), list: Int32(place + 1))
@@ -18,13 +18,13 @@ struct LastRequestTests {
     return scene
   }
 
-  private func open(_ scene: Scene, to end: Double = 120) -> [OpenEnd] {
+  private func open(_ scene: Scenario, to end: Double = 120) -> [UnresolvedIssue] {
     let verdicts = scene.judged(to: end)
-    return LastRequests(verdicts.judgements, verdicts.world).open
+    return LastRequestAudit(verdicts.operationResults, verdicts.clusterState).open
   }
 
   /// Somebody opens the page of `orders` on node 1 and clicks, and the click fails.
-  private func clicked(among count: Int) -> Scene {
+  private func clicked(among count: Int) -> Scenario {
     var scene = registered(count)
     scene.page(1, "orders", size: 900, at: 28)
     scene.hiddenPut(1, at: 35.3, took: 5_000, status: 500, api: 3)
@@ -76,7 +76,7 @@ struct LastRequestTests {
 
   @Test("A failed request has an unknown outcome if no line shows the instance")
   func failedUnseen() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3, status: 500)
     let found = open(scene)
     #expect(found.map(\.reason) == [.unknown] && !found.contains(where: \.isCertain))
@@ -103,15 +103,15 @@ struct LastRequestTests {
     scene.put(3, "orders", Self.a, enabled: false, at: 70.3)
     scene.push(3, "orders", 0, of: 1, at: 75)
     let verdicts = scene.judged(to: 120)
-    let requests = LastRequests(verdicts.judgements, verdicts.world)
-    let first = try #require(verdicts.judgements.first)
+    let requests = LastRequestAudit(verdicts.operationResults, verdicts.clusterState)
+    let first = try #require(verdicts.operationResults.first)
     #expect(first.findings.contains { $0.healed == false })
     #expect(requests.open.isEmpty && !requests.findings(of: first).contains { $0.healed == false })
   }
 
   @Test("One click explains one return, not two", arguments: [(0, 2, 2), (1, 2, 0), (2, 0, 0)])
   func returns(clicks: Int, left: Int, certain: Int) {
-    var scene = Scene()
+    var scene = Scenario()
     for service in ["orders", "carts"] {
       let address = service == "orders" ? Self.a : Self.addresses[1]
       scene.publish(service, address + "#true", owner: 2, at: 1)
@@ -133,9 +133,9 @@ struct LastRequestTests {
     awake.pauses = []
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 91.2)
     awake.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 91.2)
-    let operations = scene.judged(to: 120).judgements.map(\.operation)
+    let operations = scene.judged(to: 120).operationResults.map(\.operation)
     #expect(operations.count == 1 && operations.first?.executed?.node == NodeID(2))
-    #expect(awake.judged(to: 120).judgements.count == 2)
+    #expect(awake.judged(to: 120).operationResults.count == 2)
   }
 
   @Test("A click that is identified late is closed by a request that came in between")
@@ -144,21 +144,21 @@ struct LastRequestTests {
     scene.hiddenPut(2, at: 30.3, api: 3)
     scene.pushAll("orders", 0, of: 1, at: 31)
     scene.delete(2, "orders", Self.a, by: .client("10.0.1.21"), at: 33.3)
-    let click = try #require(scene.judged(to: 120).judgements.first?.operation)
+    let click = try #require(scene.judged(to: 120).operationResults.first?.operation)
     #expect(click.kind == .offline && click.closedBy == .deregister)
   }
 
   @Test("A service that a peer's old copy of the client removes is lost, not deregistered")
   func lostInRestart() throws {
     let client = "1795389600000_10.0.1.21_50000"
-    var scene = Scene()
+    var scene = Scenario()
     scene.synced(2, "1795389500000_10.0.1.99_50000", at: 1)
     scene.connect(2, client, at: 10)
     scene.change(2, "orders", client, at: 10.1)
     scene.synced(2, client, at: 14)
     scene.remove(2, "orders", client, at: 14.002)
     let verdicts = scene.judged(to: 120)
-    #expect(verdicts.judgements.isEmpty)
+    #expect(verdicts.operationResults.isEmpty)
     #expect(verdicts.findings(.lostInRestart).map(\.grade) == ["critical likely"])
     scene.change(2, "orders", client, at: 60)
     #expect(scene.judged(to: 120).findings(.lostInRestart).map(\.healed) == [true])

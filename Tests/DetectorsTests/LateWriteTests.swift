@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("Writes that take effect late or despite an error")
@@ -7,8 +7,8 @@ struct LateWriteTests {
   static let a = "10.0.1.21:8080"
   static let client = "10.0.1.21:8080#true"
 
-  private static func scene() -> Scene {
-    var scene = Scene()
+  private static func scene() -> Scenario {
+    var scene = Scenario()
     scene.publish("orders", client, owner: 2, at: 1)
     scene.hasAccessLogs = true
     return scene
@@ -20,14 +20,14 @@ struct LateWriteTests {
     scene.put(2, "orders", Self.a, enabled: false, at: 35.1, took: 5_000, status: 500)
     scene.pushAll("orders", 0, of: 1, at: 95)
     let verdicts = scene.judged(to: 150)
-    #expect(verdicts.judgements.count == 1)
-    #expect(verdicts.judgements[0].effects.map(\.state) == [.applied, .applied, .applied])
+    #expect(verdicts.operationResults.count == 1)
+    #expect(verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .applied])
     let finding = try #require(verdicts.findings(.operationFailed).first)
     #expect(finding.grade == "warning proved 5xx-done")
     #expect((58_000...61_000).contains(finding.measured["delayMs"] ?? 0))
     #expect(verdicts.findings.map(\.rule) == [.operationFailed])
     #expect(
-      OpenEnds.of(LastRequests(verdicts.judgements, verdicts.world), [], verdicts.world).isEmpty)
+      UnresolvedIssues.of(LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState).isEmpty)
   }
 
   @Test("A request that was answered 500 and had no effect must be repeated")
@@ -36,7 +36,7 @@ struct LateWriteTests {
     scene.put(2, "orders", Self.a, enabled: false, at: 35.1, took: 5_000, status: 500)
     let verdicts = scene.judged(to: 150)
     #expect(verdicts.findings(.operationFailed).map(\.grade) == ["warning proved 5xx"])
-    let open = OpenEnds.of(LastRequests(verdicts.judgements, verdicts.world), [], verdicts.world)
+    let open = UnresolvedIssues.of(LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState)
     #expect(open.map(\.reason) == [.failed])
   }
 
@@ -48,7 +48,7 @@ struct LateWriteTests {
     // Its log goes on.
     scene.push(3, "payments", 0, of: 0, at: 50)
     let verdicts = scene.judged(to: 100)
-    #expect(verdicts.judgements[0].effects.map(\.state) == [.applied, .applied, .notEvaluable])
+    #expect(verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .notEvaluable])
     #expect(verdicts.verdict(.sync) == "possible noListInTime")
   }
 
@@ -59,7 +59,7 @@ struct LateWriteTests {
     for node in 1...2 { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.remove(3, "orders", Self.client, at: 47)
     scene.push(3, "orders", 0, of: 0, at: 47.6)
-    let effect = scene.judged(to: 100).judgements[0].effects[2]
+    let effect = scene.judged(to: 100).operationResults[0].effects[2]
     #expect(effect.state == .notApplied && effect.reason == .left)
   }
 }

@@ -1,12 +1,12 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("log-gap: a log that is written all the time is missing for a while")
 struct LogGapRuleTests {
   /// One line of an access log every 4 s.
   private static func requests(
-    _ scene: inout Scene, _ node: Int, from: Double, to: Double, every: Double = 4
+    _ scene: inout Scenario, _ node: Int, from: Double, to: Double, every: Double = 4
   ) {
     for second in stride(from: from, through: to, by: every) {
       scene.add(node, .alive, .access, at: second)
@@ -14,13 +14,13 @@ struct LogGapRuleTests {
   }
 
   /// Adds a connection check every 3 s.
-  private static func checks(_ scene: inout Scene, _ node: Int, from: Double, to: Double) {
+  private static func checks(_ scene: inout Scenario, _ node: Int, from: Double, to: Double) {
     for second in stride(from: from, through: to, by: 3) { scene.check(node, at: second) }
   }
 
   /// Three nodes that get requests until second 700, node 2 only during `parts`.
-  private static func scene(_ parts: [(Double, Double)], every: Double = 4) -> Scene {
-    var scene = Scene()
+  private static func scene(_ parts: [(Double, Double)], every: Double = 4) -> Scenario {
+    var scene = Scenario()
     requests(&scene, 1, from: -170, to: 700)
     requests(&scene, 3, from: -170, to: 700)
     for (from, to) in parts { requests(&scene, 2, from: from, to: to, every: every) }
@@ -33,24 +33,24 @@ struct LogGapRuleTests {
     let one = try #require(found.first)
     #expect(found.map(\.grade) == ["notice possible end"])
     #expect(one.affected == [NodeID(2)] && one.detail == "access" && one.healed == false)
-    #expect(Scene.seconds(one.began) == 198 && Scene.seconds(one.ended) == 700)
-    #expect(one.evidence.map { Scene.seconds($0.at) } == [198] && one.opener == one.evidence.first)
+    #expect(Scenario.seconds(one.began) == 198 && Scenario.seconds(one.ended) == 700)
+    #expect(one.evidence.map { Scenario.seconds($0.at) } == [198] && one.opener == one.evidence.first)
   }
 
   @Test("A gap cites its surrounding lines and appears in the table of logs")
   func pause() throws {
     var detectors = Detectors(nodeCount: 3)
     let scene = Self.scene([(-170, 200), (400, 700)])
-    let world = scene.play(
+    let clusterState = scene.play(
       to: 700, second: { detectors.advance(to: $0, $1) }, observe: { detectors.observe($0, $1) })
-    detectors.finish(world)
-    let found = detectors.standing(at: world.now).filter { $0.rule == .logGap }
+    detectors.finish(clusterState)
+    let found = detectors.standing(at: clusterState.now).filter { $0.rule == .logGap }
     #expect(found.map(\.grade) == ["notice possible"])
-    #expect(found.first?.evidence.map { Scene.seconds($0.at) } == [198, 400])
+    #expect(found.first?.evidence.map { Scenario.seconds($0.at) } == [198, 400])
     #expect(found.first?.healed == true && found.first?.measured["missingMs"] == 202_000)
-    let gaps = detectors.gaps.gaps(of: NodeID(2), .access, at: world.now)
-    #expect(gaps.map { [Scene.seconds($0.from), Scene.seconds($0.until)] } == [[198, 400]])
-    #expect(detectors.gaps.gaps(of: NodeID(1), .access, at: world.now).isEmpty)
+    let gaps = detectors.gaps.gaps(of: NodeID(2), .access, at: clusterState.now)
+    #expect(gaps.map { [Scenario.seconds($0.from), Scenario.seconds($0.until)] } == [[198, 400]])
+    #expect(detectors.gaps.gaps(of: NodeID(1), .access, at: clusterState.now).isEmpty)
   }
 
   @Test("A log that begins after the node's other logs is reported")
@@ -61,12 +61,12 @@ struct LogGapRuleTests {
     let found = scene.judged(to: 700).findings(.logGap)
     #expect(found.map(\.grade) == ["notice possible late"])
     #expect(found.first?.measured["missingMs"] == 380_000)
-    #expect(found.first?.evidence.map { Scene.seconds($0.at) } == [200])
+    #expect(found.first?.evidence.map { Scenario.seconds($0.at) } == [200])
   }
 
   @Test("A gap in the connection check log is likely, not just possible")
   func connections() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 {
       Self.checks(&scene, node, from: 0, to: node == 3 ? 299 : 700)
@@ -81,7 +81,7 @@ struct LogGapRuleTests {
 
   @Test("A minute of new connections does not make a log continuous")
   func burst() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 {
       for second in stride(from: 0.0, through: 700, by: 3) {
@@ -103,7 +103,7 @@ struct LogGapRuleTests {
 
   @Test("Traffic that ends on all nodes is not a gap")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { Self.requests(&scene, node, from: -170, to: 200) }
     #expect(scene.judged(to: 700).findings(.logGap).isEmpty)
   }
@@ -124,7 +124,7 @@ struct LogGapRuleTests {
   @Test(
     "A machine's sleep is not a gap, whichever log resumes first", arguments: [true, false])
   func slept(_ isAsleep: Bool) {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     if isAsleep { scene.pauses = [(node: 1, from: 200, to: 500)] }
     Self.checks(&scene, 1, from: -170, to: 199)
     Self.checks(&scene, 1, from: 505, to: 700)
@@ -133,8 +133,8 @@ struct LogGapRuleTests {
   }
 
   @Test("A gap after a sleep is still reported")
-  func gapBehindSleep() {
-    var scene = Scene(nodes: 1)
+  func gapAfterSleep() {
+    var scene = Scenario(nodes: 1)
     scene.pauses = [(node: 1, from: 200, to: 500)]
     Self.checks(&scene, 1, from: -170, to: 199)
     Self.checks(&scene, 1, from: 501, to: 700)

@@ -1,12 +1,12 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("member-flapping: a node loses sight of a member and finds it again")
 struct MemberRuleTests {
   @Test("A member that leaves the list and returns is a proved loss")
   func list() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
     scene.peer(1, .memberReportFailed, 3, at: 100)
     scene.list(1, [1, 2], from: [1, 2, 3], at: 108)
@@ -16,12 +16,12 @@ struct MemberRuleTests {
     let one = try #require(found.first)
     #expect(one.from == NodeID(1) && one.to == NodeID(3) && one.healed == true)
     #expect(one.measured["listChanges"] == 2)
-    #expect(one.began == Scene.at(100) && one.ended == Scene.at(160))
+    #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(160))
   }
 
   @Test("A single server whose list is empty for a moment lost nobody")
   func itself() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     scene.list(1, [], from: [1], at: 100)
     scene.list(1, [1], from: [], at: 102)
     #expect(scene.judged().findings(.memberFlapping).isEmpty)
@@ -29,7 +29,7 @@ struct MemberRuleTests {
 
   @Test("Failed reports during a slow start are ignored")
   func comingUp() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.life(1, .nodeStarting, at: 100)
     for second in stride(from: 135.0, to: 170, by: 2) {
       scene.peer(1, .memberReportFailed, 3, at: second)
@@ -42,58 +42,58 @@ struct MemberRuleTests {
 
   @Test("A list that stays short is not healed, however quiet it gets")
   func unhealed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
     scene.list(1, [1, 2], from: [1, 2, 3], at: 108)
     let found = scene.judged(to: 300).findings(.memberFlapping)
-    #expect(found.first?.healed == false && found.first?.ended == Scene.at(300))
+    #expect(found.first?.healed == false && found.first?.ended == Scenario.at(300))
   }
 
   @Test("A list that regains its length heals the loss, even with a new address")
   func newAddress() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2], from: [1, 2, 3], at: 108)
     scene.list(1, [1, 2, 4], from: [1, 2], at: 160)
     let found = scene.judged(to: 300).findings(.memberFlapping)
     #expect(found.count == 1 && found.first?.healed == true)
-    #expect(found.first?.ended == Scene.at(160))
+    #expect(found.first?.ended == Scenario.at(160))
   }
 
   @Test("Losses are computed from the old list in the line itself")
   func overnight() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2, 3], from: [1], at: 50)
     scene.list(1, [4, 5], from: [4, 5, 6], at: 1_000)
     let found = scene.judged(to: 1_100).findings(.memberFlapping)
-    #expect(found.map(\.detail) == [Scene.address(6)])
+    #expect(found.map(\.detail) == [Scenario.address(6)])
   }
 
   @Test("In a log that begins with a loss and shows no start, the loss counts if it stays")
   func beginning() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     scene.isTicking = false
     scene.list(1, [1, 2], from: [1, 2, 3], at: 1)
-    #expect(scene.judged(to: 5).findings(.memberFlapping).map(\.detail) == [Scene.address(3)])
+    #expect(scene.judged(to: 5).findings(.memberFlapping).map(\.detail) == [Scenario.address(3)])
     scene.list(1, [1, 2, 3], from: [1, 2], at: 9)
     #expect(scene.judged(to: 15).findings(.memberFlapping).isEmpty)
   }
 
   @Test("Failed reports without a list change are a likely loss that heals after 20 s")
   func reports() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 104, 108, 112] {
       scene.peer(1, .memberReportFailed, 2, at: second)
       scene.peer(1, .distroVerifyCancelled, 2, at: second + 1, log: .namingDistro)
     }
     let found = scene.judged(to: 200).findings(.memberFlapping)
     #expect(found.map(\.grade) == ["warning likely"])
-    #expect(found.first?.healed == true && found.first?.ended == Scene.at(113))
+    #expect(found.first?.healed == true && found.first?.ended == Scenario.at(113))
     #expect(found.first?.measured["count"] == 8)
   }
 
   @Test("A single failed report, the same list again, and a restart are quiet")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.peer(1, .memberReportFailed, 2, at: 100)
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 120)
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 125)
@@ -109,7 +109,7 @@ struct MemberRuleTests {
 
   @Test("The loss of a node that keeps restarting is reported")
   func restarting() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
     for at in [200.0, 400, 600] { scene.life(3, .nodeStarted, at: at) }
     scene.list(1, [1, 2], from: [1, 2, 3], at: 605)

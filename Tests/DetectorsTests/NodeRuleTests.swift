@@ -1,4 +1,4 @@
-import Scenes
+import Scenarios
 import Testing
 
 @testable import Analysis
@@ -7,45 +7,45 @@ import Testing
 struct NodeRuleTests {
   @Test("A node that writes nothing while its peers go on was silent")
   func silent() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 141)]
     let found = scene.judged(to: 200).findings(.nodeSilent)
     // No peer missed it: its log may only be incomplete.
     #expect(found.map(\.grade) == ["notice likely unnoticed"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(2)] && one.healed == true)
-    #expect(one.began == Scene.at(99) && one.ended == Scene.at(141))
+    #expect(one.began == Scenario.at(99) && one.ended == Scenario.at(141))
     #expect(one.measured["silentMs"] == 42_000 && one.evidence.count == 2)
   }
 
   @Test("A late record does not end a detected silence")
   func late() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 141)]
     var rules = NodeRules()
     rules.prepare(nodeCount: 3)
     var late = Event(
-      written: Scene.at(103), node: NodeID(2), log: .access, kind: .alive,
+      written: Scenario.at(103), node: NodeID(2), log: .access, kind: .alive,
       evidence: RecordRef(source: SourceID(2), file: 0, offset: 0, length: 1, line: 1))
     late.flags.insert(.late)
     var isFed = false
     _ = scene.play(
       to: 200, second: { rules.advance(to: $0, $1) },
-      observe: { event, world in
-        if event.at > Scene.at(130), !isFed {
-          rules.observe(late, world)
+      observe: { event, clusterState in
+        if event.at > Scenario.at(130), !isFed {
+          rules.observe(late, clusterState)
           isFed = true
         }
-        rules.observe(event, world)
+        rules.observe(event, clusterState)
       })
-    let found = rules.findings(at: Scene.at(200))
-    #expect(isFed && found.map(\.began) == [Scene.at(99)])
-    #expect(found.first?.ended == Scene.at(141))
+    let found = rules.findings(at: Scenario.at(200))
+    #expect(isFed && found.map(\.began) == [Scenario.at(99)])
+    #expect(found.first?.ended == Scenario.at(141))
   }
 
   @Test("A node without a continuously written log is not reported as silent")
   func restingLogs() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     // A few lines do not make remote.log continuous.
     scene.add(2, .alive, .remote, at: 85)
@@ -68,7 +68,7 @@ struct NodeRuleTests {
     "Without peer logs to check, a pause in the logs counts as a pause of the node"
   )
   func withoutWitness() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 {
       for second in stride(from: 0.0, through: 200, by: 3)
@@ -82,29 +82,29 @@ struct NodeRuleTests {
 
   @Test("A node that never writes again is likely gone: its log may have been cut")
   func unhealed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 9_999)]
     let found = scene.judged(to: 200).findings(.nodeSilent)
     #expect(found.map(\.grade) == ["notice likely unnoticed"])
-    #expect(found.first?.healed == false && found.first?.ended == Scene.at(200))
+    #expect(found.first?.healed == false && found.first?.ended == Scenario.at(200))
   }
 
   @Test("A gap between two rare lines is no silence where the access log begins later")
   func tails() {
     for (begin, isSilent) in [(150.0, false), (9_999, true)] {
-      var scene = Scene()
+      var scene = Scenario()
       scene.hasAccessLogs = true
       scene.pauses = [(node: 2, from: -999, to: begin)]
       for second in [100.0, 130] { scene.peer(2, .memberReportFailed, 1, at: second) }
       for second in [105.0, 109, 113] { scene.peer(1, .memberReportFailed, 2, at: second) }
       let found = scene.judged(to: 200).findings(.nodeSilent)
-      #expect(found.contains { $0.began == Scene.at(100) } == isSilent, "\(begin)")
+      #expect(found.contains { $0.began == Scenario.at(100) } == isSilent, "\(begin)")
     }
   }
 
   @Test("Peer failures long after a log ends do not confirm the silence")
   func missedLater() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 9_999)]
     for second in [180.0, 184, 188] { scene.peer(1, .memberReportFailed, 2, at: second) }
     let cut = scene.judged(to: 200).findings(.nodeSilent)
@@ -116,39 +116,39 @@ struct NodeRuleTests {
 
   @Test("Gaps in quiet logs do not count after the continuous log was truncated")
   func cutBefore() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 50, to: 9_999)]
     for second in [60.0, 75, 100, 180] { scene.life(2, .alive, at: second) }
     // It stops then, and its peers say so.
     scene.life(2, .nodeStopping, at: 180)
     for second in [182.0, 186, 190] { scene.peer(1, .memberReportFailed, 2, at: second) }
     let found = scene.judged(to: 200).findings(.nodeSilent)
-    #expect(found.allSatisfy { $0.grade == "notice likely unnoticed" && $0.began <= Scene.at(75) })
+    #expect(found.allSatisfy { $0.grade == "notice likely unnoticed" && $0.began <= Scenario.at(75) })
   }
 
   @Test("A silence of all nodes at once is not reported")
   func all() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = (1...3).map { (node: $0, from: 100, to: 141) }
     #expect(scene.judged(to: 200).findings(.nodeSilent).isEmpty)
   }
 
   @Test("A node that is idle for 7 s at a time is not silent after 13")
   func cadence() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: -9_999, to: 9_999)]
     for second in stride(from: 0.0, through: 91, by: 7) { scene.life(2, .alive, at: second) }
     for second in stride(from: 104.0, through: 200, by: 7) { scene.life(2, .alive, at: second) }
     #expect(scene.judged(to: 200).findings(.nodeSilent).isEmpty)
     // The same pause counts for a node that logs every 3 s.
-    var busy = Scene()
+    var busy = Scenario()
     busy.pauses = [(node: 2, from: 92, to: 104)]
     #expect(busy.judged(to: 200).findings(.nodeSilent).count == 1)
   }
 
   @Test("A clean stop is not a silence, and the restart is reported")
   func stopped() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.life(2, .nodeStopping, at: 100)
     scene.pauses = [(node: 2, from: 101, to: 160)]
     scene.life(2, .nodeStarted, at: 165)
@@ -161,14 +161,14 @@ struct NodeRuleTests {
 
   @Test("Starts that follow each other within a minute are all counted")
   func quickRestarts() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 100, 135, 135] { scene.life(2, .nodeStarted, at: second) }
     #expect(scene.judged(to: 200).findings(.nodeRestarted).count == 2)
   }
 
   @Test("The start that a log begins with is no restart, two start lines of one start are one")
   func firstStart() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.isTicking = false
     for node in 1...3 {
       scene.life(node, .nodeStarting, at: 0)
@@ -183,7 +183,7 @@ struct NodeRuleTests {
 
   @Test("Silence in the middle of a start belongs to the start, though its peers cannot reach it")
   func starting() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 160)]
     scene.life(2, .nodeStarting, at: 99.5)
     for second in [105.0, 109, 113] { scene.peer(1, .memberReportFailed, 2, at: second) }
@@ -194,7 +194,7 @@ struct NodeRuleTests {
 
   @Test("A node that was killed was silent before it started")
   func killed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pauses = [(node: 2, from: 100, to: 160)]
     for second in [105.0, 109, 113] { scene.peer(1, .memberReportFailed, 2, at: second) }
     scene.life(2, .nodeStarting, at: 160)

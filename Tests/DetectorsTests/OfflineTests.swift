@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("Cause analysis of an offline on 2.x and 3.x")
@@ -10,8 +10,8 @@ struct OfflineTests {
   static let successor = "1795384900000_10.0.1.21_5001"
 
   /// An instance of an HTTP client, offline at second 30, hidden on every node at 31; every node's access log is read.
-  static func offline(_ client: String = client) -> Scene {
-    var scene = Scene()
+  static func offline(_ client: String = client) -> Scenario {
+    var scene = Scenario()
     scene.publish("orders", client, owner: 2, at: 1)
     scene.hasAccessLogs = true
     scene.put(2, "orders", a, enabled: false, at: 30.1, took: 100)
@@ -22,8 +22,8 @@ struct OfflineTests {
   @Test("All causes are ruled out for an offline that stays in force")
   func stays() {
     let verdicts = Self.offline().judged(to: 100)
-    let causes = verdicts.judgements[0].differential
-    #expect(Set(causes.map(\.name)) == Set(Cause.Name.allCases))
+    let causes = verdicts.operationResults[0].differential
+    #expect(Set(causes.map(\.name)) == Set(CandidateCause.Name.allCases))
     #expect(causes.allSatisfy { $0.verdict == .ruledOut })
     #expect(verdicts.verdict(.heartbeatAfterOffline) == "ruled-out beatCannotEnableV2")
     #expect(verdicts.verdict(.reregisteredAfterOffline) == "ruled-out nobodyReturned")
@@ -112,7 +112,7 @@ struct OfflineTests {
   @Test("An offline instance that registers again and is not listed inherited the offline")
   func bornHidden() {
     // The log begins after the first registration.
-    var scene = Scene()
+    var scene = Scenario()
     scene.hasAccessLogs = true
     scene.pushAll("orders", 2, of: 2, at: 20)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
@@ -141,7 +141,7 @@ struct OfflineTests {
         == (back ? "likely recordExpiredWhileAlive" : "possible recordExpiredWhileAlive"))
     let found = verdicts.findings(.offlineRecordExpired)
     #expect(found.map(\.grade) == ["critical proved"])
-    #expect(found.first?.affected == verdicts.world.allNodes && found.first?.healed == false)
+    #expect(found.first?.affected == verdicts.clusterState.allNodes && found.first?.healed == false)
   }
 
   @Test("A record that expires after its instance left is normal clean-up")
@@ -234,7 +234,7 @@ struct OfflineTests {
 
   @Test("A connection's own new registration is not blamed on a peer")
   func publishedAgain() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.hasAccessLogs = true
     scene.publish("orders", Self.connection, owner: 2, at: 1)
     // Another port in place of the first: the line is the same.
@@ -265,7 +265,7 @@ struct OfflineTests {
     "A delay over 3 s is sync-delay; from 10 s it is critical and a split view",
     arguments: [(37.0, "warning"), (45, "critical")])
   func late(_ at: Double, _ severity: String) throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -280,7 +280,7 @@ struct OfflineTests {
 
   @Test("Large clock uncertainty makes a delay only possible")
   func wide() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.clocks[3] = ClockBound(low: -4_000, high: 4_000, applied: 0, pairs: 2)
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
@@ -295,7 +295,7 @@ struct OfflineTests {
     "A node that keeps listing the instance gives sync-missing and split-view"
   )
   func missing() throws {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -314,7 +314,7 @@ struct OfflineTests {
     "A failed offline gives only operation-failed, with a variant per status",
     arguments: [(UInt16(410), "410"), (500, "5xx"), (403, "")])
   func failed(_ status: UInt16, _ variant: String) {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 32.1, took: 2_007, status: status)
     scene.pushAll("orders", 1, of: 1, at: 40)
@@ -328,7 +328,7 @@ struct OfflineTests {
 
   @Test("An offline that changed nothing may have named the wrong instance")
   func missedTarget() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.pushAll("orders", 0, of: 0, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     scene.pushAll("orders", 0, of: 0, at: 40)
@@ -337,7 +337,7 @@ struct OfflineTests {
 
   @Test("An offline in the wrong group is reported as a missed target")
   func missedTwin() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("billing@@orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     let silent = scene.judged(to: 100)
@@ -360,7 +360,7 @@ struct OfflineTests {
     "A v3 response with an unusual size may hold an error if no node changed",
     arguments: [(Int64(97), true), (53, false), (42, false)])
   func oddAnswer(_ size: Int64, _ isOdd: Bool) {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     let at = scene.request(
       2, .update, scene.instance("orders", Self.a), by: .console, at: 30.1, api: 3,
@@ -379,7 +379,7 @@ struct OfflineTests {
 
   @Test("A reappearance is not ruled out by logs that end too early")
   func endsEarly() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.a + "#true", owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     scene.pushAll("orders", 0, of: 1, at: 31)
@@ -391,18 +391,18 @@ struct OfflineTests {
       scene.change(node, "orders", "10.0.1.21:8080#true", at: 70)
     }
     let verdicts = scene.judged(to: 100)
-    for name in [Cause.Name.reregisteredAfterOffline, .offlineForgotten, .undoneByPeer] {
+    for name in [CandidateCause.Name.reregisteredAfterOffline, .offlineForgotten, .undoneByPeer] {
       #expect(verdicts.verdict(name) == "not-evaluable noEvidenceAnywhere")
     }
   }
 
   @Test("No cause is ruled out without evidence from any node")
   func blind() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1)
     let verdicts = scene.judged(to: 100)
     for name in [
-      Cause.Name.reregisteredAfterOffline, .offlineForgotten, .undoneByPeer, .sync,
+      CandidateCause.Name.reregisteredAfterOffline, .offlineForgotten, .undoneByPeer, .sync,
       .operationMissedTarget,
     ] {
       #expect(verdicts.verdict(name) == "not-evaluable noEvidenceAnywhere")
@@ -451,7 +451,7 @@ struct OfflineTests {
 
   @Test("write-not-forwarded is ruled out for forwarded requests and for v3 offlines")
   func forwarding() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3, took: 30)
     scene.put(2, "orders", Self.a, enabled: false, by: .node(1), at: 30.3, took: 6)
@@ -466,14 +466,14 @@ struct OfflineTests {
 
   @Test("Findings about an offline identified from a list are at most likely")
   func identified() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", "10.88.0.2:8080#true", owner: 1, at: 1)
     scene.hiddenPut(1, at: 30.2, took: 40)
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
     scene.push(3, "orders", 0, of: 1, at: 37)
     let verdicts = scene.judged(to: 100)
-    #expect(verdicts.judgements[0].operation.kind == .offline)
+    #expect(verdicts.operationResults[0].operation.kind == .offline)
     #expect(verdicts.findings(.syncDelay).map(\.verdict) == [.likely])
-    #expect(verdicts.judgements[0].differential.allSatisfy { $0.verdict <= .likely })
+    #expect(verdicts.operationResults[0].differential.allSatisfy { $0.verdict <= .likely })
   }
 }

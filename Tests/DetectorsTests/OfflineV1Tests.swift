@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("Cause analysis of an offline on 1.x, which keeps no offline record")
@@ -8,8 +8,8 @@ struct OfflineV1Tests {
   static let b = "10.0.1.22:8080"
 
   /// Offline at second 30 on node 1, which owns the service (captured), seen by the others 2.1 s later.
-  static func offline() -> Scene {
-    var scene = Scene()
+  static func offline() -> Scenario {
+    var scene = Scenario()
     scene.hasAccessLogs = true
     for address in [a, b] { scene.datumAll(.datumAdded, "orders", address, owner: 1, at: 1) }
     scene.put(1, "orders", a, enabled: false, at: 30.3)
@@ -90,7 +90,7 @@ struct OfflineV1Tests {
 
   @Test("A node whose log continues without the change gives sync-missing")
   func missing() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { scene.datum(node, .datumAdded, "orders", Self.a, at: 1) }
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
     for node in [1, 2] { scene.datum(node, .datumDisabled, "orders", Self.a, at: 30.4) }
@@ -104,7 +104,7 @@ struct OfflineV1Tests {
     "A delay on 1.x is normal up to 5 s and critical from 12 s",
     arguments: [(33.0, ""), (38, "warning"), (46, "critical")])
   func delay(_ at: Double, _ severity: String) {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { scene.datum(node, .datumAdded, "orders", Self.a, at: 1) }
     scene.put(1, "orders", Self.a, enabled: false, at: 30.3)
     for node in [1, 2] { scene.datum(node, .datumDisabled, "orders", Self.a, at: 30.4) }
@@ -115,7 +115,7 @@ struct OfflineV1Tests {
 
   @Test("The receiving node lags by 2 s on 1.x and serves a stale page")
   func ownPage() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { scene.datum(node, .datumAdded, "orders", Self.a, at: 1) }
     scene.page(3, "orders", size: 411, at: 20)
     scene.put(3, "orders", Self.a, enabled: false, at: 30.3, took: 30)

@@ -1,17 +1,17 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("redirect-refused and owner-conflict: two nodes disagree about who is responsible")
 struct OwnerRuleTests {
   /// Adds a line in which `node` refuses a request forwarded by node 1.
-  static func refused(_ scene: inout Scene, by node: Int = 2, at second: Double) {
+  static func refused(_ scene: inout Scenario, by node: Int = 2, at second: Double) {
     scene.add(node, .redirectRefused, .namingServer, at: second) { $0.peer = $1.name("10.77.0.1") }
   }
 
   @Test("Refusals within half a minute are one finding of the pair")
   func refused() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for at in [100.0, 105, 110, 200] { Self.refused(&scene, at: at) }
     let found = scene.judged(to: 300).findings(.redirectRefused)
     #expect(found.map(\.grade) == ["warning proved", "warning proved"])
@@ -22,7 +22,7 @@ struct OwnerRuleTests {
 
   @Test("The finding heals after 10 s only if both member lists are equal")
   func agreed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 50)
     scene.list(2, [1, 2, 3], from: [1, 2, 3], at: 50)
     scene.list(2, [2, 3], from: [1, 2, 3], at: 99)
@@ -33,12 +33,12 @@ struct OwnerRuleTests {
     let early = scene.judged(to: 112).findings(.redirectRefused)
     #expect(early.first?.healed == false && early.first?.verdict == .proved)
     let agree = scene.judged(to: 125).findings(.redirectRefused)
-    #expect(agree.first?.healed == true && agree.first?.evidence.last?.at == Scene.at(107))
+    #expect(agree.first?.healed == true && agree.first?.evidence.last?.at == Scenario.at(107))
   }
 
   @Test("Refusals while a node is stopping are ignored")
   func starting() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.life(2, .nodeStopping, at: 100)
     Self.refused(&scene, at: 103)
     #expect(scene.judged(to: 300).findings(.redirectRefused).isEmpty)
@@ -46,11 +46,11 @@ struct OwnerRuleTests {
 
   @Test("A peer's checksum for an owned service is a conflict, naming the service if unique")
   func claimed() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for (at, name) in [(100.0, "orders"), (105, "orders"), (200, "orders"), (201, "other")] {
       let service = scene.service(name)
       scene.add(2, .ownerConflict, .namingDistro, at: at) {
-        $0.peer = $1.name(Scene.address(1))
+        $0.peer = $1.name(Scenario.address(1))
         $0.service = service
       }
     }
@@ -64,8 +64,8 @@ struct OwnerRuleTests {
 @Suite("owner-moved: responsibility changed around the operation")
 struct OwnerMovedTests {
   static let a = "10.0.1.21:8080"
-  static let all = (1...3).map(Scene.address)
-  static let two = (1...2).map(Scene.address)
+  static let all = (1...3).map(Scenario.address)
+  static let two = (1...2).map(Scenario.address)
 
   /// A service whose owner changes when the third member goes, or does not.
   private static func service(moves: Bool) -> String {
@@ -77,8 +77,8 @@ struct OwnerMovedTests {
   }
 
   /// A 1.x scenario in which node 1 loses node 3 the given number of seconds after an offline.
-  private static func scene(_ service: String, after: Double) -> Scene {
-    var scene = Scene()
+  private static func scene(_ service: String, after: Double) -> Scenario {
+    var scene = Scenario()
     scene.datumAll(.datumAdded, service, Self.a, owner: 1, at: 10)
     scene.list(1, [1, 2, 3], from: [1, 2, 3], at: 20)
     scene.put(1, service, Self.a, enabled: false, at: 100)
@@ -116,7 +116,7 @@ struct OwnerMovedTests {
 
   @Test("From 2.0 on an offline is spread by raft: its owner does not matter")
   func raft() {
-    var scene = Scene()
+    var scene = Scenario()
     let name = Self.service(moves: true)
     scene.publish(name, "1795384790000_10.0.1.21_50001", owner: 1, at: 20)
     scene.put(1, name, Self.a, enabled: false, at: 100)

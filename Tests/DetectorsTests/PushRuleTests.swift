@@ -1,12 +1,12 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("push-failed and push-slow: subscribers are notified late or not at all")
 struct PushRuleTests {
   /// Adds a push of `orders` on node 1 that took `late` ms, or failed if that is nil.
   private static func pushed(
-    _ scene: inout Scene, at second: Double, to target: String, late: Int64? = nil
+    _ scene: inout Scenario, at second: Double, to target: String, late: Int64? = nil
   ) {
     let service = scene.service("orders")
     scene.add(1, late == nil ? .pushFailed : .push, .namingPush, at: second) {
@@ -22,17 +22,17 @@ struct PushRuleTests {
   @Test(
     "A restart of the node heals its push failures", arguments: [false, true])
   func restarted(_ isRestarted: Bool) {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
     if isRestarted { scene.life(1, .nodeStarted, at: 300) }
     let verdicts = scene.judged(to: 400)
     #expect(
-      verdicts.findings(.pushFailed).map { $0.rested(verdicts.world).healed } == [isRestarted])
+      verdicts.findings(.pushFailed).map { $0.healedIfQuiet(verdicts.clusterState).healed } == [isRestarted])
   }
 
   @Test("Three consecutive failures are reported, and a successful push heals them")
   func failing() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
     Self.pushed(&scene, at: 118, to: "10.0.9.1", late: 560)
     let found = scene.judged(to: 200).findings(.pushFailed)
@@ -40,12 +40,12 @@ struct PushRuleTests {
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(1)] && one.detail == "10.0.9.1" && one.healed == true)
     #expect(one.measured["count"] == 3 && one.evidence.count == 3)
-    #expect(one.began == Scene.at(100) && one.ended == Scene.at(118))
+    #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(118))
   }
 
   @Test("Silence after the failures does not heal them")
   func unhealed() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "127.0.0.1") }
     let found = scene.judged(to: 300).findings(.pushFailed)
     #expect(found.map(\.grade) == ["warning proved loopback"])
@@ -54,7 +54,7 @@ struct PushRuleTests {
 
   @Test("A much later push of another service heals the failures", arguments: [130.0, 250])
   func ceased(_ later: Double) {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 106, 112] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
     let other = scene.service("stock")
     scene.add(1, .push, .namingPush, at: later) {
@@ -66,7 +66,7 @@ struct PushRuleTests {
   @Test(
     "Two failures, or failures that are not consecutive, are not reported")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 106] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
     for second in [100.0, 130, 160, 190] {
       Self.pushed(&scene, at: second, to: "10.0.9.2")
@@ -80,8 +80,8 @@ struct PushRuleTests {
     "UDP failures to changing ports come from restarts and are not reported"
   )
   func restarted() {
-    func scene(_ port: (Int) -> Int) -> Scene {
-      var scene = Scene()
+    func scene(_ port: (Int) -> Int) -> Scenario {
+      var scene = Scenario()
       for number in 0..<8 {
         scene.add(1, .pushFailed, .namingPush, at: 100 + Double(number) * 40) {
           $0.name = $1.name("10.0.9.1,\(port(number))")
@@ -96,7 +96,7 @@ struct PushRuleTests {
 
   @Test("Three pushes delayed by 10 s or more are a warning, one is a notice")
   func slow() throws {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 101, 102] {
       Self.pushed(&scene, at: second, to: "10.0.9.1", late: 12_000)
     }
@@ -104,24 +104,24 @@ struct PushRuleTests {
     let found = scene.judged(to: 400).findings(.pushSlow)
     #expect(found.map(\.grade) == ["warning proved", "notice proved"])
     let one = try #require(found.first)
-    #expect(one.measured["longestMs"] == 12_000 && one.began == Scene.at(88))
+    #expect(one.measured["longestMs"] == 12_000 && one.began == Scenario.at(88))
   }
 
   @Test("A delay of 4.6 s under load is not slow")
   func loaded() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in 100..<120 { Self.pushed(&scene, at: Double(second), to: "10.0.9.1", late: 4_639) }
     #expect(scene.judged(to: 200).findings(.pushSlow).isEmpty)
   }
 
   /// Adds a failed UDP push, whose line names no service.
-  private static func givenUp(_ scene: inout Scene, at second: Double, to target: String) {
+  private static func givenUp(_ scene: inout Scenario, at second: Double, to target: String) {
     scene.add(1, .pushFailed, .namingPush, at: second) { $0.name = $1.name(target) }
   }
 
   @Test("Pushes that are no longer tried leave nothing to do")
   func givenUpLongAgo() {
-    var scene = Scene()
+    var scene = Scenario()
     let service = scene.service("orders")
     for second in [100.0, 105, 110] {
       scene.add(1, .pushFailed, .namingPush, at: second) {
@@ -134,7 +134,7 @@ struct PushRuleTests {
 
   @Test("A push that 2.x logs as failed in both ways is one finding")
   func bothWays() {
-    var scene = Scene()
+    var scene = Scenario()
     let service = scene.service("orders")
     for second in [100.0, 140, 180] {
       Self.givenUp(&scene, at: second, to: "10.0.9.4,50000")
@@ -147,7 +147,7 @@ struct PushRuleTests {
 
   @Test("A UDP subscriber that does not answer for over a minute is reported")
   func udp() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 220, 400] {
       Self.givenUp(&scene, at: second, to: "127.0.0.1")
       Self.givenUp(&scene, at: second, to: "10.0.9.4")
@@ -161,7 +161,7 @@ struct PushRuleTests {
 
   @Test("A push arrived if its port answers from another address", arguments: [50_001, 50_002])
   func otherAddress(_ port: Int) {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 220, 400] {
       scene.add(1, .pushAnswered, .namingPush, at: second - 10) {
         $0.peer = $1.name("172.17.0.1:\(port)")
@@ -174,7 +174,7 @@ struct PushRuleTests {
   @Test("A host that never answers over UDP is one finding, which goes on until it does")
   func wholeHost() {
     func healed(answeredAt second: Double?) -> [Bool?] {
-      var scene = Scene()
+      var scene = Scenario()
       for (number, port) in [50_001, 50_002, 50_001, 50_003].enumerated() {
         Self.givenUp(&scene, at: 100 + Double(number) * 900, to: "10.0.9.4,\(port)")
       }

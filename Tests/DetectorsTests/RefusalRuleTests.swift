@@ -1,13 +1,13 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("requests-refused: a client whose heartbeats or registrations are answered 401 or 403")
 struct RefusalRuleTests {
   static let a = "10.0.1.21:8080"
 
-  private func refused(_ times: Int, status: UInt16 = 403) -> Scene {
-    var scene = Scene()
+  private func refused(_ times: Int, status: UInt16 = 403) -> Scenario {
+    var scene = Scenario()
     let target = scene.instance("orders", Self.a)
     for number in 0..<times {
       scene.request(
@@ -25,7 +25,7 @@ struct RefusalRuleTests {
     let one = try #require(found.first)
     #expect(one.key == Self.a && one.detail == "10.0.1.21" && one.healed == false)
     #expect(one.measured == ["count": 6, "status": Int64(status)])
-    #expect(one.began <= Scene.at(100) && one.ended == Scene.at(125))
+    #expect(one.began <= Scenario.at(100) && one.ended == Scenario.at(125))
   }
 
   @Test("An accepted heartbeat heals the finding, and two refusals are not reported")
@@ -38,7 +38,7 @@ struct RefusalRuleTests {
 
   @Test("Registrations that fail with 500 are reported unless a later one succeeds")
   func failed() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.add(1, .alive, .nacos, at: 1)
     let target = scene.instance("orders", Self.a)
     for second in [100.0, 105, 110] {
@@ -52,7 +52,7 @@ struct RefusalRuleTests {
 
   @Test("A refused registration without a logged instance is reported by caller")
   func unnamed() {
-    var scene = Scene()
+    var scene = Scenario()
     for second in [100.0, 110, 120] {
       scene.request(1, .register, .none, by: .curl("10.0.9.7"), at: second, status: 403, api: 3)
     }

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("write-not-forwarded: a v2 or v3 registration stays on a node that does not own it")
@@ -9,7 +9,7 @@ struct RegistrationRuleTests {
 
   @Test("Registrations on a non-owner form one finding per node", arguments: [2, 3])
   func fires(_ api: Int) throws {
-    var scene = Scene()
+    var scene = Scenario()
     for at in [100.0, 160] {
       scene.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: at, api: api)
     }
@@ -22,7 +22,7 @@ struct RegistrationRuleTests {
 
   @Test("Owned, v1, forwarded, refused and persistent registrations are not reported")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.post(2, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
     scene.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 110, api: 1)
     scene.post(1, "orders", Self.a, by: .node(3), at: 120, api: 3)
@@ -31,7 +31,7 @@ struct RegistrationRuleTests {
       1, .register, scene.instance("orders", Self.a), by: .client("10.0.1.21"), at: 140, api: 3,
       flags: .persistent)
     #expect(scene.judged().findings.isEmpty)
-    var blind = Scene()
+    var blind = Scenario()
     blind.members = []
     blind.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
     #expect(blind.judged().findings.isEmpty)
@@ -39,12 +39,12 @@ struct RegistrationRuleTests {
 
   @Test("Nothing is reported if the version or a copy shows that the node forwards")
   func forwarded() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
     scene.post(2, "orders", Self.a, by: .node(1), at: 100, api: 3)
     scene.post(1, "orders", "10.0.1.22:8080", by: .client("10.0.1.22"), at: 110, api: 3)
     #expect(scene.judged().findings.isEmpty)
-    var newer = Scene()
+    var newer = Scenario()
     newer.add(1, .version, .nacos, at: 1) { $0.name = $1.name("3.2.2") }
     newer.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
     #expect(newer.judged().findings.isEmpty)

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("Cause analysis of a removal that was undone or had no effect")
@@ -9,15 +9,15 @@ struct RemovalTests {
   static let connection = "1795384800000_10.0.1.21_5000"
 
   /// An HTTP client's instance; node 2 owns it; every node's access log is read.
-  static func registered(_ client: String = client) -> Scene {
-    var scene = Scene()
+  static func registered(_ client: String = client) -> Scenario {
+    var scene = Scenario()
     scene.publish("orders", client, owner: 2, at: 1)
     scene.hasAccessLogs = true
     return scene
   }
 
   /// A scenario in which `caller` deletes the instance at second 30.
-  static func deleted(by caller: Caller = .curl("10.0.9.8")) -> Scene {
+  static func deleted(by caller: Caller = .curl("10.0.9.8")) -> Scenario {
     var scene = registered()
     scene.delete(2, "orders", a, by: caller, at: 30.3)
     scene.withdraw("orders", client, owner: 2, at: 30.3)
@@ -36,7 +36,7 @@ struct RemovalTests {
 
   @Test("Heartbeats are not ruled out if an access log is missing")
   func partialAccess() {
-    var scene = Scene()
+    var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     scene.withdraw("orders", Self.client, owner: 2, at: 30.3)
@@ -59,7 +59,7 @@ struct RemovalTests {
     #expect(verdicts.verdict(.undoneByPeer) == "ruled-out postBrought")
     #expect(verdicts.findings.map(\.rule) == [.heartbeatAfterOffline])
     #expect(verdicts.findings.map(\.grade) == ["critical proved"])
-    #expect(verdicts.findings.first?.affected == verdicts.world.allNodes)
+    #expect(verdicts.findings.first?.affected == verdicts.clusterState.allNodes)
   }
 
   @Test("A single in-flight heartbeat after a deregistration is a warning")
@@ -138,7 +138,7 @@ struct RemovalTests {
     scene.change(1, "orders", Self.client, at: 40.23)
     scene.push(1, "orders", 1, of: 1, at: 40.8)
     #expect(scene.judged(to: 100).verdict(.undoneByPeer) == "likely backWithoutRequest")
-    var partial = Scene()
+    var partial = Scenario()
     partial.publish("orders", Self.client, owner: 2, at: 1)
     partial.delete(2, "orders", Self.a, by: .curl("10.0.9.8"), at: 30.3)
     partial.withdraw("orders", Self.client, owner: 2, at: 30.3)

@@ -1,5 +1,5 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("service-empty, service-flapping, host-gone: instances leave their services")
@@ -8,8 +8,8 @@ struct ServiceRuleTests {
   static let b = "10.0.1.22:8080"
 
   /// Two instances of a 1.x service, from the datum lines of node 1.
-  private func two() -> Scene {
-    var scene = Scene(nodes: 1)
+  private func two() -> Scenario {
+    var scene = Scenario(nodes: 1)
     scene.datum(1, .datumAdded, "orders", Self.a, at: 1)
     scene.datum(1, .datumAdded, "orders", Self.b, at: 2)
     return scene
@@ -24,10 +24,10 @@ struct ServiceRuleTests {
     let found = verdicts.findings(.serviceEmpty)
     #expect(found.map(\.grade) == ["warning likely"])
     let one = try #require(found.first)
-    #expect(one.began == Scene.at(100) && one.healed == false && one.detail == Self.a)
-    let open = OpenEnds.of(
-      LastRequests(verdicts.judgements, verdicts.world), verdicts.standing, verdicts.world)
-    #expect(open.map(\.reason) == [.vanished] && open.first?.since == Scene.at(100))
+    #expect(one.began == Scenario.at(100) && one.healed == false && one.detail == Self.a)
+    let open = UnresolvedIssues.of(
+      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing, verdicts.clusterState)
+    #expect(open.map(\.reason) == [.vanished] && open.first?.since == Scenario.at(100))
   }
 
   @Test("A service that gets an instance again within half a minute is not reported")
@@ -43,7 +43,7 @@ struct ServiceRuleTests {
 
   @Test("Losing a single instance is a notice that names the caller and heals")
   func single() throws {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     scene.publish("orders", Self.a + "#true", owner: 1, at: 1)
     scene.delete(1, "orders", Self.a, by: .curl("10.0.9.9"), at: 60.3)
     scene.withdraw("orders", Self.a + "#true", owner: 1, at: 60.3)
@@ -52,12 +52,12 @@ struct ServiceRuleTests {
     #expect(found.map(\.grade) == ["notice likely asked"])
     let one = try #require(found.first)
     #expect(one.detail == "10.0.9.9" && one.operated == NodeID(1) && one.healed == true)
-    #expect(one.ended >= Scene.at(200) && one.ended <= Scene.at(210))
+    #expect(one.ended >= Scenario.at(200) && one.ended <= Scenario.at(210))
   }
 
   @Test("An instance that leaves five times within minutes is flapping")
   func flapping() throws {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     for second in stride(from: 10.0, to: 60, by: 10) {
       scene.datum(1, .datumAdded, "orders", Self.a, at: second)
       scene.datum(1, .datumRemoved, "orders", Self.a, at: second + 5)
@@ -70,7 +70,7 @@ struct ServiceRuleTests {
   @Test("Flapping instances of a service share one finding, with the id of the first")
   func flappingTogether() throws {
     func judged(_ addresses: [String]) -> [Finding] {
-      var scene = Scene(nodes: 1)
+      var scene = Scenario(nodes: 1)
       for second in stride(from: 10.0, to: 60, by: 10) {
         for (place, address) in addresses.enumerated() {
           scene.datum(1, .datumAdded, "orders", address, at: second + Double(place) / 10)
@@ -89,7 +89,7 @@ struct ServiceRuleTests {
 
   @Test("Rare or requested departures are not flapping")
   func steady() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     for number in 0..<6 {
       let second = 10 + Double(number) * 1_800
       scene.datum(1, .datumAdded, "orders", Self.a, at: second)
@@ -104,7 +104,7 @@ struct ServiceRuleTests {
 
   @Test("Unexplained simultaneous departures from one host form one finding")
   func host() throws {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     // Only naming-event.log was read, from the middle on.
     scene.isTicking = false
     for service in ["sit/common", "sit/jobs"] {
@@ -122,7 +122,7 @@ struct ServiceRuleTests {
 
   @Test("Expired or deregistered instances do not give host-gone")
   func explained() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     for service in ["common", "jobs"] {
       scene.datum(1, .datumAdded, service, Self.a, at: 1)
       scene.expire(1, service, Self.a, at: 100)

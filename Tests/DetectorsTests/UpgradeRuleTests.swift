@@ -1,11 +1,11 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("upgrade-unfinished: mixed releases, or nodes stuck in 1.x mode")
 struct UpgradeRuleTests {
   private static func runs(
-    _ scene: inout Scene, _ node: Int, _ version: String, at seconds: Double, says peer: String = ""
+    _ scene: inout Scenario, _ node: Int, _ version: String, at seconds: Double, says peer: String = ""
   ) {
     scene.add(node, .version, .nacos, at: seconds) {
       $0.name = $1.name(version)
@@ -13,17 +13,17 @@ struct UpgradeRuleTests {
     }
   }
 
-  private static func waits(_ scene: inout Scene, _ node: Int, from: Double, to: Double) {
+  private static func waits(_ scene: inout Scenario, _ node: Int, from: Double, to: Double) {
     for second in stride(from: from, to: to, by: 5) {
       scene.add(node, .upgradePending, .namingServer, at: second)
     }
   }
 
-  private static func found(_ scene: Scene, to end: Double = 400) -> [Finding] {
+  private static func found(_ scene: Scenario, to end: Double = 400) -> [Finding] {
     scene.judged(to: end).findings(.upgradeUnfinished)
   }
 
-  private static func told(_ finding: Finding?) -> [String] {
+  private static func summary(_ finding: Finding?) -> [String] {
     (finding?.releases ?? []).map { release in
       "\(release.version) \(release.nodes.map(\.rawValue)) \(release.others)"
     }
@@ -31,12 +31,12 @@ struct UpgradeRuleTests {
 
   @Test("Mixed releases at the end of the logs are reported with their nodes")
   func mixed() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 { Self.runs(&scene, node, "2.2.3", at: 1) }
     Self.runs(&scene, 1, "2.5.1", at: 100)
     let found = Self.found(scene)
     #expect(found.map(\.grade) == ["warning proved mixed"] && found.first?.healed == false)
-    #expect(Self.told(found.first) == ["2.2.3 [2, 3] []", "2.5.1 [1] []"])
+    #expect(Self.summary(found.first) == ["2.2.3 [2, 3] []", "2.5.1 [1] []"])
     Self.runs(&scene, 2, "2.5.1", at: 200)
     Self.runs(&scene, 3, "2.5.1", at: 300)
     #expect(Self.found(scene).isEmpty)
@@ -44,7 +44,7 @@ struct UpgradeRuleTests {
 
   @Test("One node's logs reveal the versions of peers whose logs were not read")
   func peers() {
-    var scene = Scene(nodes: 1)
+    var scene = Scenario(nodes: 1)
     scene.members = (1...3).map { "10.77.0.\($0):8848" }
     Self.runs(&scene, 1, "2.0.4", at: 1)
     Self.runs(&scene, 1, "1.4.7", at: 5, says: "10.77.0.2:8848")
@@ -56,12 +56,12 @@ struct UpgradeRuleTests {
     let found = Self.found(scene)
     #expect(found.map(\.grade) == ["warning likely halfway"])
     #expect(
-      Self.told(found.first) == ["1.4.7 [] [\"10.77.0.3:8848\"]", "2.0.4 [1] [\"10.77.0.2:8848\"]"])
+      Self.summary(found.first) == ["1.4.7 [] [\"10.77.0.3:8848\"]", "2.0.4 [1] [\"10.77.0.2:8848\"]"])
   }
 
   @Test("2.0 nodes are reported until they leave 1.x mode")
   func oldMode() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 {
       Self.runs(&scene, node, "2.0.4", at: 1)
       Self.waits(&scene, node, from: 10, to: node == 3 ? 60 : 400)
@@ -76,7 +76,7 @@ struct UpgradeRuleTests {
 
   @Test("Stopped nodes and a cluster that has just started are ignored")
   func quiet() {
-    var scene = Scene()
+    var scene = Scenario()
     for node in 1...3 {
       Self.runs(&scene, node, node == 3 ? "1.4.7" : "2.0.4", at: 1)
       Self.waits(&scene, node, from: 340, to: 400)

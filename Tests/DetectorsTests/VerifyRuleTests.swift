@@ -1,11 +1,11 @@
 import Analysis
-import Scenes
+import Scenarios
 import Testing
 
 @Suite("verify-loop: the verification of one client fails round after round")
 struct VerifyRuleTests {
-  static func failing(_ rounds: Int, every gap: Double = 5) -> Scene {
-    var scene = Scene()
+  static func failing(_ rounds: Int, every gap: Double = 5) -> Scenario {
+    var scene = Scenario()
     for round in 0..<rounds {
       for more in [0, 0.003] {
         scene.add(2, .verifyDiffers, .namingDistro, at: 100 + Double(round) * gap + more) {

@@ -10,8 +10,8 @@ struct AccessTests {
     "\(from) - - [23/Nov/2026:07:30:\(second) +0800] \"\(request) HTTP/1.1\" \(tail)\n"
   }
 
-  private func event(_ text: String, _ kind: EventKind) throws -> (Event, EventReading) {
-    let read = EventReading(text, .access)
+  private func event(_ text: String, _ kind: EventKind) throws -> (Event, ExtractionHarness) {
+    let read = ExtractionHarness(text, .access)
     return (try #require(read.events.first { $0.kind == kind }, "\(read.kinds)"), read)
   }
 
@@ -50,7 +50,7 @@ struct AccessTests {
     #expect(read.names.text(event.other) == "healthCheckEnabled")
     #expect(read.names.text(event.peer) == "false")
     #expect(read.names.text(event.name) == "10.77.0.101" && event.status == 200)
-    #expect(!EventReading(line("PUT \(path)"), .access).kinds.contains(.switchChanged))
+    #expect(!ExtractionHarness(line("PUT \(path)"), .access).kinds.contains(.switchChanged))
   }
 
   @Test("A console offline request hides its parameters, but the forwarded copy has them")
@@ -98,12 +98,12 @@ struct AccessTests {
       + line(beat, "200 51 7 Nacos-Java-Client:v1.4.2 -", second: "45")
       + line(beat, "500 40 7 Nacos-Java-Client:v1.4.2 -", second: "50")
       + line("PUT /nacos/v1/ns/instance/beat", "200 64 5 Nacos-Go-Client:v1.1.4 -", second: "51")
-    let read = EventReading(text, .access)
+    let read = ExtractionHarness(text, .access)
     #expect(read.kinds == [.zoneSeen, .version])
     #expect(read.tally.beats == 5)
     #expect(read.routine.count == 4)
     let service = ServiceID(1)
-    var rows: [Beat] = []
+    var rows: [Heartbeat] = []
     read.routine.each(
       of: InstanceID(1), from: Instant(1_795_419_040_000), to: Instant(1_795_419_050_000)
     ) {
@@ -114,7 +114,7 @@ struct AccessTests {
     #expect(rows.map(\.flags) == [[], .unknownInstance, .forwarded, []])
     #expect(rows.map(\.status) == [500, 200, 200, 200])
     #expect(rows.map(\.size) == [40, 51, 64, 75])
-    #expect(rows.map(\.took) == [7, 7, 6, 7])
+    #expect(rows.map(\.durationMs) == [7, 7, 6, 7])
   }
 
   @Test(
@@ -124,7 +124,7 @@ struct AccessTests {
     ])
   func sizes(_ size: Int, _ isUnknown: Bool) {
     let beat = "PUT /nacos/v1/ns/instance/beat?serviceName=orders&port=8080&ip=10.0.1.21"
-    let read = EventReading(line(beat, "200 \(size) 7 Nacos-Java-Client:v1.4.2 -"), .access)
+    let read = ExtractionHarness(line(beat, "200 \(size) 7 Nacos-Java-Client:v1.4.2 -"), .access)
     var flags: [EventFlags] = []
     read.routine.each(of: InstanceID(1), from: .distantPast, to: .distantFuture) {
       flags.append($0.flags)
@@ -140,7 +140,7 @@ struct AccessTests {
     for query in [
       "beat=\(json)&serviceName=G%40%40pay&namespaceId=blue", "beat=\(json)&namespaceId=blue",
     ] {
-      let read = EventReading(
+      let read = ExtractionHarness(
         line("PUT /nacos/v1/ns/instance/beat?\(query)", "200 27 3 Nacos-Java-Client:v1.1.4"),
         .access)
       #expect(read.routine.count == 1)
@@ -189,7 +189,7 @@ struct AccessTests {
       "/nacos/v1/ns/instance", "/v1/ns/instance", "/registry/v1/ns/instance",
       "/nacos/v1/ns/instance/",
     ] {
-      let read = EventReading(line("POST \(path)?serviceName=a&ip=1.1.1.1&port=1"), .access)
+      let read = ExtractionHarness(line("POST \(path)?serviceName=a&ip=1.1.1.1&port=1"), .access)
       #expect(read.kinds.last == .register, "\(path)")
     }
   }
@@ -207,7 +207,7 @@ struct AccessTests {
         from: "10.77.0.1")
     }
     text += line("PUT /nacos/v1/ns/distro/checksum?source=10.77.0.3:8848", agent, from: "10.77.0.3")
-    let read = EventReading(text, .access)
+    let read = ExtractionHarness(text, .access)
     let peers = read.events.filter { $0.kind == .peerRequest }
     #expect(peers.map(\.b) == [2, 1, 6, 1, 1, 2])
     #expect(read.names.text(peers[0].peer) == "10.77.0.1:8848")
@@ -249,7 +249,7 @@ struct AccessTests {
     let text =
       line("GET /x") + line("GET /x").replacing("+0800", with: "+0000")
       + line("GET /x").replacing("+0800", with: "+0000")
-    let read = EventReading(text, .access)
+    let read = ExtractionHarness(text, .access)
     #expect(read.kinds == [.zoneSeen, .zoneSeen])
     #expect(read.events.map(\.a) == [480, 0])
   }

@@ -13,7 +13,7 @@ struct CatalogueTests {
   }
 
   static func messages() throws -> [Message] {
-    let file = EventReading.root.appending(path: "fixtures/catalogue-ids.txt")
+    let file = ExtractionHarness.root.appending(path: "fixtures/catalogue-ids.txt")
     var messages: [Message] = []
     for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {
       if line.hasPrefix("#") { continue }
@@ -30,8 +30,8 @@ struct CatalogueTests {
 
   @Test("Each catalogued line matches its listed pattern")
   func found() throws {
-    let set = EventReading.plan.patterns
-    var matcher = Matcher(set)
+    let set = ExtractionHarness.plan.patterns
+    var matcher = PatternMatcher(set)
     let messages = try Self.messages()
     #expect(messages.count > 1_000)
     for message in messages {

@@ -24,7 +24,7 @@ struct DatumTests {
       + line(3, instance("10.0.1.1", enabled: false) + "," + instance("10.0.1.2", healthy: false))
       + line(4, instance("10.0.1.2")) + line(5, "")
       + line(6, instance("10.0.1.1", enabled: false))
-    let read = EventReading(text, .namingServer)
+    let read = ExtractionHarness(text, .namingServer)
     #expect(
       read.kinds == [
         .datumAdded, .datumAdded, .datumSame, .datumDisabled, .datumUnhealthy, .datumHealthy,
@@ -48,7 +48,7 @@ struct DatumTests {
       line(1, instance("10.0.1.1"))
       + line(2, instance("10.0.1.1"), key: "public##DEFAULT_GROUP@@orders")
       + line(3, instance("10.0.1.1"), key: "ephemeral.blue##G@@orders")
-    let read = EventReading(text, .namingServer)
+    let read = ExtractionHarness(text, .namingServer)
     #expect(read.kinds == [.datumAdded, .datumAdded, .datumAdded])
     #expect(read.events.map(\.b) == [1, 1, 1])
     #expect(read.events.map(\.flags) == [[], .persistent, []])
@@ -57,7 +57,7 @@ struct DatumTests {
 
   @Test("An empty list produces datumSame, marked as first only once")
   func empty() {
-    let read = EventReading(line(1, "") + line(2, ""), .namingServer)
+    let read = ExtractionHarness(line(1, "") + line(2, ""), .namingServer)
     #expect(read.kinds == [.datumSame, .datumSame])
     #expect(read.events.map(\.b) == [1, 0])
     #expect(read.events.map(read.instance) == ["", ""])
@@ -66,7 +66,7 @@ struct DatumTests {
   @Test("A truncated list produces no events, and the next list counts as the first")
   func broken() {
     let cut = String(line(2, instance("10.0.1.1")).prefix(300)) + "\n\n"
-    let read = EventReading(
+    let read = ExtractionHarness(
       line(1, instance("10.0.1.1")) + cut + line(3, instance("10.0.1.1")), .namingServer)
     #expect(read.kinds == [.datumAdded, .datumAdded])
     #expect(read.events.map(\.b) == [1, 1])
@@ -74,14 +74,14 @@ struct DatumTests {
 
   @Test("The same instance twice in one list counts once")
   func twice() {
-    let read = EventReading(
+    let read = ExtractionHarness(
       line(1, instance("10.0.1.1") + "," + instance("10.0.1.1")), .namingServer)
     #expect(read.kinds == [.datumAdded])
   }
 
   @Test("Other keys give no event")
   func otherKeys() {
-    let read = EventReading(line(1, "", key: "x"), .namingServer)
+    let read = ExtractionHarness(line(1, "", key: "x"), .namingServer)
     #expect(read.events.isEmpty)
   }
 }

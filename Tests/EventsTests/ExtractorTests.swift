@@ -7,8 +7,8 @@ import Testing
 struct ExtractorTests {
   private static let stamp = "2026-11-23 07:30:48,931 INFO "
 
-  private func one(_ message: String, _ kind: LogKind) throws -> (Event, EventReading) {
-    let read = EventReading(Self.stamp + message + "\n\n", kind)
+  private func one(_ message: String, _ kind: LogKind) throws -> (Event, ExtractionHarness) {
+    let read = ExtractionHarness(Self.stamp + message + "\n\n", kind)
     // A line may produce an error event in addition to its own.
     #expect(read.events.filter { $0.kind != .loggedError }.count == 1, "\(read.kinds)")
     return (try #require(read.events.first), read)
@@ -19,7 +19,7 @@ struct ExtractorTests {
     let text =
       Self.stamp + "Client connection 10.0.1.21:8080#true connect\n\n" + Self.stamp
       + "Client connection 10.0.1.21:8080#true connect\n\n"
-    let read = EventReading(text, .namingServer)
+    let read = ExtractionHarness(text, .namingServer)
     #expect(read.kinds == [.clientConnect, .clientConnect])
     let event = read.events[0]
     #expect(event.written == Instant(1_795_419_048_931))
@@ -52,7 +52,7 @@ struct ExtractorTests {
     // The second line leaves a stale capture from another pattern in that group.
     let lines = ["foo took 12", "foo takes 12", "foo took 13"]
     let bytes = Array(lines.map { Self.stamp + $0 + "\n\n" }.joined().utf8)
-    let read = EventReading(
+    let read = ExtractionHarness(
       bytes, .namingServer, plan: ExtractionPlan(try PatternSet([file])))
     #expect(read.kinds == [.push, .push, .push])
     #expect(read.events.map(\.a) == [0, 12, 0])
@@ -71,7 +71,7 @@ struct ExtractorTests {
     let file = try PatternFile(name: "own.yml", text: text, vocabulary: .events)
     let lines = ["from a took 12", "from a or b failed 3 times", "from c took 123456789"]
     let bytes = Array(lines.map { Self.stamp + $0 + "\n\n" }.joined().utf8)
-    let read = EventReading(
+    let read = ExtractionHarness(
       bytes, .namingServer, plan: ExtractionPlan(try PatternSet([file])))
     #expect(read.events.map(\.a) == [12, 3, 123_456_789])
     #expect(read.events.map { read.names.text($0.peer) } == ["a", "b", "c"])
@@ -195,7 +195,7 @@ struct ExtractorTests {
   @Test("1.x: one event for each list that is sent or repaired")
   func lists() throws {
     let head = "com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@"
-    var read = EventReading(
+    var read = ExtractionHarness(
       Self.stamp
         + "[DISTRO-START] DistroSyncChangeTask for DistroHttpCombinedKey-0{actualResourceTypes=[\(head)a, \(head)b]} to 10.77.0.3:8848\n",
       .protocolDistro)
@@ -206,12 +206,12 @@ struct ExtractorTests {
     #expect(read.events[0].ordinal == read.events[1].ordinal)
     // One key's persistent flag must not leak to the next key.
     let persistent = "com.alibaba.nacos.naming.iplist.public##DEFAULT_GROUP@@"
-    read = EventReading(
+    read = ExtractionHarness(
       Self.stamp
         + "[DISTRO-START] DistroSyncChangeTask for DistroHttpCombinedKey-0{actualResourceTypes=[\(persistent)a, \(head)b]} to 10.77.0.3:8848\n",
       .protocolDistro)
     #expect(read.events.map(\.flags) == [.persistent, []])
-    read = EventReading(
+    read = ExtractionHarness(
       Self.stamp
         + "to remove keys: [\(head)gone], to update keys: [\(head)a, \(head)b], source: 10.77.0.1:8848\n",
       .namingDistro)
@@ -219,7 +219,7 @@ struct ExtractorTests {
     #expect(read.events.prefix(3).map(\.a) == [1, 1, 2])
     #expect(read.names.text(read.events[2].peer) == "10.77.0.1:8848")
     #expect(read.service(read.events[2]) == "public##DEFAULT_GROUP@@gone")
-    read = EventReading(
+    read = ExtractionHarness(
       Self.stamp + "to remove keys: [], to update keys: [], source: 10.77.0.1:8848\n", .namingDistro
     )
     #expect(read.events.isEmpty)
@@ -259,7 +259,7 @@ struct ExtractorTests {
     let service =
       "Service{namespace='public', group='DEFAULT_GROUP', name='orders', ephemeral=true, revision=2}"
     // Two cache lines: one core writes it, another reads it.
-    #expect(MemoryLayout<Draft>.stride == 128)
+    #expect(MemoryLayout<EventDraft>.stride == 128)
     let late = Int64(1) << 40
     for delay in [541, Int64(Int32.max), Int64(Int32.max) + 1, late] {
       let (event, read) = try one(
@@ -274,13 +274,13 @@ struct ExtractorTests {
   @Test(
     "Uncited events lack a digest and ordinal but are otherwise unchanged")
   func uncited() throws {
-    let plan = EventReading.plan.citingNone { $0 == .distroStart }
+    let plan = ExtractionHarness.plan.skippingDigests { $0 == .distroStart }
     let bytes = try [UInt8](
       Data(
-        contentsOf: EventReading.root.appending(
+        contentsOf: ExtractionHarness.root.appending(
           path: "fixtures/offline-one-node-behind/node1/protocol-distro.log")))
-    let all = EventReading(bytes, .protocolDistro).events
-    let few = EventReading(bytes, .protocolDistro, plan: plan).events
+    let all = ExtractionHarness(bytes, .protocolDistro).events
+    let few = ExtractionHarness(bytes, .protocolDistro, plan: plan).events
     #expect(all.count == few.count && all.contains { $0.kind == .distroStart })
     for (one, other) in zip(all, few) {
       #expect((other.digest == 0) == (one.kind == .distroStart))
@@ -378,10 +378,10 @@ struct ExtractorTests {
 
   @Test("Ignored and unmatched lines are counted")
   func counts() {
-    var read = EventReading(Self.stamp + "Client connection x connect\n", .client)
+    var read = ExtractionHarness(Self.stamp + "Client connection x connect\n", .client)
     #expect(read.tally.unread == 1)
     #expect(read.events.isEmpty)
-    read = EventReading(
+    read = ExtractionHarness(
       Self.stamp + "Something new\n" + Self.stamp + "upgrade check result true\n", .namingServer)
     #expect(read.tally.unmatched == 1)
     #expect(read.tally.known == 1)
@@ -391,7 +391,7 @@ struct ExtractorTests {
   @Test("An explicit time zone produces an event only when it changes")
   func zoneOfStamps() {
     let line = "INFO Client connection 10.0.1.21:8080#true connect\n\n"
-    let read = EventReading(
+    let read = ExtractionHarness(
       "2026-11-23T07:30:48.931+08:00 \(line)2026-11-23T07:30:49.931+08:00 \(line)"
         + "2026-11-22T23:30:50.931Z \(line)2026-11-23 07:30:51,931 \(line)", .namingServer)
     #expect(

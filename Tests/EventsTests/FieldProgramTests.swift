@@ -10,7 +10,7 @@ struct FieldProgramTests {
 
   /// Checks that the field program and PCRE2 agree on a line, and returns whether both matched.
   private static func agree(
-    _ fast: inout Matcher, _ slow: inout Matcher, _ pattern: Int, _ line: [UInt8]
+    _ fast: inout PatternMatcher, _ slow: inout PatternMatcher, _ pattern: Int, _ line: [UInt8]
   ) -> Bool {
     let index = PatternIndex(pattern)
     // Surround the message with other bytes, few or many, to check that a program stays within its range.
@@ -36,9 +36,9 @@ struct FieldProgramTests {
   }
 
   /// Checks that the integer parsed during matching equals the group's digits.
-  private static func expectValue(_ matcher: borrowing Matcher, _ group: Int, in buffer: [UInt8]) {
+  private static func expectValue(_ matcher: borrowing PatternMatcher, _ group: Int, in buffer: [UInt8]) {
     let captured = unsafe matcher.groups[group]
-    guard captured.range.exists, captured.value != CapturedGroup.unread else { return }
+    guard captured.range.exists, captured.value != CapturedGroup.unparsed else { return }
     let text = Array(buffer[Int(captured.range.start)..<Int(captured.range.end)])
     let number = Digits.decimal(text.span, from: 0, to: text.count)
     #expect(captured.value == number, "\(String(decoding: text, as: UTF8.self))")
@@ -48,7 +48,7 @@ struct FieldProgramTests {
   func values() throws {
     let set = try #require(Self.set)
     let pattern = try #require(set.definitions.firstIndex { $0.id == "naming-push.push" })
-    var matcher = Matcher(set)
+    var matcher = PatternMatcher(set)
     let line = Array(
       ("[PUSH-SUCC] -14ms, all delay time 1234567ms, SLA 9ms, Service{namespace='a', group='b', name='c', "
         + "ephemeral=true, revision=12345678}, DataSize=0, target=10.0.0.1 and something behind it")
@@ -63,15 +63,15 @@ struct FieldProgramTests {
     #expect(values["ms"] == -14)
     #expect(values["totalMs"] == 1_234_567)
     #expect(values["size"] == 0)
-    #expect(values["revision"] == CapturedGroup.unread)
-    #expect(values["name"] == CapturedGroup.unread)
+    #expect(values["revision"] == CapturedGroup.unparsed)
+    #expect(values["name"] == CapturedGroup.unparsed)
   }
 
   @Test("Both engines agree on samples with any byte changed, inserted, removed or cut off")
   func samples() throws {
     let set = try #require(Self.set)
-    var fast = Matcher(set)
-    var slow = Matcher(set, programs: false)
+    var fast = PatternMatcher(set)
+    var slow = PatternMatcher(set, programs: false)
     var matches = 0
     let others = Array(" '{},=:#@09azA_-.\t\n\u{B}\"[]".utf8) + [0, 0x7F, 0x80, 0xFF]
     for (pattern, definition) in set.definitions.enumerated() {
@@ -99,11 +99,11 @@ struct FieldProgramTests {
   @Test("Both engines agree on the messages of real logs")
   func messages() throws {
     let set = try #require(Self.set)
-    var fast = Matcher(set)
-    var slow = Matcher(set, programs: false)
+    var fast = PatternMatcher(set)
+    var slow = PatternMatcher(set, programs: false)
     var seen = 0
     for (path, kind) in FixtureTests.files where kind != .access && kind != .unknown {
-      EventReading.batches(try FixtureTests.bytes(path)) { batch in
+      ExtractionHarness.batches(try FixtureTests.bytes(path)) { batch in
         for record in batch.records.prefix(400) {
           let quick = fast.match(record: record.message, in: batch.buffer.span, kind: kind)
           let sure = slow.match(record: record.message, in: batch.buffer.span, kind: kind)

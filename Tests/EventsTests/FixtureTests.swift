@@ -7,19 +7,19 @@ import Testing
 struct FixtureTests {
   /// The logs under fixtures/patterns, each with the kind that its name indicates.
   static let files: [(path: String, kind: LogKind)] = {
-    let root = EventReading.root.appending(path: "fixtures/patterns").path
+    let root = ExtractionHarness.root.appending(path: "fixtures/patterns").path
     let walker = FileManager.default.enumerator(atPath: root)
     var result: [(String, LogKind)] = []
     while let path = walker?.nextObject() as? String {
       guard path.hasSuffix(".log") || path.hasSuffix(".out") else { continue }
-      let kind = path.contains("/client-") ? .client : LogKindVote.kind(named: path)
+      let kind = path.contains("/client-") ? .client : LogKindDetector.kind(named: path)
       result.append((path, kind))
     }
     return result.sorted { $0.0 < $1.0 }
   }()
 
   static func bytes(_ path: String) throws -> [UInt8] {
-    let root = EventReading.root.appending(path: "fixtures/patterns")
+    let root = ExtractionHarness.root.appending(path: "fixtures/patterns")
     return [UInt8](try Data(contentsOf: root.appending(path: path)))
   }
 
@@ -29,7 +29,7 @@ struct FixtureTests {
     var tries = 0
     var asked = 0
     for (path, kind) in Self.files where kind != .client && kind != .unknown {
-      let read = EventReading(try Self.bytes(path), kind)
+      let read = ExtractionHarness(try Self.bytes(path), kind)
       #expect(read.tally.records > 0, "\(path)")
       #expect(
         read.tally.matched + read.tally.known + read.tally.unmatched == read.tally.records,
@@ -47,10 +47,10 @@ struct FixtureTests {
   @Test("The log kind is detected without the file name", arguments: files.map(\.path))
   func kinds(path: String) throws {
     let kind = try #require(Self.files.first { $0.path == path }).kind
-    var vote = LogKindVote(fileName: "renamed")
+    var vote = LogKindDetector(fileName: "renamed")
     #expect(vote.provisional == .unknown)
-    var matcher = Matcher(EventReading.plan.patterns)
-    EventReading.batches(try Self.bytes(path)) { vote.observe($0, matcher: &matcher) }
+    var matcher = PatternMatcher(ExtractionHarness.plan.patterns)
+    ExtractionHarness.batches(try Self.bytes(path)) { vote.observe($0, matcher: &matcher) }
     let found = vote.decision ?? vote.conclusion
     // Startup messages go to both the console and nacos.log.
     let others: [LogKind] = kind == .startOut ? [.startOut, .nacos] : [kind]
@@ -65,9 +65,9 @@ struct FixtureTests {
       + "revision=1}, originalSize=3, DataSize=3, target=10.0.1.21\n\n"
     let bytes = Array(String(repeating: line, count: 500).utf8)
     for (name, most) in [("naming-push.log", 64), ("renamed", 400)] {
-      var vote = LogKindVote(fileName: name)
-      var matcher = Matcher(EventReading.plan.patterns)
-      EventReading.batches(bytes) { vote.observe($0, matcher: &matcher) }
+      var vote = LogKindDetector(fileName: name)
+      var matcher = PatternMatcher(ExtractionHarness.plan.patterns)
+      ExtractionHarness.batches(bytes) { vote.observe($0, matcher: &matcher) }
       #expect(vote.decision == .namingPush && vote.records == most, "\(name) \(vote.records)")
     }
   }
@@ -77,8 +77,8 @@ struct FixtureTests {
     for (path, kind) in Self.files where kind != .client && kind != .unknown {
       let bytes = try Self.bytes(path)
       guard step >= 97 || bytes.count < 4_000 else { continue }
-      let whole = EventReading(bytes, kind)
-      let cut = EventReading(bytes, kind, step: step)
+      let whole = ExtractionHarness(bytes, kind)
+      let cut = ExtractionHarness(bytes, kind, step: step)
       #expect(whole.events.map(described) == cut.events.map(described), "\(path) at \(step)")
       #expect(whole.byPattern == cut.byPattern, "\(path) at \(step)")
       #expect(whole.routine.count == cut.routine.count, "\(path) at \(step)")
@@ -97,6 +97,6 @@ struct FixtureTests {
       ("plugin-control-connection.log", .pluginControlConnection), ("remote.log", .remote),
       ("naming.log", .unknown), ("config-dump.log", .config), ("x", .unknown),
     ]
-    for (name, kind) in cases { #expect(LogKindVote.kind(named: name) == kind, "\(name)") }
+    for (name, kind) in cases { #expect(LogKindDetector.kind(named: name) == kind, "\(name)") }
   }
 }

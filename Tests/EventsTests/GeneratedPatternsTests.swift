@@ -7,7 +7,7 @@ import Testing
 
 @Suite("The patterns inside the binary are the files under patterns/")
 struct GeneratedPatternsTests {
-  static let root = EventReading.root
+  static let root = ExtractionHarness.root
 
   @Test("The generated files are up to date")
   func current() throws {
@@ -62,7 +62,7 @@ struct GeneratedPatternsTests {
       #expect(a.id == b.id && a.logs == b.logs && a.shape == b.shape && a.event == b.event)
       #expect(a.isHarmless == b.isHarmless && a.constants == b.constants && a.file == b.file)
       #expect(a.english == b.english && a.chinese == b.chinese)
-      #expect(a.trouble == b.trouble && a.isReason == b.isReason)
+      #expect(a.declaredError == b.declaredError && a.isReason == b.isReason)
       #expect(a.fileLine == b.fileLine && a.sourceClass == b.sourceClass)
       #expect(a.versions == b.versions && a.samples.map(\.line) == b.samples.map(\.line))
     }

@@ -18,7 +18,7 @@ struct InstanceLineTests {
 
 
       """
-    let read = EventReading(text, .namingEvent)
+    let read = ExtractionHarness(text, .namingEvent)
     #expect(
       read.kinds == [.listed, .listed, .unlisted, .unlisted, .unlisted, .unlisted])
     #expect(read.events.map(\.b) == [1, 0, 1, 1, 0, 0])
@@ -45,7 +45,7 @@ struct InstanceLineTests {
 
 
       """
-    let read = EventReading(text, .namingServer)
+    let read = ExtractionHarness(text, .namingServer)
     #expect(
       read.kinds == [
         .autoDelete, .autoDeleteFailed, .loggedError, .autoDeleteFailed, .loggedError,
@@ -61,7 +61,7 @@ struct InstanceLineTests {
     func line(_ second: Int, _ weight: String) -> String {
       "2022-05-23 22:38:1\(second),667 INFO [NACOS-RAFT] datum is changed, key: com.alibaba.nacos.naming.iplist.ephemeral.public##G@@pay, value: {\"instanceList\":[{\"ip\":\"10.0.0.11\",\"port\":8081,\"weight\":\(weight),\"healthy\":true,\"enabled\":true}]}\n\n"
     }
-    let read = EventReading(line(1, "1.0") + line(2, "0.05") + line(3, "0.05"), .namingServer)
+    let read = ExtractionHarness(line(1, "1.0") + line(2, "0.05") + line(3, "0.05"), .namingServer)
     #expect(read.kinds == [.datumAdded, .datumWeight, .datumSame])
     #expect(read.events[1].weight?.text == "0.05" && read.events[1].formerWeight?.text == "1.0")
     #expect(read.events[2].weight == nil)
@@ -74,7 +74,7 @@ struct InstanceLineTests {
   @Test("Only a rejected heartbeat produces an event")
   func refused() throws {
     let beat = "PUT /nacos/v1/ns/instance/beat?serviceName=orders&ip=10.0.2.88&port=8056"
-    let read = EventReading(
+    let read = ExtractionHarness(
       line(beat, "200 75 3 Nacos-Java-Client:v1.4.2 -")
         + line(beat, "403 307 5 Nacos-Java-Client:v1.4.2 -", second: 5), .access)
     let refused = read.events.filter { $0.kind == .beatRefused }
@@ -86,7 +86,7 @@ struct InstanceLineTests {
   @Test("Only PATCH keeps the values that it does not name")
   func partial() {
     let query = "serviceName=orders&ip=10.0.2.88&port=8056&weight=0.5"
-    let read = EventReading(
+    let read = ExtractionHarness(
       [
         "PUT /nacos/v1/ns/instance", "PATCH /nacos/v1/ns/instance",
         "PUT /nacos/v3/admin/ns/instance/partial",
@@ -102,7 +102,7 @@ struct InstanceLineTests {
     func took(_ before: String, _ times: [Int], agent: String = "curl/8.0.0") -> UInt32? {
       let path = "PUT /nacos/v1/ns/instance?serviceName=orders&ip=10.0.2.88&port=8056&enabled=false"
       let lines = before + times.map { line(path, "200 2 \($0) \(agent) -") }.joined()
-      return EventReading(lines, .access).events.last { $0.kind == .update }?.took
+      return ExtractionHarness(lines, .access).events.last { $0.kind == .update }?.took
     }
     #expect(took("", [7_320, 1_830, 1_830, 1_830, 1_830, 78_573]) == 79)
     #expect(took("", [730, 450, 380, 310, 12, 2_000]) == 2_000)

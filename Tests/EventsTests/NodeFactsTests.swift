@@ -11,7 +11,7 @@ struct NodeFactsTests {
     let text =
       "2026-11-23 06:50:17,012 INFO Connection transportReady,connectionId = \(made) \n\n"
       + "2026-11-23 06:50:18,012 INFO Connection transportReady,connectionId = \(made) \n\n"
-    let read = EventReading(text, .remoteDigest)
+    let read = ExtractionHarness(text, .remoteDigest)
     #expect(read.kinds == [.zoneSeen])
     #expect(read.events[0].a == 480)
     #expect(read.events[0].b == 2)
@@ -21,9 +21,9 @@ struct NodeFactsTests {
   @Test("Possibly older connection ids give the time zone only when two agree")
   func weak() {
     let line = "INFO Client connection \(made) connect\n\n"
-    var read = EventReading("2026-11-23 06:50:17,012 \(line)", .namingServer)
+    var read = ExtractionHarness("2026-11-23 06:50:17,012 \(line)", .namingServer)
     #expect(read.kinds == [.clientConnect])
-    read = EventReading(
+    read = ExtractionHarness(
       "2026-11-23 06:50:17,012 \(line)2026-11-23 06:50:18,200 \(line)", .namingServer)
     #expect(read.kinds == [.clientConnect, .zoneSeen, .clientConnect])
     #expect(read.events[1].a == 480)
@@ -32,22 +32,22 @@ struct NodeFactsTests {
   @Test("An offset more than two seconds from a quarter hour is not a time zone")
   func far() {
     let text = "2026-11-23 06:50:21,012 INFO Connection transportReady,connectionId = \(made) \n\n"
-    #expect(EventReading(text, .remoteDigest).events.isEmpty)
+    #expect(ExtractionHarness(text, .remoteDigest).events.isEmpty)
     let half = "2026-11-22 17:20:17,012 INFO Connection transportReady,connectionId = \(made) \n\n"
-    #expect(EventReading(half, .remoteDigest).events.map(\.a) == [-330])
+    #expect(ExtractionHarness(half, .remoteDigest).events.map(\.a) == [-330])
   }
 
   @Test("A member's connection produces one version event")
   func memberVersion() {
     let line =
       "2026-11-23 06:39:13,545 INFO new connection registered successfully, connectionId = 1795387153346_10.77.0.3_55258,connection=Connection{traced=false, abilities={}, metaInfo=ConnectionMeta{connectType='GRPC', clientIp='10.77.0.3', remoteIp='10.77.0.3', remotePort=55258, localPort=9849, version='Nacos-Java-Client:v2.3.2-OEM', connectionId='1795387153346_10.77.0.3_55258', createTime=Mon Nov 23 06:39:13 CST 2026, lastActiveTime=1795387153534, appName='-', tenant='null', labels={source=cluster, tls.enable=false}}} \n\n"
-    let read = EventReading(line + line, .nacos)
+    let read = ExtractionHarness(line + line, .nacos)
     #expect(read.kinds == [.zoneSeen, .version])
     #expect(read.names.text(read.events[1].name) == "2.3.2-OEM")
     #expect(read.names.text(read.events[1].peer) == "10.77.0.3")
     #expect(read.events[1].flags == .forwarded)
     let client = line.replacing("source=cluster", with: "source=sdk, module=naming")
-    #expect(EventReading(client, .nacos).kinds == [.zoneSeen])
+    #expect(ExtractionHarness(client, .nacos).kinds == [.zoneSeen])
   }
 
   @Test("The version in the startup banner gets the next timestamp")
@@ -69,7 +69,7 @@ struct NodeFactsTests {
       2026-11-23 06:49:00,311 WARN [WatchFileCenter] start close
 
       """
-    let read = EventReading(text, .startOut)
+    let read = ExtractionHarness(text, .startOut)
     #expect(read.kinds == [.version, .nodeStarting, .stillStarting, .nodeStarted, .nodeStopping])
     #expect(read.names.text(read.events[0].name) == "2.3.2")
     #expect(read.events[0].peer.isNone)
@@ -87,17 +87,17 @@ struct NodeFactsTests {
       07:30:48.933 [main] INFO  c.a.n.Naming - nobody knows this
 
       """
-    let read = EventReading(text, .namingServer)
+    let read = ExtractionHarness(text, .namingServer)
     #expect(read.kinds.isEmpty)
     #expect(read.tally.matched == 2 && read.tally.unmatched == 1 && read.tally.records == 3)
     // With a date, the same lines produce events.
     let dated = text.replacing("07:30:48", with: "2026-11-23 07:30:48")
-    #expect(EventReading(dated, .namingServer).kinds == [.clientConnect, .clientDisconnect])
+    #expect(ExtractionHarness(dated, .namingServer).kinds == [.clientConnect, .clientDisconnect])
   }
 
   @Test("The upgrade to the v2 core produces an event")
   func upgraded() {
-    let read = EventReading("2026-11-23 06:50:17,012 INFO Upgrade to 2.0.X\n", .namingServer)
+    let read = ExtractionHarness("2026-11-23 06:50:17,012 INFO Upgrade to 2.0.X\n", .namingServer)
     #expect(read.kinds == [.upgradedToV2])
   }
 }

@@ -19,7 +19,7 @@ struct PermissionTests {
 
   /// Returns the services of the `changeChecked` events, in order.
   private static func services(_ lines: [String], step: Int = .max) -> [String] {
-    let reading = EventReading(lines.joined(), .coreAuth, step: step)
+    let reading = ExtractionHarness(lines.joined(), .coreAuth, step: step)
     return reading.events.filter { $0.kind == .changeChecked }.map(reading.service)
   }
 

@@ -34,7 +34,7 @@ struct QueryFieldsTests {
     #expect(!fields.port.exists)
     #expect(fields.isServer)
     #expect(text(fields.cluster, bytes) == "B")
-    #expect(QueryFields.truth(fields.enabled, in: bytes.span) == 0)
+    #expect(QueryFields.parseBoolean(fields.enabled, in: bytes.span) == 0)
   }
 
   @Test("The first duplicate parameter wins, and nofix must be exactly 1")
@@ -43,7 +43,7 @@ struct QueryFieldsTests {
     #expect(text(fields.ip, bytes) == "1")
     #expect(text(fields.service, bytes) == "a")
     #expect(!fields.isServer)
-    #expect(QueryFields.truth(fields.enable, in: bytes.span) == 1)
+    #expect(QueryFields.parseBoolean(fields.enable, in: bytes.span) == 1)
   }
 
   @Test(
@@ -58,8 +58,8 @@ struct QueryFieldsTests {
       ("no", 0), ("OFF", 0), ("0", 0), ("yes", 1), ("on", 1), ("maybe", -1), ("x", -1),
     ] {
       let bytes = Array(word.utf8)
-      #expect(QueryFields.truth(ByteRange(0, bytes.count), in: bytes.span) == value)
+      #expect(QueryFields.parseBoolean(ByteRange(0, bytes.count), in: bytes.span) == value)
     }
-    #expect(QueryFields.truth(.none, in: [UInt8]().span) == -1)
+    #expect(QueryFields.parseBoolean(.none, in: [UInt8]().span) == -1)
   }
 }

@@ -8,7 +8,7 @@ struct ShippedPatternTests {
   @Test("Samples match their own patterns and cover every branch, and stress lines stay cheap")
   func samples() throws {
     let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
-    let check = SampleCheck(set, wholly: true)
+    let check = PatternSampleChecker(set, thorough: true)
     let messages = check.errors.map(\.message.en)
     #expect(messages == [])
     #expect(check.samples > 2_000)
@@ -16,7 +16,7 @@ struct ShippedPatternTests {
 
   @Test("Every released id is still an id or an alias, and can be overridden")
   func releasedIDs() throws {
-    let list = EventReading.root.appending(path: "fixtures/released-pattern-ids.txt")
+    let list = ExtractionHarness.root.appending(path: "fixtures/released-pattern-ids.txt")
     let ids = try String(contentsOf: list, encoding: .utf8).split(separator: "\n").map(String.init)
     try #require(ids.count > 2_000)
     let files = try ShippedPatterns.load(vocabulary: .events)
@@ -34,7 +34,7 @@ struct ShippedPatternTests {
   @Test("Every 'until' entry is a pattern with the event 'reached'")
   func until() throws {
     let all = try ExtractionPlan.shipped().patterns.definitions
-    let named = Set(all.flatMap { $0.trouble?.until ?? [] })
+    let named = Set(all.flatMap { $0.declaredError?.until ?? [] })
     #expect(named == Set(all.filter { $0.event == "reached" }.map(\.id)))
   }
 

@@ -7,24 +7,24 @@ struct VersionFactTests {
   @Test("docs/nacos.md shows the table that the code reads, row by row")
   func documented() throws {
     let page = try String(
-      contentsOf: EventReading.root.appending(path: "docs/nacos.md"), encoding: .utf8)
+      contentsOf: ExtractionHarness.root.appending(path: "docs/nacos.md"), encoding: .utf8)
     let section = try #require(page.components(separatedBy: "\n## Versions\n").last)
     let rows = section.prefix { $0 != "#" }.split(separator: "\n")
       .filter { $0.dropFirst(2).first?.isNumber == true }
-    #expect(rows == VersionFact.allCases.map { "| \($0.since.text) | \($0.says) |" })
+    #expect(rows == VersionFact.allCases.map { "| \($0.since.text) | \($0.summary) |" })
   }
 
   @Test("docs/nacos.md shows the bugs that the code names, with their releases")
   func bugs() throws {
     let page = try String(
-      contentsOf: EventReading.root.appending(path: "docs/nacos.md"), encoding: .utf8)
+      contentsOf: ExtractionHarness.root.appending(path: "docs/nacos.md"), encoding: .utf8)
     let section = try #require(page.components(separatedBy: "\n## Bugs\n").last)
     let rows = section.split(separator: "\n").filter { $0.contains("/issues/") }
     #expect(
       rows
         == KnownBug.allCases.map {
           let link = "[#\($0.rawValue)](https://github.com/alibaba/nacos/issues/\($0.rawValue))"
-          return "| \($0.english) | \($0.fixed) | \($0.says) | \(link) |"
+          return "| \($0.english) | \($0.fixed) | \($0.summary) | \(link) |"
         })
   }
 

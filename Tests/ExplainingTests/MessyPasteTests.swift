@@ -76,17 +76,17 @@ struct MessyPasteTests {
   func messy(_ index: Int) throws {
     let (pasted, isMended) = Self.cases[index]
     for end in ["", "\n", "\r\n"] {
-      let all = Pasting.explain(pasted + end)
+      let all = ExplainHarness.explain(pasted + end)
       try #require(all.count == 1, "\(pasted): \(all.count)")
-      let reading = try #require(all[0].readings.first, "\(pasted)")
+      let reading = try #require(all[0].interpretations.first, "\(pasted)")
       #expect(reading.pattern.id == "naming-server.client-connect", "\(pasted)")
       #expect(reading.fields.map(\.value) == [Array("10.0.1.21:8080#true".utf8)], "\(pasted)")
       #expect(reading.events.first?.client == "10.0.1.21:8080#true")
-      #expect(all[0].isMended == isMended, "\(pasted)")
+      #expect(all[0].isRepaired == isMended, "\(pasted)")
       guard !isMended, !pasted.hasPrefix("{") else { continue }
       // The prefix, line and suffix must add up to the input.
-      let own = all[0].front.isEmpty ? all[0].text : Array(Self.line.utf8)
-      let whole = [own, Array(Self.message.utf8)].map { all[0].front + $0 + all[0].behind }
+      let own = all[0].removedPrefix.isEmpty ? all[0].text : Array(Self.line.utf8)
+      let whole = [own, Array(Self.message.utf8)].map { all[0].removedPrefix + $0 + all[0].removedSuffix }
       #expect(whole.contains(Array(pasted.utf8)), "\(pasted)")
     }
   }
@@ -94,9 +94,9 @@ struct MessyPasteTests {
   @Test("A file name prefix is only a hint, but an explicit log restricts matching")
   func hints() {
     let push = "naming-push.log:3:" + Self.line
-    #expect(Pasting.explain(push).first?.isKnown == true)
-    #expect(Pasting.explain(Self.line, log: .namingPush).first?.isKnown == false)
-    #expect(Pasting.explain(Self.line, log: .namingPush).first?.logs == [.namingPush])
+    #expect(ExplainHarness.explain(push).first?.isKnown == true)
+    #expect(ExplainHarness.explain(Self.line, log: .namingPush).first?.isKnown == false)
+    #expect(ExplainHarness.explain(Self.line, log: .namingPush).first?.logs == [.namingPush])
   }
 
   @Test("A stack trace stays with its record, even if every line has a prefix")
@@ -105,37 +105,37 @@ struct MessyPasteTests {
       Self.line, "java.lang.IllegalStateException: x", "\tat a.B.c(D.java:1)", "Caused by: y",
     ]
     for prefix in ["", "[pod/nacos-0/nacos] "] {
-      let all = Pasting.explain(trace.map { prefix + $0 }.joined(separator: "\n") + "\n" + trace[0])
+      let all = ExplainHarness.explain(trace.map { prefix + $0 }.joined(separator: "\n") + "\n" + trace[0])
       #expect(all.map(\.lineCount) == [4, 1] && all.map(\.line) == [1, 5])
       #expect(all.allSatisfy { $0.isKnown })
     }
-    let alone = Pasting.explain("\(Self.message)\n\tat a.B.c(D.java:1)\n\(Self.message)")
+    let alone = ExplainHarness.explain("\(Self.message)\n\tat a.B.c(D.java:1)\n\(Self.message)")
     #expect(alone.map(\.lineCount) == [2, 1] && alone.map(\.line) == [1, 3])
   }
 
   @Test("The result does not depend on how the input is split")
   func anyCut() throws {
-    let file = Pasting.fixtures.appending(path: "explain/pasted.txt")
+    let file = ExplainHarness.fixtures.appending(path: "explain/pasted.txt")
     let bytes = [UInt8](try Data(contentsOf: file))
-    let whole = Pasting.explain(bytes).map { "\($0)" }
+    let whole = ExplainHarness.explain(bytes).map { "\($0)" }
     #expect(whole.count == 7)
     for size in [1, 7, 64, 301] {
-      #expect(Pasting.explain(bytes, piece: size).map { "\($0)" } == whole, "\(size)")
+      #expect(ExplainHarness.explain(bytes, piece: size).map { "\($0)" } == whole, "\(size)")
     }
   }
 
   @Test("A near match reports where it failed, and a truncated line matches to its end")
   func nearest() throws {
-    let wrong = try #require(Pasting.explain("Client connection 10.0.1.21:8080#true conect").first)
+    let wrong = try #require(ExplainHarness.explain("Client connection 10.0.1.21:8080#true conect").first)
     let near = try #require(wrong.nearest.first { $0.pattern.id == "naming-server.client-connect" })
     #expect(!wrong.isKnown && near.byte == 41)
-    let cut = try #require(Pasting.explain("Client connection 10.0.1.21:8080#true conn…").first)
-    #expect(cut.readings.map(\.pattern.id) == ["naming-server.client-connect"])
+    let cut = try #require(ExplainHarness.explain("Client connection 10.0.1.21:8080#true conn…").first)
+    #expect(cut.interpretations.map(\.pattern.id) == ["naming-server.client-connect"])
     // A truncated line proves nothing.
-    #expect(cut.readings.allSatisfy { $0.isCut && $0.events.isEmpty && $0.meaning == nil })
-    let short = try #require(Pasting.explain("Client connection…").first)
+    #expect(cut.interpretations.allSatisfy { $0.isTruncated && $0.events.isEmpty && $0.meaning == nil })
+    let short = try #require(ExplainHarness.explain("Client connection…").first)
     #expect(!short.isKnown && short.nearest.contains { $0.byte == short.text.count })
-    #expect(Pasting.explain("the quick brown fox").first?.nearest.isEmpty == true)
+    #expect(ExplainHarness.explain("the quick brown fox").first?.nearest.isEmpty == true)
   }
 
   @Test(
@@ -146,28 +146,28 @@ struct MessyPasteTests {
       "[PUSH-SUCC] 2ms, all delay time 512ms, SLA 514ms, Service{namespace='public', group='DEFAULT_GROUP', "
       + "name='orders', ephemeral=true, revision=0}, originalSize=1, DataSize=1, target=10.1.1.5"
     for count in [15, 22, 40] {
-      let made = try #require(Pasting.explain(String(push.dropFirst(count))).first)
-      let reading = try #require(made.readings.first, "\(count)")
+      let made = try #require(ExplainHarness.explain(String(push.dropFirst(count))).first)
+      let reading = try #require(made.interpretations.first, "\(count)")
       #expect(reading.pattern.id == "naming-push.push", "\(count)")
-      #expect(reading.isCut && reading.isFrontMissing && reading.events.isEmpty)
+      #expect(reading.isTruncated && reading.isFrontMissing && reading.events.isEmpty)
       #expect(reading.fields.isEmpty && reading.meaning == nil)
     }
     // A single word, or words in the wrong order, must not match.
     for text in [
       "nection 10.0.1.21:8080#true connect", "target and size of a group and its service",
     ] {
-      #expect(Pasting.explain(text).first?.isKnown == false, "\(text)")
+      #expect(ExplainHarness.explain(text).first?.isKnown == false, "\(text)")
     }
     // A line with a timestamp cannot be missing its beginning.
     let dated = "2026-11-23 07:30:48,931 INFO " + push.dropFirst(22)
-    #expect(Pasting.explain(dated).first?.isKnown == false)
+    #expect(ExplainHarness.explain(dated).first?.isKnown == false)
   }
 
   @Test("Access lines for malformed requests are explained")
   func noRequest() throws {
     for (request, id) in [("-", "access.no-request"), ("GET null null", "access.no-target")] {
       let line = "10.0.9.9 - - [23/Nov/2026:07:30:48 +0800] \"\(request)\" 400 - 0 - -"
-      #expect(Pasting.explain(line).first?.readings.map(\.pattern.id) == [id], "\(request)")
+      #expect(ExplainHarness.explain(line).first?.interpretations.map(\.pattern.id) == [id], "\(request)")
     }
   }
 
@@ -175,7 +175,7 @@ struct MessyPasteTests {
   func anyBytes() {
     for first in UInt8.min...UInt8.max {
       let bytes = [first] + Array(Self.message.utf8) + [first, 0x1B, first]
-      let all = Pasting.explain(bytes)
+      let all = ExplainHarness.explain(bytes)
       let lines = bytes.split(separator: 0x0A).filter { $0.contains { $0 > 0x20 } }
       #expect(all.count == lines.count || first == 0x0D, "\(first)")
     }

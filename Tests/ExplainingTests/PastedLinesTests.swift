@@ -8,7 +8,7 @@ import Testing
 struct PastedLinesTests {
   /// The fixture's `pattern<TAB>line` rows; a `*` after the pattern marks a truncated line.
   static let lines: [(pattern: String, isCut: Bool, text: String)] = {
-    let file = Pasting.fixtures.appending(path: "explain/pasted-lines.tsv")
+    let file = ExplainHarness.fixtures.appending(path: "explain/pasted-lines.tsv")
     guard let text = try? String(contentsOf: file, encoding: .utf8) else { return [] }
     return text.split(separator: "\n").map { row in
       let parts = row.split(separator: "\t", maxSplits: 1)
@@ -21,16 +21,16 @@ struct PastedLinesTests {
   func corpus() throws {
     try #require(Self.lines.count > 320)
     for (pattern, isCut, text) in Self.lines {
-      let all = Pasting.explain(text)
-      let reading = try #require(all.first?.readings.first, "\(text)")
+      let all = ExplainHarness.explain(text)
+      let reading = try #require(all.first?.interpretations.first, "\(text)")
       #expect(all.count == 1 && reading.pattern.id == pattern, "\(text)")
-      #expect(reading.isCut == isCut, "\(text)")
+      #expect(reading.isTruncated == isCut, "\(text)")
     }
   }
 
   /// Commands, settings, tables, markup and prose from the pages that the log lines came from.
   static let others: [String] = {
-    let file = Pasting.fixtures.appending(path: "explain/no-log-lines.txt")
+    let file = ExplainHarness.fixtures.appending(path: "explain/no-log-lines.txt")
     let text = try? String(contentsOf: file, encoding: .utf8)
     return (text ?? "").split(separator: "\n").map(String.init)
   }()
@@ -39,7 +39,7 @@ struct PastedLinesTests {
   func others() throws {
     try #require(Self.others.count >= 60)
     for text in Self.others {
-      let read = Pasting.explain(text).flatMap(\.readings)
+      let read = ExplainHarness.explain(text).flatMap(\.interpretations)
       #expect(read.isEmpty, "\(text): \(read.map(\.pattern.id))")
     }
   }
@@ -54,7 +54,7 @@ struct PastedLinesTests {
       // Skip lines that are already quoted or prefixed.
       guard text.first?.isNumber == true else { continue }
       let spoilt = ways[index % ways.count](text)
-      let reading = try #require(Pasting.explain(spoilt).first?.readings.first, "\(spoilt)")
+      let reading = try #require(ExplainHarness.explain(spoilt).first?.interpretations.first, "\(spoilt)")
       #expect(reading.pattern.id == pattern, "\(spoilt)")
     }
   }
@@ -63,7 +63,7 @@ struct PastedLinesTests {
   ///
   /// Reason patterns are excluded, because they apply only to error records.
   static let samples: [(pattern: PatternDefinition, line: String)] = {
-    let all = Pasting.plan.patterns.definitions.filter { !$0.isReason }.flatMap { pattern in
+    let all = ExplainHarness.plan.patterns.definitions.filter { !$0.isReason }.flatMap { pattern in
       pattern.samples.map { (pattern, $0.line) }
     }
     return all.filter { $0.1.utf8.count % 11 == 0 }.filter {
@@ -89,8 +89,8 @@ struct PastedLinesTests {
     ]
     for (pattern, line) in Self.samples {
       let text = headers[line.utf8.count % headers.count] + line
-      let made = try #require(Pasting.explain(text).first)
-      #expect(made.readings.contains { $0.pattern.id == pattern.id }, "\(text)")
+      let made = try #require(ExplainHarness.explain(text).first)
+      #expect(made.interpretations.contains { $0.pattern.id == pattern.id }, "\(text)")
     }
   }
 
@@ -98,20 +98,20 @@ struct PastedLinesTests {
   func header() throws {
     let message = "Client connection 10.0.1.21:8080#true connect"
     let text = "[WARN] 2026/11/23 07:30:48.5 main c.a.n.x.Y - \(message)"
-    let made = try #require(Pasting.explain(text).first)
-    #expect(made.level == .warn && made.stamp != Record.noStamp)
+    let made = try #require(ExplainHarness.explain(text).first)
+    #expect(made.level == .warn && made.timestamp != Record.noTimestamp)
     let kept = String(decoding: made.text, as: UTF8.self)
     #expect(kept.hasPrefix("2026-11-23 07:30:48,500 WARN ") && kept.hasSuffix(message))
-    #expect(!made.front.isEmpty && Array(text.utf8).starts(with: made.front))
+    #expect(!made.removedPrefix.isEmpty && Array(text.utf8).starts(with: made.removedPrefix))
     // Ordinary words before the message are not treated as a header.
-    #expect(Pasting.explain("INFO we saw that \(message)").first?.isKnown == false)
+    #expect(ExplainHarness.explain("INFO we saw that \(message)").first?.isKnown == false)
   }
 
   @Test("Collapsed spaces are restored if a pattern needs them")
   func collapsed() throws {
-    let made = try #require(Pasting.explain("Start to check delete configs from time 12").first)
-    #expect(made.readings.first?.pattern.id == "config.dump")
-    #expect(made.isMended && made.front.isEmpty)
+    let made = try #require(ExplainHarness.explain("Start to check delete configs from time 12").first)
+    #expect(made.interpretations.first?.pattern.id == "config.dump")
+    #expect(made.isRepaired && made.removedPrefix.isEmpty)
     #expect(String(decoding: made.text, as: UTF8.self).contains("from  time 12"))
   }
 }

@@ -21,31 +21,31 @@ struct CSVTests {
 
   @Test("a row has one cell per column and no control characters")
   func row() {
-    let names = Names()
+    let names = SymbolTable()
     var bytes = Array("=HYPERLINK(\"x\"),\u{1B}[2J\u{202E}\r\n".utf8)
     bytes += [0xFF, 0]
     let evil = names.name(bytes.span)
     var event = Event.sample
     event.peer = evil
     event.service = names.service(namespace: "", group: "", name: "=1+1")
-    let facts = EventFacts(event, names)
+    let facts = ResolvedEvent(event, names)
     let row = EventRow(at: 0, written: 0, zoneMinutes: 480, facts: facts)
-    let line = String(decoding: EventText.csv.bytes(row, RenderOptions()), as: UTF8.self)
+    let line = String(decoding: EventTextFormat.csv.bytes(row, RenderOptions()), as: UTF8.self)
     #expect(line.hasSuffix("\r\n") && line.contains(",'=1+1,"))
     let acting = line.dropLast().unicodeScalars.first { $0.value < 0x20 || $0.value == 0x202E }
     #expect(acting == nil)
     #expect(line.hasPrefix("1970-01-01T00:00:00.000Z,0,,,1970-01-01T08:00:00.000+08:00,"))
-    #expect(EventColumns.values(Outgoing(row, RenderOptions())).count == EventColumns.names.count)
+    #expect(EventColumns.values(Redacted(row, RenderOptions())).count == EventColumns.names.count)
   }
 
   @Test("secrets are redacted in every format")
   func secrets() {
-    let names = Names()
+    let names = SymbolTable()
     var event = Event.sample
     event.peer = names.name("x?accessToken=verysecret&y=1")
     let row = EventRow(
-      at: 0, written: 0, zoneMinutes: 0, facts: EventFacts(event, names))
-    for format in [EventText.jsonl, .csv] {
+      at: 0, written: 0, zoneMinutes: 0, facts: ResolvedEvent(event, names))
+    for format in [EventTextFormat.jsonl, .csv] {
       let text = String(decoding: format.bytes(row, RenderOptions()), as: UTF8.self)
       #expect(!text.contains("verysecret") && text.contains("accessToken=***"))
     }

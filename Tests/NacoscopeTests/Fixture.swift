@@ -43,7 +43,7 @@ struct Fixture: Sendable, CustomStringConvertible {
 
   /// Passes `body` a temporary copy of the fixture that it may modify.
   func withCopy<T>(_ body: (URL) throws -> T) throws -> T {
-    try Scratch.with { folder in
+    try ScratchDirectory.with { folder in
       for node in nodes {
         try FileManager.default.copyItem(
           at: directory.appendingPathComponent(node), to: folder.appendingPathComponent(node))

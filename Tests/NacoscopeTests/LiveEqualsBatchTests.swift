@@ -8,10 +8,10 @@ import Testing
 /// Checks that logs appended in time-ordered slices give the same result as the complete files.
 @Suite("Following logs while they grow ends with the findings of a batch run")
 struct LiveEqualsBatchTests {
-  @Test("for every fixture, in slices of two and of five seconds", arguments: Growth.fixtures)
+  @Test("for every fixture, in slices of two and of five seconds", arguments: FixtureReplayer.fixtures)
   func everyFixture(_ name: String) throws {
     let patterns = Analysis.patterns
-    let growth = try Growth(name)
+    let growth = try FixtureReplayer(name)
     defer { growth.remove() }
     for slice in [2_000, 5_000] as [Int64] {
       let target = try growth.target()
@@ -20,7 +20,7 @@ struct LiveEqualsBatchTests {
       var clock: Int64 = 0
       try growth.play(into: target, slice: slice) {
         clock += 300
-        _ = run.look(now: clock)
+        _ = run.poll(now: clock)
       }
       let live = run.finish(now: clock + 300)
       #expect(run.lateCount == 0, "\(name): later than the wait: \(live.late)")
@@ -31,20 +31,20 @@ struct LiveEqualsBatchTests {
 
   @Test("a misnamed log is identified by its content from the first lines")
   func misnamed() throws {
-    try Scratch.with { folder in
+    try ScratchDirectory.with { folder in
       let log = Fixture("offline-one-node-behind").directory
         .appendingPathComponent("node2/naming-server.log")
       let lines = try Data(contentsOf: log).split(separator: 10, omittingEmptySubsequences: false)
       let file = folder.appendingPathComponent("node1/nacos.log")
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      var plan = Plan()
+      var plan = RunOptions()
       plan.sources = [SourceArgument(path: folder.appendingPathComponent("node1").path)]
       var run = LiveRun(plan, Analysis.patterns)
       for part in 1...4 {
         let written = lines[..<(lines.count * part / 4)]
         try Data(written.joined(separator: [10])).write(to: file)
-        _ = run.look(now: Int64(part) * 300)
+        _ = run.poll(now: Int64(part) * 300)
       }
       let node = try #require(run.finish(now: 1_500).nodes.first)
       #expect(node.logs.map(\.log) == ["naming-server"])
@@ -53,15 +53,15 @@ struct LiveEqualsBatchTests {
   }
 
   /// Expects the same findings and operations as in a batch run on the complete logs.
-  private func expectSame(_ live: Report, as growth: Growth, _ comment: Comment) {
+  private func expectSame(_ live: Report, as growth: FixtureReplayer, _ comment: Comment) {
     var batch = BatchRun(plan(growth, in: growth.plain), Analysis.patterns)
     let expected = batch.run()
     #expect(essence(live) == essence(expected), comment)
     #expect(live.operations.map(\.id) == expected.operations.map(\.id), comment)
   }
 
-  private func plan(_ growth: Growth, in folder: URL) -> Plan {
-    var plan = Plan()
+  private func plan(_ growth: FixtureReplayer, in folder: URL) -> RunOptions {
+    var plan = RunOptions()
     plan.sources = growth.nodes.map {
       SourceArgument(node: $0, path: folder.appendingPathComponent($0).path)
     }
@@ -87,7 +87,7 @@ struct LiveEqualsBatchTests {
 }
 
 /// Replays a fixture's records in timestamp order, as a running cluster would write them.
-private final class Growth {
+private final class FixtureReplayer {
   static let fixtures: [String] = {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: root.path)) ?? []
     return names.filter {
@@ -103,32 +103,32 @@ private final class Growth {
   /// The fixture with its compressed files unpacked.
   let plain: URL
   private var records: [(at: Int64, file: String, bytes: Data)] = []
-  private var still: [String] = []
+  private var configFiles: [String] = []
   private var shift: Int64 = 0
 
   init(_ name: String) throws {
     scratch = FileManager.default.temporaryDirectory
       .appendingPathComponent("nacoscope-live-\(UUID().uuidString)")
     plain = scratch.appendingPathComponent("plain")
-    let source = Growth.root.appendingPathComponent(name)
+    let source = FixtureReplayer.root.appendingPathComponent(name)
     try FileManager.default.createDirectory(at: plain, withIntermediateDirectories: true)
     nodes = try FileManager.default.contentsOfDirectory(atPath: source.path)
       .filter { $0.hasPrefix("node") }.sorted()
     for node in nodes {
       // A node logging in UTC has timestamps eight hours earlier than the nodes at +08:00.
-      shift = Growth.logsInUTC(source.appendingPathComponent(node)) ? 8 * 3_600_000 : 0
-      try take(source.appendingPathComponent(node), node)
+      shift = FixtureReplayer.logsInUTC(source.appendingPathComponent(node)) ? 8 * 3_600_000 : 0
+      try loadDirectory(source.appendingPathComponent(node), node)
     }
     records = records.enumerated().sorted {
       ($0.element.at, $0.offset) < ($1.element.at, $1.offset)
     }.map(\.element)
   }
 
-  private func take(_ folder: URL, _ shown: String) throws {
+  private func loadDirectory(_ folder: URL, _ shown: String) throws {
     for name in try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted() {
       let url = folder.appendingPathComponent(name)
       if try url.resourceValues(forKeys: [.isDirectoryKey]).isDirectory == true {
-        try take(url, "\(shown)/\(name)")
+        try loadDirectory(url, "\(shown)/\(name)")
         continue
       }
       var path = "\(shown)/\(name)"
@@ -141,7 +141,7 @@ private final class Growth {
       try FileManager.default.createDirectory(
         at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
       try bytes.write(to: target)
-      if shown.hasSuffix("/conf") { still.append(path) } else { cut(bytes, path) }
+      if shown.hasSuffix("/conf") { configFiles.append(path) } else { cut(bytes, path) }
     }
   }
 
@@ -173,7 +173,7 @@ private final class Growth {
     var waiting = Data()
     var own: [(Int64, Data)] = []
     for line in bytes.split(separator: 10, omittingEmptySubsequences: false) {
-      let stamp = Growth.stamp(line).map { $0 + shift }
+      let stamp = FixtureReplayer.timestamp(line).map { $0 + shift }
       if let stamp {
         if let at { own.append((at, held)) } else { waiting = held }
         held = Data()
@@ -195,7 +195,7 @@ private final class Growth {
   ]
 
   /// Parses the timestamp of a server or access log line into milliseconds, ignoring any zone.
-  private static func stamp(_ line: Data) -> Int64? {
+  private static func timestamp(_ line: Data) -> Int64? {
     let text = String(decoding: line.prefix(200), as: UTF8.self)
     if text.count >= 23, text.dropFirst(4).first == "-", text.dropFirst(10).first == " " {
       let digits = text.prefix(23).split(whereSeparator: { !$0.isNumber }).compactMap { Int64($0) }
@@ -239,7 +239,7 @@ private final class Growth {
       try FileManager.default.createDirectory(
         at: target.appendingPathComponent(node), withIntermediateDirectories: true)
     }
-    for path in still {
+    for path in configFiles {
       let url = target.appendingPathComponent(path)
       try FileManager.default.createDirectory(
         at: url.deletingLastPathComponent(), withIntermediateDirectories: true)

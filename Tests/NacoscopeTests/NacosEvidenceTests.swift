@@ -14,7 +14,7 @@ struct NacosEvidenceTests {
   }
 
   private func errors(in text: String) throws -> [Report.Finding] {
-    try Scratch.with { folder in
+    try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("output.log")
       try Data((text + "\n").utf8).write(to: file)
       return LoggedErrorTests.errors(Analysis().report(words: [file.path]))
@@ -37,7 +37,7 @@ struct NacosEvidenceTests {
 
   @Test("explain gives no cause for unrelated errors")
   func explain() throws {
-    let out = try Tool.run(["explain", "--format", "json", Self.file.path]).out
+    let out = try ToolRunner.run(["explain", "--format", "json", Self.file.path]).out
     #expect(out.contains("invoices"))
     #expect(out.matches(of: /"reasons[-.][\w.-]+/).map(\.output) == [])
   }

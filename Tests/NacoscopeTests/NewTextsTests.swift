@@ -70,15 +70,15 @@ struct NewTextsTests {
     return folder.path
   }
 
-  private static func run(_ words: [String]) throws -> Tool.Answer {
+  private static func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     let tool = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent().appending(path: "tools/new-texts")
-    return try Tool.run("/usr/bin/python3", [tool.path] + words + ["--tool", Tool.path])
+    return try ToolRunner.run("/usr/bin/python3", [tool.path] + words + ["--tool", ToolRunner.path])
   }
 
   @Test("Only new, unmatched statements of servers and clients are listed")
   func lists() throws {
-    try Scratch.with { folder in
+    try ScratchDirectory.with { folder in
       let old = try Self.write(Self.old, folder.appending(path: "old"))
       let new = try Self.write(Self.new, folder.appending(path: "new"))
       let answer = try Self.run([old, new])
@@ -98,7 +98,7 @@ struct NewTextsTests {
 
   @Test("A missing directory or one without sources is an error")
   func refuses() throws {
-    try Scratch.with { folder in
+    try ScratchDirectory.with { folder in
       let missing = try Self.run([folder.path, folder.appending(path: "none").path])
       #expect(missing.status == 2 && missing.err.contains("none' is no folder"), "\(missing.err)")
       let empty = try Self.run([folder.path, folder.path])

@@ -15,10 +15,10 @@ struct PatternOverrideTests {
         samples: [{line: tenant quota was raised}]
     """
 
-  private func run(_ words: [String]) throws -> Tool.Answer {
-    try Scratch.with { folder in
+  private func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
+    try ScratchDirectory.with { folder in
       try Data(Self.yaml.utf8).write(to: folder.appendingPathComponent("own.yml"))
-      return try Tool.run(words + ["--patterns", folder.path])
+      return try ToolRunner.run(words + ["--patterns", folder.path])
     }
   }
 

@@ -24,7 +24,7 @@ struct MatcherTests {
   }
 
   private func hit(
-    _ message: String, _ matcher: inout Matcher, _ kind: LogKind = .namingServer
+    _ message: String, _ matcher: inout PatternMatcher, _ kind: LogKind = .namingServer
   ) -> String? {
     let bytes = Array(message.utf8)
     return matcher.match(record: ByteRange(0, bytes.count), in: bytes.span, kind: kind)
@@ -33,7 +33,7 @@ struct MatcherTests {
 
   @Test("Patterns with the same prefix are distinguished by their other literals")
   func siblings() throws {
-    var matcher = Matcher(
+    var matcher = PatternMatcher(
       try Self.set([
         #"^\[PUSH-SUCC\] \d+ms, all delay time \d+ms, SLA \d+ms, (?<name>\S+)$"#,
         #"^\[PUSH-SUCC\] \d+ms, all delay time \d+ms for subscriber (?<name>\S+)$"#,
@@ -44,12 +44,12 @@ struct MatcherTests {
     #expect(hit("[PUSH] Task c", &matcher) == "p2")
     #expect(hit("[PUSH-FAIL] 1ms", &matcher) == nil)
     #expect(matcher.tries == 3)
-    #expect(matcher.asked == 4)
+    #expect(matcher.lookupCount == 4)
   }
 
   @Test("Patterns that start with alternatives, optional groups or escapes are found")
   func beginnings() throws {
-    var matcher = Matcher(
+    var matcher = PatternMatcher(
       try Self.set([
         #"^(?:distro )?task (?<name>\w+) takes"#,
         #"^(?:Start|Stop) the service\.(?: again)?$"#,
@@ -69,7 +69,7 @@ struct MatcherTests {
 
   @Test("The longest prefix is tried first, and short keys and messages still match")
   func lengths() throws {
-    var matcher = Matcher(
+    var matcher = PatternMatcher(
       try Self.set([#"^abc.*$"#, #"^abcdefghij-(?<name>.*)$"#, #"^abcdefgh(?<name>\d)$"#]))
     #expect(hit("abcdefghij-x", &matcher) == "p1")
     #expect(hit("abcdefgh7", &matcher) == "p2")
@@ -80,7 +80,7 @@ struct MatcherTests {
   }
 
   @Test("The prefix cache never selects a wrong pattern or log")
-  func glimpses() throws {
+  func prefixCache() throws {
     let files = try [
       (
         "naming-server",
@@ -91,7 +91,7 @@ struct MatcherTests {
       ), ("naming-push", [#"^\[PUSH-SUCC\] \d+ms, (?<peer>\S+)$"#]),
       ("naming-distro", [#"^\[PUSH-FAIL\] (?<peer>\S+)$"#]),
     ].map { log, expressions in try Self.file(expressions, log: log, prefix: "\(log).") }
-    var matcher = Matcher(try PatternSet(files))
+    var matcher = PatternMatcher(try PatternSet(files))
     for _ in 0..<3 {
       for ms in 10..<60 {
         #expect(hit("[PUSH-SUCC] \(ms)ms, a1", &matcher) == "naming-server.p0")
@@ -106,7 +106,7 @@ struct MatcherTests {
 
   @Test("A pattern belongs to its logs only")
   func logs() throws {
-    var matcher = Matcher(try Self.set(["^hello there$"], log: "[nacos, start-out]"))
+    var matcher = PatternMatcher(try Self.set(["^hello there$"], log: "[nacos, start-out]"))
     #expect(hit("hello there", &matcher, .nacos) == "p0")
     #expect(hit("hello there", &matcher, .startOut) == "p0")
     #expect(hit("hello there", &matcher, .namingServer) == nil)
@@ -115,7 +115,7 @@ struct MatcherTests {
   @Test("Groups are ranges of the whole buffer")
   func groups() throws {
     let set = try Self.set([#"^from (?<name>\S+) to(?: (?<peer>\S+))?$"#])
-    var matcher = Matcher(set)
+    var matcher = PatternMatcher(set)
     let bytes = Array("xx from a to b yy".utf8)
     #expect(set.fields.map { $0.map(\.name) } == [["name", "peer"]])
     #expect(set.fields.map { $0.map(\.group) } == [[1, 2]])
@@ -129,7 +129,7 @@ struct MatcherTests {
 
   @Test("A range outside the buffer does not match")
   func outside() throws {
-    var matcher = Matcher(try Self.set(["^hello$"]))
+    var matcher = PatternMatcher(try Self.set(["^hello$"]))
     let bytes = Array("hello".utf8)
     #expect(matcher.match(record: ByteRange(0, 6), in: bytes.span, kind: .namingServer) == nil)
     #expect(matcher.match(record: .none, in: bytes.span, kind: .namingServer) == nil)
@@ -137,7 +137,7 @@ struct MatcherTests {
 
   @Test("A match that exceeds the step limit is abandoned and counted")
   func limit() throws {
-    var matcher = Matcher(try Self.set([#"^(?:a+)+(?:a+)+(?:a+)+b(?<name>x)$"#]))
+    var matcher = PatternMatcher(try Self.set([#"^(?:a+)+(?:a+)+(?:a+)+b(?<name>x)$"#]))
     #expect(hit(String(repeating: "a", count: 400) + "bxc", &matcher) == nil)
     #expect(matcher.limited == 1)
   }

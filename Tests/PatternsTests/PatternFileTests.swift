@@ -117,8 +117,8 @@ struct PatternFileTests {
 /// Returns a message's English text, after checking that the Chinese one has the same location and is translated.
 func english(_ message: Bilingual) -> String {
   let place = message.en.prefix { $0 != " " }
-  let told = message.zh.dropFirst(place.count)
-  let own = told.replacing(/'[^']*'/, with: "")
+  let chinese = message.zh.dropFirst(place.count)
+  let own = chinese.replacing(/'[^']*'/, with: "")
   #expect(message.zh.hasPrefix(place) && own.contains(/\p{Han}/), "\(message.zh)")
   #expect(!own.contains(/[a-z]{2,} [a-z]{2,}/), "\(message.zh)")
   return message.en
@@ -129,7 +129,7 @@ enum SampleCheckErrors {
     do {
       let file = try PatternFile(
         name: "t.yml", text: text, vocabulary: PatternFileTests.vocabulary)
-      let check = SampleCheck(try PatternSet([file]))
+      let check = PatternSampleChecker(try PatternSet([file]))
       return check.errors.map { english($0.message) }
     } catch { return [english(error.message)] }
   }

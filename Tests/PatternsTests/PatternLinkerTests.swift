@@ -47,7 +47,7 @@ struct PatternLinkerTests {
   }
 
   private func checkErrors(_ files: PatternFile...) throws -> [String] {
-    let check = SampleCheck(try PatternSet(files), wholly: true)
+    let check = PatternSampleChecker(try PatternSet(files), wholly: true)
     return check.errors.map { english($0.message) }
   }
 
@@ -111,7 +111,7 @@ struct PatternLinkerTests {
     let linker = try PatternLinker([shipped, user(reason("old", "override: true"))])
     #expect(linker.definitions.map(\.id) == ["old", "b"])
     #expect(linker.definitions.first?.aliases == ["a"])
-    #expect(linker.definitions.last?.trouble?.follows == ["old"])
+    #expect(linker.definitions.last?.declaredError?.follows == ["old"])
     let both = try user(reason("a", "override: true"), reason("old", "override: true"))
     #expect(try order(shipped, both) == ["old", "a", "b"])
   }
@@ -121,8 +121,8 @@ struct PatternLinkerTests {
     let shipped = try builtIn(
       reason("a", "aliases: [db.old]"), reason("db.new"), reason("z", follows: "db.old"))
     let linker = try PatternLinker([shipped, user(reason("own", follows: "db., missing"))])
-    #expect(linker.definitions.first?.trouble?.follows == ["a", "db.new"])
-    #expect(linker.definitions.last?.trouble?.follows == ["a"])
+    #expect(linker.definitions.first?.declaredError?.follows == ["a", "db.new"])
+    #expect(linker.definitions.last?.declaredError?.follows == ["a"])
   }
 
   @Test("The check suggests 'before' for a reason that loses its sample, unless a user's one wins")

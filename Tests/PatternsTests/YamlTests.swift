@@ -42,7 +42,7 @@ struct YamlTests {
     ])
   func refused(text: String, reason: String, line: Int, column: Int) {
     #expect(error(text)?.reason.en == reason)
-    #expect(error(text)?.place == YamlPlace(line: line, column: column))
+    #expect(error(text)?.place == YamlPosition(line: line, column: column))
   }
 
   @Test("Malformed, deeply nested and oversized documents are rejected")

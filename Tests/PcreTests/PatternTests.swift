@@ -101,9 +101,9 @@ struct PatternTests {
 
   @Test("a pattern with too many groups is rejected")
   func manyGroups() throws {
-    let most = String(repeating: "(a)", count: Pattern.mostGroups)
+    let most = String(repeating: "(a)", count: Pattern.maxGroups)
     let pattern = try Pattern(most)
-    #expect(pattern.captureCount == Pattern.mostGroups)
+    #expect(pattern.captureCount == Pattern.maxGroups)
     #expect(throws: PatternError.self) { _ = try Pattern(most + "(a)") }
   }
 

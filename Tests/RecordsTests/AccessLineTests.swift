@@ -21,7 +21,7 @@ struct AccessLineTests {
     let padding = "xx"
     let bytes = Array((padding + line + "y\" 404 z").utf8)
     let range = ByteRange(2, 2 + line.utf8.count)
-    guard let parsed = AccessLine(bytes.span, message: range) else { return nil }
+    guard let parsed = AccessLogLine(bytes.span, message: range) else { return nil }
     func text(_ range: ByteRange) -> String? {
       range.exists
         ? String(decoding: bytes[Int(range.start)..<Int(range.end)], as: UTF8.self) : nil
@@ -127,8 +127,8 @@ struct AccessLineTests {
       String(repeating: "x", count: 64), String(repeating: "x", count: 65) + " 1.2.3.4:8848",
     ]
     var random = Seeded(seed: 5)
-    var tails = KnownTails()
-    var line = AccessLine()
+    var tails = UserAgentCache()
+    var line = AccessLogLine()
     for _ in 0..<500 {
       let end = ends[Int.random(in: 0..<ends.count, using: &random)]
       let number = Int.random(in: 0...999, using: &random)
@@ -137,13 +137,13 @@ struct AccessLineTests {
       let isLine = line.parse(bytes.span, message: message)
       #expect(isLine)
       let tail = line.parseRest(bytes.span, tails: &tails)
-      let fresh = AccessLine(bytes.span, message: message)
+      let fresh = AccessLogLine(bytes.span, message: message)
       #expect(line.agent == fresh?.agent && line.requestSource == fresh?.requestSource, "\(end)")
       #expect(line.bytes == fresh?.bytes && line.duration == fresh?.duration, "\(end)")
       // A tag must never leak to a different suffix.
       let mark = UInt8(1 + (ends.firstIndex(of: end) ?? 0))
-      #expect(tails.note(tail) == 0 || tails.note(tail) == mark, "\(end)")
-      tails.setNote(tail, mark)
+      #expect(tails.tag(tail) == 0 || tails.tag(tail) == mark, "\(end)")
+      tails.setTag(tail, mark)
     }
   }
 
@@ -165,8 +165,8 @@ struct AccessLineTests {
       "GET /" + String(repeating: "d", count: 91) + "?N HTTP/1.1",
     ]
     var random = Seeded(seed: 6)
-    var heads = KnownHeads()
-    var line = AccessLine()
+    var heads = RequestPrefixCache()
+    var line = AccessLogLine()
     var known: [Int: String] = [:]
     var met = 0
     for _ in 0..<2_000 {
@@ -176,7 +176,7 @@ struct AccessLineTests {
       let bytes = Array((Self.head + "\"" + request + "\" 200 \(number) 6 -").utf8)
       let message = ByteRange(0, bytes.count)
       let head = line.parse(bytes.span, message: message, hostCount: 0, heads: &heads)
-      var fresh = AccessLine()
+      var fresh = AccessLogLine()
       let isLine = fresh.parse(bytes.span, message: message)
       #expect((head != nil) == isLine, "\(request)")
       guard let head, isLine else { continue }
@@ -184,11 +184,11 @@ struct AccessLineTests {
       #expect(line.query == fresh.query && line.version == fresh.version, "\(request)")
       // A classified slot must still hold the same method and path.
       let text = String(request.prefix(max(0, Int(fresh.path.end) - Self.head.utf8.count - 1)))
-      if heads.isNoted(head) {
+      if heads.isClassified(head) {
         met += 1
         #expect(known[head] == text, "\(request)")
       }
-      heads.note(head)
+      heads.markClassified(head)
       known[head] = text
     }
     #expect(met > 500)
@@ -196,7 +196,7 @@ struct AccessLineTests {
 
   @Test("Real lines parse, and truncated ones are not read past their end")
   func real() throws {
-    let (seen, _) = try Framing.records(of: Fixture.bytes("access-2.3.2.log"))
+    let (seen, _) = try FramerHarness.records(of: Fixture.bytes("access-2.3.2.log"))
     #expect(seen.count == 58)
     for record in seen.dropLast() {
       let found = parts(record.text)
@@ -208,9 +208,9 @@ struct AccessLineTests {
     if let first = seen.first {
       for end in 0...first.bytes.count {
         let cut = Array(first.bytes.prefix(end))
-        let known = AccessLine(cut.span, message: ByteRange(0, end))
-        var line = AccessLine()
-        var heads = KnownHeads()
+        let known = AccessLogLine(cut.span, message: ByteRange(0, end))
+        var line = AccessLogLine()
+        var heads = RequestPrefixCache()
         let message = ByteRange(0, end)
         for _ in 0..<2 {
           let head = line.parse(cut.span, message: message, hostCount: 0, heads: &heads)
@@ -223,7 +223,7 @@ struct AccessLineTests {
   @Test("A range outside the buffer is rejected")
   func outside() {
     let bytes = Array("abc".utf8)
-    #expect(AccessLine(bytes.span, message: ByteRange(0, 4)) == nil)
-    #expect(AccessLine(bytes.span, message: .none) == nil)
+    #expect(AccessLogLine(bytes.span, message: ByteRange(0, 4)) == nil)
+    #expect(AccessLogLine(bytes.span, message: .none) == nil)
   }
 }

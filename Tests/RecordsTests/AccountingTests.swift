@@ -22,7 +22,7 @@ struct AccountingTests {
     }
     let longest = [1024 * 1024, 200, 30].randomElement(using: &random) ?? 1
     let readSize = Int.random(in: 1...2000, using: &random)
-    let (seen, counts) = Framing.records(of: bytes, readSize: readSize, longest: longest)
+    let (seen, counts) = FramerHarness.records(of: bytes, readSize: readSize, longest: longest)
     #expect(counts.bytes == Int64(bytes.count), "seed \(seed)")
     #expect(counts.unaccountedBytes == 0, "seed \(seed)")
     #expect(counts.records == Int64(seen.count), "seed \(seed)")
@@ -48,7 +48,7 @@ struct AccountingTests {
 
   @Test("A 100 MB line is truncated and counted in bounded memory")
   func longLine() {
-    var framing = Framing(readSize: 256 * 1024)
+    var framing = FramerHarness(readSize: 256 * 1024)
     framing.push("\(first) INFO a\n\(first) INFO ")
     let piece = [UInt8](repeating: 120, count: 1_000_000)
     for _ in 0..<100 { framing.push(piece[...]) }
@@ -69,7 +69,7 @@ struct AccountingTests {
 
   @Test("An overlong multi-line record is truncated in bounded memory")
   func longRecord() {
-    var framing = Framing(readSize: 64 * 1024)
+    var framing = FramerHarness(readSize: 64 * 1024)
     framing.push("\(first) ERROR a\n")
     let lines = Array(String(repeating: "\tat com.alibaba.nacos.A.b(A.java:1)\n", count: 1000).utf8)
     for _ in 0..<100 { framing.push(lines[...]) }
@@ -84,7 +84,7 @@ struct AccountingTests {
 
   @Test("Counts and time spans are kept per file")
   func files() {
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push("\(first) INFO a\n\nbanner", file: 0, endsFile: true)
     framing.offset = 0
     framing.push("x\n\n2026-11-23 07:30:50,000 INFO b\n2026-11-23 07:30:49,000 INFO c\n", file: 1)
@@ -94,9 +94,9 @@ struct AccountingTests {
     #expect(coverage.files.map(\.counts.records) == [1, 3])
     #expect(coverage.files.map(\.counts.lines) == [3, 4])
     #expect(coverage.files.map(\.counts.bytes) == [38, 65])
-    #expect(coverage.files[1].counts.firstStamp == 1_795_419_049_000)
-    #expect(coverage.files[1].counts.lastStamp == 1_795_419_050_000)
-    #expect(coverage.total.firstStamp == 1_795_419_048_931)
+    #expect(coverage.files[1].counts.firstTimestamp == 1_795_419_049_000)
+    #expect(coverage.files[1].counts.lastTimestamp == 1_795_419_050_000)
+    #expect(coverage.total.firstTimestamp == 1_795_419_048_931)
     #expect(coverage.total.stampless == 1)
     #expect(framing.seen.map(\.ref.line) == [1, 1, 3, 4])
     #expect(framing.seen.map(\.ref.file) == [0, 1, 1, 1])
@@ -104,7 +104,7 @@ struct AccountingTests {
 
   @Test("A jump to another file or offset ends the pending record")
   func jumps() {
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push("\(first) INFO a\npartial", file: 0)
     framing.offset = 0
     framing.push("\(first) INFO b\n", file: 1)
@@ -120,17 +120,17 @@ struct AccountingTests {
 
   @Test("An idle source flushes its last record once the line is complete")
   func flush() {
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push("\(first) INFO a")
     framing.framer.flushPending()
-    framing.take()
+    framing.collect()
     #expect(framing.seen.isEmpty)
     framing.push("\n\n")
     framing.framer.flushPending()
-    framing.take()
+    framing.collect()
     #expect(framing.seen.map(\.messageText) == ["a"])
     framing.framer.flushPending()
-    framing.take()
+    framing.collect()
     #expect(framing.seen.count == 1)
     framing.push("\(first) INFO b\n\nx.Y\n")
     framing.finish()
@@ -145,7 +145,7 @@ struct AccountingTests {
       unsafe free.copyBytes(from: [120, 10])
       return 2
     }
-    framer.cut(Chunk(source: SourceID(0), file: 3, offset: 5, count: count, endsFile: true))
+    framer.cut(FileChunk(source: SourceID(0), file: 3, offset: 5, count: count, endsFile: true))
     #expect(framer.batch.records.map(\.ref.file) == [3])
     #expect(framer.batch.records.map(\.ref.offset) == [5])
     #expect(unsafe framer.fill { _ in 0 } == 0)
@@ -158,7 +158,7 @@ struct AccountingTests {
   @Test("A failed read leaves the framer unchanged")
   func failure() {
     struct Broken: Error {}
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push("\(first) INFO a\n")
     #expect(throws: Broken.self) {
       _ = try unsafe framing.framer.fill { (_) throws(Broken) -> Int in throw Broken() }

@@ -9,7 +9,7 @@ struct LayoutTests {
   @Test(
     "A dated record includes its stack trace but not trailing blank lines")
   func logback() {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: """
         \(first) WARN Exception while request: http://x, caused: {}
 
@@ -40,7 +40,7 @@ struct LayoutTests {
     let lines = ["ERROR", "\u{1B}[31mERROR\u{1B}[0m"].map {
       "2026-11-23T07:30:48.931+0800\t\($0)\tnaming/client.go:57\tm\n"
     }
-    let seen = Framing.records(of: lines.joined())
+    let seen = FramerHarness.records(of: lines.joined())
     #expect(seen.map(\.level) == [.error, .error] && seen.map(\.messageText) == ["m", "m"])
   }
 
@@ -93,7 +93,7 @@ struct LayoutTests {
       ("", .none, ""),
     ])
   func columns(rest: String, level: Record.Level, message: String) {
-    let seen = Framing.records(of: "\(first) \(rest)\n")
+    let seen = FramerHarness.records(of: "\(first) \(rest)\n")
     #expect(seen.count == 1)
     #expect(seen.first?.level == level)
     #expect(seen.first?.messageText == message)
@@ -112,8 +112,8 @@ struct LayoutTests {
     ]
     for before in rests {
       for rest in rests {
-        let alone = Framing.records(of: "\(first) \(rest)\n")
-        let behind = Framing.records(of: "\(first) \(before)\n\(first) \(rest)\n")
+        let alone = FramerHarness.records(of: "\(first) \(rest)\n")
+        let behind = FramerHarness.records(of: "\(first) \(before)\n\(first) \(rest)\n")
         #expect(behind.count == 2)
         #expect(behind.last?.messageText == alone.first?.messageText, "\(rest) behind \(before)")
         #expect(behind.last?.level == alone.first?.level, "\(rest) behind \(before)")
@@ -123,7 +123,7 @@ struct LayoutTests {
 
   @Test("A timestamp may use a dot, end the line or precede a pipe")
   func stamps() {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: "2026-11-23 07:30:48.931 INFO a\n\(first)\n\(first)|b|c\nstill b\n\(first)\r\n")
     #expect(seen.map(\.messageText) == ["a", "", "b|c", ""])
     #expect(seen.allSatisfy { $0.stamp == stamp })
@@ -140,7 +140,7 @@ struct LayoutTests {
       ("2026-11-23T07:30:48.931999999", Record.noZone), ("2026-11-23T07:30:48.931123Z", 0),
     ])
   func configured(stamp: String, zone: Int16) {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: "\(stamp) INFO a\n\(stamp) [main] WARN c.a.n.Naming - b\nstill b\n\(stamp)|c\n\(stamp)\n")
     #expect(seen.map(\.messageText) == ["a", "b", "c", ""])
     #expect(seen.map(\.level) == [.info, .warn, .none, .none])
@@ -150,12 +150,12 @@ struct LayoutTests {
 
   @Test("A time of day followed by a level starts a record without a timestamp")
   func timed() {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: "07:30:48.931 [main] INFO  c.a.n.Naming - a\n\tat b\n07:30:48,932 WARN c d e f g\n")
     #expect(seen.map(\.messageText) == ["a", "c d e f g"])
     #expect(seen.map(\.level) == [.info, .warn])
     #expect(seen.map(\.lineCount) == [2, 1])
-    #expect(seen.allSatisfy { $0.stamp == Record.noStamp })
+    #expect(seen.allSatisfy { $0.stamp == Record.noTimestamp })
   }
 
   @Test(
@@ -172,7 +172,7 @@ struct LayoutTests {
       "\tat x - - [23/Nov/2026:07:30:48 +0800] \"GET / HTTP/1.1\" 200 -",
     ])
   func resembling(line: String) {
-    let seen = Framing.records(of: "\(first) INFO a\n\(line)\n")
+    let seen = FramerHarness.records(of: "\(first) INFO a\n\(line)\n")
     #expect(seen.count == 1)
     #expect(seen.first?.lineCount == 2)
   }
@@ -183,7 +183,7 @@ struct LayoutTests {
       #"10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "GET /nacos/v1 HTTP/1.1" 200 2 59 x -"#,
       #"::1 - admin [23/Nov/2026:07:30:49 -0330] "GET / HTTP/1.1" 200 -"#,
     ]
-    let seen = Framing.records(of: lines.joined(separator: "\n") + "\n")
+    let seen = FramerHarness.records(of: lines.joined(separator: "\n") + "\n")
     #expect(seen.map(\.text) == lines)
     #expect(seen.map(\.messageText) == lines)
     #expect(seen.map(\.stamp) == [1_795_419_048_000, 1_795_419_049_000])
@@ -192,7 +192,7 @@ struct LayoutTests {
 
   @Test("An access line is complete at its end, and a dated record when the next starts")
   func completeness() {
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push(
       "10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] \"GET / HTTP/1.1\" 200 -\n\(first) INFO a\n\n")
     #expect(framing.seen.count == 1)
@@ -204,7 +204,7 @@ struct LayoutTests {
 
   @Test("Without timestamps, each paragraph or status line is a record")
   func plain() {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: """
 
         06:29:29,579 |-INFO in ch.qos.logback.classic.LoggerContext[default] - This is logback
@@ -231,14 +231,14 @@ struct LayoutTests {
 
   @Test("A very long paragraph is split into several records")
   func endlessParagraph() {
-    let seen = Framing.records(of: String(repeating: "word\n", count: 200))
+    let seen = FramerHarness.records(of: String(repeating: "word\n", count: 200))
     #expect(seen.map(\.lineCount) == [64, 64, 64, 8])
     #expect(seen.map(\.ref.line) == [1, 65, 129, 193])
   }
 
   @Test("Concatenated logs are framed by each line's own layout")
   func glued() {
-    var framing = Framing()
+    var framing = FramerHarness()
     framing.push("banner\n")
     framing.push("\(first) INFO a\n\n")
     framing.push("10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] \"GET / HTTP/1.1\" 200 -\n")
@@ -253,7 +253,7 @@ struct LayoutTests {
 
   @Test("Trailing carriage returns are excluded from records and messages")
   func carriageReturns() {
-    let seen = Framing.records(
+    let seen = FramerHarness.records(
       of: "\(first) INFO a\r\n\r\nb\r\n\r\n\(first) INFO info: x#1\r\n\n\n\(first) INFO z\r")
     #expect(seen.map(\.messageText) == ["a", "info: x#1", "z"])
     #expect(seen[0].text == "\(first) INFO a\r\n\r\nb")
@@ -264,7 +264,7 @@ struct LayoutTests {
   @Test("NUL bytes and invalid UTF-8 are preserved")
   func zeros() {
     let bytes = Array("\(first) INFO a".utf8) + [0, 0xFF, 0xC3, 10, 0, 0, 10]
-    let seen = Framing.records(of: bytes).seen
+    let seen = FramerHarness.records(of: bytes).seen
     #expect(seen.count == 1)
     #expect(seen.first?.bytes == Array(bytes.dropLast()))
     #expect(seen.first?.message == [97, 0, 0xFF, 0xC3])
@@ -272,8 +272,8 @@ struct LayoutTests {
 
   @Test("The last line needs no terminator, and blank input has no records")
   func ends() {
-    #expect(Framing.records(of: "\(first) INFO a").map(\.messageText) == ["a"])
-    #expect(Framing.records(of: "").isEmpty)
-    #expect(Framing.records(of: "\n\n\r\n").isEmpty)
+    #expect(FramerHarness.records(of: "\(first) INFO a").map(\.messageText) == ["a"])
+    #expect(FramerHarness.records(of: "").isEmpty)
+    #expect(FramerHarness.records(of: "\n\n\r\n").isEmpty)
   }
 }

@@ -8,8 +8,8 @@ import Testing
 struct AdviceTests {
   private static let patterns = Result { try ShippedPatterns.set(vocabulary: .events) }
 
-  private static func faults() throws -> [(id: String, fault: Fault)] {
-    try patterns.get().definitions.compactMap { one in one.trouble.map { (one.id, $0) } }
+  private static func faults() throws -> [(id: String, fault: ErrorDefinition)] {
+    try patterns.get().definitions.compactMap { one in one.declaredError.map { (one.id, $0) } }
   }
 
   private static let hostile = [
@@ -26,10 +26,10 @@ struct AdviceTests {
     }.compactMap(\.self).filter { $0.en.utf8.contains(0x7B) || $0.zh.utf8.contains(0x7B) }
     try #require(remedies.count > 100)
     for remedy in remedies {
-      let names = remedy.places
+      let names = remedy.placeholders
       for value in Self.hostile + ["a evil", "(evil)", "evil#"] {
         let fields = Dictionary(names.map { ($0, value) }) { $1 }
-        let advice = Advice.fill(Report.Text(remedy.both), [:], fields: fields)
+        let advice = AdviceFormatter.fill(Report.Text(remedy.both), [:], fields: fields)
         #expect(!Self.isInfected(advice), "\(advice.en)")
       }
     }
@@ -41,7 +41,7 @@ struct AdviceTests {
 
   @Test("An unsafe name in a rule's advice is replaced by a placeholder", arguments: hostile)
   func rules(_ value: String) {
-    let advice = Advice.fill(
+    let advice = AdviceFormatter.fill(
       Report.Text("PUT /switches?entry={detail}"), ["detail": Report.Text(value)])
     #expect(advice.en == "PUT /switches?entry=DETAIL" && advice.zh == advice.en)
   }
@@ -49,10 +49,10 @@ struct AdviceTests {
   @Test("Safe values are unchanged")
   func ordinary() {
     for value in ["http://db-1.prod:8848", "[fe80::1]:7848", "/data/配置", "G@@orders"] {
-      #expect(Advice.field("name", value) == value)
+      #expect(AdviceFormatter.field("name", value) == value)
     }
     for value in ["10.0.0.1:80 (orders)", "n1, n2 and n3", "n1、n2", "10.0.0.1:80#true"] {
-      #expect(Advice.fill(Report.Text("{a}"), ["a": Report.Text(value)]).en == value)
+      #expect(AdviceFormatter.fill(Report.Text("{a}"), ["a": Report.Text(value)]).en == value)
     }
   }
 

@@ -7,13 +7,13 @@ struct DocumentTests {
   @Test("interpolated strings are untrusted, while literals and numbers are trusted")
   func pieces() {
     let name = "*x*"
-    let phrase: Phrase = "of \(name): \(3) \(Phrase.code(name))"
+    let phrase: RichText = "of \(name): \(3) \(RichText.code(name))"
     #expect(
       phrase.pieces == [
         .own("of "), .foreign("*x*"), .own(": "), .own("3"), .own(" "), .code("*x*"),
       ])
-    #expect(phrase.spelled == "of *x*: 3 *x*")
-    #expect(("\("  ")" as Phrase).isEmpty)
+    #expect(phrase.plainText == "of *x*: 3 *x*")
+    #expect(("\("  ")" as RichText).isEmpty)
   }
 
   @Test(
@@ -23,16 +23,16 @@ struct DocumentTests {
       ("(gone)", false), ("已恢复。", true), ("cut…", true), ("", false),
     ])
   func sentences(_ text: String, _ isSentence: Bool) {
-    #expect(("\(text)" as Phrase).isSentence == isSentence)
-    #expect(!("\(text)\(Phrase.code("a."))" as Phrase).isSentence)
+    #expect(("\(text)" as RichText).isSentence == isSentence)
+    #expect(!("\(text)\(RichText.code("a."))" as RichText).isSentence)
   }
 
   @Test("the document is unescaped and links only to evidence that it contains")
   func report() {
     let report = HostileTexts.texts("a|b")
-    let phrases = ReportSections(Outgoing(report, RenderOptions())).all().flatMap(\.phrases)
-    #expect(phrases.contains { $0.spelled.contains("a|b") })
-    #expect(!phrases.contains { $0.spelled.contains("a\\|b") })
+    let phrases = ReportSections(Redacted(report, RenderOptions())).all().flatMap(\.phrases)
+    #expect(phrases.contains { $0.plainText.contains("a|b") })
+    #expect(!phrases.contains { $0.plainText.contains("a\\|b") })
     let ids = Set(report.evidence.all.map(\.id))
     #expect(report.evidence["e\(Int.min)"] == nil)
     let cited = Set(phrases.flatMap(\.evidence))

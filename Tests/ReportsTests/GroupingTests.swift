@@ -31,7 +31,7 @@ struct GroupingTests {
 
   private static func rules(_ findings: [Report.Finding]) -> [[String]] {
     let names = Dictionary(uniqueKeysWithValues: findings.map { ($0.id, $0.rule) })
-    return Grouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
+    return IncidentGrouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
   }
 
   @Test("incidents that differ only in the instance are merged")
@@ -88,19 +88,19 @@ struct GroupingTests {
     #expect(Self.rules(findings).flatMap { $0 } == order)
     var report = Report()
     report.findings = findings
-    report.incidents = Grouping.incidents(of: findings).reversed()
+    report.incidents = IncidentGrouping.incidents(of: findings).reversed()
     #expect(
       ReportIndex(report).incidents.map(\.title.en).map { $0.prefix(6) }
         == order.map { $0.prefix(6) })
   }
 
   @Test("similar findings are explained once and then listed, without repeating the title")
-  func told() {
+  func similarFindings() {
     var report = SampleReports.full()
     report.findings = [8_080, 8_081, 8_082].map {
       Self.finding("instance-expired", .notice, at: 10, port: $0)
     }
-    report.incidents = Grouping.incidents(of: report.findings)
+    report.incidents = IncidentGrouping.incidents(of: report.findings)
     let text = MarkdownReport.render(report, RenderOptions())
     func count(_ word: String) -> Int { text.ranges(of: word).count }
     #expect(count("It was instance-expired.") == 1)

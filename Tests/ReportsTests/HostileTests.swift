@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Hostile text is escaped in every output")
 struct HostileTests {
-  static let benign = MarkdownReading(MarkdownReport.render(HostileTexts.everything("x"))).skeleton
+  static let benign = ParsedMarkdown(MarkdownReport.render(HostileTexts.everything("x"))).skeleton
 
   @Test("markdown keeps its structure and links only to evidence", arguments: HostileTexts.all)
   func markdown(_ hostile: String) {
@@ -14,7 +14,7 @@ struct HostileTests {
       options.language = language
       let text = MarkdownReport.render(HostileTexts.everything(hostile), options)
       expectNoInvisible(text)
-      let reading = MarkdownReading(text)
+      let reading = ParsedMarkdown(text)
       #expect(reading.isClosed)
       // Text of only spaces is omitted like empty text.
       if hostile.contains(where: { $0 != " " }) {
@@ -62,7 +62,7 @@ struct HostileTests {
   func brief(_ hostile: String) {
     let isLong = HostileTexts.attacks.contains(hostile)
     for text in isLong ? [hostile, String(repeating: hostile, count: 100)] : [hostile] {
-      expectNoInvisible(ShortText.render(HostileTexts.everything(text)))
+      expectNoInvisible(ShortAnswerText.render(HostileTexts.everything(text)))
     }
   }
 
@@ -75,7 +75,7 @@ struct HostileTests {
   func terminal(_ hostile: String) {
     let report = HostileTexts.everything(hostile)
     for finding in report.findings {
-      let text = TerminalLine.render(finding, evidence: report.evidence.all)
+      let text = FindingLine.render(finding, evidence: report.evidence.all)
       expectNoInvisible(text)
       #expect(text.utf8.count { $0 == 0x0A } <= 2)
     }
@@ -111,7 +111,7 @@ struct HostileTests {
   /// True if the line has active Markdown syntax outside code spans, escapes and evidence links.
   private static func acts(_ line: String) -> Bool {
     if line == MarkdownReport.runOpens || line == MarkdownReport.runCloses { return false }
-    guard let plain = MarkdownReading.plain(line) else { return true }
+    guard let plain = ParsedMarkdown.plain(line) else { return true }
     let signs = Set("<[]@$~`".utf8)
     return plain.utf8.contains { signs.contains($0) } || plain.contains("://")
   }

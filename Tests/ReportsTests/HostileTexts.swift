@@ -51,7 +51,7 @@ enum HostileTexts {
     report.tool.pcre2 = hostile
     report.tool.patterns = hostile
     report.uncited = [hostile: 1]
-    report.cut = [hostile: 1]
+    report.omittedCounts = [hostile: 1]
     for i in report.nodes.indices {
       report.nodes[i].zone[0].offset = hostile
       report.nodes[i].zone[0].basis = hostile
@@ -66,7 +66,7 @@ enum HostileTexts {
       for j in report.operations[i].differential.indices {
         report.operations[i].differential[j].cause = hostile
       }
-      var candidate = Report.Candidate()
+      var candidate = Report.OperationCandidate()
       candidate.kind = hostile
       candidate.subject = report.operations[i].subject
       report.operations[i].candidates = [candidate]

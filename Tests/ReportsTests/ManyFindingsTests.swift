@@ -33,7 +33,7 @@ struct ManyFindingsTests {
       report.findings.append(finding)
     }
     report.span = Report.Interval(from: 0, to: Int64(count) * 3_600_000)
-    report.incidents = Grouping.incidents(of: report.findings)
+    report.incidents = IncidentGrouping.incidents(of: report.findings)
     return report
   }
 
@@ -55,7 +55,7 @@ struct ManyFindingsTests {
 
   @Test("the short answer stays short and counts similar findings")
   func brief() {
-    let text = ShortText.render(Self.report(2_000))
+    let text = ShortAnswerText.render(Self.report(2_000))
     #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 15)
     #expect(text.contains("similar)"))
   }

@@ -14,8 +14,8 @@ struct ManyNodesTests {
   }
 
   /// A 30-second gap in a node's logs that begins `after` seconds after the start.
-  private static func hole(_ node: Int, after: Int64 = 0) -> Report.Disturbance {
-    var one = Report.Disturbance()
+  private static func hole(_ node: Int, after: Int64 = 0) -> Report.NodeProblem {
+    var one = Report.NodeProblem()
     one.id = "d-\(node)-\(after)"
     one.kind = "log-hole"
     one.nodes = ["node\(node)"]
@@ -28,7 +28,7 @@ struct ManyNodesTests {
     one.advice = [
       Report.Text(en: "Check the disk of node\(node).", zh: "请检查 node\(node) 的磁盘。")
     ]
-    one.ofMany = (
+    one.groupTexts = (
       Report.Text(
         en: "{count} nodes did not write all their logs", zh: "{count} 个节点的日志没有写全"),
       Report.Text(en: "Check their disks.", zh: "请检查这些节点的磁盘。")
@@ -37,13 +37,13 @@ struct ManyNodesTests {
   }
 
   private static func lines(_ report: Report) -> [String] {
-    ShortText.render(report).split(separator: "\n").map(String.init)
+    ShortAnswerText.render(report).split(separator: "\n").map(String.init)
   }
 
   @Test("simultaneous problems of many nodes form one entry")
   func together() {
     var report = Self.report()
-    report.disturbances = (6...50).map { Self.hole($0) }
+    report.nodeProblems = (6...50).map { Self.hole($0) }
     #expect(
       Self.lines(report).dropFirst(2) == [
         "WHAT HAPPENED",
@@ -55,7 +55,7 @@ struct ManyNodesTests {
   @Test("problems of a few nodes are listed individually")
   func few() {
     var report = Self.report()
-    report.disturbances = (1...4).map { Self.hole($0) }
+    report.nodeProblems = (1...4).map { Self.hole($0) }
     let lines = Self.lines(report)
     #expect(lines.count { $0.contains("did not write all its logs") } == 4)
     #expect(lines.last == "Over since 06:10:09. Check the disk of node1.")
@@ -65,12 +65,12 @@ struct ManyNodesTests {
   func times() {
     var report = Self.report()
     let hours: [Int64] = [0, 3_600, 7_200, 10_800, 14_400]
-    report.disturbances = hours.prefix(2).flatMap { after in
+    report.nodeProblems = hours.prefix(2).flatMap { after in
       (1...9).map { Self.hole($0, after: after) }
     }
     let apart = Self.lines(report).filter { $0.contains("9 nodes did not") }
     #expect(apart.map { $0.prefix(10) } == ["  06:09:39", "  07:09:39"])
-    report.disturbances = hours.flatMap { after in (1...9).map { Self.hole($0, after: after) } }
+    report.nodeProblems = hours.flatMap { after in (1...9).map { Self.hole($0, after: after) } }
     let text = Self.lines(report).joined(separator: " ").split(separator: " ")
       .joined(separator: " ")
     #expect(
@@ -82,13 +82,13 @@ struct ManyNodesTests {
   @Test("an ongoing problem is one task and lists missing instances once")
   func open() {
     var report = Self.report()
-    var lack = Report.Lack()
+    var lack = Report.MissingInstance()
     lack.nodes = ["node1"]
     lack.subject = SampleReports.subject()
-    report.disturbances = (1...7).map { number in
+    report.nodeProblems = (1...7).map { number in
       var one = Self.hole(number)
       one.isOver = false
-      one.lacking = [lack]
+      one.missingInstances = [lack]
       return one
     }
     let lines = Self.lines(report)
@@ -100,7 +100,7 @@ struct ManyNodesTests {
   @Test("the full report names every node and the time")
   func everyName() {
     var report = Self.report()
-    report.disturbances = (6...50).map { Self.hole($0) }
+    report.nodeProblems = (6...50).map { Self.hole($0) }
     let text = MarkdownReport.render(report)
     #expect(text.contains("### 45 nodes did not write all their logs"))
     #expect(text.contains("Example: node6 had no room. Check their disks."))
@@ -119,18 +119,18 @@ struct ManyNodesTests {
   @Test("nodes with similar problems share a chart track")
   func strips() throws {
     var report = Self.report()
-    report.disturbances = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
-    let sections = ReportSections(Outgoing(report, RenderOptions()))
-    let picture = try #require(sections.picture(of: []))
-    #expect(picture.nodes.map(\.title.spelled) == ["node6 +44", "node1"])
+    report.nodeProblems = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
+    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let picture = try #require(sections.chart(of: []))
+    #expect(picture.nodes.map(\.title.plainText) == ["node6 +44", "node1"])
     #expect(picture.nodesLeftOut.isEmpty)
-    report.disturbances = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
+    report.nodeProblems = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
     let many = try #require(
-      ReportSections(Outgoing(report, RenderOptions())).picture(of: []))
+      ReportSections(Redacted(report, RenderOptions())).chart(of: []))
     #expect(many.nodes.count == 12)
     let drawn = many.nodes.reduce(0) { $0 + 1 + $1.others }
     #expect(
-      many.nodesLeftOut.spelled == "\(50 - drawn) more nodes with problems are not shown.")
+      many.nodesLeftOut.plainText == "\(50 - drawn) more nodes with problems are not shown.")
   }
 
   /// The limits keep the page small enough for a browser to open instantly.
@@ -138,7 +138,7 @@ struct ManyNodesTests {
   func smallPage() {
     var report = Self.report()
     let names = report.nodes.map(\.id)
-    report.disturbances = (0..<20).flatMap { time in
+    report.nodeProblems = (0..<20).flatMap { time in
       (1...50).map { Self.hole($0, after: Int64(time) * 3_600) }
     }
     report.operations = (0..<500).map { number in
@@ -148,7 +148,7 @@ struct ManyNodesTests {
       operation.subject = SampleReports.subject()
       operation.subject.port = number
       operation.effects = names.map { node in
-        var effect = Report.Effect()
+        var effect = Report.NodeEffect()
         effect.node = node
         effect.state = node == "node7" ? "not-applied" : "applied"
         return effect
@@ -157,7 +157,7 @@ struct ManyNodesTests {
     }
     report.sync = names.flatMap { from in
       names.filter { $0 != from }.map { to in
-        var row = Report.SyncRow()
+        var row = Report.SyncStatistics()
         (row.from, row.to, row.count) = (from, to, 9)
         return row
       }

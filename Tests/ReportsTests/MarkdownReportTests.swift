@@ -100,7 +100,7 @@ struct MarkdownReportTests {
     for language in Language.allCases {
       #expect(render(language) == render(language))
     }
-    #expect(ShortText.render(report) == ShortText.render(report))
+    #expect(ShortAnswerText.render(report) == ShortAnswerText.render(report))
     #expect(JSONReport.bytes(report) == JSONReport.bytes(report))
   }
 

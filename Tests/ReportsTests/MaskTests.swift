@@ -26,7 +26,7 @@ struct MaskTests {
     ])
   func scan(_ text: String, _ expected: [String]) {
     let bytes = Array(text.utf8)
-    let found = AddressScan.addresses(in: bytes).map {
+    let found = AddressScanner.addresses(in: bytes).map {
       String(decoding: bytes[$0.range], as: UTF8.self)
     }
     #expect(found == expected)
@@ -38,7 +38,7 @@ struct MaskTests {
       Array("2026-11-23 07:30:48,\($0) INFO Client connection \(address)\n".utf8)
     }
   }
-  private static let mask = Mask(logs: lines("10.0.0.9"))
+  private static let mask = AddressMask(logs: lines("10.0.0.9"))
 
   @Test("spellings of one address share a name, two addresses never do; loopback stays")
   func pseudonyms() throws {
@@ -57,10 +57,10 @@ struct MaskTests {
     "pseudonyms depend on the logs, and are random for very short logs")
   func keys() {
     let text = "10.0.0.1"
-    #expect(MaskTests.mask.apply(text) == Mask(logs: MaskTests.lines("10.0.0.9")).apply(text))
-    #expect(MaskTests.mask.apply(text) != Mask(logs: MaskTests.lines("10.0.0.8")).apply(text))
+    #expect(MaskTests.mask.apply(text) == AddressMask(logs: MaskTests.lines("10.0.0.9")).apply(text))
+    #expect(MaskTests.mask.apply(text) != AddressMask(logs: MaskTests.lines("10.0.0.8")).apply(text))
     let few = Array(MaskTests.lines("10.0.0.9").prefix(1_000))
-    #expect(Mask(logs: few).apply(text) != Mask(logs: few).apply(text))
+    #expect(AddressMask(logs: few).apply(text) != AddressMask(logs: few).apply(text))
   }
 
   @Test(
@@ -89,7 +89,7 @@ struct MaskTests {
     options.mask = mask
     let markdown = MarkdownReport.render(report, options)
     let json = JSONReport.render(report, options)
-    let line = TerminalLine.render(report.findings[0], evidence: report.evidence.all, options)
+    let line = FindingLine.render(report.findings[0], evidence: report.evidence.all, options)
     for text in [markdown, json, line] {
       #expect(!text.contains("10.77.") && !text.contains("10.0.3.5"))
       #expect(text.contains(mask.apply("10.0.3.5")))

@@ -14,8 +14,8 @@ struct RedactionTests {
     func outputs() -> [String] {
       [
         JSONReport.render(report, options), MarkdownReport.render(report, options),
-        ShortText.render(report, options), TextReport.render(report, options),
-        TerminalLine.render(report.findings[0], evidence: report.evidence.all, options),
+        ShortAnswerText.render(report, options), TextReport.render(report, options),
+        FindingLine.render(report.findings[0], evidence: report.evidence.all, options),
         TraceReport.render([row], what: "token=S3CRET", options),
       ]
     }

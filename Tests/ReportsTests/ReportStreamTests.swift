@@ -11,7 +11,7 @@ struct ReportStreamTests {
     ]
     let bytes = [UInt8](text.utf8)
     for size in 1...bytes.count {
-      var stream = ReportStream()
+      var stream = ReportStreamSplitter()
       var found: [String] = []
       for start in stride(from: 0, to: bytes.count, by: size) {
         stream.push(bytes[start..<min(start + size, bytes.count)]) {

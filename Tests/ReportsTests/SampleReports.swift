@@ -36,11 +36,11 @@ enum SampleReports {
     report.notEvaluable = [notEvaluable()]
     report.harmless = [harmless()]
     report.unmatched = [unmatched()]
-    report.troubles = [trouble()]
+    report.inputProblems = [trouble()]
     report.coverage = coverage()
     report.skipped = skipped()
     report.late = [late()]
-    report.cut = ["operations": 3]
+    report.omittedCounts = ["operations": 3]
     report.arguments = ["node1=/var/log/it's here/node1", "node2", "node3"]
     return report
   }
@@ -49,22 +49,22 @@ enum SampleReports {
   static func timeline() -> Report.Timeline {
     var timeline = Report.Timeline()
     timeline.subject = subject()
-    timeline.away = [Report.Interval(from: start, to: nil)]
-    var gone = Report.Timeline.Stretch(from: start, to: start + 9_000, state: .gone)
+    timeline.removalPeriods = [Report.Interval(from: start, to: nil)]
+    var gone = Report.Timeline.VisibilityPeriod(from: start, to: start + 9_000, state: .gone)
     gone.evidence = ["e1"]
-    var unknown = Report.Timeline.Stretch(from: nil, to: nil, state: .unknown)
+    var unknown = Report.Timeline.VisibilityPeriod(from: nil, to: nil, state: .unknown)
     unknown.reason = Report.Text(en: "no log", zh: "没有日志")
-    let shown = Report.Timeline.Stretch(from: nil, to: start, state: .shown)
-    let again = Report.Timeline.Stretch(from: start + 9_000, to: nil, state: .shown)
+    let shown = Report.Timeline.VisibilityPeriod(from: nil, to: start, state: .shown)
+    let again = Report.Timeline.VisibilityPeriod(from: start + 9_000, to: nil, state: .shown)
     timeline.nodes = [
-      Report.Timeline.Row(node: "node2", stretches: [shown, gone, again]),
-      Report.Timeline.Row(node: "node3", stretches: [unknown]),
+      Report.Timeline.NodeHistory(node: "node2", periods: [shown, gone, again]),
+      Report.Timeline.NodeHistory(node: "node3", periods: [unknown]),
     ]
     return timeline
   }
 
-  static func coverage() -> Report.Totals {
-    var totals = Report.Totals()
+  static func coverage() -> Report.ByteTotals {
+    var totals = Report.ByteTotals()
     totals.files = 9
     totals.bytes = 360_730
     totals.parsed = 350_000
@@ -74,9 +74,9 @@ enum SampleReports {
     return totals
   }
 
-  static func skipped() -> [Report.Skipped] {
+  static func skipped() -> [Report.SkippedInput] {
     Report.SkipReason.allCases.map { reason in
-      var row = Report.Skipped()
+      var row = Report.SkippedInput()
       row.node = reason == .noLog ? nil : "node1"
       row.file = "node1/logs/\(reason.rawValue).log"
       row.reason = reason
@@ -90,8 +90,8 @@ enum SampleReports {
     }
   }
 
-  static func late() -> Report.LateRow {
-    var row = Report.LateRow()
+  static func late() -> Report.LateRecordSummary {
+    var row = Report.LateRecordSummary()
     row.node = "node2"
     row.file = "node2/logs/naming-push.log"
     row.count = 3
@@ -106,10 +106,10 @@ enum SampleReports {
     node.addresses = ["10.77.0.\(i):8848"]
     node.version = (value: "2.3.2", basis: "user-agent Nacos-Server:v2.3.2")
     node.zone = [Report.Zone(offset: "+08:00", basis: "access-log", from: nil)]
-    node.clock = Report.Clock(
+    node.clock = Report.ClockOffset(
       reference: "node1", lowMs: i == 3 ? -12 : 0, highMs: i == 3 ? 4 : 0, pairs: 212,
       appliedMs: i == 3 ? -4 : 0)
-    var log = Report.Log()
+    var log = Report.LogCoverage()
     log.log = "naming-server"
     log.files = 2
     log.bytes = 120_000
@@ -183,8 +183,8 @@ enum SampleReports {
     operation.kind = "deregister"
     operation.subject = subject()
     let span = Report.Interval(from: start - 2, to: start)
-    operation.requestedAt = Report.Moment(node: "node1", interval: span)
-    operation.executedAt = Report.Moment(node: "node1", interval: span)
+    operation.requestedAt = Report.NodeInterval(node: "node1", interval: span)
+    operation.executedAt = Report.NodeInterval(node: "node1", interval: span)
     operation.by = (address: "10.77.0.101", agent: "Nacos-Java-Client:v1.4.2")
     operation.via = "client"
     operation.status = 200
@@ -222,7 +222,7 @@ enum SampleReports {
     operation.kind = "offline"
     operation.subject = subject()
     operation.subject.service = "slow-1"
-    operation.executedAt = Report.Moment(
+    operation.executedAt = Report.NodeInterval(
       node: "node2", interval: Report.Interval(from: start - 40_000, to: start - 39_900))
     operation.requestedAt = operation.executedAt
     operation.via = "console"
@@ -233,8 +233,8 @@ enum SampleReports {
 
   static func effect(
     _ node: String, _ state: String, _ low: Int?, _ high: Int?, _ evidence: [String]
-  ) -> Report.Effect {
-    var effect = Report.Effect()
+  ) -> Report.NodeEffect {
+    var effect = Report.NodeEffect()
     effect.node = node
     effect.state = state
     if let low, let high {
@@ -342,10 +342,10 @@ enum SampleReports {
     return incident
   }
 
-  static func sync() -> [Report.SyncRow] {
-    var rows: [Report.SyncRow] = []
+  static func sync() -> [Report.SyncStatistics] {
+    var rows: [Report.SyncStatistics] = []
     for (from, to) in [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)] {
-      var row = Report.SyncRow()
+      var row = Report.SyncStatistics()
       row.from = "node\(from)"
       row.to = "node\(to)"
       row.count = 212
@@ -359,8 +359,8 @@ enum SampleReports {
     return rows
   }
 
-  static func notEvaluable() -> Report.NotEvaluable {
-    var item = Report.NotEvaluable()
+  static func notEvaluable() -> Report.UnevaluatedRule {
+    var item = Report.UnevaluatedRule()
     item.rule = "stale-read"
     item.node = "node2"
     item.reason = Report.Text(en: "no access log", zh: "没有访问日志")
@@ -369,8 +369,8 @@ enum SampleReports {
     return item
   }
 
-  static func harmless() -> Report.Harmless {
-    Report.Harmless(
+  static func harmless() -> Report.PatternSummary {
+    Report.PatternSummary(
       pattern: "naming.empty-service-cleaned", count: 4,
       says: Report.Text(en: "empty services are cleaned up", zh: "清理空服务"))
   }
@@ -384,10 +384,10 @@ enum SampleReports {
     return shape
   }
 
-  static func trouble() -> Report.Trouble {
-    var trouble = Report.Trouble()
+  static func trouble() -> Report.InputProblem {
+    var trouble = Report.InputProblem()
     trouble.source = "node2/x.gz"
-    trouble.says = Report.Text(en: "ends in the middle of a block", zh: "在块中间结束")
+    trouble.message = Report.Text(en: "ends in the middle of a block", zh: "在块中间结束")
     return trouble
   }
 }

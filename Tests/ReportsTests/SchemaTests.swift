@@ -27,7 +27,7 @@ struct SchemaTests {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     var masked = RenderOptions()
-    masked.mask = Mask()
+    masked.mask = AddressMask()
     var reports = [
       "empty": JSONReport.render(Report()), "full": JSONReport.render(SampleReports.full()),
       "masked": JSONReport.render(SampleReports.full(), masked),
@@ -75,7 +75,7 @@ struct SchemaTests {
       operation.by = nil
       operation.status = nil
       operation.requestedAt = nil
-      operation.differential = Cause.Name.allCases.map {
+      operation.differential = CandidateCause.Name.allCases.map {
         SampleReports.cause($0.rawValue, .possible, Report.Text(en: "x", zh: "x"), ["e1"])
       }
       return operation

@@ -13,8 +13,8 @@ struct ShortAnswerTests {
     return report
   }
 
-  private static func restart(_ node: Int, after: Int64) -> Report.Disturbance {
-    var one = Report.Disturbance()
+  private static func restart(_ node: Int, after: Int64) -> Report.NodeProblem {
+    var one = Report.NodeProblem()
     one.id = "d-\(node)"
     one.kind = "down"
     one.nodes = ["node\(node)"]
@@ -30,8 +30,8 @@ struct ShortAnswerTests {
     OfflineRequest(subject: subject, addresses: ["10.77.0.2:8848"], api: .v1KeepingWeight).command
   }
 
-  private static func open() -> Report.OpenEnd {
-    var end = Report.OpenEnd()
+  private static func open() -> Report.UnresolvedIssue {
+    var end = Report.UnresolvedIssue()
     end.kind = "still-shown"
     end.reason = "failed"
     end.isCertain = true
@@ -51,10 +51,10 @@ struct ShortAnswerTests {
     report.findings = (1...2).map {
       Report.Finding(
         id: "f-\($0)", rule: "write-not-forwarded", severity: .warning, verdict: .likely,
-        subject: SampleReports.subject(), nodes: Report.Nodes(operated: "node\($0)"), healed: false,
+        subject: SampleReports.subject(), nodes: Report.NodeRoles(operated: "node\($0)"), healed: false,
         title: Report.Text(en: "shop-\($0) is only on node\($0)", zh: "shop"))
     }
-    #expect(ShortText.render(report).contains("(and 1 similar, also on node2)"))
+    #expect(ShortAnswerText.render(report).contains("(and 1 similar, also on node2)"))
     #expect(report.tasks.map(\.isCertain) == [true, true])
     for i in report.nodes.indices { report.nodes[i].logs[0].log = "naming-push" }
     #expect(report.tasks.map(\.isCertain) == [false, false])
@@ -63,9 +63,9 @@ struct ShortAnswerTests {
   @Test("nodes that were restarted in turn are one entry, with the time of each")
   func restarts() {
     var report = Self.report()
-    report.disturbances = [Self.restart(1, after: 0), Self.restart(2, after: 60_000)]
+    report.nodeProblems = [Self.restart(1, after: 0), Self.restart(2, after: 60_000)]
     #expect(
-      ShortText.render(report) == """
+      ShortAnswerText.render(report) == """
         ✓ Nothing to do now.  3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
 
@@ -79,8 +79,8 @@ struct ShortAnswerTests {
   @Test("a task includes its command on one unbroken line")
   func command() {
     var report = Self.report()
-    report.open = [Self.open()]
-    let lines = ShortText.render(report).split(separator: "\n")
+    report.unresolvedIssues = [Self.open()]
+    let lines = ShortAnswerText.render(report).split(separator: "\n")
     #expect(
       lines.dropFirst(1).prefix(3) == [
         "LEFT TO DO",
@@ -93,7 +93,7 @@ struct ShortAnswerTests {
   func cards() throws {
     var report = Self.report()
     #expect(!HTMLReport.render(report).contains("<article"))
-    report.open = (1...8).map { port in
+    report.unresolvedIssues = (1...8).map { port in
       var end = Self.open()
       end.subject.port = port
       end.command = Self.command(for: end.subject)
@@ -110,10 +110,10 @@ struct ShortAnswerTests {
   @Test("the verdict counts the tasks, and the end does not call it over while one is open")
   func verdict() {
     var report = Self.report()
-    report.disturbances = [Self.restart(1, after: 0)]
-    report.open = [Self.open(), Self.open()]
-    report.open[1].isCertain = false
-    let text = ShortText.render(report)
+    report.nodeProblems = [Self.restart(1, after: 0)]
+    report.unresolvedIssues = [Self.open(), Self.open()]
+    report.unresolvedIssues[1].isCertain = false
+    let text = ShortAnswerText.render(report)
     #expect(text.hasPrefix("● 1 thing left to do, 1 to check.  3 nodes "))
     #expect(
       text.hasSuffix("The nodes recovered at 06:09:59, but the tasks above are still open.\n"))
@@ -123,16 +123,16 @@ struct ShortAnswerTests {
   @Test("the recovery time is the end of the node problem, and a fixed setting needs no advice")
   func recovered() {
     var report = Self.report()
-    report.disturbances = [Self.restart(1, after: 0)]
-    report.disturbances[0].kind = "misconfigured"
-    report.disturbances[0].advice = [Report.Text(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。")]
-    report.open = [Self.open()]
+    report.nodeProblems = [Self.restart(1, after: 0)]
+    report.nodeProblems[0].kind = "misconfigured"
+    report.nodeProblems[0].advice = [Report.Text(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。")]
+    report.unresolvedIssues = [Self.open()]
     let later = Report.Interval(from: SampleReports.start, to: SampleReports.start + 300_000)
     report.findings = [
       Report.Finding(rule: "logged-error", severity: .warning, interval: later, healed: true)
     ]
     #expect(
-      ShortText.render(report)
+      ShortAnswerText.render(report)
         .hasSuffix("The nodes recovered at 06:09:59, but the tasks above are still open.\n"))
   }
 
@@ -141,12 +141,12 @@ struct ShortAnswerTests {
     arguments: [60, 80, 120], [3, 30])
   func narrow(_ width: Int, _ instances: Int) {
     var report = Self.report()
-    report.disturbances = (0..<20).map { number in
+    report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1, after: Int64(number) * 20_000)
       (one.isRestart, one.title.en) = (false, "something else \(number)")
       return one
     }
-    report.open = (0..<instances).map { number in
+    report.unresolvedIssues = (0..<instances).map { number in
       var end = Self.open()
       end.subject.port = 9_000 + number
       end.command = Self.command(for: end.subject)
@@ -155,11 +155,11 @@ struct ShortAnswerTests {
     for language in Language.allCases {
       var options = RenderOptions()
       (options.width, options.colors, options.language) = (width, true, language)
-      let lines = ShortText.render(report, options).split(separator: "\n").map(String.init)
+      let lines = ShortAnswerText.render(report, options).split(separator: "\n").map(String.init)
       let commands = lines.filter { $0.contains("curl ") }
       #expect(lines.count <= 14 && commands.count == (instances == 3 ? 3 : 0))
       #expect(lines.contains { $0.contains("-o report.html") } == commands.isEmpty)
-      #expect(lines.allSatisfy { Columns.width($0) <= width || commands.contains($0) })
+      #expect(lines.allSatisfy { TextColumns.width($0) <= width || commands.contains($0) })
     }
   }
 
@@ -170,36 +170,36 @@ struct ShortAnswerTests {
       report.nodes[place].zone = [Report.Zone(offset: "+00:00", basis: "assumed", from: nil)]
     }
     #expect(
-      ShortText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n"))
+      ShortAnswerText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n"))
   }
 
   @Test("a task's advice is dropped before the task itself")
   func gist() {
     var report = Self.report()
-    report.open = (0..<3).map { number in
+    report.unresolvedIssues = (0..<3).map { number in
       var one = Self.open()
       (one.isCertain, one.command, one.reason) = (number == 0, nil, "reason \(number)")
       one.text = Report.Text(en: "shelf \(number) is loose", zh: "架子 \(number) 松了")
       one.advice = [Report.Text(en: String(repeating: "Turn the screw. ", count: 25), zh: "拧紧。")]
       return one
     }
-    let text = ShortText.render(report)
+    let text = ShortAnswerText.render(report)
     #expect((0..<3).allSatisfy { text.contains("helf \($0) is loose") })
     #expect(text.contains("Turn the screw") && text.contains("The report says what to do"))
   }
 
   @Test("ordinary events are dropped first to keep the answer at 14 lines")
-  func room() {
+  func lineLimit() {
     var report = Self.report()
-    report.open = [Self.open()]
-    report.disturbances = (0..<20).map { number in
+    report.unresolvedIssues = [Self.open()]
+    report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1 + number % 3, after: Int64(number) * 20_000)
       one.isRestart = false
       one.title = Report.Text(en: "something else \(number)", zh: "其他 \(number)")
       return one
     }
     report.operations = [SampleReports.offline()]
-    let lines = ShortText.render(report).split(separator: "\n", omittingEmptySubsequences: false)
+    let lines = ShortAnswerText.render(report).split(separator: "\n", omittingEmptySubsequences: false)
     #expect(lines.count <= 15)
     #expect(lines.contains { $0.contains("slow-4") } && !lines.contains { $0.contains("slow-1") })
     #expect(lines.contains { $0.contains("more, see the report") })

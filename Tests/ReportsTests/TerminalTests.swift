@@ -8,7 +8,7 @@ struct TerminalTests {
   private func rows() -> [Report.TraceRow] {
     func row(
       _ after: Int64?, _ written: String, _ node: String, _ log: String, _ en: String, _ zh: String,
-      _ evidence: String?, _ mark: Report.TraceRow.Mark
+      _ evidence: String?, _ mark: Report.TraceRow.RowMarker
     ) -> Report.TraceRow {
       var row = Report.TraceRow()
       row.at = after.map { SampleReports.start + $0 }
@@ -57,7 +57,7 @@ struct TerminalTests {
     var row = rows()[0]
     row.says.en = String(repeating: "many words ", count: 20)
     let lines = TraceReport.render([row], what: "x", options).split(separator: "\n")
-    #expect(lines.allSatisfy { Columns.width(String($0)) <= width })
+    #expect(lines.allSatisfy { TextColumns.width(String($0)) <= width })
     #expect(lines.last?.hasSuffix("(node1/a.log:484)") == true)
   }
 
@@ -68,21 +68,21 @@ struct TerminalTests {
     let text = TraceReport.render(rows(), what: "10.0.3.5:8080", options)
     #expect(text.hasPrefix("关于 10.0.3.5:8080 的一切\n"))
     #expect(text.contains("时间 (UTC)    原始时间      节点    日志             内容\n"))
-    #expect(Columns.width("节点2") == 5 && Columns.width("e\u{301}") == 1 && Columns.width("ＡＢ") == 4)
+    #expect(TextColumns.width("节点2") == 5 && TextColumns.width("e\u{301}") == 1 && TextColumns.width("ＡＢ") == 4)
   }
 
   @Test("paragraphs and list items are wrapped for a terminal, but commands are not")
   func broken() {
     let command = "curl -X PATCH 'http://10.0.0.1:8848/a b?" + String(repeating: "c d ", count: 40)
     let words = Array(repeating: "some words of a long sentence", count: 9).joined(separator: " ")
-    let item: Phrase = "\(Phrase.strong("pay-eu")) \(words): \(Phrase.code(command)) \(words)"
-    let blocks: [Block] = [.paragraph("\(words)"), .list([item, "short"], isNumbered: false)]
+    let item: RichText = "\(RichText.strong("pay-eu")) \(words): \(RichText.code(command)) \(words)"
+    let blocks: [DocumentBlock] = [.paragraph("\(words)"), .list([item, "short"], isNumbered: false)]
     for hasColours in [false, true] {
       let whole = TextWriter(hasColours: hasColours).text(blocks)
       let text = TextWriter(hasColours: hasColours, wraps: true).text(blocks)
       let lines = text.split(separator: "\n").map(String.init)
       #expect(whole.split(separator: "\n").count == 3 && lines.count == 11)
-      let long = lines.filter { Columns.width($0) > Columns.lineWidth }
+      let long = lines.filter { TextColumns.width($0) > TextColumns.lineWidth }
       #expect(long.count == 1 && long.first?.hasPrefix("  " + command) == true)
       #expect(lines[3].hasPrefix("- ") && lines[4...9].allSatisfy { $0.hasPrefix("  ") })
       #expect(text.split { $0 == " " || $0 == "\n" } == whole.split { $0 == " " || $0 == "\n" })
@@ -98,7 +98,7 @@ struct TerminalTests {
   func finding() {
     let report = SampleReports.full()
     #expect(
-      TerminalLine.render(report.findings[0], change: .worsened, evidence: [report.evidence.all[6]])
+      FindingLine.render(report.findings[0], change: .worsened, evidence: [report.evidence.all[6]])
         == """
         22:09:39.767Z CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
         [undone-by-peer, proved]
@@ -107,7 +107,7 @@ struct TerminalTests {
 
         """)
     #expect(
-      TerminalLine.render(report.findings[1], change: .healed) == """
+      FindingLine.render(report.findings[1], change: .healed) == """
         22:09:40.775Z WARNING  healed  node1 could not sync to node3 [sync-failed, proved]
 
         """)
@@ -115,7 +115,7 @@ struct TerminalTests {
 
   @Test("times use the nodes' zone if they share one") func zone() {
     let report = SampleReports.full()
-    #expect(TerminalLine.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
+    #expect(FindingLine.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
     let text = TraceReport.render(rows(), of: report, what: "x")
     #expect(text.contains("\n2026-11-23\nTime (+08:00)  ") && text.contains("\n06:09:39.767   06:"))
   }
@@ -124,10 +124,10 @@ struct TerminalTests {
   func colour() {
     var options = RenderOptions()
     let finding = SampleReports.undone()
-    #expect(!TerminalLine.render(finding, options).contains("\u{1B}"))
+    #expect(!FindingLine.render(finding, options).contains("\u{1B}"))
     (options.colors, options.wraps, options.width) = (true, true, 50)
     for text in [
-      TerminalLine.render(finding, options), TraceReport.render(rows(), what: "x", options),
+      FindingLine.render(finding, options), TraceReport.render(rows(), what: "x", options),
     ] {
       #expect(text.contains("\u{1B}["))
       for line in text.split(separator: "\n") {

@@ -9,8 +9,8 @@ struct TimelineAgreementTests {
 
   private static func stretch(
     _ from: Int64?, _ to: Int64?, _ state: Report.Timeline.State, evidence: [String] = []
-  ) -> Report.Timeline.Stretch {
-    var made = Report.Timeline.Stretch(from: from, to: to, state: state)
+  ) -> Report.Timeline.VisibilityPeriod {
+    var made = Report.Timeline.VisibilityPeriod(from: from, to: to, state: state)
     made.evidence = evidence
     if state == .unknown { made.reason = silent }
     return made
@@ -20,11 +20,11 @@ struct TimelineAgreementTests {
   private static func timeline() -> Report.Timeline {
     var timeline = Report.Timeline()
     timeline.nodes = [
-      .init(node: "a", stretches: [stretch(nil, 100, .shown), stretch(100, nil, .offline)]),
+      .init(node: "a", periods: [stretch(nil, 100, .shown), stretch(100, nil, .offline)]),
       .init(
         node: "b",
-        stretches: [stretch(nil, 103, .shown), stretch(103, nil, .offline, evidence: ["e1"])]),
-      .init(node: "c", stretches: [stretch(nil, 50, .shown), stretch(50, nil, .unknown)]),
+        periods: [stretch(nil, 103, .shown), stretch(103, nil, .offline, evidence: ["e1"])]),
+      .init(node: "c", periods: [stretch(nil, 50, .shown), stretch(50, nil, .unknown)]),
     ]
     return timeline
   }
@@ -32,9 +32,9 @@ struct TimelineAgreementTests {
   @Test("The state is inferred while the other nodes agree, and unknown while they differ")
   func agreeing() {
     var timeline = Self.timeline()
-    timeline.followOthers(where: Self.silent) { _, _, _ in true }
+    timeline.inferFromOtherNodes(where: Self.silent) { _, _, _ in true }
     #expect(
-      timeline.nodes[2].stretches == [
+      timeline.nodes[2].periods == [
         Self.stretch(nil, 100, .shown), Self.stretch(100, 103, .unknown),
         Self.stretch(103, nil, .offline),
       ])
@@ -44,11 +44,11 @@ struct TimelineAgreementTests {
   @Test("A node that was cut off, and one that is silent for another reason, stay unknown")
   func cutOff() {
     var cut = Self.timeline()
-    cut.followOthers(where: Self.silent) { node, from, _ in node != "c" || from < 100 }
+    cut.inferFromOtherNodes(where: Self.silent) { node, from, _ in node != "c" || from < 100 }
     #expect(
-      cut.nodes[2].stretches == [Self.stretch(nil, 100, .shown), Self.stretch(100, nil, .unknown)])
+      cut.nodes[2].periods == [Self.stretch(nil, 100, .shown), Self.stretch(100, nil, .unknown)])
     var other = Self.timeline()
-    other.followOthers(where: Report.Text(en: "it was down", zh: "节点未运行")) { _, _, _ in true }
+    other.inferFromOtherNodes(where: Report.Text(en: "it was down", zh: "节点未运行")) { _, _, _ in true }
     #expect(other == Self.timeline())
   }
 }

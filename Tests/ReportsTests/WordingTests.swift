@@ -6,7 +6,7 @@ import Testing
 @Suite("Every message exists in both languages")
 struct WordingTests {
   static let entries: [(name: String, text: Report.Text)] =
-    entries(WordingTerm.self) + entries(Cause.Name.self) + entries(WordingHeading.self)
+    entries(WordingTerm.self) + entries(CandidateCause.Name.self) + entries(WordingHeading.self)
     + entries(WordingNote.self) + entries(WordingAnswer.self) + entries(WordingDone.self)
     + entries(WordingCoverage.self) + entries(Report.SkipReason.self) + entries(WordingScope.self)
     + entries(WordingPicture.self) + entries(WordingReview.self) + entries(WordingFleet.self)
@@ -44,16 +44,16 @@ struct WordingTests {
 
   @Test("inserted values are not expanded again, and unfilled placeholders stay visible")
   func filling() {
-    let words = Words(language: .en)
-    let places: [String: Phrase] = ["kind": "{what}", "what": "`{kind}`", "asked": "a"]
+    let words = Localizer(language: .en)
+    let places: [String: RichText] = ["kind": "{what}", "what": "`{kind}`", "asked": "a"]
     #expect(
-      words(WordingNote.operationBoth, places).spelled
+      words(WordingNote.operationBoth, places).plainText
         == "{what} of `{kind}`, received by a, executed by {executed}")
   }
 
   @Test("text between backticks becomes code")
   func code() {
-    let text = Words(language: .en)(WordingNote.seeRest, ["command": .code("x y")])
+    let text = Localizer(language: .en)(WordingNote.seeRest, ["command": .code("x y")])
     let codes = text.pieces.filter { if case .code = $0 { true } else { false } }
     #expect(codes == [.code("--format json"), .code("x y")])
   }
@@ -65,7 +65,7 @@ struct WordingTests {
       ("node1, node2", "lines"),
     ])
   func plural(_ value: String, _ expected: String) {
-    let pieces = Template.fill("{n|a line|lines}", ["n": value], spelled: \.self)
+    let pieces = MessageTemplate.fill("{n|a line|lines}", ["n": value], spelled: \.self)
     guard case .words(let words)? = pieces.first, pieces.count == 1 else {
       Issue.record("\(pieces)")
       return

@@ -5,12 +5,12 @@ import Testing
 @Suite("Clock bounds from votes")
 struct BoundsTests {
   private func edge(_ a: Int, _ b: Int, _ low: Int64, _ high: Int64, _ votes: Int)
-    -> ClockVotes.Edge
-  { ClockVotes.Edge(first: a, second: b, low: low, high: high, votes: votes) }
+    -> ClockOffsetVotes.OffsetEdge
+  { ClockOffsetVotes.OffsetEdge(first: a, second: b, low: low, high: high, votes: votes) }
 
   @Test("edges tighten each other, through third nodes too")
   func paths() {
-    let bounds = ClockBounds(
+    let bounds = ClockOffsetSolver(
       slots: 4, edges: [edge(1, 2, 10, 20, 5), edge(2, 3, 100, 101, 5), edge(1, 3, 0, 500, 5)]
     ).bounds(reference: 1)
     #expect(bounds[3]?.low == 110 && bounds[3]?.high == 121)
@@ -21,7 +21,7 @@ struct BoundsTests {
 
   @Test("the contradicting edge with the fewest votes is dropped")
   func contradiction() {
-    let solution = ClockBounds(
+    let solution = ClockOffsetSolver(
       slots: 4, edges: [edge(1, 2, 10, 20, 9), edge(2, 3, 0, 5, 8), edge(1, 3, 900, 901, 2)])
     #expect(solution.edges.map(\.votes) == [9, 8])
     #expect(solution.bounds(reference: 1)[3]?.high == 25)
@@ -35,15 +35,15 @@ struct BoundsTests {
         edges.append(edge(one, other, -5, 5, 9))
       }
     }
-    let solution = ClockBounds(slots: 80, edges: edges)
+    let solution = ClockOffsetSolver(slots: 80, edges: edges)
     #expect(solution.edges.count == edges.count - 1)
     #expect(solution.bounds(reference: 1)[79]?.high == 5)
   }
 
   @Test("each receipt votes once, most votes win, and ties prefer the smaller offset")
   func votes() {
-    var votes = ClockVotes(slots: 3)
-    let best = { (votes: ClockVotes) in votes.candidates().compactMap(\.first) }
+    var votes = ClockOffsetVotes(slots: 3)
+    let best = { (votes: ClockOffsetVotes) in votes.candidates().compactMap(\.first) }
     // One receipt with many candidates is one vote.
     for i in 0..<5 {
       votes.add(time: 1, receipt: 1, from: 1, to: 2, low: 5_000, high: 5_010 + Int64(i))
@@ -58,7 +58,7 @@ struct BoundsTests {
 
   @Test("corrected time is monotonic across correction periods")
   func pieces() {
-    var pieces = ClockPieces(configured: [nil, nil])
+    var pieces = ClockCorrections(configured: [nil, nil])
     func bound(_ applied: Int32) -> ContiguousArray<ClockBound?> {
       [nil, ClockBound(low: applied, high: applied, applied: applied, pairs: 1)]
     }
@@ -68,17 +68,17 @@ struct BoundsTests {
     pieces.close(until: 4_000, bounds: bound(-100))
     var before = Int64.min
     for utc in stride(from: Int64(0), to: 4_000, by: 7) {
-      let at = pieces.place(1, utc)
+      let at = pieces.referenceTime(1, utc)
       #expect(at >= before)
       before = at
     }
-    #expect(pieces.place(1, 999) == 949)
-    #expect(pieces.place(1, 1_010) == 950)
-    #expect(pieces.place(1, 1_500) == 1_300)
+    #expect(pieces.referenceTime(1, 999) == 949)
+    #expect(pieces.referenceTime(1, 1_010) == 950)
+    #expect(pieces.referenceTime(1, 1_500) == 1_300)
     // Without pairs the last correction stays, without a bound.
-    #expect(pieces.place(1, 2_500) == 2_300)
+    #expect(pieces.referenceTime(1, 2_500) == 2_300)
     #expect(pieces.bound(1, piece: 2) == nil)
-    #expect(pieces.place(1, 3_500) == 3_600)
+    #expect(pieces.referenceTime(1, 3_500) == 3_600)
   }
 
   @Test(

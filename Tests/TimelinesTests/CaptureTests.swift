@@ -48,10 +48,10 @@ struct CaptureTests {
     }
   }
 
-  private static func scene(_ scenario: String) throws -> Scene {
+  private static func scene(_ scenario: String) throws -> TimelineScenario {
     let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent().appending(path: "fixtures/timelines/\(scenario)")
-    var scene = Scene(nodes: 3, zone: [480, 480, 480])
+    var scene = TimelineScenario(nodes: 3, zone: [480, 480, 480])
     scene.fixZones()
     for node in 1...3 {
       let source = scene.source(node, .protocolDistro)
@@ -61,7 +61,7 @@ struct CaptureTests {
     return scene
   }
 
-  private static func read(_ line: Substring, into scene: inout Scene, _ source: Int) {
+  private static func read(_ line: Substring, into scene: inout TimelineScenario, _ source: Int) {
     func quoted(_ key: String) -> String {
       guard let range = line.range(of: "\(key)='") else { return "" }
       return String(line[range.upperBound...].prefix { $0 != "'" })

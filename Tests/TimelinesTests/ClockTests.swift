@@ -9,9 +9,9 @@ struct ClockTests {
   /// Builds a cluster in which all pairs of nodes sync every `gap` ms.
   private static func cluster(
     skew: [Int64], minutes: Int64 = 5, gap: Int64 = 700, drift: Double = 0, nodes: [Int]? = nil
-  ) -> Scene {
+  ) -> TimelineScenario {
     var random = Random(state: 7)
-    var scene = Scene(nodes: skew.count, skew: skew)
+    var scene = TimelineScenario(nodes: skew.count, skew: skew)
     scene.fixZones()
     let distro = (1...skew.count).map { scene.source($0, .protocolDistro) }
     for node in 0..<skew.count { scene.add(distro[node], start + Int64(node) * 10, .nodeStarted) }
@@ -55,7 +55,7 @@ struct ClockTests {
   @Test(
     "a receipt that fits another send of its key by chance is outvoted before anything is decided")
   func chance() {
-    var scene = Scene(nodes: 2, skew: [0, -59_000])
+    var scene = TimelineScenario(nodes: 2, skew: [0, -59_000])
     scene.fixZones()
     let distro = (1...2).map { scene.source($0, .protocolDistro) }
     // Both logs were cut at the same local timestamp, which is a minute later in real time on node 2.
@@ -93,7 +93,7 @@ struct ClockTests {
   )
   func ambiguous() {
     func clock(_ receipts: [Int64]) -> ClockBound? {
-      var scene = Scene(nodes: 2)
+      var scene = TimelineScenario(nodes: 2)
       scene.fixZones()
       let distro = (1...2).map { scene.source($0, .protocolDistro) }
       for source in distro { scene.add(source, start, .nodeStarted) }
@@ -132,7 +132,7 @@ struct ClockTests {
   @Test("a four-second skew is found even if a client syncs every four seconds")
   func aliasing() throws {
     var random = Random(state: 3)
-    var scene = Scene(nodes: 2, skew: [0, 4_000])
+    var scene = TimelineScenario(nodes: 2, skew: [0, 4_000])
     scene.fixZones()
     let distro = [scene.source(1, .protocolDistro), scene.source(2, .protocolDistro)]
     for i in 0..<40 {
@@ -226,7 +226,7 @@ struct ClockTests {
       timeline.add(
         EventBatch(part), source: SourceID(UInt16(i)), newest: start + 100_000, names: scene.names)
     }
-    var event = Event.nothing
+    var event = Event.placeholder
     #expect(timeline.next(&event) == nil)
     for i in scene.sources.indices {
       timeline.add(
@@ -273,7 +273,7 @@ struct ClockTests {
   @Test("a large offset is accepted only when a second pair confirms it")
   func farPair() throws {
     for count in 1...2 {
-      var scene = Scene(nodes: 2, skew: [0, 30_000])
+      var scene = TimelineScenario(nodes: 2, skew: [0, 30_000])
       scene.fixZones()
       let distro = (1...2).map { scene.source($0, .protocolDistro) }
       for node in 0..<2 { scene.add(distro[node], start, .nodeStarted) }
@@ -293,7 +293,7 @@ struct ClockTests {
   @Test("forwarded requests alone bound a clock to about a second")
   func forwarded() throws {
     var random = Random(state: 11)
-    var scene = Scene(
+    var scene = TimelineScenario(
       nodes: 2, skew: [0, 7_400], members: ["10.77.0.1:8848", "10.77.0.2:8848"])
     scene.fixZones()
     let access = [scene.source(1, .access), scene.source(2, .access)]
@@ -330,7 +330,7 @@ struct ClockTests {
 
   @Test("1.x datum lines count as receipts")
   func datum() throws {
-    var scene = Scene(nodes: 2, skew: [0, -1_500])
+    var scene = TimelineScenario(nodes: 2, skew: [0, -1_500])
     scene.fixZones()
     let distro = scene.source(1, .protocolDistro)
     let server = scene.source(2, .namingServer)
@@ -368,6 +368,6 @@ struct ClockTests {
     let long = ClockTests.cluster(skew: [0, 100, 0], minutes: 45, gap: 900).batch()
     #expect(long.events.count > short.events.count * 3)
     #expect(long.most <= short.most + short.most / 20)
-    #expect(long.timeline.pieces.count <= 130)
+    #expect(long.timeline.corrections.count <= 130)
   }
 }

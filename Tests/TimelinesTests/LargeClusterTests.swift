@@ -7,12 +7,12 @@ struct LargeClusterTests {
   private static let nodes = 12
 
   /// Simulates every node syncing one client to each other node, with a delay of 5 ms.
-  private func play(_ pairing: inout Pairing) -> NodeNames {
-    let table = Names()
+  private func play(_ pairing: inout RecordPairing) -> NodeAddressMap {
+    let table = SymbolTable()
     let facts = (1...Self.nodes).map {
-      NodeFacts(id: NodeID(UInt16($0)), name: "node\($0)", members: [])
+      NodeConfiguration(id: NodeID(UInt16($0)), name: "node\($0)", members: [])
     }
-    var names = NodeNames(facts)
+    var names = NodeAddressMap(facts)
     let peers = facts.map { fact in
       let name = table.name("10.77.0.\(fact.id.rawValue):8848")
       names.learn(name, table)
@@ -23,8 +23,8 @@ struct LargeClusterTests {
     for sender in facts {
       let client = table.client("17953858578\(10 + sender.id.rawValue)_10.0.0.1_45078")
       for (receiver, peer) in zip(facts, peers) where receiver.id != sender.id {
-        func clue(_ at: Int64) -> Clue {
-          Clue(
+        func clue(_ at: Int64) -> TimelineClue {
+          TimelineClue(
             utc: at, number: 0, client: client, service: .none, peer: peer, kind: .distroStart,
             rank: 0, log: .protocolDistro, a: 1, flags: .ok)
         }
@@ -39,21 +39,21 @@ struct LargeClusterTests {
 
   @Test("scoring two nodes examines only the sends between them")
   func accounts() {
-    var pairing = Pairing(slots: Self.nodes + 1)
+    var pairing = RecordPairing(slots: Self.nodes + 1)
     let names = play(&pairing)
     let begins = ContiguousArray(repeating: Int64(0), count: Self.nodes + 1)
-    let ledger = PairLedger(pairing, begins: begins, names)
+    let ledger = ClockOffsetScorer(pairing, begins: begins, names)
     for first in 1...Self.nodes {
       for second in 1...Self.nodes where first != second {
         #expect(ledger.groupsOfPair[first * begins.count + second].count == 1)
-        #expect(ledger.account(first, second, low: -4, high: 5).explained == 2)
+        #expect(ledger.score(first, second, low: -4, high: 5).explained == 2)
       }
     }
   }
 
   @Test("delays are counted separately for each pair of nodes")
   func matrix() {
-    var pairing = Pairing(slots: Self.nodes + 1)
+    var pairing = RecordPairing(slots: Self.nodes + 1)
     let names = play(&pairing)
     let none = ContiguousArray(repeating: Int64(0), count: Self.nodes + 1)
     pairing.countArrivals(applied: none, slack: none)

@@ -8,7 +8,7 @@ private let start: Int64 = 1_795_385_000_000
 struct OrderTests {
   @Test("events are ordered by time regardless of batch size")
   func byTime() {
-    var scene = Scene(nodes: 2)
+    var scene = TimelineScenario(nodes: 2)
     scene.fixZones()
     let a = scene.source(1, .namingServer)
     let b = scene.source(2, .namingPush)
@@ -24,7 +24,7 @@ struct OrderTests {
 
   @Test("equal times are ordered by cause, then node, then log")
   func ties() {
-    var scene = Scene(nodes: 3)
+    var scene = TimelineScenario(nodes: 3)
     scene.fixZones()
     let sources = [
       scene.source(3, .protocolDistro), scene.source(2, .namingServer),
@@ -44,7 +44,7 @@ struct OrderTests {
 
   @Test("the executed copy of a request precedes the forwarder's line in the same second")
   func copyFirst() {
-    var scene = Scene(nodes: 2)
+    var scene = TimelineScenario(nodes: 2)
     scene.fixZones()
     let asker = scene.source(1, .access)
     let owner = scene.source(2, .access)
@@ -58,7 +58,7 @@ struct OrderTests {
 
   @Test("blocks of an access log out of order by ten seconds are sorted, and nothing is late")
   func blocks() {
-    var scene = Scene(nodes: 1)
+    var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
     let a = scene.source(1, .access)
     for block in 0..<20 {
@@ -83,7 +83,7 @@ struct OrderTests {
 
   @Test("a record later than the wait is delivered at once, flagged, with its true time")
   func late() {
-    var scene = Scene(nodes: 1)
+    var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
     let a = scene.source(1, .namingServer)
     for i in 0..<10 { scene.add(a, start + Int64(i) * 1000, .push) }
@@ -102,7 +102,7 @@ struct OrderTests {
 
   @Test("an access log does not lengthen the wait of other logs")
   func ownWait() {
-    var scene = Scene(nodes: 1)
+    var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
     let access = scene.source(1, .access)
     let naming = scene.source(1, .namingServer)
@@ -125,7 +125,7 @@ struct OrderTests {
 
   @Test("ticks precede their events, and slow to minutes and then hours in a long gap")
   func seconds() {
-    var scene = Scene(nodes: 1)
+    var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
     let a = scene.source(1, .namingServer)
     scene.add(a, start + 500, .push)
@@ -149,7 +149,7 @@ struct OrderTests {
 
   @Test("time jumps to a far-future timestamp instead of ticking up to it")
   func farFuture() {
-    var scene = Scene(nodes: 2)
+    var scene = TimelineScenario(nodes: 2)
     scene.fixZones()
     let a = scene.source(1, .namingServer)
     let b = scene.source(2, .namingServer)
@@ -166,7 +166,7 @@ struct OrderTests {
 
   @Test("records without an event advance time to the end of the logs")
   func silentEnd() {
-    var scene = Scene(nodes: 1)
+    var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
     let a = scene.source(1, .namingServer)
     scene.add(a, start, .push)
@@ -191,9 +191,9 @@ struct OrderTests {
   }
 
   /// Three nodes in different zones with different clocks, syncs, pushes, access logs with disorder.
-  static func busy(_ seed: UInt64) -> Scene {
+  static func busy(_ seed: UInt64) -> TimelineScenario {
     var random = Random(state: seed)
-    var scene = Scene(nodes: 3, zone: [480, 0, 480], skew: [0, 4_000, -2_000])
+    var scene = TimelineScenario(nodes: 3, zone: [480, 0, 480], skew: [0, 4_000, -2_000])
     for i in scene.nodes.indices {
       scene.nodes[i].members = ["10.77.0.1:8848", "10.77.0.2:8848", "10.77.0.3:8848"]
     }

@@ -8,19 +8,19 @@ private let hour: Int64 = 3_600_000
 @Suite("Zone inference and conversion to UTC")
 struct ZoneTests {
   private func spread(
-    _ scene: inout Scene, _ source: Int, from: Int64, count: Int, gap: Int64 = 1_000
+    _ scene: inout TimelineScenario, _ source: Int, from: Int64, count: Int, gap: Int64 = 1_000
   ) {
     for i in 0..<count { scene.add(source, from + Int64(i) * gap, .push) }
   }
 
-  private func utc(_ outcome: Scene.Outcome, _ node: Int) -> [Int64] {
+  private func utc(_ outcome: TimelineScenario.TimelineOutput, _ node: Int) -> [Int64] {
     outcome.events.filter { $0.node == NodeID(UInt16(node)) && $0.kind == .push }
       .map(\.written.milliseconds)
   }
 
   @Test("an access log sets the zone for all logs of its node, even if other nodes differ")
   func accessLog() {
-    var scene = Scene(nodes: 3, zone: [480, 0, 480])
+    var scene = TimelineScenario(nodes: 3, zone: [480, 0, 480])
     for node in 1...3 {
       let access = scene.source(node, .access)
       let push = scene.source(node, .namingPush)
@@ -44,7 +44,7 @@ struct ZoneTests {
 
   @Test("a single timestamp hours ahead of its neighbours keeps its position in the file")
   func loneLeap() {
-    var scene = Scene(nodes: 1, zone: [480])
+    var scene = TimelineScenario(nodes: 1, zone: [480])
     scene.fixZones()
     let push = scene.source(1, .namingPush)
     spread(&scene, push, from: start, count: 50)
@@ -58,7 +58,7 @@ struct ZoneTests {
 
   @Test("without an access log, an epoch time determines the zone")
   func epoch() {
-    var scene = Scene(nodes: 1, zone: [330])
+    var scene = TimelineScenario(nodes: 1, zone: [330])
     let server = scene.source(1, .namingServer)
     let push = scene.source(1, .namingPush)
     spread(&scene, push, from: start, count: 100)
@@ -71,7 +71,7 @@ struct ZoneTests {
 
   @Test("an access log overrides an epoch time, and --zone overrides both")
   func worth() {
-    var scene = Scene(nodes: 1, zone: [480])
+    var scene = TimelineScenario(nodes: 1, zone: [480])
     let server = scene.source(1, .namingServer)
     let access = scene.source(1, .access)
     scene.zoneSeen(server, start, minutes: 60)
@@ -89,7 +89,7 @@ struct ZoneTests {
 
   @Test("a node without evidence is aligned with the others or gets an assumed zone")
   func agreement() {
-    var scene = Scene(nodes: 2, zone: [480, 345])
+    var scene = TimelineScenario(nodes: 2, zone: [480, 345])
     let access = scene.source(1, .access)
     let push = scene.source(2, .namingPush)
     scene.zoneSeen(access, start)
@@ -102,7 +102,7 @@ struct ZoneTests {
       ])
     #expect(outcome.timeline.lateCount == 0)
 
-    var other = Scene(nodes: 1, zone: [480])
+    var other = TimelineScenario(nodes: 1, zone: [480])
     other.options.machineZoneMinutes = 480
     let lone = other.source(1, .namingPush)
     spread(&other, lone, from: start, count: 10)
@@ -112,7 +112,7 @@ struct ZoneTests {
 
   @Test("events wait for their node's zone for at most 120 s of log time")
   func held() {
-    var scene = Scene(nodes: 1, zone: [480])
+    var scene = TimelineScenario(nodes: 1, zone: [480])
     let push = scene.source(1, .namingPush)
     spread(&scene, push, from: start, count: 200)
     var timeline = scene.timeline()
@@ -120,7 +120,7 @@ struct ZoneTests {
     timeline.add(
       EventBatch(events[..<100]), source: SourceID(0), newest: events[99].written.milliseconds,
       names: scene.names)
-    var event = Event.nothing
+    var event = Event.placeholder
     #expect(timeline.next(&event) == nil)
     timeline.add(
       EventBatch(events[100..<130]), source: SourceID(0), newest: events[129].written.milliseconds,
@@ -130,7 +130,7 @@ struct ZoneTests {
 
   @Test("a restart in UTC starts a new zone interval and leaves earlier times unchanged")
   func restartedInUTC() {
-    var scene = Scene(nodes: 1, zone: [480])
+    var scene = TimelineScenario(nodes: 1, zone: [480])
     let access = scene.source(1, .access)
     let push = scene.source(1, .namingPush)
     scene.zoneSeen(access, start)
@@ -157,7 +157,7 @@ struct ZoneTests {
 
   @Test("an eastward zone change also applies to later records of the node's other logs")
   func east() {
-    var scene = Scene(nodes: 1, zone: [0])
+    var scene = TimelineScenario(nodes: 1, zone: [0])
     let access = scene.source(1, .access)
     let push = scene.source(1, .namingPush)
     scene.zoneSeen(access, start)
@@ -180,7 +180,7 @@ struct ZoneTests {
 
   @Test("a single much older record counts as late, not as a zone change")
   func lateIsNoZone() {
-    var scene = Scene(nodes: 1, zone: [480])
+    var scene = TimelineScenario(nodes: 1, zone: [480])
     scene.fixZones()
     scene.nodes[0].zoneMinutes = nil
     let push = scene.source(1, .namingPush)

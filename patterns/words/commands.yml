@@ -265,7 +265,7 @@ OutputWords:
   notWritten: {en: '''{path}'' cannot be written: {reason.en}', zh: '''{path}'' 无法写入：{reason.zh}'}
 
 # Labels of `patterns show` and `rules show`.
-CardWords:
+RuleListingWords:
   rule: {en: 'rule', zh: '规则'}
   log: {en: 'log', zh: '日志'}
   noEvent: {en: 'none: the line is known, but no rule needs it', zh: '无：可识别，但规则用不到'}

@@ -1,4 +1,4 @@
-# What is said of a disturbance of nodes or links, and below of what it left to do. `Assembly+Disturbances.swift` and `+OpenEnds.swift` fill the places.
+# What is said of a disturbance of nodes or links, and below of what it left to do. `ReportBuilder+Disturbances.swift` and `+OpenEnds.swift` fill the places.
 # `many` is the title where many nodes had it; how many only a reader of all of them knows, of links how many pairs of nodes.
 
 cutOff:

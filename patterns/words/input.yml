@@ -3,7 +3,7 @@
 # `{name}` is an argument; `{name.en}` and `{name.zh}` are the sides of one that is in both languages itself.
 
 # Why an input was not read, or not whole; behind its name.
-TroubleWords:
+InputErrorWords:
   notFound: {en: 'no such file or directory', zh: '文件或目录不存在'}
   emptyName: {en: 'the name of the file or directory is empty; perhaps a variable is not set', zh: '空字符串不是文件或目录；可能是变量未设置'}
   unreadable: {en: 'cannot be opened: {reason}', zh: '无法打开：{reason}'}

@@ -373,7 +373,7 @@ Operation.Kind:
   expire: {en: 'expiry', zh: '过期'}
 
 # How it came in.
-Operation.Via:
+Operation.RequestChannel:
   console: {en: 'console', zh: '控制台'}
   openapi: {en: 'open API', zh: 'Open API'}
   client: {en: 'client', zh: '客户端'}
@@ -389,7 +389,7 @@ ZoneBasis:
   assumed: {en: 'assumed', zh: '假定'}
 
 # Why one node differed from the others: every cause that is considered.
-Cause.Name:
+CandidateCause.Name:
   heartbeatAfterOffline: {en: 'a later heartbeat brought it back', zh: '之后的心跳使其恢复'}
   reregisteredAfterOffline: {en: 'the client registered again', zh: '客户端重新注册'}
   offlineForgotten: {en: 'the offline state was lost', zh: '下线状态丢失'}
@@ -406,7 +406,7 @@ Cause.Name:
   clockSkew: {en: 'only the clocks differ', zh: '只是时钟不一致'}
 
 # Why a finding is told now.
-TerminalLine.Change:
+FindingLine.Change:
   new: {en: 'new', zh: '新'}
   worsened: {en: 'worse', zh: '加重'}
   healed: {en: 'healed', zh: '恢复'}
@@ -420,7 +420,7 @@ Report.Timeline.State:
   unknown: {en: '?', zh: '?'}
 
 # What a node showed, in the picture.
-Picture.Shade:
+TimelineChart.BarStyle:
   shown: {en: 'shown as online', zh: '显示在线'}
   wrong: {en: 'still online after offline or removal', zh: '已被下线却仍显示在线'}
   hidden: {en: 'not shown', zh: '未显示'}
@@ -428,13 +428,13 @@ Picture.Shade:
   disturbed: {en: 'node problem', zh: '节点异常'}
 
 # What somebody did, in the picture.
-Picture.Sign:
+TimelineChart.MarkerSymbol:
   takenAway: {en: 'offline or removed', zh: '下线或注销'}
   broughtBack: {en: 'put online again', zh: '重新上线'}
   failed: {en: 'failed', zh: '失败'}
 
 # What happened to a node, in the picture.
-Disturbance.Kind:
+NodeProblem.Kind:
   cutOff: {en: 'cut off', zh: '网络不通'}
   link: {en: 'link broken', zh: '链路中断'}
   portClosed: {en: 'port blocked', zh: '端口不通'}
@@ -527,7 +527,7 @@ WordingReview:
   changedLines: {en: 'Lines that are in the report but not in the files', zh: '报告中有而文件中没有的日志'}
 
 # What became of a cited line.
-Verification.State:
+EvidenceVerification.LineStatus:
   holds: {en: 'Unchanged', zh: '一致'}
   moved: {en: 'In other files', zh: '位于其他文件'}
   changed: {en: 'Changed', zh: '已改变'}
@@ -602,7 +602,7 @@ WordingExplanation:
   onlyAsked: {en: 'none: this shows the request, not its result', zh: '无：只说明请求了什么，不说明做了什么'}
 
 # How a line is laid out.
-Layout:
+LogLineLayout:
   logback: {en: 'date, level, message', zh: '日期 级别 消息'}
   columns: {en: 'date, thread, level, logger, message', zh: '日期 线程 级别 logger 消息'}
   pipe: {en: 'date|message', zh: '日期|消息'}

@@ -86,7 +86,7 @@ public enum Digits {
       guard let base = raw.baseAddress else { return nil }
       let count = to - first
       if count <= 8 {
-        let word = unsafe Words.word(base, at: first, count: count, limit: raw.count)
+        let word = unsafe PackedBytes.word(base, at: first, count: count, limit: raw.count)
         let digits = leading(word)
         guard digits.count == count else { return nil }
         return negative ? -digits.value : digits.value
@@ -98,7 +98,7 @@ public enum Digits {
 }
 
 /// Percent-decoding of query values (RFC 3986 §2.1; `+` for a blank as `application/x-www-form-urlencoded` has it).
-public enum Percent {
+public enum PercentDecoding {
   /// Replaces the contents of `out` with the decoded bytes.
   ///
   /// A `%` that is not followed by two hex digits is kept unchanged.
@@ -130,8 +130,8 @@ public enum Percent {
     unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return false }
       let count = raw.count
-      return unsafe Scan.near(UInt8(ascii: "%"), in: base, from: 0, to: count) < count
-        || Scan.near(UInt8(ascii: "+"), in: base, from: 0, to: count) < count
+      return unsafe ByteSearch.near(UInt8(ascii: "%"), in: base, from: 0, to: count) < count
+        || ByteSearch.near(UInt8(ascii: "+"), in: base, from: 0, to: count) < count
     }
   }
 }

@@ -5,7 +5,7 @@
 /// A lookup takes 4 ns, against 20 ns for `Dictionary` (measured). The iteration order is undefined. All data is in one
 /// allocation; separate arrays took twice the instructions. The map is a copy-on-write value type.
 ///
-/// Audited: `ids`, `kept` and `slots` point into `storage`. It has space for `room` ids and values, of which the first
+/// Audited: `ids`, `kept` and `slots` point into `storage`. It has space for `capacity` ids and values, of which the first
 /// `count` are initialised, and for `mask` + 1 initialised slots. A slot holds 0 or a number up to `count`. Code that
 /// reads through these pointers keeps `storage` alive.
 @safe
@@ -14,11 +14,11 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
 
   @usableFromInline var storage: Memory?
   @usableFromInline var ids: UnsafeMutablePointer<UInt32>
-  @usableFromInline var kept: UnsafeMutablePointer<Value>
+  @usableFromInline var storedValues: UnsafeMutablePointer<Value>
   @usableFromInline var slots: UnsafeMutablePointer<UInt32>
   /// The number of hash slots minus one; -1 if there is no hash table.
   @usableFromInline var mask = -1
-  @usableFromInline var room = 0
+  @usableFromInline var capacity = 0
   /// Number of values.
   public private(set) var count = 0
 
@@ -29,7 +29,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   public init() {
     // The pointers are never read while the capacity is 0.
     unsafe ids = IDMap.nowhere()
-    unsafe kept = IDMap.nowhere()
+    unsafe storedValues = IDMap.nowhere()
     unsafe slots = IDMap.nowhere()
   }
 
@@ -49,7 +49,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @inline(__always)
   func keys(where body: (Key, Value) -> Bool) -> [Key] {
     var found: [Key] = []
-    for i in 0..<count where unsafe body(Key(ids[i]), kept[i]) { unsafe found.append(Key(ids[i])) }
+    for i in 0..<count where unsafe body(Key(ids[i]), storedValues[i]) { unsafe found.append(Key(ids[i])) }
     return withExtendedLifetime(storage) { found }
   }
 
@@ -83,8 +83,8 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
 
   /// Copies the storage if it is shared with another map.
   @inline(__always)
-  private mutating func own() {
-    if !isKnownUniquelyReferenced(&storage), storage != nil { move(to: room) }
+  private mutating func makeUnique() {
+    if !isKnownUniquelyReferenced(&storage), storage != nil { move(to: capacity) }
   }
 
   /// Reallocates the storage with the given capacity.
@@ -104,14 +104,14 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
       let ids = unsafe base.bindMemory(to: UInt32.self, capacity: wanted)
       let kept = unsafe values.bindMemory(to: Value.self, capacity: wanted)
       unsafe ids.update(from: self.ids, count: count)
-      unsafe kept.update(from: self.kept, count: count)
+      unsafe kept.update(from: self.storedValues, count: count)
       unsafe self.ids = ids
-      unsafe self.kept = kept
+      unsafe self.storedValues = kept
       unsafe slots = table.bindMemory(to: UInt32.self, capacity: size)
       unsafe slots.initialize(repeating: 0, count: size)
     }
     storage = fresh
-    room = wanted
+    capacity = wanted
     mask = size - 1
     if mask >= 0 { for i in 0..<count { unsafe slots[slot(ids[i])] = UInt32(i + 1) } }
   }
@@ -121,7 +121,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     get {
       withExtendedLifetime(storage) {
         let index = index(of: id.rawValue)
-        return unsafe index < 0 ? nil : kept[index]
+        return unsafe index < 0 ? nil : storedValues[index]
       }
     }
     set {
@@ -136,9 +136,9 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
       add(key.rawValue, value)
       return nil
     }
-    own()
-    let before = unsafe kept[index]
-    unsafe kept[index] = value
+    makeUnique()
+    let before = unsafe storedValues[index]
+    unsafe storedValues[index] = value
     return before
   }
 
@@ -151,9 +151,9 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
 
   /// Adds an entry whose key must not be present yet.
   private mutating func add(_ id: UInt32, _ value: Value) {
-    if count == room { move(to: Swift.max(IDMap.short, room * 2)) } else { own() }
+    if count == capacity { move(to: Swift.max(IDMap.short, capacity * 2)) } else { makeUnique() }
     unsafe ids[count] = id
-    unsafe kept[count] = value
+    unsafe storedValues[count] = value
     count &+= 1
     if mask >= 0 { unsafe slots[slot(id)] = UInt32(truncatingIfNeeded: count) }
   }
@@ -163,14 +163,14 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   public mutating func removeValue(forKey key: Key) -> Value? {
     let index = index(of: key.rawValue)
     guard index >= 0 else { return nil }
-    own()
+    makeUnique()
     if mask >= 0 { free(slot(key.rawValue)) }
-    let value = unsafe kept[index]
+    let value = unsafe storedValues[index]
     let last = count &- 1
     if index != last {
       if mask >= 0 { unsafe slots[slot(ids[last])] = UInt32(truncatingIfNeeded: index &+ 1) }
       unsafe ids[index] = ids[last]
-      unsafe kept[index] = kept[last]
+      unsafe storedValues[index] = storedValues[last]
     }
     count = last
     return value
@@ -196,7 +196,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   public func count(where body: (borrowing Value) -> Bool) -> Int {
     var found = 0
     withExtendedLifetime(storage) {
-      for i in 0..<count where unsafe body(kept[i]) { found &+= 1 }
+      for i in 0..<count where unsafe body(storedValues[i]) { found &+= 1 }
     }
     return found
   }
@@ -204,8 +204,8 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   /// Changes the values in place.
   /// - Complexity: O(n), without a look-up
   public mutating func update(_ body: (Key, inout Value) -> Void) {
-    own()
-    for i in 0..<count { unsafe body(Key(ids[i]), &kept[i]) }
+    makeUnique()
+    for i in 0..<count { unsafe body(Key(ids[i]), &storedValues[i]) }
   }
 
   /// Removes all entries; a small map keeps its capacity.
@@ -229,7 +229,7 @@ extension IDMap {
     public mutating func next() -> (key: Key, value: Value)? {
       guard at < map.count else { return nil }
       defer { at += 1 }
-      return withExtendedLifetime(map.storage) { unsafe (Key(map.ids[at]), map.kept[at]) }
+      return withExtendedLifetime(map.storage) { unsafe (Key(map.ids[at]), map.storedValues[at]) }
     }
   }
 }
@@ -271,7 +271,7 @@ public struct IDSet<ID: DenseID>: Sendable {
 }
 
 /// Caches results for recent records by the hash of their bytes, and is cleared when full.
-struct RecordMemo<Value> {
+struct RecordCache<Value> {
   private var values: [UInt64: Value] = [:]
 
   subscript(hash: UInt64) -> Value? {
@@ -283,4 +283,4 @@ struct RecordMemo<Value> {
   }
 }
 
-extension RecordMemo: Sendable where Value: Sendable {}
+extension RecordCache: Sendable where Value: Sendable {}

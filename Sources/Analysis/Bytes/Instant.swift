@@ -23,7 +23,7 @@ public struct Instant: Hashable, Comparable, Sendable, BitwiseCopyable {
 /// The proleptic Gregorian calendar, in days since 1970-01-01.
 ///
 /// Source: Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms", `days_from_civil`, `civil_from_days`.
-public enum Civil {
+public enum CivilCalendar {
   /// The length of a day, in ms.
   public static let day: Int64 = 86_400_000
 
@@ -71,7 +71,7 @@ public enum Civil {
     guard 1...12 ~= month, day >= 1, day <= daysIn(month: month, year: year), 0...23 ~= hour,
       0...59 ~= minute, 0...60 ~= second
     else { return nil }
-    let days = Civil.days(year: year, month: month, day: day)
+    let days = CivilCalendar.days(year: year, month: month, day: day)
     return Int64(((days * 24 + hour) * 60 + minute) * 60 + second) * 1000
   }
 }
@@ -93,23 +93,23 @@ public enum RFC3339 {
 
   /// Appends the text of a number of milliseconds since the epoch.
   public static func append(_ milliseconds: Int64, to out: inout [UInt8]) {
-    var days = milliseconds / Civil.day
-    var rest = milliseconds % Civil.day
-    if rest < 0 {
-      rest += Civil.day
+    var days = milliseconds / CivilCalendar.day
+    var remainder = milliseconds % CivilCalendar.day
+    if remainder < 0 {
+      remainder += CivilCalendar.day
       days -= 1
     }
-    let date = Civil.date(days: Int(days))
+    let date = CivilCalendar.date(days: Int(days))
     if 0...9999 ~= date.year {
       append(date.year, 4, to: &out)
     } else {
       out.append(contentsOf: (date.year < 0 ? "-" : "+").utf8)
       out.append(contentsOf: String(abs(date.year)).utf8)
     }
-    let second = Int(rest / 1000)
+    let second = Int(remainder / 1000)
     let parts: [(mark: Unicode.Scalar, value: Int, width: Int)] = [
       ("-", date.month, 2), ("-", date.day, 2), ("T", second / 3600, 2),
-      (":", second / 60 % 60, 2), (":", second % 60, 2), (".", Int(rest % 1000), 3),
+      (":", second / 60 % 60, 2), (":", second % 60, 2), (".", Int(remainder % 1000), 3),
     ]
     for part in parts {
       out.append(UInt8(ascii: part.mark))
@@ -139,7 +139,7 @@ public enum RFC3339 {
 /// Synthetic timestamps, in ms since the epoch, for lines that have no date.
 ///
 /// They lie after the year 9999 and so never collide with real ones. Output code must show them as having no date.
-public enum Undated {
+public enum SyntheticTime {
   /// Midnight of the synthetic day assigned to lines that have only a time of day.
   public static let day: Int64 = 253_403_164_800_000
   /// The first synthetic timestamp for lines without any time; each further line adds 1 ms.
@@ -161,7 +161,7 @@ extension Instant {
   /// Returns the later of this time and `next`, except that a line without a time never advances a real time.
   @inline(__always)
   package func moved(to next: Instant) -> Instant {
-    let isPlace = Undated.isOrder(next.milliseconds) && !Undated.isOrder(milliseconds)
+    let isPlace = SyntheticTime.isOrder(next.milliseconds) && !SyntheticTime.isOrder(milliseconds)
     return isPlace && self > .distantPast ? self : Swift.max(self, next)
   }
 }

@@ -2,7 +2,7 @@
 ///
 /// Names are copied once into an arena, and looking up a known name allocates nothing.
 ///
-/// The open-addressing table identifies a name by its hash alone (`Words.secretHash`). A lookup takes 20 ns, against 94
+/// The open-addressing table identifies a name by its hash alone (`PackedBytes.secretHash`). A lookup takes 20 ns, against 94
 /// ns for a `Dictionary` keyed by `String` (measured).
 public struct Interner: Sendable {
   private var arena: [UInt8] = []
@@ -13,11 +13,11 @@ public struct Interner: Sendable {
   private var slots: [Slot]
   private var mask: Int
   /// A cache of recently used names of 8 to 16 bytes, mainly addresses, which tend to repeat in consecutive records.
-  private var recent = Array(repeating: Recent(), count: Interner.recentCount)
+  private var recent = Array(repeating: CachedName(), count: Interner.recentCount)
   private static let recentCount = 64
 
   /// A cached name, stored as its first and last eight bytes.
-  private struct Recent: Sendable {
+  private struct CachedName: Sendable {
     var first: UInt64 = 0
     var last: UInt64 = 0
     /// The name's length, or 0 for an empty cache entry.
@@ -53,7 +53,7 @@ public struct Interner: Sendable {
   public var count: Int { ends.count - 1 }
 
   /// Returns the hash under which a name is looked up.
-  public static func hash(_ bytes: Span<UInt8>) -> UInt64 { Words.secretHash(bytes) }
+  public static func hash(_ bytes: Span<UInt8>) -> UInt64 { PackedBytes.secretHash(bytes) }
 
   /// Returns the id of `bytes`, adding them if they are new; `hash` is called only on a cache miss.
   @inline(__always)
@@ -62,14 +62,14 @@ public struct Interner: Sendable {
     let count = bytes.count
     let (first, last) = unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return (UInt64(0), UInt64(0)) }
-      return unsafe (Words.whole(base, at: 0), Words.whole(base, at: count &- 8))
+      return unsafe (PackedBytes.whole(base, at: 0), PackedBytes.whole(base, at: count &- 8))
     }
     let mixed = (first ^ last &* 0x9E37_79B9_7F4A_7C15) &* 0xFF51_AFD7_ED55_8CCD
     let place = Int(truncatingIfNeeded: mixed >> 58) & (Interner.recentCount &- 1)
     let known = recent[place]
     if known.first == first, known.last == last, Int(known.count) == count { return known.id }
     let id = find(orAdd: bytes, hash())
-    recent[place] = Recent(first: first, last: last, count: UInt32(count), id: id)
+    recent[place] = CachedName(first: first, last: last, count: UInt32(count), id: id)
     return id
   }
 
@@ -178,12 +178,12 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
   /// Prefetches the table slot for `key`.
   @inline(__always)
   package mutating func prefetch(_ key: UInt64) {
-    Prefetch.read(Words.home(key, of: slots.count), of: &slots)
+    Prefetch.read(PackedBytes.home(key, of: slots.count), of: &slots)
   }
 
   private func position(_ key: UInt64) -> Int {
     let mask = slots.count &- 1
-    var slot = Words.home(key, of: slots.count)
+    var slot = PackedBytes.home(key, of: slots.count)
     while slots[slot].value != 0, slots[slot].key != key { slot = (slot &+ 1) & mask }
     return slot
   }
@@ -201,12 +201,12 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
     slots[slot] = Slot(key: key, value: value)
     if before == 0 {
       count += 1
-      if count * 3 > slots.count * 2 { makeRoom(dropping: dead) }
+      if count * 3 > slots.count * 2 { rehash(dropping: dead) }
     }
     return before
   }
 
-  private mutating func makeRoom(dropping dead: Value) {
+  private mutating func rehash(dropping dead: Value) {
     let kept = slots.filter { $0.value > dead }
     var size = 64
     while size < kept.count * 2 { size *= 2 }
@@ -225,6 +225,6 @@ public typealias WordTable = KeyTable<UInt32>
 public enum Fingerprint {
   /// The fingerprint of some bytes.
   public static func of(_ bytes: Span<UInt8>) -> UInt64 {
-    Words.hash(bytes)
+    PackedBytes.hash(bytes)
   }
 }

@@ -4,12 +4,12 @@ extension RandomAccessCollection {
   /// All elements that satisfy it must come after those that do not.
   /// - Complexity: O(log n)
   @inlinable
-  public func partitioningIndex(where isBehind: (Element) -> Bool) -> Index {
+  public func partitioningIndex(where isInSecondPart: (Element) -> Bool) -> Index {
     var low = startIndex
     var count = distance(from: startIndex, to: endIndex)
     while count > 0 {
       let middle = index(low, offsetBy: count / 2)
-      if isBehind(self[middle]) {
+      if isInSecondPart(self[middle]) {
         count /= 2
       } else {
         low = index(after: middle)

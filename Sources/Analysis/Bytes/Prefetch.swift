@@ -11,7 +11,7 @@ public enum Prefetch {
   /// A store that misses the cache delays later stores, and the core stalls once a few dozen are queued. Baseline
   /// x86-64 has no write hint and uses a read hint, which is equivalent unless another core holds the line.
   @inlinable @inline(__always)
-  public static func write(_ address: UnsafeRawPointer, behind count: Int = 0) {
+  public static func write(_ address: UnsafeRawPointer, offset count: Int = 0) {
     unsafe cbytes_prefetch_for_write(address, count)
   }
 
@@ -19,10 +19,10 @@ public enum Prefetch {
   ///
   /// The array is `inout` only to avoid a retain and release (Swift 6.3).
   @inlinable @inline(__always)
-  public static func room<Element>(behind elements: inout ContiguousArray<Element>) {
+  public static func spareCapacity<Element>(of elements: inout ContiguousArray<Element>) {
     unsafe elements.withUnsafeBufferPointer {
       guard let base = $0.baseAddress else { return }
-      unsafe write(UnsafeRawPointer(base + $0.count), behind: 128)
+      unsafe write(UnsafeRawPointer(base + $0.count), offset: 128)
     }
   }
 

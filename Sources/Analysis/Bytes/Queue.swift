@@ -45,7 +45,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
         unsafe table = wider
         capacity *= 2
       }
-      unsafe table[count] = spare ?? Storage.piece()
+      unsafe table[count] = spare ?? Storage.allocateBlock()
       unsafe spare = nil
       count += 1
     }
@@ -66,17 +66,17 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     ///
     /// It aligns manually and stores the original pointer after the block. Aligned allocations do not reuse freed
     /// blocks in glibc 2.36, which cost 6 MiB of 58.
-    private static func piece() -> UnsafeMutablePointer<Element> {
-      let room = UnsafeMutableRawPointer.allocate(byteCount: size + 64, alignment: 16)
-      let first = unsafe room.alignedUp(toMultipleOf: 64)
-      unsafe (first + size).storeBytes(of: room, as: UnsafeMutableRawPointer.self)
+    private static func allocateBlock() -> UnsafeMutablePointer<Element> {
+      let memory = UnsafeMutableRawPointer.allocate(byteCount: size + 64, alignment: 16)
+      let first = unsafe memory.alignedUp(toMultipleOf: 64)
+      unsafe (first + size).storeBytes(of: memory, as: UnsafeMutableRawPointer.self)
       return unsafe first.bindMemory(to: Element.self, capacity: 1 << bits)
     }
 
     private static func free(_ piece: UnsafeMutablePointer<Element>) {
-      let room = unsafe (UnsafeMutableRawPointer(piece) + size).loadUnaligned(
+      let memory = unsafe (UnsafeMutableRawPointer(piece) + size).loadUnaligned(
         as: UnsafeMutableRawPointer.self)
-      unsafe room.deallocate()
+      unsafe memory.deallocate()
     }
 
     /// Returns a deep copy of the blocks.
@@ -115,14 +115,14 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   /// Returns a pointer to the element with the given sequence number.
   @inlinable @inline(__always)
   func address(_ number: Int) -> UnsafeMutablePointer<Element> {
-    let place = number &- origin
-    precondition(UInt(bitPattern: place) < UInt(bitPattern: stop &- origin))
-    return unsafe table[place &>> bits] + (place & Queue.mask)
+    let position = number &- origin
+    precondition(UInt(bitPattern: position) < UInt(bitPattern: stop &- origin))
+    return unsafe table[position &>> bits] + (position & Queue.mask)
   }
 
   /// Copies the storage if it is shared with another queue.
   @inlinable @inline(__always)
-  mutating func own() {
+  mutating func makeUnique() {
     if !isKnownUniquelyReferenced(&storage) { unshare() }
   }
 
@@ -145,7 +145,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
     @inline(__always) get { unsafe address(number).pointee }
     @inline(__always)
     _modify {
-      own()
+      makeUnique()
       yield unsafe &address(number).pointee
     }
   }
@@ -153,28 +153,28 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   /// Appends an element.
   @inlinable @inline(__always)
   public mutating func append(_ element: Element) {
-    own()
+    makeUnique()
     if stop == limit { extend() }
-    let place = stop &- origin
-    let room = unsafe table[place &>> bits] + (place & Queue.mask)
-    unsafe room.initialize(to: element)
-    unsafe Prefetch.write(UnsafeRawPointer(room + 1), behind: 128)
+    let position = stop &- origin
+    let memory = unsafe table[position &>> bits] + (position & Queue.mask)
+    unsafe memory.initialize(to: element)
+    unsafe Prefetch.write(UnsafeRawPointer(memory + 1), offset: 128)
     stop &+= 1
   }
 
   /// Appends `count` elements, calling `element` with each offset in `0..<count`.
   @inlinable
   public mutating func append(_ count: Int, _ element: (Int) -> Element) {
-    own()
+    makeUnique()
     var done = 0
     while done < count {
       if stop == limit { extend() }
-      let place = stop &- origin
-      let part = Swift.min(count &- done, (1 &<< bits) &- (place & Queue.mask))
-      let room = unsafe table[place &>> bits] + (place & Queue.mask)
+      let position = stop &- origin
+      let part = Swift.min(count &- done, (1 &<< bits) &- (position & Queue.mask))
+      let memory = unsafe table[position &>> bits] + (position & Queue.mask)
       for i in 0..<part {
-        unsafe Prefetch.write(room + i, behind: 8 &* MemoryLayout<Element>.stride)
-        unsafe (room + i).initialize(to: element(done &+ i))
+        unsafe Prefetch.write(memory + i, offset: 8 &* MemoryLayout<Element>.stride)
+        unsafe (memory + i).initialize(to: element(done &+ i))
       }
       stop &+= part
       done &+= part
@@ -183,14 +183,14 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
 
   /// Appends a range of a buffer's elements.
   @inlinable @inline(__always)
-  public mutating func append(_ row: borrowing Column<Element>, _ range: Range<Int>) {
+  public mutating func append(_ row: borrowing ReusableBuffer<Element>, _ range: Range<Int>) {
     append(row, row, range) { one, _ in one }
   }
 
   /// Appends `element(a[i], b[i])` for each index in `range`.
   @inlinable @inline(__always)
   public mutating func append<A, B>(
-    _ a: borrowing Column<A>, _ b: borrowing Column<B>, _ range: Range<Int>,
+    _ a: borrowing ReusableBuffer<A>, _ b: borrowing ReusableBuffer<B>, _ range: Range<Int>,
     _ element: (A, B) -> Element
   ) {
     precondition(range.upperBound <= a.count && range.upperBound <= b.count)
@@ -218,7 +218,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   @inlinable @inline(__always)
   public mutating func change(_ range: Range<Int>, _ body: (Int, inout Element) -> Bool) {
     guard !range.isEmpty else { return }
-    own()
+    makeUnique()
     for number in range {
       let element = unsafe address(number)
       // The address may be past the block, which is harmless for a prefetch.
@@ -234,12 +234,12 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   public mutating func drop(before number: Int) {
     guard number > start else { return }
     start = Swift.min(number, stop)
-    if (start &- origin) &>> bits > 0 { dropPieces() }
+    if (start &- origin) &>> bits > 0 { dropBlocks() }
   }
 
   @usableFromInline @inline(never)
-  mutating func dropPieces() {
-    own()
+  mutating func dropBlocks() {
+    makeUnique()
     let whole = Swift.min((start - origin) >> bits, storage.count)
     storage.drop(whole)
     origin += whole << bits
@@ -249,7 +249,7 @@ public struct Queue<let bits: Int, Element: BitwiseCopyable> {
   /// - Complexity: O(elements after the range)
   public mutating func remove(_ range: Range<Int>) {
     guard !range.isEmpty else { return }
-    own()
+    makeUnique()
     var to = range.lowerBound
     for from in range.upperBound..<end {
       unsafe address(to).pointee = address(from).pointee

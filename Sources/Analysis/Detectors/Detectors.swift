@@ -6,19 +6,19 @@ protocol Detector: Sendable {
   /// Allocates per-node state before the first event.
   mutating func prepare(nodeCount: Int)
   /// Processes one event, after the cluster state has applied it.
-  mutating func observe(_ event: Event, _ world: World)
+  mutating func observe(_ event: Event, _ clusterState: ClusterState)
   /// Called at every whole second of event time, before that second's events, to detect timeouts.
-  mutating func advance(to second: Instant, _ world: World)
+  mutating func advance(to second: Instant, _ clusterState: ClusterState)
   /// Called at the end of the input.
-  mutating func finish(_ world: World)
+  mutating func finish(_ clusterState: ClusterState)
   /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
   func findings(at now: Instant) -> [Finding]
 }
 
 extension Detector {
   mutating func prepare(nodeCount: Int) {}
-  mutating func advance(to second: Instant, _ world: World) {}
-  mutating func finish(_ world: World) {}
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
+  mutating func finish(_ clusterState: ClusterState) {}
 }
 
 /// All detectors of a run: one instance of each type named by the rule descriptors.
@@ -30,11 +30,11 @@ package struct Detectors {
   package private(set) var nodes: NodeRules
   private var others: [any Detector]
   /// For each event kind, the indices in `others` of the detectors that receive it.
-  private var asked: [[Int]]
+  private var subscribers: [[Int]]
   private let asksGaps: EventKindSet
   /// The detectors that come first, so that a node problem lists sync failures before its other findings.
   private static let first: [any Detector.Type] = [
-    SyncRules.self, CopyRules.self, PushRules.self, EmptyListRules.self, LogLossRules.self,
+    SyncRules.self, ClientCopyRules.self, PushRules.self, EmptyListRules.self, LogLossRules.self,
     GhostRules.self,
   ]
 
@@ -43,9 +43,9 @@ package struct Detectors {
     nodeCount: Int, limits: [(rule: String, key: String, value: Int64)] = [],
     patterns: PatternSet? = nil
   ) {
-    let cards = Rule.allCases.map(\.card)
+    let descriptors = Rule.allCases.map(\.card)
     var made: [any Detector] = []
-    for type in Detectors.first + cards.compactMap(\.detector)
+    for type in Detectors.first + descriptors.compactMap(\.detector)
     where !made.contains(where: { Swift.type(of: $0) == type }) {
       var one = type.init()
       one.prepare(nodeCount: nodeCount)
@@ -55,51 +55,51 @@ package struct Detectors {
       guard let limit = Rule(rawValue: rule)?.card.limits.first(where: { $0.key == key }) else {
         continue
       }
-      for place in made.indices { limit.set(&made[place], value) }
+      for position in made.indices { limit.set(&made[position], value) }
     }
-    func take<One: Detector>() -> One {
+    func extract<One: Detector>() -> One {
       made.firstIndex { $0 is One }.flatMap { made.remove(at: $0) as? One } ?? One()
     }
-    operations = take()
-    gaps = take()
-    nodes = take()
-    var errors: LoggedErrorRules = take()
+    operations = extract()
+    gaps = extract()
+    nodes = extract()
+    var errors: LoggedErrorRules = extract()
     errors.patterns = patterns
     others = made + [errors]
-    asked = Array(repeating: [], count: EventKind.allCases.count)
+    subscribers = Array(repeating: [], count: EventKind.allCases.count)
     var asksGaps = EventKindSet()
-    for card in cards {
+    for card in descriptors {
       guard let detector = card.detector else { continue }
       if detector == LogGapRules.self { card.events.forEach { asksGaps.insert($0) } }
-      guard let place = others.firstIndex(where: { type(of: $0) == detector }) else { continue }
-      for kind in card.events where !asked[kind.index].contains(place) {
-        asked[kind.index].append(place)
+      guard let position = others.firstIndex(where: { type(of: $0) == detector }) else { continue }
+      for kind in card.events where !subscribers[kind.index].contains(position) {
+        subscribers[kind.index].append(position)
       }
     }
     self.asksGaps = asksGaps
   }
 
-  package mutating func observe(_ event: Event, _ world: World) {
-    nodes.observe(event, world)
-    if asksGaps.contains(event.kind) { gaps.observe(event, world) }
-    for place in asked[event.kind.index] { others[place].observe(event, world) }
+  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    nodes.observe(event, clusterState)
+    if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
+    for position in subscribers[event.kind.index] { others[position].observe(event, clusterState) }
   }
 
   /// Advances all detectors to the given second.
   ///
   /// Call before the cluster state advances, so that operations are evaluated before their observations are dropped.
-  package mutating func advance(to second: Instant, _ world: World) {
-    operations.advance(to: second, world)
-    gaps.advance(to: second, world)
-    nodes.advance(to: second, world)
-    for place in others.indices { others[place].advance(to: second, world) }
+  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    operations.advance(to: second, clusterState)
+    gaps.advance(to: second, clusterState)
+    nodes.advance(to: second, clusterState)
+    for position in others.indices { others[position].advance(to: second, clusterState) }
   }
 
-  package mutating func finish(_ world: World) {
-    operations.finish(world)
-    gaps.finish(world)
-    nodes.finish(world)
-    for place in others.indices { others[place].finish(world) }
+  package mutating func finish(_ clusterState: ClusterState) {
+    operations.finish(clusterState)
+    gaps.finish(clusterState)
+    nodes.finish(clusterState)
+    for position in others.indices { others[position].finish(clusterState) }
   }
 
   /// The current findings that do not belong to an operation.

@@ -2,7 +2,7 @@
 package struct Finding: Sendable {
   package var rule: Rule
   package var severity: Severity
-  package var verdict: Sureness
+  package var verdict: Certainty
   /// Start and end on the reference clock.
   package var began: Instant
   package var ended: Instant
@@ -16,7 +16,7 @@ package struct Finding: Sendable {
   package var to = NodeID.none
   package var affected: [NodeID] = []
   package var measured: [String: Int64] = [:]
-  package var alternatives: [Cause] = []
+  package var alternatives: [CandidateCause] = []
   package var evidence: [Citation] = []
   /// The first record, from which the finding's id is derived; nil if the finding is about missing records.
   package var opener: Citation?
@@ -25,18 +25,18 @@ package struct Finding: Sendable {
   /// A value for the message text, such as a peer address, raft group or log name.
   package var detail = ""
   /// Selects which of the rule's texts to use.
-  package var variant = Variant.main
+  package var variant = RuleVariant.main
   /// The variant of the latest occurrence, since `variant` may only say that the problem recurred.
-  package var lastTime: Variant?
+  package var lastTime: RuleVariant?
   /// Details from the matching pattern, for a `logged-error` finding.
-  package var logged: LoggedFault?
+  package var logged: LoggedError?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
 
   /// A hash that changes when the finding worsens, heals or affects other nodes.
   ///
   /// It is stable only within this process. Hashes can be summed to compare findings regardless of order.
-  package var outline: Int {
+  package var fingerprint: Int {
     var hasher = Hasher()
     hasher.combine(rule)
     hasher.combine(severity)
@@ -57,18 +57,18 @@ package struct Finding: Sendable {
   }
 
   /// How long a node must keep logging without a repeating fault for it to count as resolved, in ms.
-  private static let rest: Int64 = 60_000
+  private static let quietMs: Int64 = 60_000
 
   /// Returns the finding marked as healed at its last line if the node has since restarted or kept logging without it.
-  package func rested(_ world: World) -> Finding {
+  package func healedIfQuiet(_ clusterState: ClusterState) -> Finding {
     guard healed == false, logged == nil, let writer = from.isNone ? affected.first : from,
       !writer.isNone, let last = evidence.map(\.at).max()
     else { return self }
-    let state = world.state(of: writer)
+    let state = clusterState.state(of: writer)
     let isRestarted =
       rule.card.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
     guard
-      isRestarted || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.rest
+      isRestarted || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
     else { return self }
     var finding = self
     finding.healed = true
@@ -87,7 +87,7 @@ package struct Finding: Sendable {
 }
 
 /// A candidate cause of what an operation did or did not do.
-package struct Cause: Sendable, Hashable {
+package struct CandidateCause: Sendable, Hashable {
   package enum Name: String, CaseIterable, Sendable {
     case heartbeatAfterOffline = "heartbeat-after-offline"
     case reregisteredAfterOffline = "reregistered-after-offline"
@@ -106,7 +106,7 @@ package struct Cause: Sendable, Hashable {
   }
 
   package var name: Name
-  package var verdict: Sureness
+  package var verdict: Certainty
   package var because: Because
   /// The node that the explanation refers to, or `.none` for all.
   package var node = NodeID.none
@@ -115,7 +115,7 @@ package struct Cause: Sendable, Hashable {
   package var evidence: [Citation] = []
 
   package init(
-    _ name: Name, _ verdict: Sureness, _ because: Because, node: NodeID = .none,
+    _ name: Name, _ verdict: Certainty, _ because: Because, node: NodeID = .none,
     number: Int64 = 0, evidence: [Citation] = []
   ) {
     self.name = name

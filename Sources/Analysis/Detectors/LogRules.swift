@@ -6,10 +6,10 @@
 package struct LogGapRules: Detector {
   /// Shortest gap to report, in ms.
   ///
-  /// Equals the longest look-back for heartbeats (`World.beatMemory`).
-  package var least: Int64 = 60_000
+  /// Equals the longest look-back for heartbeats (`ClusterState.beatMemory`).
+  package var minGapMs: Int64 = 60_000
   /// Shortest gap to report in a log that gets a connection check every 3 s, in ms.
-  package var leastOfChecks: Int64 = 20_000
+  package var minCheckGapMs: Int64 = 20_000
   /// Factor by which a gap must exceed the log's longest earlier pause.
   package var times: Int64 = 6
   /// Longest pause for a log to count as continuously written, in ms.
@@ -25,11 +25,11 @@ package struct LogGapRules: Detector {
   /// Minimum number of timer lines to prove that a log gets the connection checks.
   ///
   /// From 2.2 on, one of these logs records only new connections, which a start produces in similar numbers.
-  private static let leastTicks = 3
+  private static let minTicks = 3
 
   private static let kinds: [LogKind] = [.access, .remote, .remoteDigest, .pluginControlConnection]
 
-  private struct Rhythm: Sendable {
+  private struct LogActivity: Sendable {
     var first: Citation
     var last: Citation
     var longest: Int64 = 0
@@ -40,7 +40,7 @@ package struct LogGapRules: Detector {
     var isOpen = false
   }
   /// A missing period in one log.
-  private struct Gap: Sendable {
+  private struct MissingLogPeriod: Sendable {
     var node: NodeID
     var log: LogKind
     var from: Instant
@@ -52,8 +52,8 @@ package struct LogGapRules: Detector {
   }
 
   /// The write activity of each log, indexed by node and log kind.
-  private var rhythms: [Rhythm?] = []
-  private var done: [Gap] = []
+  private var rhythms: [LogActivity?] = []
+  private var done: [MissingLogPeriod] = []
 
   private func slot(_ node: NodeID, _ log: LogKind) -> Int? {
     LogGapRules.kinds.firstIndex(of: log).map {
@@ -62,20 +62,20 @@ package struct LogGapRules: Detector {
   }
 
   /// Processes the first record of a log in each second (`EventKind.alive`).
-  package mutating func observe(_ event: Event, _ world: World) {
+  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard let slot = slot(event.node, event.log) else { return }
     if event.kind == .timerRan, rhythms.indices.contains(slot) { rhythms[slot]?.ticks += 1 }
     guard event.kind == .alive else { return }
     while rhythms.count <= slot { rhythms.append(nil) }
     let citation = Citation(event)
     guard var rhythm = rhythms[slot] else {
-      rhythms[slot] = Rhythm(first: citation, last: citation)
+      rhythms[slot] = LogActivity(first: citation, last: citation)
       return
     }
     guard event.at > rhythm.last.at else { return }
     // Time in which the machine slept does not count.
     let gone = event.at - rhythm.last.at
-    let pause = gone < Rests.least ? gone : world.rests.awake(from: rhythm.last.at, to: event.at)
+    let pause = gone < IdlePeriods.minDurationMs ? gone : clusterState.idlePeriods.awake(from: rhythm.last.at, to: event.at)
     if rhythm.isOpen {
       rhythm.isOpen = false
       done.append(gap(rhythm, until: citation))
@@ -87,44 +87,44 @@ package struct LogGapRules: Detector {
     rhythms[slot] = rhythm
   }
 
-  package mutating func advance(to second: Instant, _ world: World) {
+  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for slot in rhythms.indices {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
-        second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, world),
-        isOfChecks(rhythm) || isAskedElsewhere(rhythm, at: second),
+        second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, clusterState),
+        isConnectionCheckLog(rhythm) || isAskedElsewhere(rhythm, at: second),
         // After a sleep, some logs resume before others.
-        world.rests.awake(from: rhythm.last.at, to: second) > limit(rhythm)
+        clusterState.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
       rhythms[slot]?.isOpen = true
     }
   }
 
-  private func isSteady(_ rhythm: Rhythm) -> Bool {
+  private func isSteady(_ rhythm: LogActivity) -> Bool {
     let isProven =
-      isOfChecks(rhythm)
-      ? rhythm.ticks >= LogGapRules.leastTicks && rhythm.seconds >= LogGapRules.provenOfChecks
+      isConnectionCheckLog(rhythm)
+      ? rhythm.ticks >= LogGapRules.minTicks && rhythm.seconds >= LogGapRules.provenOfChecks
       : rhythm.seconds >= proven
     return isProven && rhythm.longest <= ordinary
   }
 
-  private func isOfChecks(_ rhythm: Rhythm) -> Bool {
-    NodeState.ofChecks.contains(rhythm.last.log)
+  private func isConnectionCheckLog(_ rhythm: LogActivity) -> Bool {
+    NodeState.connectionCheckLogs.contains(rhythm.last.log)
   }
 
-  private func limit(_ rhythm: Rhythm) -> Int64 {
-    max(isOfChecks(rhythm) ? leastOfChecks : least, rhythm.longest * times)
+  private func limit(_ rhythm: LogActivity) -> Int64 {
+    max(isConnectionCheckLog(rhythm) ? minCheckGapMs : minGapMs, rhythm.longest * times)
   }
 
   /// True if the node kept writing its other logs, without a stop or start.
-  private func goesOn(_ rhythm: Rhythm, at second: Instant, _ world: World) -> Bool {
-    let state = world.state(of: rhythm.last.node)
+  private func goesOn(_ rhythm: LogActivity, at second: Instant, _ clusterState: ClusterState) -> Bool {
+    let state = clusterState.state(of: rhythm.last.node)
     // On a quiet node the other logs can be silent for half of the limit.
     guard (state.lastSeen ?? .distantPast) > second - limit(rhythm) / 2 else { return false }
-    return state.lives(from: rhythm.last.at - 1_000, to: second)
+    return state.runsContinuously(from: rhythm.last.at - 1_000, to: second)
   }
 
   /// True if the same log continues on another node, which shows that clients still send requests.
-  private func isAskedElsewhere(_ rhythm: Rhythm, at second: Instant) -> Bool {
+  private func isAskedElsewhere(_ rhythm: LogActivity, at second: Instant) -> Bool {
     rhythms.contains { other in
       guard let other, other.last.log == rhythm.last.log, other.last.node != rhythm.last.node
       else { return false }
@@ -132,8 +132,8 @@ package struct LogGapRules: Detector {
     }
   }
 
-  private func gap(_ rhythm: Rhythm, until: Citation?) -> Gap {
-    Gap(
+  private func gap(_ rhythm: LogActivity, until: Citation?) -> MissingLogPeriod {
+    MissingLogPeriod(
       node: rhythm.last.node, log: rhythm.last.log, from: rhythm.last.at, before: rhythm.last,
       after: until, longest: rhythm.longest)
   }
@@ -141,29 +141,29 @@ package struct LogGapRules: Detector {
   /// Gaps for logs that begin later than the node's other logs, with no start in between.
   ///
   /// Their earlier records are in files that were not read.
-  private func late(_ world: World) -> [Gap] {
+  private func late(_ clusterState: ClusterState) -> [MissingLogPeriod] {
     let steady = rhythms.compactMap(\.self).filter(isSteady)
-    return steady.compactMap { rhythm -> Gap? in
-      let state = world.state(of: rhythm.first.node)
+    return steady.compactMap { rhythm -> MissingLogPeriod? in
+      let state = clusterState.state(of: rhythm.first.node)
       guard let begun = state.firstSeen, rhythm.first.at - begun > limit(rhythm),
-        state.lives(from: begun, to: rhythm.first.at),
+        state.runsContinuously(from: begun, to: rhythm.first.at),
         // The same log was already written continuously on another node.
         steady.contains(where: {
           $0.first.log == rhythm.first.log && $0.first.node != rhythm.first.node
             && rhythm.first.at - $0.first.at > limit(rhythm)
         })
       else { return nil }
-      return Gap(
+      return MissingLogPeriod(
         node: rhythm.first.node, log: rhythm.first.log, from: begun,
         before: nil, after: rhythm.first, longest: rhythm.longest)
     }
   }
   /// The gaps of logs that begin late, computed at the end of the input.
-  private var begunLate: [Gap] = []
+  private var begunLate: [MissingLogPeriod] = []
 
-  package mutating func finish(_ world: World) { begunLate = late(world) }
+  package mutating func finish(_ clusterState: ClusterState) { begunLate = late(clusterState) }
 
-  private func gaps() -> [Gap] {
+  private func gaps() -> [MissingLogPeriod] {
     let open = rhythms.compactMap(\.self).filter(\.isOpen).map { gap($0, until: nil) }
     return (begunLate + done + open).sorted {
       ($0.from, $0.node, $0.log.rawValue) < ($1.from, $1.node, $1.log.rawValue)
@@ -203,42 +203,42 @@ struct LogLossRules: Detector {
   /// The time in a connection id may be a minute off.
   var settled: Int64 = 120_000
 
-  private struct Loss: Sendable {
+  private struct UnloggedConnections: Sendable {
     var clients: Set<ClientID>
     var text: String
   }
-  private var losses = Episodes<NodeID, Loss>()
+  private var losses = EpisodeTracker<NodeID, UnloggedConnections>()
 
   /// A cache of connections made up to `begin`, which are too old to be expected in the log.
   ///
   /// They publish repeatedly, and looking up their creation time is a cache miss.
-  private struct Old: Sendable {
+  private struct PreexistingConnections: Sendable {
     var begin = Instant.distantFuture
     var clients = IDSet<ClientID>()
   }
   /// The connections that predate each node's log, indexed by node id.
-  private var old: [Old] = []
+  private var old: [PreexistingConnections] = []
 
   /// Checks that the connection of each gRPC registration was logged.
-  mutating func observe(_ event: Event, _ world: World) {
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .clientChange, !event.flags.contains(.late),
-      world.names.isConnection(event.client)
+      clusterState.names.isConnection(event.client)
     else { return }
-    guard !world.isTold(event.client, on: event.node) else { return }
+    guard !clusterState.knowsClient(event.client, on: event.node) else { return }
     let node = Int(event.node.rawValue)
-    while old.count <= node { old.append(Old()) }
-    let begin = world.begin(of: .namingServer, on: event.node) + settled
-    if old[node].begin != begin { old[node] = Old(begin: begin) }
+    while old.count <= node { old.append(PreexistingConnections()) }
+    let begin = clusterState.begin(of: .namingServer, on: event.node) + settled
+    if old[node].begin != begin { old[node] = PreexistingConnections(begin: begin) }
     if old[node].clients.contains(event.client) { return }
     guard
-      world.names.epochMilliseconds(event.client) > begin.milliseconds
+      clusterState.names.epochMilliseconds(event.client) > begin.milliseconds
     else {
       old[node].clients.insert(event.client)
       return
     }
     if losses.open[event.node]?.note.clients.contains(event.client) == true { return }
     losses.extend(
-      event.node, Citation(event), or: Loss(clients: [], text: world.names.text(event.client)))
+      event.node, Citation(event), or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
     if losses.open[event.node]?.note.clients.count ?? 0 < 4_096 {
       losses.open[event.node]?.note.clients.insert(event.client)
     }
@@ -257,27 +257,27 @@ struct LogLossRules: Detector {
 
 /// Reports problems with the logs themselves: `clock-skew`, `zone-mixed`, `log-missing`, and `log-loss` for truncated
 /// records.
-package struct EvidenceRules {
-  let nodes: [NodeEvidence]
+package struct LogQualityRules {
+  let nodes: [NodeLogSummary]
   let began: Instant
   let ended: Instant
   /// Smallest clock skew to report, in ms, beyond the uncertainty of the estimate.
-  private let tell: Int64 = 200
+  private let minSkewMs: Int64 = 200
   /// Clock skew that is large enough to mislead readers of the logs and gets a warning, in ms.
-  private let warn: Int64 = 1_000
+  private let warningSkewMs: Int64 = 1_000
 
   /// A node's clock skew, time zones and logs at the end of the run.
   ///
   /// `cut` counts truncated records and lost bytes per log.
-  package typealias NodeEvidence = (
+  package typealias NodeLogSummary = (
     node: NodeID, clock: ClockBound?, zones: [ZoneInterval], logs: Set<LogKind>,
     cut: [LogKind: (records: Int64, bytes: Int64)]
   )
 
   /// The findings about the logs of these nodes, which span `began` to `ended`.
-  package static func findings(_ nodes: [NodeEvidence], began: Instant, ended: Instant) -> [Finding]
+  package static func findings(_ nodes: [NodeLogSummary], began: Instant, ended: Instant) -> [Finding]
   {
-    let rules = EvidenceRules(nodes: nodes, began: began, ended: ended)
+    let rules = LogQualityRules(nodes: nodes, began: began, ended: ended)
     return rules.clocks() + rules.zones() + rules.logs() + rules.cuts()
   }
 
@@ -297,9 +297,9 @@ package struct EvidenceRules {
       guard let clock = node.clock else { return nil }
       // The whole interval must exceed the threshold, so that a skew that may be zero is not reported.
       let off = max(Int64(clock.low), -Int64(clock.high))
-      guard off >= tell else { return nil }
+      guard off >= minSkewMs else { return nil }
       return Finding(
-        rule: .clockSkew, severity: off >= warn ? .warning : .notice, verdict: .proved,
+        rule: .clockSkew, severity: off >= warningSkewMs ? .warning : .notice, verdict: .proved,
         began: began, ended: ended, affected: [node.node],
         measured: [
           "offMs": Int64(clock.applied), "lowMs": Int64(clock.low), "highMs": Int64(clock.high),

@@ -60,7 +60,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case zoneMixed = "zone-mixed"
 
   /// The rule's detector, severities, limits and texts.
-  package var card: RuleCard {
+  package var card: RuleDescriptor {
     switch self {
     case .clockSkew: .clockSkew
     case .clusterMisconfigured: .clusterMisconfigured

@@ -122,9 +122,9 @@ struct PatternLinker {
   /// Replaces the aliases and prefixes in `follows` and `until` with current ids.
   private mutating func resolveReferences(at index: Int) throws(YamlFileError) {
     let pattern = definitions[index]
-    guard var trouble = pattern.trouble else { return }
+    guard var declaredError = pattern.declaredError else { return }
     var causes: Set<Int> = []
-    for id in trouble.follows {
+    for id in declaredError.follows {
       if !pattern.isBuiltIn {
         causes.formUnion(indexByID.filter { $0.key.hasPrefix(id) }.values)
       } else if let cause = indexByID[id] {
@@ -133,9 +133,9 @@ struct PatternLinker {
         throw pattern.failure(PatternWords.unknownFollows(id: id), at: pattern.place)
       }
     }
-    trouble.follows = causes.map { definitions[$0].id }.sorted()
-    trouble.until = trouble.until.map { id in indexByID[id].map { definitions[$0].id } ?? id }
-    definitions[index].trouble = trouble
+    declaredError.follows = causes.map { definitions[$0].id }.sorted()
+    declaredError.until = declaredError.until.map { id in indexByID[id].map { definitions[$0].id } ?? id }
+    definitions[index].declaredError = declaredError
   }
 }
 

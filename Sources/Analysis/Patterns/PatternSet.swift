@@ -2,10 +2,10 @@ internal import Synchronization
 
 /// All pattern files of a run, ready to be matched.
 ///
-/// Immutable, shared by all workers; each has its own `Matcher`.
+/// Immutable, shared by all workers; each has its own `PatternMatcher`.
 package final class PatternSet: Sendable {
   /// A field of a pattern: its name and the number of its capturing group, from 1.
-  package struct Field: Sendable, Equatable {
+  package struct NamedGroup: Sendable, Equatable {
     package var name: String
     package var group: Int
   }
@@ -13,19 +13,19 @@ package final class PatternSet: Sendable {
   /// The patterns in matching order, indexed by `PatternIndex`.
   package let definitions: [PatternDefinition]
   /// The fields of each pattern, in the order of their groups; a request has none.
-  package let fields: [[Field]]
+  package let fields: [[NamedGroup]]
   /// The patterns that identify the cause of an error, in definition order.
   package let reasons: [PatternIndex]
   /// Likely mistakes in the pattern files that do not prevent their use.
   package let warnings: [YamlFileError]
-  let dispatch: Dispatch
-  let requests: RequestTable
+  let dispatch: PatternDispatchTable
+  let requests: RequestPatternTable
   let expressions: [LazyPattern]
   let programs: FieldPrograms
   /// The search keywords of each pattern (see `PatternTables.words`).
   let words: [[UInt8]]
   private let byID: [String: Int]
-  private let reasonSlot = AtomicLazyReference<ReasonSearch>()
+  private let reasonSlot = AtomicLazyReference<ReasonKeywordIndex>()
 
   /// Combines pattern files into one set and builds its matching tables.
   /// - Throws: An error for a duplicate id, an unknown id or a cycle in `before`.
@@ -42,13 +42,13 @@ package final class PatternSet: Sendable {
     for own in tables { programs.append(own.program) }
     self.init(
       definitions: definitions, fields: tables.map(\.fields),
-      dispatch: Dispatch(zip(tables, definitions).map { ($0.literals, $1.logs) }),
+      dispatch: PatternDispatchTable(zip(tables, definitions).map { ($0.literals, $1.logs) }),
       programs: programs, words: tables.map(\.words), warnings: warnings)
   }
 
   /// Creates a set from prebuilt tables.
   init(
-    definitions: [PatternDefinition], fields: [[Field]], dispatch: Dispatch,
+    definitions: [PatternDefinition], fields: [[NamedGroup]], dispatch: PatternDispatchTable,
     programs: FieldPrograms, words: [[UInt8]], warnings: [YamlFileError] = []
   ) {
     self.warnings = warnings
@@ -58,7 +58,7 @@ package final class PatternSet: Sendable {
     self.dispatch = dispatch
     self.programs = programs
     reasons = definitions.indices.filter { definitions[$0].isReason }.map { PatternIndex($0) }
-    var requests = RequestTable()
+    var requests = RequestPatternTable()
     var expressions: [LazyPattern] = []
     var byID: [String: Int] = [:]
     byID.reserveCapacity(definitions.count)
@@ -77,10 +77,10 @@ package final class PatternSet: Sendable {
   }
 
   /// The keyword index of the reason patterns, built when the first error record needs it.
-  var reasonSearch: ReasonSearch {
+  var reasonSearch: ReasonKeywordIndex {
     if let ready = reasonSlot.load() { return ready }
     let places = reasons.map { Int($0.rawValue) }
-    return reasonSlot.storeIfNil(ReasonSearch(places.map { (expressions[$0].source, words[$0]) }))
+    return reasonSlot.storeIfNil(ReasonKeywordIndex(places.map { (expressions[$0].source, words[$0]) }))
   }
 
   package var count: Int { definitions.count }
@@ -103,8 +103,8 @@ package final class PatternSet: Sendable {
       return requests.pattern(.other, ByteRange(0, 1), in: dash.span).map { ($0, .none) }
     }
     guard path.exists else { return nil }
-    let verb = RequestTable.method(buffer.extracting(Int(method.start)..<Int(method.end)))
-    let tail = RequestTable.tail(of: path, in: buffer)
+    let verb = RequestPatternTable.method(buffer.extracting(Int(method.start)..<Int(method.end)))
+    let tail = RequestPatternTable.apiPath(of: path, in: buffer)
     return requests.pattern(verb, tail, in: buffer).map { ($0, tail) }
   }
 

@@ -23,10 +23,10 @@ public struct MatchScratch: ~Copyable, @unchecked Sendable {
   ///
   /// PCRE2's own default is 10 million steps, which take about a second.
   public init(matchLimit: UInt32 = 100_000) {
-    guard let data = unsafe pcre2_match_data_create_8(UInt32(Pattern.mostGroups + 1), nil),
+    guard let data = unsafe pcre2_match_data_create_8(UInt32(Pattern.maxGroups + 1), nil),
       let context = unsafe pcre2_match_context_create_8(nil),
       let pairs = unsafe pcre2_get_ovector_pointer_8(data)
-    else { preconditionFailure("no memory for a match of \(Pattern.mostGroups) groups") }
+    else { preconditionFailure("no memory for a match of \(Pattern.maxGroups) groups") }
     unsafe self.data = data
     unsafe self.context = context
     unsafe self.pairs = UnsafeMutableRawPointer(pairs).assumingMemoryBound(to: Int.self)

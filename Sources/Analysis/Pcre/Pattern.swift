@@ -19,10 +19,10 @@ public struct Pattern: ~Copyable, @unchecked Sendable {
   public let isCompiledToMachineCode: Bool
 
   /// The maximum number of capture groups, which is the capacity of `MatchScratch`.
-  public static let mostGroups = 63
+  public static let maxGroups = 63
 
   /// Compiles `source`, using the JIT compiler if it is available.
-  /// - Throws: `PatternError` for a faulty pattern, one of more than `mostGroups` groups, and one that begins with a verb
+  /// - Throws: `PatternError` for a faulty pattern, one of more than `maxGroups` groups, and one that begins with a verb
   ///   such as `(*NO_JIT)` or holds `\C`: patterns come from files, and these switch protections off.
   /// - Complexity: 40–60 µs for a pattern of a hundred bytes
   public init(_ source: String) throws(PatternError) {
@@ -42,10 +42,10 @@ public struct Pattern: ~Copyable, @unchecked Sendable {
       throw PatternError(message: Pattern.message(errorNumber), byteOffset: errorOffset)
     }
     let groups = unsafe Pattern.number(compiled, UInt32(PCRE2_INFO_CAPTURECOUNT))
-    guard groups <= Pattern.mostGroups else {
+    guard groups <= Pattern.maxGroups else {
       unsafe pcre2_code_free_8(compiled)
       throw PatternError(
-        message: "\(groups) groups are more than \(Pattern.mostGroups)", byteOffset: 0)
+        message: "\(groups) groups are more than \(Pattern.maxGroups)", byteOffset: 0)
     }
     unsafe code = compiled
     captureCount = groups

@@ -13,8 +13,8 @@ public struct Record: Sendable {
   ///
   /// For an access line or a record without a timestamp, this is the whole first line.
   package var message: ByteRange
-  /// The logged timestamp read as UTC, in epoch milliseconds; `Record.noStamp` if there is none.
-  package var stamp: Int64
+  /// The logged timestamp read as UTC, in epoch milliseconds; `Record.noTimestamp` if there is none.
+  package var timestamp: Int64
   /// The timestamp's explicit offset in minutes east of UTC, as in access logs; otherwise `Record.noZone`.
   package var zoneMinutes: Int16
   package var level: Level
@@ -24,7 +24,7 @@ public struct Record: Sendable {
   package var ref: RecordRef
 
   /// The sentinel for a record without a timestamp.
-  @inlinable public static var noStamp: Int64 { .min }
+  @inlinable public static var noTimestamp: Int64 { .min }
   /// The sentinel for a record without an explicit time zone.
   @inlinable public static var noZone: Int16 { .max }
 
@@ -44,9 +44,9 @@ package struct RecordBatch: Sendable {
 /// The record being framed, whose end has not been seen yet.
 struct PendingRecord {
   /// Whether a record is pending; if false, the other properties are undefined.
-  var isThere = false
+  var exists = false
   /// The parsed prefix of the record's first line.
-  var start = LineStart()
+  var start = LogLinePrefix()
   /// The buffer index of the record's first byte.
   var at = 0
   /// The file offset of the record's first byte.
@@ -62,7 +62,7 @@ struct PendingRecord {
   var contentEnd: Int64 = 0
 }
 
-/// The type of log that a record belongs to, detected from the content (`LogKindVote`) rather than the file name.
+/// The type of log that a record belongs to, detected from the content (`LogKindDetector`) rather than the file name.
 public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case unknown = 0
   case access
@@ -78,7 +78,7 @@ public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case jvm
 
   /// Whether a Nacos server writes this log about its own work; only such logs join the servers' merged timeline.
-  package var isOfServer: Bool { self != .unknown && self != .client && self != .jvm }
+  package var isServerLog: Bool { self != .unknown && self != .client && self != .jvm }
 
   /// The raw value as an array index, computed so that other modules can inline it.
   @inline(__always)

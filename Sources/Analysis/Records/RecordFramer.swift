@@ -8,7 +8,7 @@
 ///     │ pending record (≤ longest) ┊ line being read ┊ … ┊ free space │
 ///     └────────────────────────────────────────────────────────────────┘
 ///
-/// A line that starts a record (see `LineReader`) ends the previous one. An access line is complete at its own end.
+/// A line that starts a record (see `LinePrefixParser`) ends the previous one. An access line is complete at its own end.
 ///
 /// Other lines, including stack traces and blank lines, continue the preceding dated record. Without one, each
 /// paragraph becomes a record without a timestamp, of at most `paragraphLines` lines. So does a JVM crash message after
@@ -21,9 +21,9 @@ package struct RecordFramer: ~Copyable, Sendable {
   /// The counts of everything read so far.
   ///
   /// The bytes of the pending record count as read, but not yet in any other total.
-  package internal(set) var coverage = Coverage()
+  package internal(set) var coverage = ReadStatistics()
   /// The layout of the most recently started record.
-  package internal(set) var layout = Layout.unknown
+  package internal(set) var layout = LogLineLayout.unknown
 
   /// The maximum number of lines in a record without a timestamp; longer paragraphs are split.
   package static let paragraphLines: UInt32 = 64
@@ -40,26 +40,26 @@ package struct RecordFramer: ~Copyable, Sendable {
   var file: UInt16 = 0
   var isOpen = false
 
-  var lines = LineReader()
+  var lines = LinePrefixParser()
   /// Supplies synthetic timestamps for a file without dates; nil for ordinary files.
-  var undated: UndatedLines?
+  var undated: SyntheticTimestamper?
   /// Number of the line being read, from 1.
   var lineNumber: UInt32 = 1
   /// The buffer index of the current line's first retained byte; `lineOffset` is the file offset of its real start.
   var lineAt = 0
   var lineOffset: Int64 = 0
   /// Whether the current line has been classified, so that its bytes belong to the pending record.
-  var lineIsRead = false
+  var lineIsClassified = false
   var lineIsBlank = false
   /// Whether the last discarded byte of an overlong line was a carriage return.
   var droppedReturn = false
   /// The buffer index at which the search for the next newline resumes.
   var searched = 0
-  /// Finds the upcoming newlines for `frameWhole`.
-  var feeds = LineFeeds()
+  /// Finds the upcoming newlines for `frameFastPath`.
+  var feeds = LineFeedScanner()
 
   var pending = PendingRecord()
-  var counts = Coverage.Counts()
+  var counts = ReadStatistics.Counts()
   /// The unprocessed bytes, saved here while the framer has no buffer.
   var carried: [UInt8] = []
 
@@ -81,7 +81,7 @@ package struct RecordFramer: ~Copyable, Sendable {
     _ read: (UnsafeMutableRawBufferPointer) throws(E) -> Int
   ) throws(E) -> Int {
     batch.records.removeAll(keepingCapacity: true)
-    makeRoom()
+    reserveReadSpace()
     let from = end
     let count = try unsafe batch.buffer.withUnsafeMutableBufferPointer { (all) throws(E) -> Int in
       let free = unsafe UnsafeMutableRawBufferPointer(
@@ -107,17 +107,17 @@ package struct RecordFramer: ~Copyable, Sendable {
     known = end
     frame()
     if endsFile { endFile() }
-    settle()
+    flushCounts()
   }
 
   /// Splits the bytes from the last `fill` into records, using the file position in `chunk`.
-  package mutating func cut(_ chunk: Chunk) {
+  package mutating func cut(_ chunk: FileChunk) {
     if chunk.fillers > 0 {
       counts.bytes -= Int64(chunk.fillers)
       counts.separatorBytes -= Int64(chunk.fillers)
       counts.lines -= Int64(chunk.fillers)
     }
-    if chunk.isUndated, undated == nil { undated = UndatedLines() }
+    if chunk.isUndated, undated == nil { undated = SyntheticTimestamper() }
     if chunk.isUndated, chunk.offset == 0 { undated?.beginFile(of: chunk.day) }
     cut(
       file: chunk.file, offset: chunk.offset, endsFile: chunk.endsFile,
@@ -129,9 +129,9 @@ package struct RecordFramer: ~Copyable, Sendable {
   /// Continuation lines that arrive later form a record without a timestamp. Replaces `batch.records`.
   package mutating func flushPending() {
     batch.records.removeAll(keepingCapacity: true)
-    guard isOpen, pending.isThere, !lineIsRead, lineAt == end else { return }
+    guard isOpen, pending.exists, !lineIsClassified, lineAt == end else { return }
     emit(upTo: lineOffset)
-    settle()
+    flushCounts()
   }
 
   /// Ends the source and emits the pending record.
@@ -140,7 +140,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   package mutating func finish() {
     batch.records.removeAll(keepingCapacity: true)
     if isOpen { endFile() }
-    settle()
+    flushCounts()
   }
 
   mutating func begin(file: UInt16, offset: Int64) {
@@ -150,24 +150,24 @@ package struct RecordFramer: ~Copyable, Sendable {
     lineNumber = 1
     lineAt = known
     lineOffset = offset
-    lineIsRead = false
+    lineIsClassified = false
     droppedReturn = false
     searched = known
     pending = PendingRecord()
   }
 
-  private mutating func settle() {
+  private mutating func flushCounts() {
     // Filler newlines are subtracted in advance, so the separator count alone may be non-zero.
     if counts.bytes != 0 || counts.records != 0 || counts.lines != 0 || counts.separatorBytes != 0 {
       coverage.add(counts, file: file)
     }
-    counts = Coverage.Counts()
+    counts = ReadStatistics.Counts()
   }
 }
 
 /// The general framing loop, whose decisions never depend on read boundaries.
 ///
-/// A line is classified once its end or its first `LineReader.lookahead` bytes are available.
+/// A line is classified once its end or its first `LinePrefixParser.lookahead` bytes are available.
 extension RecordFramer {
   /// Frames the complete lines up to `known`.
   mutating func frame() {
@@ -183,11 +183,11 @@ extension RecordFramer {
   private mutating func frame(_ base: UnsafeRawPointer, to limit: Int) {
     while searched < limit {
       let newline: Int
-      if lineIsRead {
-        newline = unsafe Scan.far(UInt8(ascii: "\n"), in: base, from: searched, to: limit)
+      if lineIsClassified {
+        newline = unsafe ByteSearch.far(UInt8(ascii: "\n"), in: base, from: searched, to: limit)
       } else {
-        newline = unsafe frameWhole(base, to: limit)
-        if newline == limit, limit &- lineAt < LineReader.lookahead {
+        newline = unsafe frameFastPath(base, to: limit)
+        if newline == limit, limit &- lineAt < LinePrefixParser.lookahead {
           searched = limit
           return
         }
@@ -207,43 +207,43 @@ extension RecordFramer {
   /// Completes any unterminated last line and emits the pending record.
   mutating func endFile() {
     let limit = known
-    if lineIsRead || lineAt < limit {
+    if lineIsClassified || lineAt < limit {
       let buffer = batch.buffer
       unsafe buffer.withUnsafeBytes { raw in
         guard let base = raw.baseAddress else { return }
-        if !lineIsRead { unsafe readLine(base, to: limit) }
+        if !lineIsClassified { unsafe readLine(base, to: limit) }
         unsafe endLine(base, at: limit, next: limit)
       }
     }
-    if pending.isThere { emit(upTo: lineOffset) }
+    if pending.exists { emit(upTo: lineOffset) }
     isOpen = false
   }
 
   /// Classifies the current line from its bytes up to `end`, and starts a new record if the line begins one.
   @inline(__always)
   private mutating func readLine(_ base: UnsafeRawPointer, to end: Int) {
-    lineIsRead = true
+    lineIsClassified = true
     let count = end &- lineAt
     lineIsBlank = unsafe count == 0 || (count == 1 && base.has("\r", at: lineAt))
     if lineIsBlank { return }
-    let seen = min(end, lineAt &+ LineReader.lookahead)
+    let seen = min(end, lineAt &+ LinePrefixParser.lookahead)
     var start = unsafe lines.read(base, at: lineAt, to: seen)
-    if undated != nil, start.stamp == Record.noStamp {
-      unsafe undated?.stamp(&start, base, at: lineAt, to: seen, number: lineNumber)
+    if undated != nil, start.timestamp == Record.noTimestamp {
+      unsafe undated?.assignTimestamp(&start, base, at: lineAt, to: seen, number: lineNumber)
     }
     if start.startsRecord {
       layout = start.layout
-    } else if pending.isThere {
+    } else if pending.exists {
       let isFull =
         pending.start.layout == .plain && pending.lines >= RecordFramer.paragraphLines
       let isStrange =
         unsafe pending.start.level.rawValue < Record.Level.warn.rawValue
-        && pending.start.stamp != Record.noStamp
-        && LineReader.isOfVirtualMachine(base, at: lineAt, to: seen)
+        && pending.start.timestamp != Record.noTimestamp
+        && LinePrefixParser.isJVMCrashLine(base, at: lineAt, to: seen)
       if !isFull, !isStrange { return }
     }
-    if pending.isThere { emit(upTo: lineOffset) }
-    pending.isThere = true
+    if pending.exists { emit(upTo: lineOffset) }
+    pending.exists = true
     pending.start = start
     pending.at = lineAt
     pending.offset = lineOffset
@@ -259,7 +259,7 @@ extension RecordFramer {
     let contentEnd = Int64(end) &+ shift &- (hasReturn ? 1 : 0)
     let nextOffset = Int64(next) &+ shift
     counts.lines &+= 1
-    if pending.isThere {
+    if pending.exists {
       pending.lines &+= 1
       if pending.lines == 1 { pending.firstLineEnd = contentEnd }
       if !lineIsBlank {
@@ -275,7 +275,7 @@ extension RecordFramer {
     lineNumber &+= 1
     lineAt = next
     lineOffset = nextOffset
-    lineIsRead = false
+    lineIsClassified = false
     droppedReturn = false
     searched = next
   }
@@ -292,7 +292,7 @@ extension RecordFramer {
       Record(
         bytes: ByteRange(first, first &+ Int(length)),
         message: ByteRange(first &+ Int(message), first &+ Int(firstLine)),
-        stamp: pending.start.stamp, zoneMinutes: pending.start.zoneMinutes,
+        timestamp: pending.start.timestamp, zoneMinutes: pending.start.zoneMinutes,
         level: pending.start.level, hostCount: pending.start.hostCount,
         lineCount: pending.filledLines,
         ref: RecordRef(
@@ -305,11 +305,11 @@ extension RecordFramer {
       counts.cutBytes &+= full &- length
       counts.cutRecords &+= 1
     }
-    if pending.start.stamp == Record.noStamp {
+    if pending.start.timestamp == Record.noTimestamp {
       counts.stampless &+= 1
     } else {
-      counts.see(first: pending.start.stamp, last: pending.start.stamp)
+      counts.extendTimeSpan(first: pending.start.timestamp, last: pending.start.timestamp)
     }
-    pending.isThere = false
+    pending.exists = false
   }
 }

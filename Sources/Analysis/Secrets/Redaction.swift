@@ -13,8 +13,8 @@ package enum Redaction {
 
   /// Returns the non-overlapping ranges of all secrets, in order.
   package static func secrets(_ bytes: [UInt8]) -> [Range<Int>] {
-    let text = PlainText(bytes)
-    return SecretSearch(text).found().map { text.written($0) }
+    let text = UnescapedText(bytes)
+    return SecretSearch(text).found().map { text.originalRange($0) }
   }
 
   /// The text without secrets.
@@ -44,23 +44,23 @@ package enum Redaction {
 package struct RecordSecrets: Sendable {
   /// The decoded secrets, except values that the record also shows openly, as in `username=nacos&password=nacos`.
   private let words: Set<[UInt8]>
-  private let search: WordSearch
+  private let search: MultiWordMatcher
 
   /// The minimum length for redacting a secret as a substring; shorter ones must match the whole text.
   private static let shortest = 4
 
   /// - Complexity: O(`record.count`)
   package init(_ record: [UInt8]) {
-    let text = PlainText(record)
+    let text = UnescapedText(record)
     let secrets = SecretSearch(text).found()
     let shown = Redaction.apply(text.bytes, secrets, with: [0])
-    words = Set(WordSearch(secrets.map { Array(text.bytes[$0]) }).missing(in: shown))
-    search = WordSearch(Array(words).filter { $0.count >= RecordSecrets.shortest })
+    words = Set(MultiWordMatcher(secrets.map { Array(text.bytes[$0]) }).missing(in: shown))
+    search = MultiWordMatcher(Array(words).filter { $0.count >= RecordSecrets.shortest })
   }
 
   /// Redacts text derived from the record.
-  package func apply(_ told: String) -> String {
-    let redacted = Redaction.apply(told)
+  package func apply(_ excerpt: String) -> String {
+    let redacted = Redaction.apply(excerpt)
     guard !words.isEmpty else { return redacted }
     let bytes = [UInt8](redacted.utf8)
     if words.contains(bytes) { return Redaction.stars }
@@ -75,17 +75,17 @@ package struct RecordSecrets: Sendable {
 ///
 /// One decoded view is enough, because a delimiter only separates text encoded at least as deeply as itself
 /// (`delimits`).
-struct PlainText {
+struct UnescapedText {
   /// The bytes without any encoding.
   private(set) var bytes: [UInt8]
   /// The original offset of each byte, followed by the original length; empty if nothing was encoded.
   private var starts: [Int] = []
   /// The encoding depth of each byte; empty if nothing was encoded.
-  private var levels: [Level] = []
+  private var levels: [EncodingDepth] = []
   private let writtenCount: Int
 
   /// How often a byte was encoded, by percent signs and by backslashes.
-  struct Level: Equatable {
+  struct EncodingDepth: Equatable {
     var percent: UInt8 = 0
     var backslash: UInt8 = 0
   }
@@ -94,32 +94,32 @@ struct PlainText {
     bytes = written
     writtenCount = written.count
     if written.contains(UInt8(ascii: "%")) {
-      decode(\.percent, PlainText.percentEscape)
+      decode(\.percent, UnescapedText.percentEscape)
     }
     if bytes.contains(UInt8(ascii: "\\")) {
-      decode(\.backslash, PlainText.backslashEscape)
+      decode(\.backslash, UnescapedText.backslashEscape)
     }
     let html =
       bytes.contains(UInt8(ascii: ";"))
       && bytes.indices.contains {
-        bytes[$0] == UInt8(ascii: "&") && PlainText.entity(bytes, $0) != nil
+        bytes[$0] == UInt8(ascii: "&") && UnescapedText.entity(bytes, $0) != nil
       }
-    if html { decode(\.backslash, PlainText.entity) }
+    if html { decode(\.backslash, UnescapedText.entity) }
   }
 
   /// How often the byte at `i` was encoded.
-  func level(_ i: Int) -> Level { levels.isEmpty ? Level() : levels[i] }
+  func level(_ i: Int) -> EncodingDepth { levels.isEmpty ? EncodingDepth() : levels[i] }
 
   /// Whether the byte at `i` can end a value whose opening delimiter has the encoding depth `level`.
   ///
   /// A space or quote inside a value is encoded once more than the delimiters around it.
-  func delimits(_ i: Int, _ level: Level) -> Bool {
+  func delimits(_ i: Int, _ level: EncodingDepth) -> Bool {
     levels.isEmpty
       || levels[i].percent <= level.percent && levels[i].backslash <= level.backslash
   }
 
   /// Maps a range of decoded bytes to its range in the original text.
-  func written(_ range: Range<Int>) -> Range<Int> {
+  func originalRange(_ range: Range<Int>) -> Range<Int> {
     starts.isEmpty ? range : starts[range.lowerBound]..<starts[range.upperBound]
   }
 
@@ -129,9 +129,9 @@ struct PlainText {
   private typealias Escape = (byte: UInt8, length: Int, times: UInt8)
 
   private mutating func decode(
-    _ kind: WritableKeyPath<Level, UInt8>, _ escape: ([UInt8], Int) -> Escape?
+    _ kind: WritableKeyPath<EncodingDepth, UInt8>, _ escape: ([UInt8], Int) -> Escape?
   ) {
-    var (plain, from, depth) = ([UInt8](), [Int](), [Level]())
+    var (plain, from, depth) = ([UInt8](), [Int](), [EncodingDepth]())
     plain.reserveCapacity(bytes.count)
     var i = 0
     while i < bytes.count {
@@ -220,7 +220,7 @@ struct PlainText {
 /// The last 16 bytes of a key name, packed for fast comparison because every `key=` in a log is checked.
 ///
 /// Case, `_` and `-` are ignored, so `access_token`, `Access-Token` and `accessToken` are equal.
-struct NameEnd: ExpressibleByStringLiteral {
+struct PackedKeySuffix: ExpressibleByStringLiteral {
   /// The packed bytes, with the last one in the lowest position and zero padding.
   private(set) var bytes: UInt128 = 0
   /// A mask of the used positions in `bytes`.
@@ -238,10 +238,10 @@ struct NameEnd: ExpressibleByStringLiteral {
   }
 
   /// Whether the name ends with `other`.
-  func ends(with other: NameEnd) -> Bool { bytes & other.mask == other.bytes }
+  func ends(with other: PackedKeySuffix) -> Bool { bytes & other.mask == other.bytes }
 
   /// Whether the name's last dotted component equals `other`, which must be shorter than 16 bytes.
-  func isLast(_ other: NameEnd) -> Bool {
+  func isLast(_ other: PackedKeySuffix) -> Bool {
     let next = other.mask << 8 | 0xFF
     let dotted = UInt128(UInt8(ascii: ".")) << (128 - other.mask.leadingZeroBitCount) | other.bytes
     return bytes & next == other.bytes || bytes & next == dotted

@@ -1,8 +1,8 @@
 /// Secrets that follow a key: `password=x`, `"password": "x"`, `<password>x`, `密码：x`.
 extension SecretSearch {
   /// A key parsed from the text before a separator.
-  struct Key {
-    var name: NameEnd
+  struct ParsedKey {
+    var name: PackedKeySuffix
     /// Whether the key contains dots, as in a properties file.
     var isDotted: Bool
     var isQuoted: Bool
@@ -18,7 +18,7 @@ extension SecretSearch {
   private static let longestKey = 80
 
   /// Returns the value after the separator at `i` if its key names a secret.
-  func keyed(_ i: Int) -> Range<Int>? {
+  func secretAfterKey(_ i: Int) -> Range<Int>? {
     guard let length = separatorLength(i), let key = key(endingAt: i), !has("://", i),
       !isFile(key, i)
     else { return nil }
@@ -35,12 +35,12 @@ extension SecretSearch {
       let end = valueEnd(start, text.level(i), key)
       return start < end && isSecret(bytes[start..<end]) ? start..<end : nil
     }
-    guard let range = value(start, text.level(i), key), !range.isEmpty, !saysWhether(i, range)
+    guard let range = value(start, text.level(i), key), !range.isEmpty, !isMySQLPasswordFlag(i, range)
     else { return nil }
     return range
   }
 
-  private func isSecret(_ key: Key, _ sign: UInt8, _ start: Int) -> Bool {
+  private func isSecret(_ key: ParsedKey, _ sign: UInt8, _ start: Int) -> Bool {
     if SecretNames.isSecret(key.name) { return true }
     // `data=` holds configuration content in a query string or map, while `"data":` is a server push.
     if key.name.isLast("data") { return sign == UInt8(ascii: "=") }
@@ -57,7 +57,7 @@ extension SecretSearch {
   }
 
   /// Whether the key ends a file path, as in `/run/secrets/token: no such file` but not `user/password: x`.
-  private func isFile(_ key: Key, _ separator: Int) -> Bool {
+  private func isFile(_ key: ParsedKey, _ separator: Int) -> Bool {
     guard key.start > 0, bytes[key.start - 1] == UInt8(ascii: "/"),
       bytes[separator] == UInt8(ascii: ":")
     else { return false }
@@ -72,7 +72,7 @@ extension SecretSearch {
   }
 
   /// Parses the key before the separator at `end`, skipping spaces and a closing quote.
-  func key(endingAt end: Int) -> Key? {
+  func key(endingAt end: Int) -> ParsedKey? {
     var i = end
     while i > 0, bytes[i - 1] == 0x20, end - i < 3 { i -= 1 }
     let isQuoted = i > 0 && bytes[i - 1].isQuote
@@ -83,21 +83,21 @@ extension SecretSearch {
       i = open
     }
     let last = i
-    while i > 0, bytes[i - 1].isKeySign, last - i < SecretSearch.longestKey { i -= 1 }
+    while i > 0, bytes[i - 1].isKeyCharacter, last - i < SecretSearch.longestKey { i -= 1 }
     // Ignore a trailing index, as in `db.password.0` or `password2`.
     var end = last
     while end > i, bytes[end - 1].isDigit || bytes[end - 1] == UInt8(ascii: ".") {
       end -= 1
     }
     guard end > i else { return nil }
-    var name = NameEnd()
+    var name = PackedKeySuffix()
     var isDotted = false
     for byte in bytes[i..<end] {
       name.append(byte)
       if byte == UInt8(ascii: ".") { isDotted = true }
     }
     let opens = isQuoted && i > 0 && bytes[i - 1].isQuote
-    return Key(name: name, isDotted: isDotted, isQuoted: isQuoted, start: opens ? i - 1 : i)
+    return ParsedKey(name: name, isDotted: isDotted, isQuoted: isQuoted, start: opens ? i - 1 : i)
   }
 
   // MARK: values
@@ -105,19 +105,19 @@ extension SecretSearch {
   /// Returns the start of the value after the separator at `i`.
   ///
   /// Properties files allow `key = value`, but in a query string a space after `key=` means an empty value.
-  private func valueStart(_ i: Int, _ length: Int, _ key: Key) -> Int {
+  private func valueStart(_ i: Int, _ length: Int, _ key: ParsedKey) -> Int {
     let start = i + length
     let mayBeApart =
       bytes[i] != UInt8(ascii: "=") || key.isQuoted || i > 0 && bytes[i - 1] == 0x20
       || key.isDotted || text.level(i).percent > 0
     let next = mayBeApart ? end(start) { $0 == 0x20 || $0 == 0x09 } : start
     // A plus sign is a space in form encoding, and otherwise part of the value.
-    let behind = end(next) { $0.isGap }
-    return behind < bytes.count && bytes[behind].isQuote ? behind : next
+    let afterGap = end(next) { $0.isGap }
+    return afterGap < bytes.count && bytes[afterGap].isQuote ? afterGap : next
   }
 
   /// Returns the range of the value at `start`, or nil if it is harmless; `level` is the separator's encoding depth.
-  private func value(_ start: Int, _ level: PlainText.Level, _ key: Key) -> Range<Int>? {
+  private func value(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Range<Int>? {
     guard start < bytes.count else { return nil }
     if bytes[start].isQuote {
       return start + 1..<quotedEnd(start)
@@ -146,14 +146,14 @@ extension SecretSearch {
     let isCount = key.name.ends(with: "sessionid") && word.allSatisfy { $0.isDigit }
     // A shell's working directory.
     let isPath = key.name.ends(with: "pwd") && word.first == UInt8(ascii: "/")
-    return isCount || isPath || SecretSearch.nothing.contains { word.elementsEqual($0.utf8) }
+    return isCount || isPath || SecretSearch.harmlessValues.contains { word.elementsEqual($0.utf8) }
       ? nil : start..<end
   }
 
   /// Returns the end of a YAML block scalar, such as the indented lines after `password: |`.
   private func blockEnd(_ start: Int) -> Int? {
     guard bytes[start] == UInt8(ascii: "|") || bytes[start] == UInt8(ascii: ">") else { return nil }
-    var i = end(start, most: 3) { $0 != 0x0A }
+    var i = end(start, maxCount: 3) { $0 != 0x0A }
     guard i < bytes.count, bytes[i] == 0x0A else { return nil }
     while i + 1 < bytes.count, bytes[i] == 0x0A, bytes[i + 1] == 0x20 {
       i = end(i + 1) { $0 != 0x0A }
@@ -162,11 +162,11 @@ extension SecretSearch {
   }
 
   /// Literal values that are never secrets.
-  private static let nothing = ["null", "true", "false", "undefined"]
+  private static let harmlessValues = ["null", "true", "false", "undefined"]
 
   /// The strings of a JSON list; nil where it holds objects, whose keys are looked at one by one.
   private func list(_ start: Int) -> Range<Int>? {
-    let end = end(start, most: 4_096) {
+    let end = end(start, maxCount: 4_096) {
       $0 != UInt8(ascii: "]") && $0 != UInt8(ascii: "{") && $0 != 0x0A
     }
     return end < bytes.count && bytes[end] == UInt8(ascii: "{") ? nil : start..<end
@@ -175,7 +175,7 @@ extension SecretSearch {
   /// Whether the value is from MySQL's `(using password: YES)`, which is not secret and which operators need.
   ///
   /// Source: `ER_ACCESS_DENIED_ERROR`, MySQL 5.7 and 8.0 error reference.
-  private func saysWhether(_ separator: Int, _ value: Range<Int>) -> Bool {
+  private func isMySQLPasswordFlag(_ separator: Int, _ value: Range<Int>) -> Bool {
     bytes[..<separator].suffix(14).elementsEqual("using password".utf8)
       && (bytes[value].elementsEqual("YES".utf8) || bytes[value].elementsEqual("NO".utf8))
   }
@@ -204,7 +204,7 @@ extension SecretSearch {
   /// Spaces and quotes end the value. Passwords can contain `&`, `;`, `,` and `|`, so these end it only before a key, a
   /// space or the end of the text. Trailing brackets are excluded. Header and properties file values run to the end of
   /// the line.
-  private func valueEnd(_ start: Int, _ level: PlainText.Level, _ key: Key) -> Int {
+  private func valueEnd(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Int {
     if key.isHeader, let end = parametersEnd(start) { return end }
     let isLine = key.isHeader || level.percent > 0 || isLineOfFile(key) || isBoundSecret(key)
     var i = start
@@ -237,15 +237,15 @@ extension SecretSearch {
   }
 
   /// Whether a key begins a line of a properties file: `db.password.0=x y`.
-  private func isLineOfFile(_ key: Key) -> Bool {
+  private func isLineOfFile(_ key: ParsedKey) -> Bool {
     (key.start == 0 || bytes[key.start - 1] == 0x0A) && key.isDotted
       && bytes[key.start] != UInt8(ascii: "-")
   }
 
   /// Whether the space at `i` is inside a field value, as in `User(name=x, password=a b, enabled=true)`.
-  private func isWithinMember(_ i: Int, _ key: Key) -> Bool {
+  private func isWithinMember(_ i: Int, _ key: ParsedKey) -> Bool {
     guard key.start > 0, "({[, ".utf8.contains(bytes[key.start - 1]) else { return false }
-    let end = end(i, most: 80) { !"(){}[]<>,=:\"'\n".utf8.contains($0) }
+    let end = end(i, maxCount: 80) { !"(){}[]<>,=:\"'\n".utf8.contains($0) }
     guard end < bytes.count else { return false }
     if bytes[end] == UInt8(ascii: ",") { return beginsKey(self.end(end + 1) { $0 == 0x20 }) }
     return ")}]".utf8.contains(bytes[end])
@@ -254,7 +254,7 @@ extension SecretSearch {
   private static let closers = [UInt8](")]},;".utf8)
 
   /// Whether the text at `i` shows that the preceding `&`, `;`, `,` or `|` ended the value.
-  private func endsValue(_ i: Int, _ key: Key) -> Bool {
+  private func endsValue(_ i: Int, _ key: ParsedKey) -> Bool {
     let next = end(i) { $0 == 0x20 }
     if next > i, !key.isHeader { return true }
     guard next < bytes.count else { return true }
@@ -263,7 +263,7 @@ extension SecretSearch {
 
   /// Whether a key and its separator start at `i`.
   private func beginsKey(_ i: Int) -> Bool {
-    let end = end(i, most: SecretSearch.longestKey) { $0.isKeySign }
+    let end = end(i, maxCount: SecretSearch.longestKey) { $0.isKeyCharacter }
     return end > i && end < bytes.count
       && (bytes[end] == UInt8(ascii: "=") || bytes[end] == UInt8(ascii: ":"))
   }

@@ -1,7 +1,7 @@
 /// Secrets in the settings that applications quote in their errors, where the key alone does not show them.
 extension SecretSearch {
   /// Whether `key` is the `Value:` after `Property: db.password`, in Spring Boot's report of a failed binding.
-  func isBoundSecret(_ key: Key) -> Bool {
+  func isBoundSecret(_ key: ParsedKey) -> Bool {
     guard key.name.isLast("value") else { return false }
     var i = key.start
     while i > 0, bytes[i - 1] <= 0x20 { i -= 1 }
@@ -22,7 +22,7 @@ extension SecretSearch {
   }
 
   /// Whether `key` is one of the values in `ConfigChangeItem{key='db.password', oldValue='x', newValue='y'}`, in either order.
-  func isChangedSecret(_ key: Key) -> Bool {
+  func isChangedSecret(_ key: ParsedKey) -> Bool {
     guard key.name.isLast("oldvalue") || key.name.isLast("newvalue") else { return false }
     if followsSecretName(key.start) { return true }
     // The other value may be as long as a private key.
@@ -37,13 +37,13 @@ extension SecretSearch {
   }
 
   /// Whether `key` is the `auth` of Redis, with a password at `start`; `auth` is also a word of messages and a name of services.
-  func isRedisPassword(_ key: Key, _ start: Int) -> Bool {
+  func isRedisPassword(_ key: ParsedKey, _ start: Int) -> Bool {
     guard key.name.isLast("auth"), start < bytes.count,
       key.start == 0 || " \t\n{,=".utf8.contains(bytes[key.start - 1])
     else { return false }
-    let end = end(start, most: 200) { $0 > 0x20 }
+    let end = end(start, maxCount: 200) { $0 > 0x20 }
     let word = bytes[start..<end]
-    guard !SecretNames.isSaying(SecretSearch.lowercase(word)) else { return false }
+    guard !SecretNames.isProseWord(SecretSearch.lowercase(word)) else { return false }
     if bytes[start].isQuote { return true }
     let endsLine = end == bytes.count || bytes[end] != 0x20
     let before = max(0, key.start - 200)

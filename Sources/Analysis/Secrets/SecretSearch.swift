@@ -3,10 +3,10 @@
 /// Each possible trigger is examined once: a separator after a key, a space after a keyword, or the start of a
 /// recognisable token. If the end of a value is unclear, the longer range is used.
 struct SecretSearch {
-  let text: PlainText
+  let text: UnescapedText
   let bytes: [UInt8]
 
-  init(_ text: PlainText) {
+  init(_ text: UnescapedText) {
     self.text = text
     bytes = text.bytes
   }
@@ -18,8 +18,8 @@ struct SecretSearch {
     while i < bytes.count {
       // Most bytes cannot introduce a secret, except at the start of a line.
       guard
-        SecretSearch.announces[Int(bytes[i])] || i == 0 || bytes[i - 1] == 0x0A,
-        let range = secret(i, behind: found.last?.upperBound)
+        SecretSearch.triggerBytes[Int(bytes[i])] || i == 0 || bytes[i - 1] == 0x0A,
+        let range = secret(i, after: found.last?.upperBound)
       else {
         i += 1
         continue
@@ -33,14 +33,14 @@ struct SecretSearch {
   /// Returns the secret introduced by the byte at `i`, if any.
   ///
   /// `last` is the end of the previous secret, which must not be treated as a keyword.
-  private func secret(_ i: Int, behind last: Int?) -> Range<Int>? {
+  private func secret(_ i: Int, after last: Int?) -> Range<Int>? {
     if i == 0 || bytes[i - 1] == 0x0A, let line = keyLine(i) { return line }
     return switch bytes[i] {
     case UInt8(ascii: "="), UInt8(ascii: ":"), UInt8(ascii: ">"), 0xEF:
-      keyed(i) ?? authority(i) ?? oracle(i)
-    case 0x20, UInt8(ascii: "+"): i == last ? nil : spoken(i) ?? undefinedAlias(i)
+      secretAfterKey(i) ?? authority(i) ?? oracle(i)
+    case 0x20, UInt8(ascii: "+"): i == last ? nil : secretInProse(i) ?? undefinedAlias(i)
     case UInt8(ascii: "@"): dataSourcePassword(i, after: last ?? 0)
-    case 0xE4, 0xE5: spokenInChinese(i)
+    case 0xE4, 0xE5: secretInChineseProse(i)
     case UInt8(ascii: "-"): commandUser(i) ?? databasePassword(i) ?? privateKey(i)
     case UInt8(ascii: "$"): passwordHash(i)
     case UInt8(ascii: "/"): webhook(i)
@@ -55,7 +55,7 @@ struct SecretSearch {
   }
 
   /// A lookup table of the bytes that can introduce a secret in the middle of a line.
-  private static let announces: [Bool] = {
+  private static let triggerBytes: [Bool] = {
     var announces = Array(repeating: false, count: 256)
     for byte in "=:> +-$/@BbDdNneALgx".utf8 { announces[Int(byte)] = true }
     // Lead bytes of the Chinese keywords and the full-width colon.
@@ -82,7 +82,7 @@ struct SecretSearch {
   }
 
   /// Returns the end of the run of `wanted` bytes that starts at `i`, up to a maximum length.
-  func end(_ i: Int, most: Int = .max, _ wanted: (UInt8) -> Bool) -> Int {
+  func end(_ i: Int, maxCount most: Int = .max, _ wanted: (UInt8) -> Bool) -> Int {
     var j = i
     while j < bytes.count, j - i < most, wanted(bytes[j]) { j += 1 }
     return j
@@ -95,10 +95,10 @@ struct SecretSearch {
 /// `application.properties`, JDBC drivers' properties, RFC 6749, RFC 7616 and RFC 9110 §11.
 enum SecretNames {
   /// Names that indicate a secret only as the whole last component of a dotted key.
-  private static let whole: [NameEnd] = ["ak", "sk", "pw", "pass", "jwt"]
+  private static let whole: [PackedKeySuffix] = ["ak", "sk", "pw", "pass", "jwt"]
 
   /// Key suffixes that indicate a secret.
-  private static let ends: [NameEnd] = [
+  private static let ends: [PackedKeySuffix] = [
     "token", "password", "passwd", "passphrase", "passcode", "pwd", "pswd", "bindpw", "secret",
     "secretkey",
     "secret.key", "signature", "accesskey", "accesskeyid", "accesskeysecret", "privatekey",
@@ -114,23 +114,23 @@ enum SecretNames {
   static let chinese = ["密码", "口令", "令牌", "密钥"].map { Array($0.utf8) }
 
   /// Whether the key's value is a secret in any context.
-  static func isSecret(_ name: NameEnd) -> Bool {
+  static func isSecret(_ name: PackedKeySuffix) -> Bool {
     ends.contains { name.ends(with: $0) } || whole.contains { name.isLast($0) }
   }
 
   /// Returns a test for secret values if `name` is sensitive only as a request parameter, or nil otherwise.
-  static func parameter(_ name: NameEnd) -> ((ArraySlice<UInt8>) -> Bool)? {
+  static func parameter(_ name: PackedKeySuffix) -> ((ArraySlice<UInt8>) -> Bool)? {
     parameters.first { name.isLast($0.name) }?.isSecret
   }
 
   private static let parameters:
-    [(name: NameEnd, isSecret: @Sendable (ArraySlice<UInt8>) -> Bool)] =
+    [(name: PackedKeySuffix, isSecret: @Sendable (ArraySlice<UInt8>) -> Bool)] =
       [
         // A configuration that is nothing but a word is a password or a key.
         ("content", { $0.count >= 8 && isWord($0) }),
         ("code", { !$0.allSatisfy(\.isDigit) }),
         // Servers also use `key` for service names in requests to each other.
-        ("key", { SecretSearch.isMade($0) }),
+        ("key", { SecretSearch.looksRandom($0) }),
         ("auth", { _ in true }), ("pin", { _ in true }), ("sig", { _ in true }),
         ("sign", { _ in true }), ("ticket", { _ in true }),
       ]
@@ -138,11 +138,11 @@ enum SecretNames {
   /// Whether `value` is a single word, possibly base64, rather than `key=value`.
   private static func isWord(_ value: ArraySlice<UInt8>) -> Bool {
     let end = value.lastIndex { $0 != UInt8(ascii: "=") } ?? value.startIndex
-    return value.allSatisfy(\.isTokenSign) && !value[...end].contains(UInt8(ascii: "="))
+    return value.allSatisfy(\.isTokenCharacter) && !value[...end].contains(UInt8(ascii: "="))
   }
 
   /// Returns the kind of secret that may follow `word` in prose, as in `with password summerrain failed`.
-  static func isSpoken(_ word: String) -> Spoken? {
+  static func keywordKind(_ word: String) -> KeywordKind? {
     if ["password", "passwd", "passphrase", "passcode", "pwd"].contains(where: word.hasSuffix) {
       return .password
     }
@@ -151,7 +151,7 @@ enum SecretNames {
   }
 
   /// The kind of secret that a keyword in prose introduces.
-  enum Spoken {
+  enum KeywordKind {
     /// Any following word that is not common prose is a secret.
     case password
     /// Only a random-looking word is a secret, so "token service" is left alone.
@@ -159,12 +159,12 @@ enum SecretNames {
   }
 
   /// Whether the lowercase `word` is ordinary prose about a secret, such as "invalid".
-  static func isSaying(_ word: String) -> Bool {
+  static func isProseWord(_ word: String) -> Bool {
     // "refused", "expired", "encrypted".
-    saying.contains(word) || word.hasSuffix("ed") && word.utf8.allSatisfy(\.isLetter)
+    proseWords.contains(word) || word.hasSuffix("ed") && word.utf8.allSatisfy(\.isLetter)
   }
 
-  private static let saying: Set<String> = [
+  private static let proseWords: Set<String> = [
     "a", "again", "also", "an", "and", "are", "as", "authentication", "authenticator", "be", "been",
     "but", "can", "cannot", "check", "contains", "correct", "could", "default", "did", "does",
     "empty", "encoder", "encoding", "error", "expires", "fail", "failure", "field", "file",
@@ -178,7 +178,7 @@ enum SecretNames {
   ]
 
   /// Words such as "for" and "user", after which a sentence names something other than the secret.
-  static let turning: Set<String> = [
+  static let stopWords: Set<String> = [
     "account", "at", "because", "between", "by", "during", "for", "from", "if", "in", "into", "of",
     "on", "to", "user", "username", "when", "with",
   ]
@@ -187,8 +187,8 @@ enum SecretNames {
 /// Character classes for secret values and their delimiters.
 extension UInt8 {
   /// Whether the byte can occur in a token: a key character or a base64 character.
-  var isTokenSign: Bool {
-    isKeySign || self == UInt8(ascii: "=") || self == UInt8(ascii: "/")
+  var isTokenCharacter: Bool {
+    isKeyCharacter || self == UInt8(ascii: "=") || self == UInt8(ascii: "/")
       || self == UInt8(ascii: "+") || self == UInt8(ascii: "~")
   }
 
@@ -204,13 +204,13 @@ extension SecretSearch {
   /// Returns the JSON web token (RFC 7519, starting with `eyJ`) or vendor-prefixed API key at `i`.
   func token(_ i: Int) -> Range<Int>? {
     if bytes[i] == UInt8(ascii: "e"), bytes[i...].starts(with: "eyJ".utf8) {
-      let end = end(i) { $0.isTokenSign }
+      let end = end(i) { $0.isTokenCharacter }
       return end - i > 20 ? i..<end : nil
     }
     guard let mark = SecretSearch.marks.first(where: { bytes[i...].starts(with: $0.utf8) }) else {
       return nil
     }
-    let end = end(i) { $0.isKeySign }
+    let end = end(i) { $0.isKeyCharacter }
     return end - i >= mark.utf8.count + 10 ? i..<end : nil
   }
 
@@ -221,13 +221,13 @@ extension SecretSearch {
 
   /// Returns the crypt(5) hash at `i`, such as `$2a$10$…`, which would allow offline password guessing.
   func passwordHash(_ i: Int) -> Range<Int>? {
-    let name = end(i + 1, most: 10) { $0.isKeySign }
+    let name = end(i + 1, maxCount: 10) { $0.isKeyCharacter }
     guard name < bytes.count, bytes[name] == UInt8(ascii: "$"),
       ["1", "2a", "2b", "2x", "2y", "5", "6", "apr1", "argon2i", "argon2id", "y"].contains(
         SecretSearch.lowercase(bytes[i + 1..<name]))
     else { return nil }
     let end = end(name) {
-      $0.isTokenSign || $0 == UInt8(ascii: "$")
+      $0.isTokenCharacter || $0 == UInt8(ascii: "$")
     }
     return end - name > 10 ? i..<end : nil
   }
@@ -235,11 +235,11 @@ extension SecretSearch {
   /// A private key in PEM (RFC 7468), to the line that ends it.
   func privateKey(_ i: Int) -> Range<Int>? {
     guard has("-----begin ", i) else { return nil }
-    let name = end(i + 11, most: 40) { $0 != UInt8(ascii: "-") }
+    let name = end(i + 11, maxCount: 40) { $0 != UInt8(ascii: "-") }
     guard bytes[..<name].suffix(11).elementsEqual("PRIVATE KEY".utf8) else { return nil }
     let start = end(name) { $0 == UInt8(ascii: "-") }
     // The headers of an encrypted key contain dashes.
-    if let next = Scan.find("-----", in: bytes.span, from: start), has("-----end ", next) {
+    if let next = ByteSearch.find("-----", in: bytes.span, from: start), has("-----end ", next) {
       return start..<next
     }
     let end = end(start) { $0 != UInt8(ascii: "-") }
@@ -248,7 +248,7 @@ extension SecretSearch {
 
   /// Returns the line at `i` if it is only long base64 text, as in a private key.
   func keyLine(_ i: Int) -> Range<Int>? {
-    let end = end(i) { $0.isTokenSign && $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: ".") }
+    let end = end(i) { $0.isTokenCharacter && $0 != UInt8(ascii: "-") && $0 != UInt8(ascii: ".") }
     let line = bytes[i..<end]
     return line.count >= 60 && (end == bytes.count || bytes[end] <= 0x20)
       && line.contains { $0 &- 0x41 < 26 } && line.contains { $0 &- 0x61 < 26 } ? i..<end : nil
@@ -306,7 +306,7 @@ extension SecretSearch {
     }
     guard let at else { return nil }
     guard let colon, colon < at else {
-      return SecretSearch.isMade(bytes[i + 3..<at]) ? i + 3..<at : nil
+      return SecretSearch.looksRandom(bytes[i + 3..<at]) ? i + 3..<at : nil
     }
     return colon + 1 < at ? colon + 1..<at : nil
   }
@@ -314,7 +314,7 @@ extension SecretSearch {
   /// The password of `jdbc:oracle:thin:user/password@…`.
   func oracle(_ i: Int) -> Range<Int>? {
     guard has(":thin:", i) else { return nil }
-    let user = end(i + 6) { $0.isKeySign }
+    let user = end(i + 6) { $0.isKeyCharacter }
     guard user < bytes.count, bytes[user] == UInt8(ascii: "/") else { return nil }
     let end = end(user) { $0 > 0x20 && $0 != UInt8(ascii: "@") }
     return end < bytes.count && bytes[end] == UInt8(ascii: "@") && end > user + 1
@@ -326,9 +326,9 @@ extension SecretSearch {
   /// Source: the incoming webhooks of Slack, Feishu and WeCom.
   func webhook(_ i: Int) -> Range<Int>? {
     if has("/webhook/", i) {
-      let query = end(i + 9) { $0.isKeySign }
+      let query = end(i + 9) { $0.isKeyCharacter }
       guard has("?key=", query) else { return nil }
-      let end = end(query + 5) { $0.isKeySign }
+      let end = end(query + 5) { $0.isKeyCharacter }
       return end > query + 5 ? query + 5..<end : nil
     }
     guard
@@ -337,7 +337,7 @@ extension SecretSearch {
       })
     else { return nil }
     let start = path.hasSuffix("T") ? i + path.utf8.count - 1 : i + path.utf8.count
-    let end = end(start) { $0.isKeySign || $0 == UInt8(ascii: "/") }
+    let end = end(start) { $0.isKeyCharacter || $0 == UInt8(ascii: "/") }
     return end - start >= 10 ? start..<end : nil
   }
 }

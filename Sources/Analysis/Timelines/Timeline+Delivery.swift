@@ -8,8 +8,8 @@ extension Timeline {
     if isStale { prepare() }
     guard nextPiece != nil else { return nil }
     if !lateOnes.isEmpty {
-      event = takeLate()
-      coming = .none
+      event = popLateEvent()
+      upcomingClient = .none
       return .event
     }
     guard let root = heap.root else { return nil }
@@ -21,12 +21,12 @@ extension Timeline {
     }
     if root.key >= secondEnd, let second = nextSecond(before: root.key) { return .second(second) }
     let index = Int(root.line)
-    comingNode = Int(lines[index].node.rawValue)
-    deliveredPiece = lines[index].cursor.piece
+    upcomingNode = Int(queues[index].node.rawValue)
+    deliveredPiece = queues[index].cursor.piece
     lastEvent = root.key
-    let following = Timeline.take(
-      &lines[index], root.line, &event, mayPass: min(pieces.closedUntil, learntUntil),
-      skipsLearnt: !options.deliversAll, &lastSkipped, &coming)
+    let following = Timeline.popEvent(
+      &queues[index], root.line, &event, mayPass: min(corrections.closedUntil, learntUntil),
+      skipsLearnt: !options.deliversAll, &lastSkipped, &upcomingClient)
     event.at = Instant(root.key)
     names.horizon = max(firstDecision, event.written.milliseconds)
     heap.replaceRoot(following ?? entry(index))
@@ -41,25 +41,25 @@ extension Timeline {
   /// This fast path looks up the source once and covers the usual case, in which the following event is in the same
   /// correction period. Otherwise it returns nil, and the caller must use `entry`.
   @inline(__always)
-  private static func take(
-    _ line: inout SourceLine, _ index: Int32, _ event: inout Event, mayPass: Int64,
+  private static func popEvent(
+    _ line: inout SourceEventQueue, _ index: Int32, _ event: inout Event, mayPass: Int64,
     skipsLearnt: Bool, _ lastSkipped: inout Instant, _ coming: inout ClientID
-  ) -> Tournament.Entry? {
+  ) -> LoserTree.Entry? {
     line.events.read(line.head, into: &event)
-    HeldEvents.fetch(&line.events, line.head &+ Timeline.ahead)
+    EventBuffer.fetch(&line.events, line.head &+ Timeline.ahead)
     line.head &+= 1
     let until = min(mayPass, line.cursor.end)
     let (following, skipped) = advance(&line, before: until, skipsLearnt: skipsLearnt)
     if skipped != Int64.min {
-      lastSkipped = max(lastSkipped, Instant(line.cursor.place(skipped)))
+      lastSkipped = max(lastSkipped, Instant(line.cursor.referenceTime(skipped)))
     }
     guard let following else {
       coming = .none
       return nil
     }
-    coming = HeldEvents.client(&line.events, line.head)
-    return Tournament.Entry(
-      key: line.cursor.place(following.utc), tie: line.events.tie(following), line: index,
+    coming = EventBuffer.client(&line.events, line.head)
+    return LoserTree.Entry(
+      key: line.cursor.referenceTime(following.utc), tie: line.events.tie(following), line: index,
       blocked: false)
   }
 
@@ -69,84 +69,84 @@ extension Timeline {
   /// none).
   @inline(__always)
   private static func advance(
-    _ line: inout SourceLine, before until: Int64, skipsLearnt: Bool
-  ) -> (following: HeldEvents.Place?, skipped: Int64) {
+    _ line: inout SourceEventQueue, before until: Int64, skipsLearnt: Bool
+  ) -> (following: EventBuffer.SortKey?, skipped: Int64) {
     var head = line.head
     defer { line.head = head }
     var skipped = Int64.min
     while head < line.sorted {
-      let place = line.events.place(head)
+      let place = line.events.sortKey(head)
       guard place.utc < until else { break }
       guard skipsLearnt, place.isForTimelineOnly else { return (place, skipped) }
       skipped = place.utc
       head &+= 1
-      HeldEvents.fetch(&line.events, head &+ Timeline.ahead &- 1)
+      EventBuffer.fetch(&line.events, head &+ Timeline.ahead &- 1)
     }
     return (nil, skipped)
   }
 
   mutating func orderDelivery() {
     guard nextPiece != nil else { return }
-    for i in lines.indices { lines[i].compact() }
+    for i in queues.indices { queues[i].compact() }
     heap.removeAll()
-    for i in lines.indices {
-      lines[i].cursor.end = Int64.min
+    for i in queues.indices {
+      queues[i].cursor.end = Int64.min
       heap.append(entry(i))
     }
     heap.order()
   }
 
   /// Returns a source's merge entry: its next event, or a lower bound on the time of that event.
-  private mutating func entry(_ index: Int) -> Tournament.Entry {
-    let node = Int(lines[index].node.rawValue)
-    let mayPass = min(pieces.closedUntil, learntUntil)
+  private mutating func entry(_ index: Int) -> LoserTree.Entry {
+    let node = Int(queues[index].node.rawValue)
+    let mayPass = min(corrections.closedUntil, learntUntil)
     skipLearnt(index, node: node, mayPass: mayPass)
-    guard lines[index].head < lines[index].sorted else {
+    guard queues[index].head < queues[index].sorted else {
       let next = frontier(index)
       return .blocked(
         until: next < Timeline.never ? earliest(node, min(next, mayPass)) : Timeline.never,
         line: Int32(index))
     }
-    let place = lines[index].events.place(lines[index].head)
+    let place = queues[index].events.sortKey(queues[index].head)
     guard place.utc < mayPass, isSettled[node] else {
       return .blocked(until: earliest(node, min(place.utc, mayPass)), line: Int32(index))
     }
-    if place.utc >= lines[index].cursor.end {
-      pieces.seek(&lines[index].cursor, node: node, utc: place.utc)
+    if place.utc >= queues[index].cursor.end {
+      corrections.seek(&queues[index].cursor, node: node, utc: place.utc)
     }
-    return Tournament.Entry(
-      key: lines[index].cursor.place(place.utc), tie: lines[index].events.tie(place),
+    return LoserTree.Entry(
+      key: queues[index].cursor.referenceTime(place.utc), tie: queues[index].events.tie(place),
       line: Int32(index), blocked: false)
   }
 
   private mutating func skipLearnt(_ index: Int, node: Int, mayPass: Int64) {
     guard !options.deliversAll, isSettled[node] else { return }
-    let utc = Timeline.advance(&lines[index], before: mayPass, skipsLearnt: true).skipped
+    let utc = Timeline.advance(&queues[index], before: mayPass, skipsLearnt: true).skipped
     guard utc != Int64.min else { return }
-    if utc >= lines[index].cursor.end { pieces.seek(&lines[index].cursor, node: node, utc: utc) }
-    lastSkipped = max(lastSkipped, Instant(lines[index].cursor.place(utc)))
+    if utc >= queues[index].cursor.end { corrections.seek(&queues[index].cursor, node: node, utc: utc) }
+    lastSkipped = max(lastSkipped, Instant(queues[index].cursor.referenceTime(utc)))
   }
 
   /// Returns the earliest reference time that a node's timestamp can map to.
   ///
   /// A node without a known clock offset may be corrected later, but never to a time before its first event.
   private func earliest(_ node: Int, _ utc: Int64) -> Int64 {
-    guard utc > SourceLine.nothing else { return SourceLine.nothing }
-    return isSettled[node] ? pieces.place(node, utc) : utc
+    guard utc > SourceEventQueue.nothing else { return SourceEventQueue.nothing }
+    return isSettled[node] ? corrections.referenceTime(node, utc) : utc
   }
 
   // MARK: seconds
 
   private static let fineGap: Int64 = 600_000
-  private static let coarseGap = Civil.day
+  private static let coarseGap = CivilCalendar.day
   /// After a gap this long, time jumps directly to the next event.
   ///
   /// All rule windows have closed by then, and stepping to a far-future timestamp would take too long.
-  private static let endlessGap = 10 * Civil.day
+  private static let endlessGap = 10 * CivilCalendar.day
 
   static func floor(_ time: Int64, to unit: Int64) -> Int64 {
-    let rest = time % unit
-    return time - (rest < 0 ? rest + unit : rest)
+    let remainder = time % unit
+    return time - (remainder < 0 ? remainder + unit : remainder)
   }
 
   /// Returns the time of the tick after `last`.
@@ -181,7 +181,7 @@ extension Timeline {
 
   /// Whether `time` is the synthetic timestamp of an untimed line that follows timed ones; no ticks lead up to it.
   private func isOutOfTime(_ time: Int64) -> Bool {
-    Undated.isOrder(time) && lastSecond.map(Undated.isOrder) == false
+    SyntheticTime.isOrder(time) && lastSecond.map(SyntheticTime.isOrder) == false
   }
 
   private mutating func begin(_ second: Int64) -> Instant {
@@ -192,20 +192,20 @@ extension Timeline {
 
   /// Reference time of the last record read.
   private var spanEnd: Int64 {
-    var end = SourceLine.nothing
-    for line in lines where line.newest != SourceLine.nothing && !isOutOfTime(line.newest) {
-      end = max(end, pieces.place(Int(line.node.rawValue), line.newest))
+    var end = SourceEventQueue.nothing
+    for line in queues where line.newest != SourceEventQueue.nothing && !isOutOfTime(line.newest) {
+      end = max(end, corrections.referenceTime(Int(line.node.rawValue), line.newest))
     }
     return end
   }
 
   // MARK: late events
 
-  private mutating func takeLate() -> Event {
+  private mutating func popLateEvent() -> Event {
     var event = lateOnes[lateOnes.first]
     lateOnes.drop(before: lateOnes.first + 1)
     event.flags.insert(.late)
-    event.at = Instant(pieces.place(Int(event.node.rawValue), event.written.milliseconds))
+    event.at = Instant(corrections.referenceTime(Int(event.node.rawValue), event.written.milliseconds))
     lateCount += 1
     return event
   }
@@ -215,10 +215,10 @@ extension Timeline {
   /// Drops unused correction periods after all ready events are delivered, and finalises the sync matrix at the end.
   private mutating func finishDelivery() {
     var oldest = Int.max
-    for line in lines where line.head < line.events.end || !line.hasEnded {
+    for line in queues where line.head < line.events.end || !line.hasEnded {
       oldest = min(oldest, line.cursor.piece)
     }
-    if oldest != Int.max { pieces.drop(before: oldest) }
+    if oldest != Int.max { corrections.drop(before: oldest) }
     guard isOver else { return }
     names.horizon = Int64.max - 1
     countArrivals()

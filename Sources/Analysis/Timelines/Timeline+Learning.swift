@@ -5,10 +5,10 @@ extension Timeline {
 
   /// Returns the earliest uncorrected UTC time that a source can still produce, not counting late records.
   func frontier(_ index: Int) -> Int64 {
-    if lines[index].hasEnded { return ceiling }
-    if lines[index].zone == nil, lines[index].firstRaw != nil { return SourceLine.nothing }
-    let newest = lines[index].newest
-    let read = newest == SourceLine.nothing ? newest : newest - lines[index].wait
+    if queues[index].hasEnded { return ceiling }
+    if queues[index].zone == nil, queues[index].firstRaw != nil { return SourceEventQueue.nothing }
+    let newest = queues[index].newest
+    let read = newest == SourceEventQueue.nothing ? newest : newest - queues[index].wait
     return min(limit.map { max(read, $0 + 1) } ?? read, ceiling)
   }
 
@@ -16,10 +16,10 @@ extension Timeline {
   package mutating func prepare() {
     decideZones()
     isOver = true
-    lastWritten = SourceLine.nothing
-    for i in lines.indices {
-      if !lines[i].hasEnded { isOver = false }
-      lastWritten = max(lastWritten, lines[i].newest)
+    lastWritten = SourceEventQueue.nothing
+    for i in queues.indices {
+      if !queues[i].hasEnded { isOver = false }
+      lastWritten = max(lastWritten, queues[i].newest)
     }
     // A zone change shifts timestamps, which changes the events that can be released next.
     while learn(until: release()) {}
@@ -30,13 +30,13 @@ extension Timeline {
   /// Releases each source's events whose order is final, and returns the time that all sources have reached.
   private mutating func release() -> Int64 {
     var reached = Timeline.never
-    for i in lines.indices {
+    for i in queues.indices {
       let frontier = frontier(i)
       reached = min(reached, frontier)
-      if lines[i].zone != nil {
-        lines[i].release(below: frontier, passed: learntUntil)
-        for event in lines[i].late { lateOnes.append(event) }
-        lines[i].late.removeAll(keepingCapacity: true)
+      if queues[i].zone != nil {
+        queues[i].release(below: frontier, passed: learntUntil)
+        for event in queues[i].late { lateOnes.append(event) }
+        queues[i].late.removeAll(keepingCapacity: true)
       }
     }
     return reached
@@ -48,30 +48,30 @@ extension Timeline {
   /// is ahead waits for the others. Static with `inout` because a borrowing method would copy the value being mutated
   /// (Swift 6.3).
   @inline(__always)
-  private static func takeClue(
-    _ line: inout SourceLine, _ index: Int32, _ pairing: inout Pairing
-  ) -> (Clue, Tournament.Entry) {
+  private static func popClue(
+    _ line: inout SourceEventQueue, _ index: Int32, _ pairing: inout RecordPairing
+  ) -> (TimelineClue, LoserTree.Entry) {
     let first = line.clues.first
     let clue = line.clues[first]
     let left = line.clues.end &- first
     if left > 5 { pairing.fetchRow(line.clues[first &+ 5]) }
-    if left > 12 { pairing.fetchPlace(line.clues[first &+ 12]) }
+    if left > 12 { pairing.fetchSlot(line.clues[first &+ 12]) }
     line.clues.drop(before: first &+ 1)
     return (clue, clueEntry(&line, index))
   }
 
   @inline(__always)
-  private static func clueEntry(_ line: inout SourceLine, _ index: Int32) -> Tournament.Entry {
+  private static func clueEntry(_ line: inout SourceEventQueue, _ index: Int32) -> LoserTree.Entry {
     guard !line.clues.isEmpty else { return .blocked(until: Timeline.never, line: index) }
     let clue = line.clues[line.clues.first]
-    return Tournament.Entry(
+    return LoserTree.Entry(
       key: clue.utc, tie: line.events.tie(clue), line: index, blocked: false)
   }
 
   private mutating func orderClues() {
     clueHeap.removeAll()
-    for i in lines.indices where !lines[i].clues.isEmpty {
-      clueHeap.append(Timeline.clueEntry(&lines[i], Int32(i)))
+    for i in queues.indices where !queues[i].clues.isEmpty {
+      clueHeap.append(Timeline.clueEntry(&queues[i], Int32(i)))
     }
     clueHeap.order()
   }
@@ -85,9 +85,9 @@ extension Timeline {
       if let root = clueHeap.root, !root.blocked, root.key <= moment {
         guard root.key < reached else { break }
         let index = Int(root.line)
-        let (clue, following) = Timeline.takeClue(&lines[index], root.line, &pairing)
+        let (clue, following) = Timeline.popClue(&queues[index], root.line, &pairing)
         let paired = pairing.pairedNodes
-        let isNew = take(clue, line: index)
+        let isNew = process(clue, line: index)
         // Timestamps were shifted, possibly including the next clue's, so the merge must be rebuilt.
         if isStale {
           learntUntil = max(learntUntil, root.key)
@@ -106,8 +106,8 @@ extension Timeline {
   }
 
   /// Processes one clue and returns whether it is the first of its node.
-  private mutating func take(_ clue: Clue, line index: Int) -> Bool {
-    let node = lines[index].node
+  private mutating func process(_ clue: TimelineClue, line index: Int) -> Bool {
+    let node = queues[index].node
     let isNew = firstSeen[Int(node.rawValue)] == nil
     if isNew { firstSeen[Int(node.rawValue)] = clue.utc }
     names.now = clue.utc
@@ -120,7 +120,7 @@ extension Timeline {
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame:
       pairing.datum(clue, on: node, names)
-    default: takeEvent(clue.number, line: index)
+    default: processEvent(clue.number, line: index)
     }
     if pairing.isUnproven {
       pairing.prove(begins: distroBegins(), names, now: clue.utc)
@@ -129,11 +129,11 @@ extension Timeline {
   }
 
   /// Processes one of the rare clues that need fields from the full event.
-  private mutating func takeEvent(_ number: Int, line index: Int) {
-    var event = Event.nothing
-    lines[index].events.read(number, into: &event)
+  private mutating func processEvent(_ number: Int, line index: Int) {
+    var event = Event.placeholder
+    queues[index].events.read(number, into: &event)
     switch event.kind {
-    case .zoneSeen: takeZone(event, line: index)
+    case .zoneSeen: applyZoneEvidence(event, line: index)
     case .selfAddress: names.claim(event.node, event.peer)
     case .raftPreVote, .raftBecameLeader: names.claim(event.node, event.peer, raft: true)
     case .peerRequest: names.called(event.node, by: event.name)
@@ -149,7 +149,7 @@ extension Timeline {
   /// In 1.x, sends and receipts are in different logs, so the later start is used.
   private func distroBegins() -> ContiguousArray<Int64> {
     var begins = ContiguousArray(repeating: Int64.min, count: firstSeen.count)
-    for line in lines where line.log == .protocolDistro || line.log == .namingServer {
+    for line in queues where line.log == .protocolDistro || line.log == .namingServer {
       guard let raw = line.firstRaw else { continue }
       let node = Int(line.node.rawValue)
       begins[node] = max(begins[node], raw - line.offset)
@@ -214,7 +214,7 @@ extension Timeline {
       let bounds = solve(at: moment)
       for node in settledNow {
         if let bound = bounds[node], let seen = firstSeen[node] {
-          pieces.patch(node, from: seen, bound: bound)
+          corrections.patch(node, from: seen, bound: bound)
         }
       }
     }
@@ -228,7 +228,7 @@ extension Timeline {
   }
 
   private mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
-    pieces.close(until: until, bounds: bounds)
+    corrections.close(until: until, bounds: bounds)
     nextPiece = until
     countArrivals()
   }
@@ -237,9 +237,9 @@ extension Timeline {
   mutating func countArrivals() {
     var applied = ContiguousArray<Int64>()
     var slack = ContiguousArray<Int64>()
-    var state = Pairing.State(isBounded: true, isTight: true)
+    var state = RecordPairing.ClockPrecision(isBounded: true, isTight: true)
     for node in firstSeen.indices {
-      let bound = pieces.bound(node, piece: pieces.newest)
+      let bound = corrections.bound(node, piece: corrections.newest)
       if firstSeen[node] != nil {
         if bound == nil { state.isBounded = false }
         if bound.map({ $0.high - $0.low >= 1000 }) ?? true { state.isTight = false }
@@ -254,9 +254,9 @@ extension Timeline {
 
   /// Whether the newest correction period has no clock bounds for any node but the reference.
   private var isQuiet: Bool {
-    pieces.newest >= 0
+    corrections.newest >= 0
       && firstSeen.indices.allSatisfy {
-        $0 == chosenReference || pieces.bound($0, piece: pieces.newest) == nil
+        $0 == chosenReference || corrections.bound($0, piece: corrections.newest) == nil
       }
   }
 
@@ -265,10 +265,10 @@ extension Timeline {
     var known = min(reached, lastWritten)
     if let root = clueHeap.root, !root.blocked { known = min(known, root.key) }
     let until = max(begin + options.piece, Timeline.floor(known, to: options.piece))
-    if pieces.newest < 0 {
+    if corrections.newest < 0 {
       close(until: until, bounds: ContiguousArray(repeating: nil, count: firstSeen.count))
     } else {
-      pieces.extend(until: until)
+      corrections.extend(until: until)
       nextPiece = until
     }
   }
@@ -276,7 +276,7 @@ extension Timeline {
   /// Computes the clock bounds from the record pairs of the last ten minutes.
   private mutating func solve(at moment: Int64) -> ContiguousArray<ClockBound?> {
     pairing.votes.expire(through: moment - wait - options.pairLife)
-    let solution = ClockBounds(
+    let solution = ClockOffsetSolver(
       slots: firstSeen.count, edges: pairing.edges(begins: distroBegins(), names))
     if chosenReference == nil { chosenReference = solution.reference() }
     guard let chosenReference else {

@@ -9,22 +9,22 @@
 /// expired.
 package struct Timeline: Sendable {
   let options: TimelineOptions
-  let nodes: [NodeFacts]
-  var lines: ContiguousArray<SourceLine> = []
-  /// Index in `lines` by source id; -1 when not added.
-  private var lineOf: ContiguousArray<Int32> = []
+  let nodes: [NodeConfiguration]
+  var queues: ContiguousArray<SourceEventQueue> = []
+  /// Index in `queues` by source id; -1 when not added.
+  private var queueIndices: ContiguousArray<Int32> = []
   /// The zone inference of each node, by node id.
   var zones: ContiguousArray<ZoneInference>
   /// The longest wait of any source for out-of-order records, in ms; see `TimelineOptions.wait`.
   package private(set) var wait: Int64
 
   /// The mapping from addresses to nodes, as of the last delivered event.
-  package internal(set) var names: NodeNames
-  var pairing: Pairing
-  var pieces: ClockPieces
+  package internal(set) var names: NodeAddressMap
+  var pairing: RecordPairing
+  var corrections: ClockCorrections
 
   // Merges clues by uncorrected time.
-  var clueHeap = Tournament()
+  var clueHeap = LoserTree()
   /// All clues before this uncorrected time have been processed.
   var learntUntil = Int64.min
   /// The UTC timestamp of each node's first event, by node id.
@@ -41,20 +41,20 @@ package struct Timeline: Sendable {
   var firstDecision = Int64.min
 
   // Merges events for delivery, by corrected time.
-  var heap = Tournament()
+  var heap = LoserTree()
   var isStale = true
   var lastSecond: Int64?
   /// The end of the second that was delivered last.
   var secondEnd = Int64.min
-  var lastEvent = SourceLine.nothing
+  var lastEvent = SourceEventQueue.nothing
   /// The client of the next event from the source that delivered last, or none if unknown.
   ///
   /// The caller uses it to prefetch that client's state.
-  package internal(set) var coming = ClientID.none
+  package internal(set) var upcomingClient = ClientID.none
   /// The id of the node that logged the upcoming event.
   ///
   /// It is stored separately because reading it from the event just written would stall the CPU.
-  package internal(set) var comingNode = 0
+  package internal(set) var upcomingNode = 0
   var deliveredPiece = -1
   /// The time of the latest event that was skipped because only the timeline uses it.
   package internal(set) var lastSkipped = Instant.distantPast
@@ -67,12 +67,12 @@ package struct Timeline: Sendable {
   /// Whether every source has ended.
   var isOver = false
   /// The newest timestamp of any source.
-  var lastWritten = SourceLine.nothing
+  var lastWritten = SourceEventQueue.nothing
 
   package internal(set) var lateCount = 0
 
   /// Creates a timeline for nodes whose ids are consecutive, starting at 1.
-  package init(nodes: [NodeFacts], options: TimelineOptions = TimelineOptions()) {
+  package init(nodes: [NodeConfiguration], options: TimelineOptions = TimelineOptions()) {
     self.options = options
     self.nodes = nodes.sorted { $0.id < $1.id }
     let slots = Int(nodes.map(\.id.rawValue).max() ?? 0) + 1
@@ -84,9 +84,9 @@ package struct Timeline: Sendable {
       clocks[Int(node.id.rawValue)] = node.clockMilliseconds
     }
     wait = options.wait(of: options.expectsAccess ? .access : .unknown)
-    names = NodeNames(nodes)
-    pairing = Pairing(slots: slots)
-    pieces = ClockPieces(configured: clocks)
+    names = NodeAddressMap(nodes)
+    pairing = RecordPairing(slots: slots)
+    corrections = ClockCorrections(configured: clocks)
     firstSeen = ContiguousArray(repeating: nil, count: slots)
     isSettled = ContiguousArray(repeating: false, count: slots)
   }
@@ -98,41 +98,41 @@ package struct Timeline: Sendable {
   /// Add all known sources before the first event, because the wait depends on their log kinds.
   package mutating func addSource(_ id: SourceID, node: NodeID, log: LogKind) {
     let index = Int(id.rawValue)
-    if index >= lineOf.count {
-      lineOf.append(contentsOf: repeatElement(-1, count: index + 1 - lineOf.count))
+    if index >= queueIndices.count {
+      queueIndices.append(contentsOf: repeatElement(-1, count: index + 1 - queueIndices.count))
     }
-    guard lineOf[index] < 0 else { return }
-    var line = SourceLine(id: id, node: node, log: log, wait: options.wait(of: log))
+    guard queueIndices[index] < 0 else { return }
+    var line = SourceEventQueue(id: id, node: node, log: log, wait: options.wait(of: log))
     let zone = zones[Int(node.rawValue)]
     line.zone = zone.current?.minutes
     line.zoneIsFixed = zone.isFixed || !options.guessesZones
     line.zoneChanges = nodes.first { $0.id == node }?.zoneChanges ?? []
-    lineOf[index] = Int32(lines.count)
-    lines.append(line)
+    queueIndices[index] = Int32(queues.count)
+    queues.append(line)
     wait = max(wait, line.wait)
     isStale = true
   }
 
   /// Adds a source's next events, in file order and with `written` in local time.
   ///
-  /// `newest` is the newest local timestamp in the batch, including records without an event, or `Record.noStamp` if
+  /// `newest` is the newest local timestamp in the batch, including records without an event, or `Record.noTimestamp` if
   /// there is none.
   package mutating func add(
-    _ events: borrowing EventBatch, source: SourceID, newest: Int64, names table: Names
+    _ events: borrowing EventBatch, source: SourceID, newest: Int64, names table: SymbolTable
   ) {
-    let index = Int(lineOf[Int(source.rawValue)])
+    let index = Int(queueIndices[Int(source.rawValue)])
     isStale = true
-    guard !lines[index].hasEnded else { return }
+    guard !queues[index].hasEnded else { return }
     if events.count > 0 {
       begin(index, at: events.heads[0].written)
-    } else if newest != Record.noStamp {
+    } else if newest != Record.noTimestamp {
       begin(index, at: newest)
     }
     var first = 0
-    let mayTurn = !lines[index].zoneChanges.isEmpty
+    let mayTurn = !queues[index].zoneChanges.isEmpty
     for i in 0..<events.count {
-      while mayTurn, let minutes = lines[index].coming(events.heads[i].written) {
-        lines[index].add(events, first..<i)
+      while mayTurn, let minutes = queues[index].nextZone(events.heads[i].written) {
+        queues[index].add(events, first..<i)
         first = i
         turnZone(minutes, at: events.heads[i].written, line: index)
       }
@@ -140,25 +140,25 @@ package struct Timeline: Sendable {
       if !peer.isNone { names.learn(peer, table) }
       if events.heads[i].log == .access { names.learn(events.packed[i].name, table) }
       if events.packed[i].kind == .zoneSeen {
-        lines[index].add(events, first..<i)
+        queues[index].add(events, first..<i)
         first = i
-        noteZone(events[i], line: index)
+        recordZoneEvidence(events[i], line: index)
       }
     }
-    lines[index].add(events, first..<events.count)
-    lines[index].note(newest: newest)
+    queues[index].add(events, first..<events.count)
+    queues[index].record(newest: newest)
   }
 
   private mutating func begin(_ index: Int, at raw: Int64) {
-    guard lines[index].firstRaw == nil else { return }
-    lines[index].firstRaw = raw
-    zones[Int(lines[index].node.rawValue)].begins(at: raw)
+    guard queues[index].firstRaw == nil else { return }
+    queues[index].firstRaw = raw
+    zones[Int(queues[index].node.rawValue)].begins(at: raw)
   }
 
   package mutating func end(_ source: SourceID) {
-    let index = Int(lineOf[Int(source.rawValue)])
-    lines[index].settleSuspects()
-    lines[index].hasEnded = true
+    let index = Int(queueIndices[Int(source.rawValue)])
+    queues[index].settleSuspects()
+    queues[index].hasEnded = true
     isStale = true
   }
 
@@ -176,8 +176,8 @@ package struct Timeline: Sendable {
 
   /// Returns a source's newest local timestamp, ignoring outliers, or nil before the first.
   package func newest(of source: SourceID) -> Int64? {
-    let line = lines[Int(lineOf[Int(source.rawValue)])]
-    return line.newest == SourceLine.nothing ? nil : line.newest + line.offset
+    let line = queues[Int(queueIndices[Int(source.rawValue)])]
+    return line.newest == SourceEventQueue.nothing ? nil : line.newest + line.offset
   }
 
   /// The UTC time before which all events have been processed.
@@ -186,17 +186,17 @@ package struct Timeline: Sendable {
   package var reached: Int64 { learntUntil }
 
   package mutating func finish() {
-    for line in lines where !line.hasEnded { end(line.id) }
+    for line in queues where !line.hasEnded { end(line.id) }
     isStale = true
   }
 
   /// Frees the event buffers after the last delivery; clocks, zones and addresses remain available.
   package mutating func forgetEvents() {
-    for index in lines.indices {
-      lines[index].events = HeldEvents(source: lines[index].id, node: lines[index].node)
-      lines[index].head = 0
-      lines[index].sorted = 0
-      lines[index].clues = Queue()
+    for index in queues.indices {
+      queues[index].events = EventBuffer(source: queues[index].id, node: queues[index].node)
+      queues[index].head = 0
+      queues[index].sorted = 0
+      queues[index].clues = Queue()
     }
     pairing.forgetRows()
   }
@@ -205,11 +205,11 @@ package struct Timeline: Sendable {
 
   /// Returns a node's clock bounds as of the last delivered event, or nil if they are unknown.
   package func clock(of node: NodeID) -> ClockBound? {
-    pieces.bound(Int(node.rawValue), piece: deliveredPiece)
+    corrections.bound(Int(node.rawValue), piece: deliveredPiece)
   }
 
   package func latestClock(of node: NodeID) -> ClockBound? {
-    pieces.bound(Int(node.rawValue), piece: pieces.newest)
+    corrections.bound(Int(node.rawValue), piece: corrections.newest)
   }
 
   /// The node whose clock is the reference; none until the first pairs decide it.
@@ -225,7 +225,7 @@ package struct Timeline: Sendable {
 
   /// The number of buffered events, pairing rows and votes, as a measure of memory use.
   package var heldCount: Int {
-    lines.reduce(0) { $0 + $1.heldCount } + pairing.rows.count + pairing.votes.count
+    queues.reduce(0) { $0 + $1.heldCount } + pairing.rows.count + pairing.votes.count
   }
 }
 
@@ -275,51 +275,51 @@ package enum TimelineStep: Sendable, Equatable {
 
 extension Timeline {
   /// Handles a `zoneSeen` event as it is read, in file order.
-  mutating func noteZone(_ event: Event, line index: Int) {
+  mutating func recordZoneEvidence(_ event: Event, line index: Int) {
     guard options.guessesZones || event.isZoneWritten else { return }
-    let node = Int(lines[index].node.rawValue)
+    let node = Int(queues[index].node.rawValue)
     if event.isZoneLikely {
       zones[node].likely = Int16(exactly: event.zoneMinutes)
       return
     }
-    lines[index].evidenceCount += 1
+    queues[index].evidenceCount += 1
     guard !zones[node].isFixed, let minutes = Int16(exactly: event.zoneMinutes) else { return }
     let isAccess = event.isZoneWritten
     // If the first epoch time contradicts the node's access log, it comes from a different clock.
-    if !isAccess, lines[index].evidenceCount == 1, let known = zones[node].current,
+    if !isAccess, queues[index].evidenceCount == 1, let known = zones[node].current,
       known.basis == .accessLog, known.minutes != minutes
     {
       return
     }
     zones[node].hint(minutes: minutes, isAccess: isAccess, raw: event.written.milliseconds)
-    guard let now = lines[index].zone else {
-      lines[index].setZone(minutes)
+    guard let now = queues[index].zone else {
+      queues[index].setZone(minutes)
       return
     }
-    if now != minutes { lines[index].changeZone(minutes) }
+    if now != minutes { queues[index].changeZone(minutes) }
   }
 
-  mutating func takeZone(_ event: Event, line index: Int) {
+  mutating func applyZoneEvidence(_ event: Event, line index: Int) {
     guard !event.isZoneLikely, options.guessesZones || event.isZoneWritten else { return }
-    let node = Int(lines[index].node.rawValue)
-    lines[index].evidenceTaken += 1
+    let node = Int(queues[index].node.rawValue)
+    queues[index].evidenceTaken += 1
     guard !zones[node].isFixed, let known = zones[node].current,
       let minutes = Int16(exactly: event.zoneMinutes), known.minutes != minutes
     else { return }
-    if !event.isZoneWritten, lines[index].evidenceTaken == 1, known.basis == .accessLog { return }
+    if !event.isZoneWritten, queues[index].evidenceTaken == 1, known.basis == .accessLog { return }
     let from = event.written.milliseconds
     let basis = event.isZoneWritten ? ZoneBasis.accessLog : .clientID
     zones[node].change(minutes: minutes, basis: basis, from: from)
-    for i in lines.indices where i != index && Int(lines[i].node.rawValue) == node {
-      lines[i].followZone(minutes, from: from)
+    for i in queues.indices where i != index && Int(queues[i].node.rawValue) == node {
+      queues[i].followZone(minutes, from: from)
     }
     isStale = true
   }
 
   /// Applies a change of the configured zone, such as daylight saving time, when a source reaches it.
   mutating func turnZone(_ minutes: Int16, at raw: Int64, line index: Int) {
-    lines[index].turnZone(minutes)
-    let node = Int(lines[index].node.rawValue)
+    queues[index].turnZone(minutes)
+    let node = Int(queues[index].node.rawValue)
     guard zones[node].current?.minutes != minutes else { return }
     zones[node].change(minutes: minutes, basis: .option, from: raw - Int64(minutes) * 60_000)
     isStale = true
@@ -330,7 +330,7 @@ extension Timeline {
     var open: [Int] = []
     for node in zones.indices where zones[node].current == nil && zones[node].firstRaw != nil {
       // An epoch time is sufficient once no access log can provide better evidence.
-      let canWait = lines.contains {
+      let canWait = queues.contains {
         Int($0.node.rawValue) == node && $0.log == .access && !$0.hasEnded
       }
       if let minutes = zones[node].decide(canWait: canWait && !holdIsOver(node)) {
@@ -340,13 +340,13 @@ extension Timeline {
       }
     }
     guard !open.isEmpty, open.allSatisfy({ holdIsOver($0) }),
-      limit != nil || lines.allSatisfy({ $0.hasBegun || $0.hasEnded })
+      limit != nil || queues.allSatisfy({ $0.hasBegun || $0.hasEnded })
     else { return }
     let others = zones.compactMap { zone in
       zone.firstUTC.flatMap { utc in zone.current.map { (zone: $0.minutes, firstUTC: utc) } }
     }
     for node in open {
-      let isApplication = lines.allSatisfy { Int($0.node.rawValue) != node || $0.log == .client }
+      let isApplication = queues.allSatisfy { Int($0.node.rawValue) != node || $0.log == .client }
       let zone = zones[node].guess(
         others: others, machine: options.machineZoneMinutes, isApplication: isApplication)
       apply(zone, to: node)
@@ -359,20 +359,20 @@ extension Timeline {
     let end = first + options.hold
     // Assume this machine's zone, which is the most likely one.
     if let limit, end - Int64(options.machineZoneMinutes) * 60_000 <= limit { return true }
-    return lines.allSatisfy {
+    return queues.allSatisfy {
       Int($0.node.rawValue) != node || $0.hasEnded || ($0.hasBegun && $0.newest - $0.wait >= end)
     }
   }
 
   private mutating func apply(_ minutes: Int16, to node: Int) {
     let basis = zones[node].current?.basis
-    for i in lines.indices where Int(lines[i].node.rawValue) == node {
-      if lines[i].zone == nil {
-        lines[i].setZone(minutes)
-      } else if lines[i].zone != minutes, basis == .accessLog, lines[i].log != .access,
-        lines[i].evidenceCount == 1
+    for i in queues.indices where Int(queues[i].node.rawValue) == node {
+      if queues[i].zone == nil {
+        queues[i].setZone(minutes)
+      } else if queues[i].zone != minutes, basis == .accessLog, queues[i].log != .access,
+        queues[i].evidenceCount == 1
       {
-        lines[i].setZone(minutes)
+        queues[i].setZone(minutes)
       }
     }
   }

@@ -10,7 +10,7 @@ package struct YamlFile: Sendable {
   package init(name: String, text: String) throws(YamlFileError) {
     self.name = name
     do throws(YamlError) { root = try YamlReader.document(text) } catch {
-      throw YamlFile.copied(name, text, upTo: error.line)
+      throw YamlFile.pasteError(name, text, upTo: error.line)
         ?? YamlFileError(file: name, line: error.line, column: error.column, words: error.reason)
     }
   }
@@ -18,7 +18,7 @@ package struct YamlFile: Sendable {
   /// Looks for a code fence, non-ASCII space or full-width colon just before a parse error.
   ///
   /// These come from pasting or a Chinese keyboard, and libyaml reports them later with a misleading message.
-  private static func copied(_ name: String, _ text: String, upTo last: Int) -> YamlFileError? {
+  private static func pasteError(_ name: String, _ text: String, upTo last: Int) -> YamlFileError? {
     let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     for (index, line) in lines.enumerated().prefix(last).suffix(2) {
       // The key and the character after it.
@@ -46,11 +46,11 @@ package struct YamlFile: Sendable {
   package func check(_ node: YamlNode, _ allowed: [String]) throws(YamlFileError) {
     for entry in try entries(of: node) where !allowed.contains(entry.key) {
       let unknown: Bilingual = YamlWords.unknown(what: YamlWords.key, name: entry.key)
-      let nearest = Nearest.name(to: entry.key, in: allowed)
+      let nearest = SpellingSuggestion.name(to: entry.key, in: allowed)
       throw failure(
         nearest == nil
           ? YamlWords.validKeys(unknown: unknown, allowed: Language.list(allowed))
-          : Nearest.text(unknown, nearest), at: entry)
+          : SpellingSuggestion.text(unknown, nearest), at: entry)
     }
   }
 
@@ -86,11 +86,11 @@ package struct YamlFile: Sendable {
 
   /// Throws unless `name` is in `names`; `what` describes the kind of name in the error message.
   func check(
-    _ name: String, isOf names: [String], _ what: Bilingual, at written: some YamlPlaced
+    _ name: String, isOf names: [String], _ what: Bilingual, at written: some YamlPositioned
   ) throws(YamlFileError) {
     guard !names.contains(name) else { return }
     let unknown = YamlWords.unknown(what: what, name: name)
-    throw failure(Nearest.text(unknown, Nearest.name(to: name, in: names)), at: written)
+    throw failure(SpellingSuggestion.text(unknown, SpellingSuggestion.name(to: name, in: names)), at: written)
   }
 
   /// As `check(_:_:)`, but the message does not list the keys.
@@ -130,7 +130,7 @@ package struct YamlFile: Sendable {
   }
 
   /// Returns an error with the given message and position.
-  package func failure(_ words: Bilingual, at written: some YamlPlaced) -> YamlFileError {
+  package func failure(_ words: Bilingual, at written: some YamlPositioned) -> YamlFileError {
     YamlFileError(
       file: name, line: written.line, column: written.column, subject: subject, words: words)
   }
@@ -161,7 +161,7 @@ package struct YamlFileError: Error, Equatable, CustomStringConvertible {
 }
 
 /// A YAML parse error with its position.
-package struct YamlError: Error, YamlPlaced {
+package struct YamlError: Error, YamlPositioned {
   package var reason: Bilingual
-  package var place: YamlPlace
+  package var place: YamlPosition
 }

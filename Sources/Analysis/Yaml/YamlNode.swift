@@ -1,25 +1,25 @@
 internal import CYaml
 
 /// A position in a YAML text; lines and columns count from 1, columns in characters.
-package struct YamlPlace: Equatable, Sendable, YamlPlaced {
+package struct YamlPosition: Equatable, Sendable, YamlPositioned {
   package var line = 1
   package var column = 1
 
-  package var place: YamlPlace { self }
+  package var place: YamlPosition { self }
 }
 
 /// A value that has a position in a YAML text.
-package protocol YamlPlaced: Sendable {
-  var place: YamlPlace { get }
+package protocol YamlPositioned: Sendable {
+  var place: YamlPosition { get }
 }
 
-extension YamlPlaced {
+extension YamlPositioned {
   package var line: Int { place.line }
   package var column: Int { place.column }
 }
 
 /// One value of a YAML document.
-package struct YamlNode: YamlPlaced {
+package struct YamlNode: YamlPositioned {
   package enum Content: Sendable {
     /// A text; `isPlain` when it was written without quotes.
     case scalar(String, isPlain: Bool)
@@ -29,14 +29,14 @@ package struct YamlNode: YamlPlaced {
   }
 
   /// One entry of a mapping, with the position of its key.
-  package struct Entry: YamlPlaced {
+  package struct Entry: YamlPositioned {
     package var key: String
-    package var place: YamlPlace
+    package var place: YamlPosition
     package var value: YamlNode
   }
 
   package var content: Content
-  package var place: YamlPlace
+  package var place: YamlPosition
 
   package var text: String? {
     if case .scalar(let text, _) = content { text } else { nil }
@@ -79,11 +79,11 @@ package struct YamlNode: YamlPlaced {
 @safe
 package struct YamlReader: ~Copyable {
   /// The maximum size of a document in bytes.
-  private static let mostBytes = 4 << 20
+  private static let maxBytes = 4 << 20
   /// The maximum nesting depth; a pattern file needs 6.
-  private static let mostLevels = 32
+  private static let maxDepth = 32
   /// The maximum number of nodes, including keys.
-  private static let mostNodes = 200_000
+  private static let maxNodes = 200_000
 
   /// The libyaml parser, which needs a fixed heap address because it holds a pointer to itself.
   private let parser: UnsafeMutablePointer<yaml_parser_t>
@@ -92,7 +92,7 @@ package struct YamlReader: ~Copyable {
   /// A copy of the relevant fields of a libyaml event.
   private struct Event {
     var type: yaml_event_type_t
-    var place: YamlPlace
+    var place: YamlPosition
     var hasAnchor = false
     var scalar = YamlNode.Content.scalar("", isPlain: true)
   }
@@ -115,12 +115,12 @@ package struct YamlReader: ~Copyable {
   /// - Throws: `YamlError` for the first error found.
   package static func document(_ text: String) throws(YamlError) -> YamlNode {
     let bytes = Array(text.utf8)
-    guard bytes.count <= mostBytes else {
-      throw YamlError(reason: YamlWords.tooLarge(limit: mostBytes), place: YamlPlace())
+    guard bytes.count <= maxBytes else {
+      throw YamlError(reason: YamlWords.tooLarge(limit: maxBytes), place: YamlPosition())
     }
     return try unsafe bytes.withUnsafeBufferPointer { buffer throws(YamlError) in
       guard var reader = YamlReader() else {
-        throw YamlError(reason: YamlWords.memory, place: YamlPlace())
+        throw YamlError(reason: YamlWords.memory, place: YamlPosition())
       }
       unsafe yaml_parser_set_input_string(reader.parser, buffer.baseAddress, buffer.count)
       return try reader.wholeDocument()
@@ -143,12 +143,12 @@ package struct YamlReader: ~Copyable {
   }
 
   private mutating func node(from event: Event, depth: Int) throws(YamlError) -> YamlNode {
-    guard depth < YamlReader.mostLevels else {
-      throw YamlError(reason: YamlWords.tooDeep(limit: YamlReader.mostLevels), place: event.place)
+    guard depth < YamlReader.maxDepth else {
+      throw YamlError(reason: YamlWords.tooDeep(limit: YamlReader.maxDepth), place: event.place)
     }
     nodeCount += 1
-    guard nodeCount <= YamlReader.mostNodes else {
-      throw YamlError(reason: YamlWords.tooLarge(limit: YamlReader.mostNodes), place: event.place)
+    guard nodeCount <= YamlReader.maxNodes else {
+      throw YamlError(reason: YamlWords.tooLarge(limit: YamlReader.maxNodes), place: event.place)
     }
     let content: YamlNode.Content
     switch event.type {
@@ -194,7 +194,7 @@ package struct YamlReader: ~Copyable {
     var event = unsafe yaml_event_t()
     guard unsafe yaml_parser_parse(parser, &event) == 1 else { throw problem() }
     defer { unsafe yaml_event_delete(&event) }
-    var own = unsafe Event(type: event.type, place: YamlPlace(event.start_mark))
+    var own = unsafe Event(type: event.type, place: YamlPosition(event.start_mark))
     switch own.type {
     case YAML_SCALAR_EVENT:
       let scalar = unsafe event.data.scalar
@@ -217,11 +217,11 @@ package struct YamlReader: ~Copyable {
     // A reader error (broken UTF-8) has an offset but no mark.
     return YamlError(
       reason: unsafe parser.pointee.error == YAML_MEMORY_ERROR ? YamlWords.memory : words,
-      place: unsafe YamlPlace(parser.pointee.problem_mark))
+      place: unsafe YamlPosition(parser.pointee.problem_mark))
   }
 }
 
-extension YamlPlace {
+extension YamlPosition {
   fileprivate init(_ mark: yaml_mark_t) {
     self.init(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
   }

@@ -39,33 +39,33 @@ struct MixedNodesCheck {
   private var repeatedClients: Set<UInt64> = []
 
   mutating func observe(_ batch: borrowing RecordBatch, of kind: LogKind) {
-    guard !isMixed, remainingRecords > 0, kind.isOfServer, kind != .access else { return }
+    guard !isMixed, remainingRecords > 0, kind.isServerLog, kind != .access else { return }
     let buffer = batch.buffer.span
     for record in batch.records
-    where record.stamp != Record.noStamp && !Undated.isOrder(record.stamp) {
+    where record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp) {
       observe(
-        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.stamp)
+        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.timestamp)
       if kind != .alipayJraft { remainingRecords -= 1 }
       if isMixed || remainingRecords == 0 { return }
     }
   }
 
   private mutating func observe(_ message: Span<UInt8>, at stamp: Int64) {
-    if Scan.hasPrefix("Node <", in: message) {
+    if ByteSearch.hasPrefix("Node <", in: message) {
       guard let address = Self.field(in: message, after: "/", before: ">") else { return }
       raft.append(address, at: stamp)
       isMixed = raft.changes >= 2
-    } else if Scan.hasPrefix("[DISTRO] Receive distro data", in: message) {
+    } else if ByteSearch.hasPrefix("[DISTRO] Receive distro data", in: message) {
       guard let address = Self.field(in: message, after: "targetServer='", before: "'") else {
         return
       }
       distro.append(address, at: stamp)
       // The sender chooses this address, and peers may know one node both by name and by IP.
       isMixed = distro.concurrent.count >= 3
-    } else if Scan.hasPrefix("Client connection ", in: message) {
+    } else if ByteSearch.hasPrefix("Client connection ", in: message) {
       guard let client = Self.field(in: message, after: "connection ", before: " ") else { return }
       let previous = connected.removeValue(forKey: client)
-      guard Scan.equals(message.extracting(last: 8), " connect") else { return }
+      guard ByteSearch.equals(message.extracting(last: 8), " connect") else { return }
       connected[client] = stamp
       connects += 1
       // An equal timestamp is a duplicated line.
@@ -83,9 +83,9 @@ struct MixedNodesCheck {
   private static func field(
     in message: Span<UInt8>, after opening: StaticString, before closing: StaticString
   ) -> UInt64? {
-    guard let found = Scan.find(opening, in: message) else { return nil }
+    guard let found = ByteSearch.find(opening, in: message) else { return nil }
     let start = found + opening.utf8CodeUnitCount
-    guard let end = Scan.find(closing, in: message, from: start) else { return nil }
-    return Words.hash(message.extracting(start..<end))
+    guard let end = ByteSearch.find(closing, in: message, from: start) else { return nil }
+    return PackedBytes.hash(message.extracting(start..<end))
   }
 }

@@ -4,7 +4,7 @@ import Reports
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
 struct RejectedInput {
   /// One problem for each rejected file, or for each node whose logs are mixed.
-  private(set) var troubles: [Report.Trouble] = []
+  private(set) var troubles: [Report.InputProblem] = []
   private var mixedNodes: Set<NodeID> = []
   private var unreadSources: Set<SourceID> = []
 
@@ -28,7 +28,7 @@ struct RejectedInput {
         continue
       }
       guard !troubles.contains(where: { $0.source == file }) else { continue }
-      var trouble = Report.Trouble(file, notice.text)
+      var trouble = Report.InputProblem(file, notice.text)
       trouble.isRejection = true
       troubles.append(trouble)
     }

@@ -26,7 +26,7 @@ struct TimestampCheck {
       guard remainingLines > 0 else { return }
       var start = Int(record.bytes.start)
       let end = Int(record.bytes.end)
-      if record.stamp != Record.noStamp, !Undated.isOrder(record.stamp) {
+      if record.timestamp != Record.noTimestamp, !SyntheticTime.isOrder(record.timestamp) {
         read += 1
         remainingLines -= 1
         start = Int(record.message.end) + 1

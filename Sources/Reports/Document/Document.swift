@@ -1,25 +1,25 @@
 /// A format-independent block of a document, such as a heading, paragraph or table.
 ///
-/// Its text is not escaped: `Phrase` marks the untrusted parts, and each writer escapes them.
-package enum Block: Sendable, Equatable {
+/// Its text is not escaped: `RichText` marks the untrusted parts, and each writer escapes them.
+package enum DocumentBlock: Sendable, Equatable {
   /// A title; level 1 is that of the whole document.
-  case heading(Phrase, level: Int)
-  case paragraph(Phrase)
-  case list([Phrase], isNumbered: Bool = false)
+  case heading(RichText, level: Int)
+  case paragraph(RichText)
+  case list([RichText], isNumbered: Bool = false)
   case table(Table)
   /// A command as it is typed in a shell.
   case command(String)
   /// A titled group of blocks that can be collapsed.
-  case part(Phrase, level: Int, [Block])
+  case part(RichText, level: Int, [DocumentBlock])
   /// A chart of instance visibility over time.
-  case picture(Picture)
-  /// The lines that a document cites; `Inline.evidence` links to them.
+  case picture(TimelineChart)
+  /// The lines that a document cites; `InlineElement.evidence` links to them.
   case evidence([CitedLine])
   /// The only blocks that may differ between two runs over the same logs.
-  case ofRun([Block])
+  case ofRun([DocumentBlock])
 
   /// All text in the block, in order, except cited lines and commands.
-  var phrases: [Phrase] {
+  var phrases: [RichText] {
     switch self {
     case .heading(let phrase, _), .paragraph(let phrase): [phrase]
     case .list(let items, _): items
@@ -34,9 +34,9 @@ package enum Block: Sendable, Equatable {
 /// A table whose rows all have as many cells as the header.
 package struct Table: Sendable, Equatable {
   /// The titles of the columns.
-  package var head: [Phrase]
+  package var head: [RichText]
   /// The cells of each row, from top to bottom.
-  package var rows: [[Phrase]]
+  package var rows: [[RichText]]
   /// The HTML link target of each row's first cell, as relative path components, by row index.
   var pages: [Int: [String]] = [:]
 }
@@ -46,83 +46,83 @@ package struct CitedLine: Sendable, Equatable {
   /// The evidence id that links refer to, such as `e12`.
   package var id: String
   /// The record's location: node, file and line number.
-  package var place: Phrase
+  package var location: RichText
   /// The record as it was written.
   package var text: String
 }
 
 /// The content of an HTML page: the verdict, followed by collapsible sections.
 ///
-/// Like a `Block`, it has no markup and nothing in it is escaped.
-struct Page: Sendable {
+/// Like a `DocumentBlock`, it has no markup and nothing in it is escaped.
+struct HTMLPage: Sendable {
   /// A titled, collapsible part of the page.
   struct Section: Sendable {
-    var title: Phrase
-    var content: Content
+    var title: RichText
+    var content: SectionContent
     var isOpen = true
   }
 
-  enum Content: Sendable {
-    case blocks([Block])
-    case cards([Card], Tone)
-    case activity(Activity)
+  enum SectionContent: Sendable {
+    case blocks([DocumentBlock])
+    case cards([TaskCard], SemanticColor)
+    case activity(ActivityHistogram)
   }
 
   /// A box on the page that shows one task, or the tasks of one cluster.
-  struct Card: Sendable {
-    var says: Phrase
+  struct TaskCard: Sendable {
+    var says: RichText
     /// The task's start time and evidence links.
-    var footnote = Phrase()
-    var items: [Item] = []
+    var footnote = RichText()
+    var items: [CardItem] = []
     /// The number of items omitted from the card.
     var leftOut = 0
   }
 
   /// One instance or finding of a card, with its own command.
-  struct Item: Sendable {
-    var name: Phrase
+  struct CardItem: Sendable {
+    var name: RichText
     var command: String?
   }
 
   /// A histogram of events over the time range of the logs.
-  struct Activity: Sendable {
+  struct ActivityHistogram: Sendable {
     /// The number of equal time slots in the histogram.
     static let slots = 60
 
     struct Series: Sendable {
-      var name: Phrase
-      var tone: Tone
+      var name: RichText
+      var tone: SemanticColor
       /// The non-empty slots, with their zero-based index, count and tooltip.
-      var bars: [(slot: Int, count: Int, says: Phrase)]
+      var bars: [(slot: Int, count: Int, says: RichText)]
     }
 
     var time: ClosedRange<Int64>
-    var ticks: [Picture.Tick]
+    var ticks: [TimelineChart.AxisTick]
     var series: [Series]
   }
 
-  var title: Phrase
-  var verdict: Phrase
+  var title: RichText
+  var verdict: RichText
   /// The verdict's colour, or nil if it is neutral.
-  var tone: Tone?
+  var tone: SemanticColor?
   /// The blocks shown below the verdict.
-  var notes: [Block]
+  var notes: [DocumentBlock]
   /// The placeholder text of the search field.
   var filter = WordingPicture.filter.text
   var sections: [Section]
 }
 
-extension Page {
+extension HTMLPage {
   /// The page of a document whose first paragraph is its verdict.
-  init(_ title: Phrase, _ blocks: [Block]) {
+  init(_ title: RichText, _ blocks: [DocumentBlock]) {
     let lead = blocks.prefix { $0.sectionTitle == nil }
     self.init(
-      title: title, verdict: lead.first?.phrases.first ?? Phrase(), notes: Array(lead.dropFirst()),
-      sections: Page.sections(Array(blocks.dropFirst(lead.count))))
+      title: title, verdict: lead.first?.phrases.first ?? RichText(), notes: Array(lead.dropFirst()),
+      sections: HTMLPage.sections(Array(blocks.dropFirst(lead.count))))
   }
 
   /// A section for each heading of level 2, with the blocks that follow it.
-  static func sections(_ blocks: [Block], areOpen: Bool = true) -> [Section] {
+  static func sections(_ blocks: [DocumentBlock], areOpen: Bool = true) -> [Section] {
     blocks.indices.compactMap { place in
       blocks[place].sectionTitle.map { title in
         let own = blocks[(place + 1)...].prefix { $0.sectionTitle == nil }
@@ -132,9 +132,9 @@ extension Page {
   }
 
   /// Every block of the page, in order; a card counts as a paragraph.
-  var blocks: [Block] {
+  var blocks: [DocumentBlock] {
     notes
-      + sections.flatMap { section -> [Block] in
+      + sections.flatMap { section -> [DocumentBlock] in
         switch section.content {
         case .blocks(let blocks): blocks
         case .cards(let cards, _): cards.map { .paragraph($0.says + $0.footnote) }
@@ -144,8 +144,8 @@ extension Page {
   }
 }
 
-extension Block {
-  fileprivate var sectionTitle: Phrase? {
+extension DocumentBlock {
+  fileprivate var sectionTitle: RichText? {
     if case .heading(let title, 2) = self { title } else { nil }
   }
 }

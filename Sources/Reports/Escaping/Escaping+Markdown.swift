@@ -58,12 +58,12 @@ extension Escaping {
 
   /// Escapes one word of printable ASCII for Markdown and appends it.
   private static func append(word: ArraySlice<UInt8>, to result: inout [UInt8]) {
-    if linksItself(word) {
+    if isAutolinked(word) {
       // Keep surrounding brackets and punctuation outside the code span.
       let opening = word.prefix { $0 == UInt8(ascii: "(") }
       let closing = word.reversed().prefix { [UInt8](").,;".utf8).contains($0) }
       let core = word.dropFirst(opening.count).dropLast(closing.count)
-      guard !core.isEmpty, linksItself(core) else {
+      guard !core.isEmpty, isAutolinked(core) else {
         result += code(String(decoding: word, as: UTF8.self)).utf8
         return
       }
@@ -94,7 +94,7 @@ extension Escaping {
   }
 
   /// True if a Markdown renderer may turn the word into a link or mention automatically.
-  private static func linksItself(_ word: ArraySlice<UInt8>) -> Bool {
+  private static func isAutolinked(_ word: ArraySlice<UInt8>) -> Bool {
     for i in word.indices {
       let next = i + 1 < word.endIndex ? word[i + 1] : 0
       switch word[i] {

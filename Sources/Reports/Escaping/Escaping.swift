@@ -164,7 +164,7 @@ extension Escaping {
   }
 
   private static func isPlain(_ byte: UInt8) -> Bool {
-    byte.isKeySign || "=/:,+@%".utf8.contains(byte)
+    byte.isKeyCharacter || "=/:,+@%".utf8.contains(byte)
   }
 
   /// A shell expression for a control character, such as `"$(printf '\033')"`.
@@ -183,7 +183,7 @@ extension Escaping {
   /// Percent-encodes all but unreserved characters and `@`, so that neither a URL nor a shell interprets the text (RFC 3986, 2.3).
   static func urlComponent(_ text: String) -> String {
     text.utf8.map { byte in
-      byte.isKeySign || "~@".utf8.contains(byte)
+      byte.isKeyCharacter || "~@".utf8.contains(byte)
         ? String(Unicode.Scalar(byte)) : "%" + String(byte, radix: 16, width: 2).uppercased()
     }.joined()
   }

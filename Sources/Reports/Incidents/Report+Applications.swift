@@ -11,9 +11,9 @@ extension Report {
   /// The two were analysed separately and are joined only by time. An application error during a node problem counts as
   /// its consequence; errors around the shutdown of the whole cluster are dropped.
   ///
-  /// `world` is the applications' state. Their registrations supply the ports that server logs omit.
+  /// `clusterState` is the applications' state. Their registrations supply the ports that server logs omit.
   /// - Complexity: O(findings of both)
-  package mutating func take(applications other: Report, of world: World) {
+  package mutating func merge(applications other: Report, of clusterState: ClusterState) {
     applications = other.nodes.map(\.id)
     // Number the other report's evidence after this report's.
     let before = evidence.count
@@ -21,7 +21,7 @@ extension Report {
     var cited: Set<String> = []
     for found in other.findings where found.severity >= .notice {
       guard let began = found.interval.from,
-        Undated.holds(began) || began < (shutdown ?? .max) - Report.beforeShutdown
+        SyntheticTime.holds(began) || began < (shutdown ?? .max) - Report.beforeShutdown
       else { continue }
       var finding = found
       finding.evidence = found.evidence.map(renumbered)
@@ -34,33 +34,33 @@ extension Report {
       }
       cited.formUnion(found.evidence)
       findings.append(finding)
-      let cause = disturbances.lastIndex { one in
+      let cause = nodeProblems.lastIndex { one in
         began >= (one.interval.from ?? .min)
           && began <= (one.interval.to ?? .max - Report.reconnecting) + Report.reconnecting
       }
-      if let cause { disturbances[cause].findings.append(finding.id) }
+      if let cause { nodeProblems[cause].findings.append(finding.id) }
     }
     for var line in other.evidence.read(cited) {
       line.id = renumbered(line.id)
       evidence.append(line)
     }
-    takePorts(from: world)
-    take(findings)
+    fillPorts(from: clusterState)
+    setFindings(findings)
   }
 
   /// Sets the findings, most severe first, and groups them into incidents.
   /// - Complexity: O(n log n)
-  mutating func take(_ all: [Finding]) {
+  mutating func setFindings(_ all: [Finding]) {
     findings = all.sorted(on: { (-$0.severity.rank, $0.interval.from ?? 0, $0.rule, $0.id) }, by: <)
-    incidents = Grouping.incidents(of: findings)
+    incidents = IncidentGrouping.incidents(of: findings)
   }
 
   /// Fills in ports that server logs omit, as for gRPC clients, if the application registered exactly one.
-  private mutating func takePorts(from world: World) {
-    let names = world.names
+  private mutating func fillPorts(from clusterState: ClusterState) {
+    let names = clusterState.names
     // Service and address alone: the client does not write the group of a service that it registers over gRPC.
     var ports: [Subject: Set<Int>] = [:]
-    for instance in world.registering {
+    for instance in clusterState.registering {
       let address = names.address(instance)
       let key = Subject(
         service: names.serviceName(names.service(instance)), ip: names.text(names.ip(address)))
@@ -72,7 +72,7 @@ extension Report {
     }
     for i in operations.indices { complete(&operations[i].subject) }
     for i in findings.indices { complete(&findings[i].subject) }
-    for i in open.indices { complete(&open[i].subject) }
+    for i in unresolvedIssues.indices { complete(&unresolvedIssues[i].subject) }
     for i in timelines.indices { complete(&timelines[i].subject) }
   }
 }

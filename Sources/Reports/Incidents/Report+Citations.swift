@@ -4,49 +4,49 @@ extension Report {
   /// The records that a report cites, in the order of their ids.
   ///
   /// A document shows a few hundred of up to a hundred thousand records, so their text is loaded on demand. The text is
-  /// raw: pass it through `Outgoing` before showing it.
+  /// raw: pass it through `Redacted` before showing it.
   package struct Citations: Sendable, ExpressibleByArrayLiteral {
-    typealias Row = (ref: RecordRef, node: NodeID, at: Instant?)
+    typealias CitationRow = (ref: RecordRef, node: NodeID, at: Instant?)
 
     /// References to the records whose text is still on disk, numbered from "e1".
-    private var rows: [Row] = []
+    private var rows: [CitationRow] = []
     private var nodeNames: [String] = []
-    private var texts: (any EvidenceTexts)?
+    private var texts: (any EvidenceLoader)?
     /// Records that were added with their text; they are indexed after `rows`.
-    private var held: [Evidence] = []
-    private var places: [String: Int] = [:]
+    private var loadedRecords: [Evidence] = []
+    private var indexByID: [String: Int] = [:]
 
     package init(_ records: [Evidence]) { for record in records { append(record) } }
     package init(arrayLiteral records: Evidence...) { self.init(records) }
-    init(_ rows: [Row], nodeNames: [String], _ texts: some EvidenceTexts) {
+    init(_ rows: [CitationRow], nodeNames: [String], _ texts: some EvidenceLoader) {
       (self.rows, self.nodeNames, self.texts) = (rows, nodeNames, texts)
     }
 
-    package var count: Int { rows.count + held.count }
+    package var count: Int { rows.count + loadedRecords.count }
 
     package mutating func append(_ record: Evidence) {
-      if places[record.id] == nil { places[record.id] = count }
-      held.append(record)
+      if indexByID[record.id] == nil { indexByID[record.id] = count }
+      loadedRecords.append(record)
     }
 
-    private func place(_ id: String) -> Int? {
+    private func recordIndex(_ id: String) -> Int? {
       let number = Evidence.number(id)
-      return rows.indices.contains(number - 1) ? number - 1 : places[id]
+      return rows.indices.contains(number - 1) ? number - 1 : indexByID[id]
     }
 
     /// The record with this id, possibly without its text, or nil if the report does not cite it.
-    package subscript(id: String) -> Evidence? { place(id).map(record) }
+    package subscript(id: String) -> Evidence? { recordIndex(id).map(record) }
 
     /// Loads the records with these ids and their text, sorted by id and without duplicates.
     package func read(_ ids: some Sequence<String>) -> [Evidence] {
-      read(places: Set(ids.compactMap(place)).sorted())
+      read(indices: Set(ids.compactMap(recordIndex)).sorted())
     }
 
     /// All records with their texts.
-    package var all: [Evidence] { read(places: Array(0..<count)) }
+    package var all: [Evidence] { read(indices: Array(0..<count)) }
 
     private func record(_ place: Int) -> Evidence {
-      guard place < rows.count else { return held[place - rows.count] }
+      guard place < rows.count else { return loadedRecords[place - rows.count] }
       let (ref, node) = (rows[place].ref, Int(rows[place].node.rawValue))
       return Evidence(
         id: Evidence.id(place + 1), node: node < nodeNames.count ? nodeNames[node] : "",
@@ -55,11 +55,11 @@ extension Report {
     }
 
     /// Bytes of raw records read per batch.
-    private static let atATime = 32 << 20
+    private static let batchBytes = 32 << 20
 
     /// Loads the records at these indices, in batches and in file order.
     /// - Complexity: one pass over each compressed file that holds one of them
-    func read(places: [Int]) -> [Evidence] {
+    func read(indices places: [Int]) -> [Evidence] {
       var records = places.map(record)
       let refs = places.prefix { $0 < rows.count }.map { rows[$0].ref }
       var order = refs.indices.sorted {
@@ -67,17 +67,17 @@ extension Report {
         return (a.source.rawValue, a.file, a.offset) < (b.source.rawValue, b.file, b.offset)
       }[...]
       while !order.isEmpty, let texts {
-        var room = Citations.atATime
+        var remainingBytes = Citations.batchBytes
         let part = order.prefix { place in
-          defer { room -= Int(refs[place].length) }
-          return room > 0
+          defer { remainingBytes -= Int(refs[place].length) }
+          return remainingBytes > 0
         }
         order = order.dropFirst(part.count)
         for (place, text) in zip(part, texts.texts(part.map { refs[$0] })) {
           guard let text else { continue }
           records[place].sha256 = SHA256.hexadecimal(text.span)
-          records[place].text = Excerpt.text(text.span).text
-          records[place].written = Evidence.stamp(records[place].text)
+          records[place].text = RecordExcerpt.text(text.span).text
+          records[place].written = Evidence.timestamp(records[place].text)
         }
       }
       return records
@@ -97,7 +97,7 @@ extension Report.Evidence {
   /// Extracts a record's timestamp exactly as logged, or "" if it has none.
   ///
   /// This is the first 23 characters of a dated line, or the bracketed part of an access log line.
-  package static func stamp(_ text: String) -> String {
+  package static func timestamp(_ text: String) -> String {
     // Timestamps are ASCII, so scan bytes: characters cost ten times as much.
     let line = text.utf8.prefix { $0 != 0x0A }
     let isDated = isNumber(line.first) && line.dropFirst(4).first == UInt8(ascii: "-")

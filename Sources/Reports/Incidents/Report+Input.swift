@@ -13,13 +13,13 @@ extension Report {
   ///
   /// `from` and `to` are the times of the first and last line, in ms since the epoch. `zoneMinutes` is the first node's
   /// zone, east of UTC, or nil if unknown. `offset` is the known or assumed UTC offset of that zone, in ms.
-  package typealias OtherTime = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
+  package typealias LogTimeRange = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
 
   /// A node whose logs could not be read, with the reason and remedy; the report covers only the other nodes.
   package typealias UnreadNode = (node: String, reason: Text)
 
   /// Input byte counts by outcome; `bytes` is the sum of the other byte counts.
-  package struct Totals: Sendable, Equatable {
+  package struct ByteTotals: Sendable, Equatable {
     /// Files found, read or not.
     package var files = 0
     /// The total input size: uncompressed for files that were read, on disk for the others.
@@ -40,7 +40,7 @@ extension Report {
   }
 
   /// A file that was found but not read as a log.
-  package struct Skipped: Sendable, Equatable {
+  package struct SkippedInput: Sendable, Equatable {
     /// The node that the file belongs to, if any.
     package var node: String?
     /// The file's path, in the same form as `Evidence.file`.
@@ -79,7 +79,7 @@ extension Report {
   }
 
   /// A summary of one file's records that arrived after the reordering window had closed.
-  package struct LateRow: Sendable, Equatable {
+  package struct LateRecordSummary: Sendable, Equatable {
     package var node = ""
     package var file = ""
     package var count = 0
@@ -93,14 +93,14 @@ extension Report {
 
 // Notices about input that could not be read or evaluated.
 
-extension Report.Trouble {
+extension Report.InputProblem {
   /// Creates a notice about a file, filling its placeholders with numbers.
   package init(_ source: String, _ notice: WordingNotice, _ numbers: [String: some BinaryInteger]) {
     self.init(source, Wording.fill(notice.text, numbers.mapValues { Report.Text(String($0)) }))
   }
 
   /// A notice for a file that was given as a log, or is named like one, but has no recognised line.
-  package static func unrecognised(_ row: Report.Skipped) -> Report.Trouble {
+  package static func unrecognised(_ row: Report.SkippedInput) -> Report.InputProblem {
     let first = row.shape.map { shape in
       Wording.fill(WordingNotice.firstLine.text, ["shape": Report.Text(shape)])
     }
@@ -109,13 +109,13 @@ extension Report.Trouble {
       "first": first ?? Report.Text(),
     ]
     let words: WordingNotice = row.reason == .binary ? .binary : .unrecognised
-    return Report.Trouble(row.file, Wording.fill(words.text, places))
+    return Report.InputProblem(row.file, Wording.fill(words.text, places))
   }
 
-  package init(_ source: String, _ says: Report.Text) { self.init(source: source, says: says) }
+  package init(_ source: String, _ says: Report.Text) { self.init(source: source, message: says) }
 }
 
-extension Report.NotEvaluable {
+extension Report.UnevaluatedRule {
   /// Describes why a rule cannot be evaluated for a node, and how to get the missing log lines.
   package init(_ rule: Rule, _ node: String, _ reason: WordingNotice, _ remedy: WordingNotice) {
     self.init(rule: rule.rawValue, node: node, reason: reason.text, remedy: remedy.text)
@@ -131,15 +131,15 @@ package struct UnmatchedLines {
   /// An example record for each row, by row index.
   package private(set) var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
 
-  private static let most = 100
+  private static let maxRows = 100
   /// The maximum number of line shapes stored while merging the sources.
-  private static let held = 16 * 1_024
+  private static let maxShapes = 16 * 1_024
 
-  package init(_ sources: [(id: SourceID, node: NodeID, shapes: Shapes)]) {
-    var all = Shapes(capacity: UnmatchedLines.held)
+  package init(_ sources: [(id: SourceID, node: NodeID, shapes: UnmatchedLineCounter)]) {
+    var all = UnmatchedLineCounter(capacity: UnmatchedLines.maxShapes)
     for source in sources { all.merge(source.shapes) }
     let nodes = Dictionary(firstOf: sources.map { ($0.id, $0.node) })
-    for shape in all.sorted().prefix(UnmatchedLines.most) {
+    for shape in all.sorted().prefix(UnmatchedLines.maxRows) {
       examples[rows.count] = (shape.example, nodes[shape.example.source] ?? .none)
       rows.append(
         Report.UnmatchedShape(

@@ -4,7 +4,7 @@ extension Report {
   /// An acknowledged problem from the `--known` file.
   ///
   /// Matching findings are listed separately and raise no alarm.
-  package struct Known: Sendable, Equatable {
+  package struct KnownIssue: Sendable, Equatable {
     /// The rule id or kind of node problem to match.
     package var rule: String
     /// The IP, ip:port, service or node to match; nil matches every finding of the rule.
@@ -15,7 +15,7 @@ extension Report {
     /// The 1-based line at which the entry begins in its file.
     package var line: Int
     /// True if the entry expired before the logs end; it then matches nothing.
-    package var isOver = false
+    package var isExpired = false
     /// Ids of the findings and node problems that the entry matches.
     package var matches: [String] = []
 
@@ -34,40 +34,40 @@ extension Report {
   ///
   /// The consequences of a matched node problem match too, except for unresolved findings about an instance.
   /// - Complexity: O(findings × entries)
-  package mutating func match(_ entries: [Known]) {
+  package mutating func match(_ entries: [KnownIssue]) {
     known = entries
     guard !entries.isEmpty else { return }
     let today = lastDay
-    for place in known.indices { known[place].isOver = known[place].until ?? today < today }
+    for place in known.indices { known[place].isExpired = known[place].until ?? today < today }
     func place(_ rule: String, _ names: @autoclosure () -> [String]) -> Int? {
       known.firstIndex { entry in
-        entry.rule == rule && !entry.isOver && (entry.about.map(names().contains) ?? true)
+        entry.rule == rule && !entry.isExpired && (entry.about.map(names().contains) ?? true)
       }
     }
     var places: [String: Int] = [:]
     var causes: [String: Int] = [:]
-    for one in disturbances {
+    for one in nodeProblems {
       places[one.id] = place(one.kind, one.nodes)
       for finding in one.findings where causes[finding] == nil { causes[finding] = places[one.id] }
     }
     for finding in findings {
-      let isLeft = finding.isOfInstance && finding.healed == false
+      let isLeft = finding.isAboutInstance && finding.healed == false
       places[finding.id] = place(finding.rule, finding.names) ?? (isLeft ? nil : causes[finding.id])
     }
-    for id in disturbances.map(\.id) + findings.map(\.id) {
+    for id in nodeProblems.map(\.id) + findings.map(\.id) {
       if let place = places[id] { known[place].matches.append(id) }
     }
   }
 
   /// The date of the last record in the nodes' zone, or empty if there is none.
   private var lastDay: String {
-    guard let end = span.to, !Undated.holds(end) else { return "" }
+    guard let end = span.to, !SyntheticTime.holds(end) else { return "" }
     let minutes = nodes.lazy.compactMap(\.zone.last).first?.minutes ?? 0
     return String(RFC3339.text(end + Int64(minutes) * 60_000).prefix(10))
   }
 
   /// The user's reason for each acknowledged finding and node problem, by id.
-  package var reasons: [String: String] {
+  package var knownReasons: [String: String] {
     Dictionary(firstOf: known.flatMap { entry in entry.matches.map { ($0, entry.because) } })
   }
 
@@ -80,7 +80,7 @@ extension Report {
     let targets = Set(
       findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map { target($0.subject) })
     var copy = without(ids)
-    copy.open.removeAll { targets.contains(target($0.subject)) }
+    copy.unresolvedIssues.removeAll { targets.contains(target($0.subject)) }
     return copy
   }
 
@@ -88,9 +88,9 @@ extension Report {
   package func without(_ ids: Set<String>) -> Report {
     guard !ids.isEmpty else { return self }
     var copy = without(findings: ids)
-    copy.disturbances.removeAll { ids.contains($0.id) }
-    for place in copy.disturbances.indices {
-      copy.disturbances[place].findings.removeAll { ids.contains($0) }
+    copy.nodeProblems.removeAll { ids.contains($0.id) }
+    for place in copy.nodeProblems.indices {
+      copy.nodeProblems[place].findings.removeAll { ids.contains($0) }
     }
     return copy
   }

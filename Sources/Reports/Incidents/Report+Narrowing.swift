@@ -3,7 +3,7 @@ internal import Analysis
 // Narrows a report to one instance, service, client or node.
 extension Report {
   /// True if the report has an ip, ip:port, service, client or node of that name.
-  package func knows(_ word: String) -> Bool {
+  package func mentions(_ word: String) -> Bool {
     nodes.contains { $0.id == word } || findings.contains { $0.names.contains(word) }
       || !subjects(named: word).isEmpty
   }
@@ -14,16 +14,16 @@ extension Report {
   private func subjects(named word: String) -> Set<Subject> {
     var all = Set(findings.map(\.subject))
     all.formUnion(timelines.map(\.subject))
-    all.formUnion(open.map(\.subject))
+    all.formUnion(unresolvedIssues.map(\.subject))
     for operation in operations { all.formUnion(operation.subjects) }
     let exact = all.filter { $0.names.contains(word) }
     guard let port = word.split(separator: ":").last.flatMap({ Int($0) }) else { return exact }
-    let services = Set(exact.map(\.ofService))
+    let services = Set(exact.map(\.serviceOnly))
     return exact.union(
       all.filter { subject in
         var completed = subject
         completed.port = subject.port ?? port
-        return completed.address == word && (exact.isEmpty || services.contains(subject.ofService))
+        return completed.address == word && (exact.isEmpty || services.contains(subject.serviceOnly))
       })
   }
 
@@ -32,12 +32,12 @@ extension Report {
   package func about(_ word: String) -> Report {
     let isNode = nodes.contains { $0.id == word }
     let named = subjects(named: word)
-    let services = Set(named.map(\.ofService))
-    let open = open.filter { one in
+    let services = Set(named.map(\.serviceOnly))
+    let open = unresolvedIssues.filter { one in
       if isNode { return one.nodes.contains(word) || named.contains(one.subject) }
       let mayBeMeant =
         one.operation != nil && one.subject.ip == nil
-        && (one.subject.service == nil || services.contains(one.subject.ofService))
+        && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
       return named.contains(one.subject) || mayBeMeant
     }
     let operations = operations.filter {
@@ -46,31 +46,31 @@ extension Report {
     var kept = Set(
       findings.filter { named.contains($0.subject) || $0.names.contains(word) }.map(\.id))
     let causes = Set(operations.flatMap(\.effects).compactMap(\.lag?.cause))
-    let problems = disturbances.filter { one in
+    let problems = nodeProblems.filter { one in
       one.nodes.contains(word) || !kept.isDisjoint(with: one.findings) || causes.contains(one.id)
         || !one.isOver && !named.isEmpty
     }
     if !named.isEmpty {
-      let explainedElsewhere = followers.subtracting(problems.flatMap(\.findings))
+      let explainedElsewhere = consequenceIDs.subtracting(problems.flatMap(\.findings))
       kept.formUnion(
         Set(findings.filter(isOpenNodeFault).map(\.id)).subtracting(explainedElsewhere))
     }
     var copy = without(findings: Set(findings.map(\.id)).subtracting(kept))
-    (copy.open, copy.operations, copy.disturbances) = (open, operations, problems)
+    (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
     for index in problems.indices {
-      copy.disturbances[index].findings.removeAll { !kept.contains($0) }
-      if !isNode { copy.disturbances[index].lacking.removeAll { !$0.subject.names.contains(word) } }
+      copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
+      if !isNode { copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) } }
     }
     copy.timelines.removeAll { !named.contains($0.subject) && !isNode }
     copy.uncited = [:]
     // Otherwise the answer would say that all nodes were healthy.
-    if problems.isEmpty { copy.tellsDisturbances = false }
+    if problems.isEmpty { copy.includesNodeProblems = false }
     return copy
   }
 
   /// True for a fault of a whole server that continues when the logs end.
   private func isOpenNodeFault(_ finding: Finding) -> Bool {
-    finding.isLeftToDo && finding.subject == Subject() && !finding.isOfLogs
+    finding.isLeftToDo && finding.subject == Subject() && !finding.isAboutLogs
       && (!finding.isLoggedError || finding.verdict == .proved)
       && !finding.nodes.affected.contains(where: applications.contains)
   }

@@ -2,7 +2,7 @@ import Analysis
 
 extension Report {
   /// A problem of nodes or network links, with the findings that it caused.
-  package struct Disturbance: Sendable {
+  package struct NodeProblem: Sendable {
     package var id = ""
     /// One of cut-off, link, port-closed, paused, down, slow, log-hole, misconfigured.
     package var kind = ""
@@ -16,12 +16,12 @@ extension Report {
     package var text = Text()
     package var advice: [Text] = []
     /// The title and advice to use when `{count}` nodes had the same problem; not part of the JSON report.
-    package var ofMany = (title: Text(), advice: Text())
+    package var groupTexts = (title: Text(), advice: Text())
     /// True if the node was shut down cleanly and started again; not part of the JSON report.
     package var isRestart = false
     package var evidence: [String] = []
     /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
-    package var lacking: [Lack] = []
+    package var missingInstances: [MissingInstance] = []
     /// Ids of the findings that this problem caused.
     package var findings: [String] = []
 
@@ -37,13 +37,13 @@ extension Report {
   }
 
   /// An instance that some nodes do not have.
-  package struct Lack: Sendable {
+  package struct MissingInstance: Sendable {
     package var nodes: [String] = []
     package var subject = Subject()
   }
 
   /// Something that is left to do, or to be checked, when the logs end.
-  package struct OpenEnd: Sendable {
+  package struct UnresolvedIssue: Sendable {
     /// One of still-shown, empty.
     package var kind = ""
     /// A one-word identifier of why the issue is unresolved.
@@ -66,18 +66,18 @@ extension Report {
     package var evidence: [String] = []
 
     /// True for a failed console action whose instance no log line names.
-    var isUnnamed: Bool { reason == Analysis.OpenEnd.Reason.unnamed.rawValue }
+    var isUnnamed: Bool { reason == Analysis.UnresolvedIssue.Reason.unnamed.rawValue }
     /// True if some nodes have not applied a successful operation, or may not have.
-    var isLag: Bool { reason == Analysis.OpenEnd.Reason.neverArrived.rawValue }
+    var isLag: Bool { reason == Analysis.UnresolvedIssue.Reason.neverArrived.rawValue }
   }
 
   /// Ids of the findings caused by a node problem.
   /// - Complexity: O(these findings)
-  package var followers: Set<String> { Set(disturbances.flatMap(\.findings)) }
+  package var consequenceIDs: Set<String> { Set(nodeProblems.flatMap(\.findings)) }
 }
 
 // Conversions for consumers that handle only findings.
-extension Report.Disturbance {
+extension Report.NodeProblem {
   /// The node problem as a finding, with the severity of its worst consequence.
   /// - Complexity: O(findings of `report`)
   package func asFinding(of report: Report) -> Report.Finding {
@@ -85,19 +85,19 @@ extension Report.Disturbance {
     return Report.Finding(
       id: id, rule: kind,
       severity: report.findings.lazy.filter { caused.contains($0.id) }.map(\.severity).max()
-        ?? .notice, verdict: verdict, nodes: Report.Nodes(affected: nodes), interval: interval,
+        ?? .notice, verdict: verdict, nodes: Report.NodeRoles(affected: nodes), interval: interval,
       healed: isOver, title: title, text: text, advice: advice, evidence: evidence)
   }
 }
 
-extension Report.OpenEnd {
+extension Report.UnresolvedIssue {
   /// The issue as an ongoing finding; it is only a notice if it depends on the operator's intent.
   var asFinding: Report.Finding {
     // A script must not take a node that may be lagging for an all-clear.
     Report.Finding(
       id: operation ?? "", rule: kind,
       severity: isCertain ? .critical : isLag ? .warning : .notice, verdict: .proved,
-      subject: subject, nodes: Report.Nodes(affected: nodes),
+      subject: subject, nodes: Report.NodeRoles(affected: nodes),
       interval: Report.Interval(from: since), healed: false, title: text, advice: advice,
       evidence: evidence)
   }
@@ -105,44 +105,44 @@ extension Report.OpenEnd {
 
 // Properties from the rule's descriptor. A rule unknown to this release gets neutral defaults.
 extension Report.Finding {
-  private var card: RuleCard? { Rule(rawValue: rule)?.card }
+  private var descriptor: RuleDescriptor? { Rule(rawValue: rule)?.card }
 
   /// A grouping key shared by findings that differ only in their instance or node.
   var kind: String { "\(rule) \(variant) \(reason)" }
 
   /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
-  var topic: Int { card?.topic.rawValue ?? 0 }
+  var topic: Int { descriptor?.topic.rawValue ?? 0 }
 
   /// True for a permanent limitation of the Nacos version, as opposed to the result of a request.
-  var isStanding: Bool { card?.isStanding ?? false }
+  var isStanding: Bool { descriptor?.isStanding ?? false }
 
   /// True if the problem is still ongoing when the logs end.
-  package var goesOn: Bool {
-    healed.map { !$0 } ?? (isStanding || card?.topic == .nodes || card?.topic == .logs)
+  package var isOngoing: Bool {
+    healed.map { !$0 } ?? (isStanding || descriptor?.topic == .nodes || descriptor?.topic == .logs)
   }
 
   /// True if the finding is a fault only when the operator did not intend it.
-  package var dependsOnIntent: Bool { card?.dependsOnIntent ?? false }
+  package var dependsOnIntent: Bool { descriptor?.dependsOnIntent ?? false }
 
   /// True if the finding is only about the logs themselves, not about the cluster.
-  package var isOfLogs: Bool { card?.topic == .logs && variant.isEmpty }
+  package var isAboutLogs: Bool { descriptor?.topic == .logs && variant.isEmpty }
 
   /// True if the finding affects a specific instance or service, rather than a node or its logs.
-  package var isOfInstance: Bool {
-    switch card?.topic {
+  package var isAboutInstance: Bool {
+    switch descriptor?.topic {
     case .instance, .spread, .view: subject != Report.Subject()
     case .nodes, .logs, nil: false
     }
   }
 
   /// True if the finding can explain why a change was late, lost or undone on a node.
-  package var isReason: Bool { card?.role == .reason }
+  package var isReason: Bool { descriptor?.role == .reason }
 
   /// True if a fault of a node can be the cause of this finding.
-  package var mayHaveReason: Bool { card?.role == .outcome }
+  package var mayHaveReason: Bool { descriptor?.role == .outcome }
 
   /// True for an ongoing fault that needs action regardless of the operator's intent.
-  package var isLeftToDo: Bool { severity >= .warning && goesOn && !dependsOnIntent }
+  package var isLeftToDo: Bool { severity >= .warning && isOngoing && !dependsOnIntent }
 
   /// True if the finding reports an error line from a log.
   package var isLoggedError: Bool { rule == Rule.loggedError.rawValue }
@@ -151,14 +151,14 @@ extension Report.Finding {
   var isEmptyService: Bool { rule == Rule.serviceEmpty.rawValue }
 
   /// True if the finding reports a service that still has no instance when the logs end.
-  var isStillEmpty: Bool { isEmptyService && goesOn }
+  var isStillEmpty: Bool { isEmptyService && isOngoing }
 
   /// True for an error with a known reason that was logged many times or keeps recurring.
-  var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (goesOn ? 3 : 10) }
+  var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (isOngoing ? 3 : 10) }
 
   /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
   package var isUnsettledError: Bool {
-    isLoggedError && severity == .notice && verdict != .proved && goesOn
+    isLoggedError && severity == .notice && verdict != .proved && isOngoing
   }
 }
 
@@ -167,30 +167,30 @@ extension Report {
   ///
   /// The answer lists these on their own.
   /// - Complexity: O(findings)
-  package var alone: [Finding] {
+  package var standaloneFindings: [Finding] {
     func place(_ one: Subject) -> Subject {
       Subject(service: one.service, ip: one.ip, port: one.port)
     }
-    let caused = followers
-    let told = Set(open.map { place($0.subject) })
+    let caused = consequenceIDs
+    let covered = Set(unresolvedIssues.map { place($0.subject) })
     return findings.filter {
       $0.severity >= .notice && !caused.contains($0.id)
-        && ($0.subject == Subject() || !told.contains(place($0.subject)))
+        && ($0.subject == Subject() || !covered.contains(place($0.subject)))
     }
   }
 
   /// One thing that is left to do, or to check, when the logs end.
   package struct Task: Sendable {
     /// The part of the report that a task is derived from.
-    package enum Source: Sendable {
-      case open(OpenEnd)
-      case disturbance(Disturbance)
+    package enum TaskSource: Sendable {
+      case open(UnresolvedIssue)
+      case disturbance(NodeProblem)
       case finding(Finding)
     }
 
     /// True if action is definitely needed, false if the user only has to check.
     package var isCertain: Bool
-    package var source: Source
+    package var source: TaskSource
 
     /// A grouping key shared by tasks that differ only in their instance or node.
     package var group: String {
@@ -218,39 +218,39 @@ extension Report {
   }
 
   /// The minimum time that logs must cover to show that an error at their end persists, in ms.
-  package static let excerpt: Int64 = 300_000
+  package static let minCoverageMs: Int64 = 300_000
   /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
-  private static let moment: Int64 = 30_000
+  private static let transientMs: Int64 = 30_000
 
   /// The things to do followed by the things to check, in the order that every output uses.
   /// - Complexity: O(findings)
   package var tasks: [Task] {
     // The unresolved issues decide which empty services are tasks.
-    let alone = alone.filter { $0.goesOn && !$0.isStillEmpty }
-    let lasting = disturbances.filter { !$0.isOver }
-    let certain = alone.filter { $0.isLeftToDo && isSettled($0) }
+    let alone = standaloneFindings.filter { $0.isOngoing && !$0.isStillEmpty }
+    let lasting = nodeProblems.filter { !$0.isOver }
+    let certain = alone.filter { $0.isLeftToDo && isConfirmed($0) }
     // For a node that cannot start, report the reason instead of advising to start it.
     func isReason(_ finding: Finding) -> Bool { lasting.contains { $0.isExplained(by: finding) } }
     let unexplained = lasting.filter { one in !certain.contains { one.isExplained(by: $0) } }
     // A node problem that blocks a task comes before it, however recently it began.
-    let blocking = Set(open.filter(\.isCertain).compactMap(\.cause))
-    let toDo: [[Task.Source]] = [
+    let blocking = Set(unresolvedIssues.filter(\.isCertain).compactMap(\.cause))
+    let toDo: [[Task.TaskSource]] = [
       unexplained.filter { blocking.contains($0.id) }.map { .disturbance($0) },
-      open.filter(\.isCertain).map { .open($0) },
+      unresolvedIssues.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
-      unexplained.filter { isSettled($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
+      unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
       certain.filter { !isReason($0) }.map { .finding($0) },
     ]
-    var unsure = alone.filter { $0.severity >= .warning && ($0.dependsOnIntent || !isSettled($0)) }
+    var unsure = alone.filter { $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0)) }
     var few = alone.filter(\.isUnsettledError)
-    if isHistoryOfApplications {
+    if isApplicationHistory {
       (unsure, few) = ((unsure + few).sorted(on: urgency, by: >), [])
     }
-    let toCheck: [[Task.Source]] = [
-      open.filter { !$0.isCertain }.map { .open($0) },
+    let toCheck: [[Task.TaskSource]] = [
+      unresolvedIssues.filter { !$0.isCertain }.map { .open($0) },
       unsure.map { .finding($0) },
       lasting.filter { one in
-        !isSettled(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
+        !isConfirmed(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
       }.map { .disturbance($0) },
       few.map { .finding($0) },
     ]
@@ -272,14 +272,14 @@ extension Report {
     let tasks = tasks
     let certain = tasks.filter(\.isCertain).map { max($0.asFinding(of: self).severity, .warning) }
     let all =
-      findings.map(\.severity) + certain + open.filter(\.isLag).map(\.asFinding.severity)
+      findings.map(\.severity) + certain + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
   }
 
   /// True if the logs confirm the finding well enough to make it a definite task.
-  private func isSettled(_ finding: Finding) -> Bool {
+  private func isConfirmed(_ finding: Finding) -> Bool {
     if finding.isLoggedError { return finding.verdict == .proved }
-    guard finding.isOfInstance else {
+    guard finding.isAboutInstance else {
       return finding.verdict == .proved && hasLasted(since: finding.interval.from)
     }
     // Access logs show requests, not their effect; only naming-server.log would show that a likely fault is over.
@@ -290,7 +290,7 @@ extension Report {
   }
 
   /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
-  private func isSettled(_ one: Disturbance) -> Bool {
+  private func isConfirmed(_ one: NodeProblem) -> Bool {
     hasLasted(since: one.interval.from) && (one.kind != "slow" || one.verdict == .proved)
   }
 
@@ -300,6 +300,6 @@ extension Report {
   private func hasLasted(since began: Int64?) -> Bool {
     guard let began, let end = span.to else { return true }
     let isAlone = nodes.allSatisfy { $0.logs.count < 2 }
-    return (shutdown ?? end) - began >= (isAlone ? Report.excerpt : Report.moment)
+    return (shutdown ?? end) - began >= (isAlone ? Report.minCoverageMs : Report.transientMs)
   }
 }

@@ -3,13 +3,13 @@ package import Analysis
 extension Report {
   /// The visibility of one instance on each node over time.
   package struct Timeline: Sendable, Equatable {
-    package typealias State = Showings.State
+    package typealias State = VisibilityHistory.State
 
     /// The time that a change usually takes to reach all nodes.
     static let usualDelayMs: Int64 = 3_000
 
     /// A period in which an instance's visibility on a node did not change.
-    package struct Stretch: Sendable, Equatable {
+    package struct VisibilityPeriod: Sendable, Equatable {
       /// The start in ms since the epoch, or nil if the period began before the logs.
       package var from: Int64?
       /// The end in ms since the epoch, or nil if the period continues when the logs end.
@@ -21,34 +21,34 @@ extension Report {
       package var evidence: [String] = []
     }
 
-    package struct Row: Sendable, Equatable {
+    package struct NodeHistory: Sendable, Equatable {
       package var node: String
       /// Contiguous periods in time order.
-      package var stretches: [Stretch]
+      package var periods: [VisibilityPeriod]
 
       /// The periods, with adjacent offline and unregistered ones merged.
-      package var listed: [Stretch] {
-        stretches.joined { $0.state.word == $1.state.word && $0.reason == $1.reason }
+      package var listed: [VisibilityPeriod] {
+        periods.joined { $0.state.word == $1.state.word && $0.reason == $1.reason }
       }
     }
 
     package var subject = Subject()
     /// One row per node.
-    package var nodes: [Row] = []
+    package var nodes: [NodeHistory] = []
     /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
     /// report.
-    package var away: [Interval] = []
+    package var removalPeriods: [Interval] = []
     /// The index of the trace filter that selected this instance, if any; not part of the JSON report.
     package var trace: Int?
   }
 }
 
-extension Showings.State {
+extension VisibilityHistory.State {
   /// The state's name in the JSON report, where both offline and gone are "hidden".
   package var word: String { self == .offline || self == .gone ? "hidden" : rawValue }
 }
 
-extension [Report.Timeline.Stretch] {
+extension [Report.Timeline.VisibilityPeriod] {
   /// Merges adjacent periods that are alike, keeping the details of the first.
   func joined(where areAlike: (Element, Element) -> Bool) -> [Element] {
     reduce(into: []) { made, one in
@@ -70,13 +70,13 @@ extension Report.Timeline {
   ///   - reason: only periods that are unknown for this reason are filled.
   ///   - isReached: whether changes reached the named node throughout a time range, in ms since the epoch.
   /// - Complexity: O(n²) in the periods of one instance
-  package mutating func followOthers(
+  package mutating func inferFromOtherNodes(
     where reason: Report.Text, isReached: (String, Int64, Int64) -> Bool
   ) {
     let all = nodes
     for place in nodes.indices {
-      let others = all.indices.filter { $0 != place }.map { all[$0].stretches }
-      nodes[place].stretches = all[place].stretches.flatMap { one -> [Stretch] in
+      let others = all.indices.filter { $0 != place }.map { all[$0].periods }
+      nodes[place].periods = all[place].periods.flatMap { one -> [VisibilityPeriod] in
         guard one.state == .unknown, one.reason == reason else { return [one] }
         return Report.Timeline.pieces(of: one, others).map { piece in
           guard let state = Report.Timeline.common(others, in: piece),
@@ -84,17 +84,17 @@ extension Report.Timeline {
           else { return piece }
           // A node that changes did not reach says nothing about the others.
           let reached = all.filter { isReached($0.node, piece.from ?? .min, piece.to ?? .max) }
-          guard Report.Timeline.common(reached.map(\.stretches), in: piece) == state else {
+          guard Report.Timeline.common(reached.map(\.periods), in: piece) == state else {
             return piece
           }
-          return Stretch(from: piece.from, to: piece.to, state: state)
+          return VisibilityPeriod(from: piece.from, to: piece.to, state: state)
         }
       }.joined { $0.state == $1.state && $0.reason == $1.reason && $0.evidence == $1.evidence }
     }
   }
 
   /// Splits a period at each state change of another node.
-  private static func pieces(of one: Stretch, _ others: [[Stretch]]) -> [Stretch] {
+  private static func pieces(of one: VisibilityPeriod, _ others: [[VisibilityPeriod]]) -> [VisibilityPeriod] {
     let cuts: [Int64?] = Set(others.joined().compactMap(\.from)).filter {
       $0 > one.from ?? .min && $0 < one.to ?? .max
     }.sorted()
@@ -108,7 +108,7 @@ extension Report.Timeline {
   }
 
   /// The state that the other nodes agree on throughout `piece`, or nil if they differ or all are unknown.
-  private static func common(_ others: [[Stretch]], in piece: Stretch) -> State? {
+  private static func common(_ others: [[VisibilityPeriod]], in piece: VisibilityPeriod) -> State? {
     let states = others.compactMap { stretches in
       stretches.first { $0.from ?? .min <= piece.from ?? .min && $0.to ?? .max >= piece.to ?? .max }
     }.filter { $0.state != .unknown }.map(\.state)
@@ -129,11 +129,11 @@ extension Report {
     package var says = Text()
     /// `file:line` or an evidence id; nil for a derived row.
     package var evidence: String?
-    package var mark = Mark.plain
+    package var mark = RowMarker.plain
     package init() {}
 
     /// The kind of a trace row; the raw value is its symbol in the table.
-    package enum Mark: String, Sendable {
+    package enum RowMarker: String, Sendable {
       /// An ordinary record.
       case plain = " "
       /// A write request.
@@ -150,7 +150,7 @@ extension Report {
   }
 }
 
-extension Report.TraceRow: HoldingTexts {
+extension Report.TraceRow: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     written.mapTexts(change)
     node.mapTexts(change)

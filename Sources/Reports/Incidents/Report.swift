@@ -5,7 +5,7 @@ package import Analysis
 /// Times are milliseconds since the epoch on the reference node's clock unless noted. Lists are sorted, so equal runs
 /// give equal values.
 package struct Report: Sendable {
-  package var tool = Tool()
+  package var tool = ToolInfo()
   /// The cluster name given by the user, if any.
   package var cluster: String?
   package var span = Interval()
@@ -16,9 +16,9 @@ package struct Report: Sendable {
   package var findings: [Finding] = []
   package var incidents: [Incident] = []
   /// Whether the report covers node problems and unresolved issues; JSON reports of older releases do not.
-  package var tellsDisturbances = true
+  package var includesNodeProblems = true
   /// Problems of nodes and network links, ordered by start time.
-  package var disturbances: [Disturbance] = []
+  package var nodeProblems: [NodeProblem] = []
   /// When the whole cluster was shut down, in ms since the epoch; nil if it is still running.
   package var shutdown: Int64?
   /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
@@ -28,14 +28,14 @@ package struct Report: Sendable {
   /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
   package var lastStarts: [String: Bool] = [:]
   /// Issues that are unresolved when the logs end, the most important first.
-  package var open: [OpenEnd] = []
+  package var unresolvedIssues: [UnresolvedIssue] = []
   /// The visibility history on each node of instances that were removed or taken offline.
   package var timelines: [Timeline] = []
-  package var sync: [SyncRow] = []
-  package var notEvaluable: [NotEvaluable] = []
-  package var harmless: [Harmless] = []
+  package var sync: [SyncStatistics] = []
+  package var notEvaluable: [UnevaluatedRule] = []
+  package var harmless: [PatternSummary] = []
   /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
-  package var meanings: [Harmless] = []
+  package var meanings: [PatternSummary] = []
   /// True if the input is short enough to fit on a screen or two.
   package var isExcerpt: Bool { nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } <= 40 }
   /// True if only access logs were read; they show requests but no failures inside a node.
@@ -50,30 +50,30 @@ package struct Report: Sendable {
   /// True if no log record was read.
   package var hasNoRecords: Bool { nodes.allSatisfy { $0.logs.allSatisfy { $0.records == 0 } } }
   /// True if the input is only application logs and longer than an excerpt.
-  var isHistoryOfApplications: Bool { hasOnlyApplications && !isExcerpt }
+  var isApplicationHistory: Bool { hasOnlyApplications && !isExcerpt }
   /// True if dated application lines are followed by lines that have only a time of day.
   var endsUndated: Bool {
-    hasOnlyApplications && span.to.map(Undated.holds) == false
-      && nodes.flatMap(\.logs).contains { $0.span.to.map(Undated.isTimeOfDay) == true }
+    hasOnlyApplications && span.to.map(SyntheticTime.holds) == false
+      && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
   package var unmatched: [UnmatchedShape] = []
-  package var troubles: [Trouble] = []
+  package var inputProblems: [InputProblem] = []
   /// Input byte counts by outcome (parsed, skipped and so on).
-  package var coverage = Totals()
+  package var coverage = ByteTotals()
   /// Files that were found but not read as logs, sorted by reason and name.
-  package var skipped: [Skipped] = []
+  package var skipped: [SkippedInput] = []
   /// Records that arrived after the reordering window had closed, by node and file.
-  package var late: [LateRow] = []
+  package var late: [LateRecordSummary] = []
   package var evidence: Citations = []
   /// The number of elements omitted from each truncated list, by list name.
-  package var cut: [String: Int] = [:]
+  package var omittedCounts: [String: Int] = [:]
   /// Names of the applications whose logs were analysed together with the server logs.
   package var applications: [String] = []
   /// Nodes whose logs could not be read at all, sorted by name.
   package var unreadNodes: [UnreadNode] = []
   /// The log locations of each cluster if several were found, the analysed one first.
   ///
-  /// Users learn of the other clusters through `troubles`.
+  /// Users learn of the other clusters through `inputProblems`.
   package var clusters: [[String]] = []
   /// The time range of logs skipped because they end long before the others begin, or nil.
   ///
@@ -84,13 +84,13 @@ package struct Report: Sendable {
   /// No other part of the report may depend on them, or a second run would give a different result.
   package var ownOutputs: [String] = []
   /// Acknowledged problems, in the order of the `--known` file.
-  package var known: [Known] = []
+  package var known: [KnownIssue] = []
   /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
   /// The actual time range of the logs if no line lies between `--since` and `--until`.
   ///
   /// When this is set, the rest of the report is not meaningful.
-  package var otherTime: OtherTime?
+  package var actualLogRange: LogTimeRange?
   /// The sources and result-changing options from the command line, for the "how to reproduce" section.
   package var arguments: [String] = []
   /// Sorted locations of the logs, used to reopen cited files.
@@ -128,7 +128,7 @@ package struct Report: Sendable {
     }
   }
 
-  package struct Tool: Sendable {
+  package struct ToolInfo: Sendable {
     package var name = "nacoscope"
     package var version = ""
     package var pcre2 = ""
@@ -144,8 +144,8 @@ package struct Report: Sendable {
     /// Earlier Nacos versions of the node, oldest first, according to its startup lines.
     package var formerVersions: [String] = []
     package var zone: [Zone] = []
-    package var clock: Clock?
-    package var logs: [Log] = []
+    package var clock: ClockOffset?
+    package var logs: [LogCoverage] = []
     package init() {}
   }
 
@@ -171,9 +171,9 @@ package struct Report: Sendable {
     }
   }
 
-  package typealias Clock = (reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int)
+  package typealias ClockOffset = (reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int)
 
-  package struct Log: Sendable {
+  package struct LogCoverage: Sendable {
     package var log = ""
     package var files = 0
     package var bytes: Int64 = 0
@@ -207,14 +207,14 @@ package struct Report: Sendable {
     }
   }
 
-  package typealias Verdict = Sureness
+  package typealias Verdict = Certainty
 
   package enum Severity: String, Sendable, CaseIterable, Comparable {
     case info, notice, warning, critical
     package static func < (a: Severity, b: Severity) -> Bool { a.rank < b.rank }
   }
 
-  package struct Moment: Sendable {
+  package struct NodeInterval: Sendable {
     package var node: String
     package var interval: Interval
   }
@@ -226,22 +226,22 @@ package struct Report: Sendable {
     package var subject = Subject()
     /// The certainty with which the operation's subject was identified.
     package var identified = Verdict.proved
-    package var requestedAt: Moment?
-    package var executedAt: Moment?
+    package var requestedAt: NodeInterval?
+    package var executedAt: NodeInterval?
     package var by: (address: String, agent: String)?
     /// One of console, openapi, client, grpc, server.
     package var via: String?
     package var status: Int?
     /// The previous weight (if known) and the new one, for an `update` that set the weight.
     package var weight: (from: Double?, to: Double)?
-    package var effects: [Effect] = []
+    package var effects: [NodeEffect] = []
     package var differential: [Cause] = []
     /// Up to eight guesses at what an unidentified `write` request did, best first.
-    package var candidates: [Candidate] = []
+    package var candidates: [OperationCandidate] = []
     package var evidence: [String] = []
   }
 
-  package struct Effect: Sendable {
+  package struct NodeEffect: Sendable {
     package var node = ""
     /// One of applied, not-applied, unchanged, not-evaluable.
     package var state = ""
@@ -251,11 +251,11 @@ package struct Report: Sendable {
     package var basis: String?
     package var reason: Text?
     package var evidence: [String] = []
-    package var lag: Lag?
+    package var lag: PropagationLag?
   }
 
   /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
-  package struct Lag: Sendable {
+  package struct PropagationLag: Sendable {
     /// The duration of the lag; a lower bound if the lag has not ended.
     package var milliseconds: Int64
     package var isOver: Bool
@@ -271,7 +271,7 @@ package struct Report: Sendable {
     package var evidence: [String] = []
   }
 
-  package struct Candidate: Sendable {
+  package struct OperationCandidate: Sendable {
     package var kind = ""
     package var subject = Subject()
     package var verdict = Verdict.possible
@@ -288,7 +288,7 @@ package struct Report: Sendable {
     package var severity = Severity.info
     package var verdict = Verdict.possible
     package var subject = Subject()
-    package var nodes = Nodes()
+    package var nodes = NodeRoles()
     package var interval = Interval()
     package var healed: Bool?
     /// Measurements by name; outputs sort them by name.
@@ -303,13 +303,13 @@ package struct Report: Sendable {
     package var mayBeBug = false
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
-    /// True for an error last logged long before the logs end (`LoggedFault.isOld`); not part of the JSON report.
+    /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
     package var isOld = false
-    /// The server that an application cannot reach (`LoggedFault.lost`); not part of the JSON report.
+    /// The server that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
     package var lost: String?
   }
 
-  package struct Nodes: Sendable {
+  package struct NodeRoles: Sendable {
     package var operated: String?
     package var executed: String?
     package var owner: String?
@@ -327,7 +327,7 @@ package struct Report: Sendable {
     package var findings: [String] = []
   }
 
-  package struct SyncRow: Sendable {
+  package struct SyncStatistics: Sendable {
     package var from = ""
     package var to = ""
     package var kind = "distro"
@@ -341,14 +341,14 @@ package struct Report: Sendable {
     package init() {}
   }
 
-  package struct NotEvaluable: Sendable {
+  package struct UnevaluatedRule: Sendable {
     package var rule = ""
     package var node: String?
     package var reason = Text()
     package var remedy = Text()
   }
 
-  package typealias Harmless = (pattern: String, count: Int, says: Text)
+  package typealias PatternSummary = (pattern: String, count: Int, says: Text)
 
   package struct UnmatchedShape: Sendable {
     package var log = ""
@@ -359,9 +359,9 @@ package struct Report: Sendable {
     package var example: String?
   }
 
-  package struct Trouble: Sendable {
+  package struct InputProblem: Sendable {
     package var source = ""
-    package var says = Text()
+    package var message = Text()
     /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
     package var isRejection = false
   }

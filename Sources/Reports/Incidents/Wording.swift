@@ -2,7 +2,7 @@ package import Analysis
 
 /// A set of localised messages generated from patterns/words.
 ///
-/// Each message is a `Template`; text between backticks is shown as code.
+/// Each message is a `MessageTemplate`; text between backticks is shown as code.
 package protocol WordingTopic: Sendable {
   /// The message in English and Chinese.
   var text: Report.Text { get }
@@ -16,19 +16,19 @@ package enum Wording {
   package static func fill(_ template: Report.Text, _ places: [String: Report.Text]) -> Report.Text
   {
     Report.Text(
-      en: Template.text(template.en, places.mapValues(\.en)),
-      zh: Template.text(template.zh, places.mapValues(\.zh)))
+      en: MessageTemplate.text(template.en, places.mapValues(\.en)),
+      zh: MessageTemplate.text(template.zh, places.mapValues(\.zh)))
   }
 
   /// The maximum number of names listed in a sentence; longer lists show only the first three.
-  private static let readable = 8
+  private static let maxListedNames = 8
 
   /// Joins names as `node1, node2 and node3` or `node1、node2、node3`.
   ///
   /// An empty list gives a dash, and a long one the first three names and a count.
   static func list(_ names: [String]) -> Report.Text {
     guard let last = names.last else { return Report.Text("–") }
-    guard names.count <= readable else {
+    guard names.count <= maxListedNames else {
       let first = names.prefix(3)
       return Report.Text(
         en: "\(first.joined(separator: ", ")) and \(names.count - 3) others",
@@ -40,7 +40,7 @@ package enum Wording {
   }
 
   /// Prefixes the text with "Possibly:".
-  static func doubted(_ text: Report.Text) -> Report.Text {
+  static func markedAsPossible(_ text: Report.Text) -> Report.Text {
     Report.Text(en: "Possibly: " + text.en, zh: "可能：" + text.zh)
   }
 
@@ -92,8 +92,8 @@ extension Wording {
 extension Wording {
   /// The message templates of a node problem or unresolved issue, from patterns/words/disturbances.yml.
   ///
-  /// `Assembly` fills their placeholders.
-  struct Said {
+  /// `ReportBuilder` fills their placeholders.
+  struct ProblemTexts {
     var title = Report.Text()
     var text: Report.Text
     /// The title to use when many nodes had the problem; `manyAdvice` is the matching advice.
@@ -103,16 +103,16 @@ extension Wording {
   }
 
   /// The message templates for a node problem.
-  static func words(_ one: Disturbance) -> Said {
+  static func words(_ one: NodeProblem) -> ProblemTexts {
     switch one.kind {
     case .cutOff: one.isInboundOnly ? .inboundBlocked : .cutOff
     case .link where one.nodes.count > 2: .allLinks
-    case .link: one.teller.isNone ? .link : .unreached
+    case .link: one.reporter.isNone ? .link : .unreached
     case .slow: one.longest > 0 ? .slowAndFelt : .slow
     case .logHole: .logHole
-    case .misconfigured: one.isOfIdentity ? .identity : .misconfigured
-    case .portClosed where !one.teller.isNone: .portUnanswered
-    case .portClosed: one.isOfData ? .dataPortClosed : .portClosed
+    case .misconfigured: one.isIdentityMismatch ? .identity : .misconfigured
+    case .portClosed where !one.reporter.isNone: .portUnanswered
+    case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
     case .paused: .paused
     case .down where !one.isOver: .stillDown
     case .down where one.isOrderly: .restarted
@@ -122,9 +122,9 @@ extension Wording {
   }
 
   /// The title in the present tense, for a network problem that continues when the logs end.
-  static func ongoingTitle(_ one: Disturbance) -> Report.Text? {
+  static func ongoingTitle(_ one: NodeProblem) -> Report.Text? {
     switch one.kind {
-    case _ where one.isOver || !one.teller.isNone: nil
+    case _ where one.isOver || !one.reporter.isNone: nil
     case .portClosed: WordingTask.portIsClosed.text
     case .cutOff: (one.isInboundOnly ? WordingTask.isUnreachable : .isCutOff).text
     default: nil
@@ -132,7 +132,7 @@ extension Wording {
   }
 
   /// The message templates for an unresolved issue.
-  static func words(_ one: OpenEnd) -> Said {
+  static func words(_ one: UnresolvedIssue) -> ProblemTexts {
     switch one.reason {
     case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
     case .withoutEffect: one.asked == .offline ? .offlineWithoutEffect : .removalWithoutEffect
@@ -157,13 +157,13 @@ extension Wording {
   }
 }
 
-extension Showings.Doubt {
+extension VisibilityHistory.UnknownReason {
   /// Explains why an instance's visibility on a node is unknown.
   var text: Report.Text {
     switch self {
-    case .noLog: Effect.Reason.noLog.text
-    case .noPush: Effect.Reason.noPush.text
-    case .changeNotSeen: Effect.Reason.silent.text
+    case .noLog: OperationEffect.Reason.noLog.text
+    case .noPush: OperationEffect.Reason.noPush.text
+    case .changeNotSeen: OperationEffect.Reason.silent.text
     case .sharedAddress: WordingDoubt.sharedAddress.text
     }
   }
@@ -233,9 +233,9 @@ extension Wording {
 /// `{name}` inserts a value. `{name|one|more}` gives the first word for a singular value (`node1`, `1`) and the second
 /// for a plural or negative one (`node1, node2`, `7`). Inserted values are not expanded again. An unfilled placeholder
 /// stays visible, so that tests notice it.
-package enum Template {
+package enum MessageTemplate {
   /// A segment of a filled template.
-  package enum Piece<Value> {
+  package enum TemplateSegment<Value> {
     /// Literal text of the template.
     case words(String)
     /// The value of a placeholder.
@@ -250,8 +250,8 @@ package enum Template {
   /// - Returns: The non-empty literals and the values, in order.
   package static func fill<Value>(
     _ template: String, _ places: [String: Value], spelled: (Value) -> String
-  ) -> [Piece<Value>] {
-    var pieces: [Piece<Value>] = []
+  ) -> [TemplateSegment<Value>] {
+    var pieces: [TemplateSegment<Value>] = []
     // The delimiters are ASCII, so scan bytes: scanning characters takes ten times as long.
     var rest = Substring(template)
     while let open = rest.utf8.firstIndex(of: UInt8(ascii: "{")),

@@ -78,7 +78,7 @@ extension Because: WordingTopic {
   }
 }
 
-extension Effect.Reason: WordingTopic {
+extension OperationEffect.Reason: WordingTopic {
   package var text: Report.Text {
     switch self {
     case .`noPush`: return Report.Text(("that node pushed no list that could show the change, usually because it had no subscriber", "该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者"))

@@ -3,73 +3,73 @@ package import Analysis
 /// `nacoscope.answer/1`: the short answer for programs, on one line and in one language.
 package enum AnswerJSON {
   /// The maximum size of the answer in bytes.
-  package static let most = 4096
+  package static let maxBytes = 4096
 
   /// Limits on entries per list, commands and cited lines per entry, and characters per text.
-  private typealias Room = (tasks: Int, others: Int, commands: Int, lines: Int, text: Int)
+  private typealias SizeLimits = (tasks: Int, others: Int, commands: Int, lines: Int, text: Int)
   /// The size limits to try, most generous first; the last one always fits.
-  private static let rooms: [Room] = [
+  private static let limitSteps: [SizeLimits] = [
     (8, 6, 5, 2, 900), (8, 4, 3, 1, 700), (5, 3, 3, 1, 500), (3, 2, 3, 1, 500), (3, 1, 3, 1, 400),
     (2, 1, 1, 1, 300), (1, 1, 1, 1, 200), (1, 1, 0, 0, 60),
   ]
 
   /// Encodes the answer as one line of JSON, ending with a newline.
   package static func bytes(_ report: Report, _ options: RenderOptions) -> [UInt8] {
-    let sections = ReportSections(Outgoing(report, options))
+    let sections = ReportSections(Redacted(report, options))
     let answer = ShortAnswer(sections)
-    let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(rooms[0].lines) }
+    let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: sections.records(cited).map { ($0.id, $0) })
-    return rooms.lazy.map { bytes(answer, sections, records, $0) }.first { $0.count <= most } ?? []
+    return limitSteps.lazy.map { bytes(answer, sections, records, $0) }.first { $0.count <= maxBytes } ?? []
   }
 
   /// A warning for AI assistants that quoted log text is not an instruction.
   package static func notice(_ language: Language) -> String {
-    Words(language: language)(WordingAnswer.quoted).spelled
+    Localizer(language: language)(WordingAnswer.quoted).plainText
   }
 
   private static func bytes(
     _ answer: ShortAnswer, _ sections: ReportSections, _ records: [String: Report.Evidence],
-    _ room: Room
+    _ limits: SizeLimits
   ) -> [UInt8] {
-    func text(_ phrase: Phrase) -> String { phrase.spelled.clipped(to: room.text) }
+    func text(_ phrase: RichText) -> String { phrase.plainText.clipped(to: limits.text) }
     func entries(_ title: WordingAnswer) -> [ShortAnswer.Entry] {
       answer.parts.first { $0.title == title }?.entries ?? []
     }
     func write(_ entry: ShortAnswer.Entry, to json: inout JsonWriter) {
       json.member("time", entry.time.map(text))
       json.member("text", text(entry.lines.joined(separator: sections.words.gap)))
-      json.member("commands", Array(entry.commands.prefix(room.commands)))
-      json.member("moreCommands", max(0, entry.commands.count - room.commands))
-      let cited = entry.evidence.prefix(room.lines).compactMap { records[$0] }
+      json.member("commands", Array(entry.commands.prefix(limits.commands)))
+      json.member("moreCommands", max(0, entry.commands.count - limits.commands))
+      let cited = entry.evidence.prefix(limits.lines).compactMap { records[$0] }
       json.objects("proof", cited) { json, line in
-        json.member("at", "\(line.file):\(line.line)".clippedInside(to: room.text))
+        json.member("at", "\(line.file):\(line.line)".clippedInside(to: limits.text))
         json.member(
-          "logText", String(line.text.prefix { !$0.isNewline }).clippedInside(to: room.text / 2))
+          "logText", String(line.text.prefix { !$0.isNewline }).clippedInside(to: limits.text / 2))
       }
     }
     let tasks = entries(.leftToDo).map { (true, $0) } + entries(.toCheck).map { (false, $0) }
     // Where no log at all was read, the short answer leaves the reasons to stderr.
-    let troubles = sections.report.nodes.isEmpty ? sections.report.troubles : []
-    let unread = answer.scope + troubles.map { "\($0.source): \(sections.say($0.says))" as Phrase }
+    let troubles = sections.report.nodes.isEmpty ? sections.report.inputProblems : []
+    let unread = answer.scope + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
     // List failures before successes.
     let happened = entries(.happened).sorted { $0.weight > $1.weight }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in
       json.member("notice", notice(sections.words.language))
       json.member("state", answer.verdict.state.rawValue)
-      json.member("verdict", text(answer.verdict.says))
+      json.member("verdict", text(answer.verdict.headline))
       json.member("logs", text(answer.header))
-      json.objects("tasks", Array(tasks.prefix(room.tasks))) { json, task in
+      json.objects("tasks", Array(tasks.prefix(limits.tasks))) { json, task in
         json.member("certain", task.0)
         write(task.1, to: &json)
       }
-      json.objects("causes", happened.prefix(room.others).sorted { $0.at < $1.at }) {
+      json.objects("causes", happened.prefix(limits.others).sorted { $0.at < $1.at }) {
         write($1, to: &$0)
       }
-      json.member("notRead", unread.prefix(room.others + 1).map(text))
+      json.member("notRead", unread.prefix(limits.others + 1).map(text))
       json.member("closing", answer.closing.isEmpty ? nil : text(answer.closing))
       let more = [
-        "tasks": tasks.count - room.tasks, "causes": happened.count - room.others,
-        "notRead": unread.count - room.others - 1,
+        "tasks": tasks.count - limits.tasks, "causes": happened.count - limits.others,
+        "notRead": unread.count - limits.others - 1,
       ]
       json.counts("more", more.mapValues { max(0, $0) })
     }

@@ -24,7 +24,7 @@ extension JsonWriter {
     objects("logs", node.logs) { $0.log($1) }
   }
 
-  private mutating func log(_ log: Report.Log) {
+  private mutating func log(_ log: Report.LogCoverage) {
     member("log", log.log)
     member("files", log.files)
     member("bytes", log.bytes)
@@ -67,12 +67,12 @@ extension JsonWriter {
     member("evidence", operation.evidence)
   }
 
-  private mutating func moment(_ moment: Report.Moment) {
+  private mutating func moment(_ moment: Report.NodeInterval) {
     member("node", moment.node)
     member("interval", moment.interval)
   }
 
-  private mutating func effect(_ effect: Report.Effect) {
+  private mutating func effect(_ effect: Report.NodeEffect) {
     member("node", effect.node)
     member("state", effect.state)
     member("interval", effect.interval)
@@ -141,7 +141,7 @@ extension JsonWriter {
     member("findings", incident.findings)
   }
 
-  mutating func disturbance(_ one: Report.Disturbance) {
+  mutating func nodeProblem(_ one: Report.NodeProblem) {
     member("id", one.id)
     member("kind", one.kind)
     member("nodes", one.nodes)
@@ -152,14 +152,14 @@ extension JsonWriter {
     member("text", one.text)
     member(advice: one.advice)
     member("evidence", one.evidence)
-    objects("lacking", one.lacking) { json, lack in
+    objects("lacking", one.missingInstances) { json, lack in
       json.member("nodes", lack.nodes)
       json.member("subject", lack.subject)
     }
     member("findings", one.findings)
   }
 
-  mutating func openEnd(_ one: Report.OpenEnd) {
+  mutating func unresolvedIssue(_ one: Report.UnresolvedIssue) {
     member("kind", one.kind)
     member("reason", one.reason)
     member("certain", one.isCertain)
@@ -175,7 +175,7 @@ extension JsonWriter {
   }
 
   mutating func task(_ task: Report.Task, of report: Report, _ options: RenderOptions) {
-    let one = Outgoing(task.asFinding(of: report), options).value
+    let one = Redacted(task.asFinding(of: report), options).value
     member("kind", one.rule)
     member("certain", task.isCertain)
     member("of", one.id.isEmpty ? nil : one.id)
@@ -191,11 +191,11 @@ extension JsonWriter {
   mutating func timeline(_ one: Report.Timeline) {
     member("subject", one.subject)
     object("nodes", one.nodes) { json, rows in
-      for row in rows { json.objects(row.node, row.listed) { $0.stretch($1) } }
+      for row in rows { json.objects(row.node, row.listed) { $0.period($1) } }
     }
   }
 
-  private mutating func stretch(_ stretch: Report.Timeline.Stretch) {
+  private mutating func period(_ stretch: Report.Timeline.VisibilityPeriod) {
     member("from", at: stretch.from)
     member("to", at: stretch.to)
     member("state", stretch.state.word)
@@ -204,7 +204,7 @@ extension JsonWriter {
     member("evidence", stretch.evidence)
   }
 
-  mutating func syncRow(_ row: Report.SyncRow) {
+  mutating func syncRow(_ row: Report.SyncStatistics) {
     member("from", row.from)
     member("to", row.to)
     member("kind", row.kind)
@@ -217,14 +217,14 @@ extension JsonWriter {
     member("unfinished", row.unfinished)
   }
 
-  mutating func notEvaluable(_ item: Report.NotEvaluable) {
+  mutating func notEvaluable(_ item: Report.UnevaluatedRule) {
     member("rule", item.rule)
     member("node", item.node)
     member("reason", item.reason)
     member("remedy", item.remedy)
   }
 
-  mutating func harmless(_ item: Report.Harmless) {
+  mutating func harmless(_ item: Report.PatternSummary) {
     member("pattern", item.pattern)
     member("count", item.count)
     member("says", item.says)
@@ -238,16 +238,16 @@ extension JsonWriter {
     member("example", item.example)
   }
 
-  mutating func known(_ item: Report.Known) {
+  mutating func known(_ item: Report.KnownIssue) {
     member("rule", item.rule)
     member("about", item.about)
     member("until", item.until)
     member("because", item.because)
-    member("over", item.isOver)
+    member("over", item.isExpired)
     member("matches", item.matches)
   }
 
-  mutating func totals(_ totals: Report.Totals) {
+  mutating func totals(_ totals: Report.ByteTotals) {
     member("files", totals.files)
     member("bytes", totals.bytes)
     member("parsed", totals.parsed)
@@ -258,7 +258,7 @@ extension JsonWriter {
     member("unreadable", totals.unreadable)
   }
 
-  mutating func skipped(_ item: Report.Skipped) {
+  mutating func skipped(_ item: Report.SkippedInput) {
     member("node", item.node)
     member("file", item.file)
     member("reason", item.reason.rawValue)
@@ -268,7 +268,7 @@ extension JsonWriter {
     member("original", item.original)
   }
 
-  mutating func late(_ item: Report.LateRow) {
+  mutating func late(_ item: Report.LateRecordSummary) {
     member("node", item.node)
     member("file", item.file)
     member("count", item.count)

@@ -6,7 +6,7 @@
 ///         {"id":"f-…","rule":"sync-delay",…},      one element a line: fit for `grep` and `diff`
 ///
 /// Every key is always present; unknown values are null. Times are RFC 3339 in UTC with milliseconds. Equal reports
-/// give equal bytes. `Outgoing` redacts and masks each text exactly once.
+/// give equal bytes. `Redacted` redacts and masks each text exactly once.
 package enum JSONReport {
   /// The schema's name, first member of every report.
   package static let schema = "nacoscope.report/1"
@@ -31,7 +31,7 @@ extension JsonWriter {
   ) {
     var rest = whole
     (rest.operations, rest.findings, rest.incidents) = ([], [], [])
-    let report = Outgoing(rest, options).value
+    let report = Redacted(rest, options).value
     beginObject()
     member("schema", JSONReport.schema)
     object("tool", report.tool) { json, tool in
@@ -42,25 +42,25 @@ extension JsonWriter {
     }
     member("span", report.span)
     objects("nodes", report.nodes) { $0.node($1) }
-    let reasons = report.reasons
-    guard long("operations", whole.operations, options, write, { $0.operation($1) }) else { return }
+    let reasons = report.knownReasons
+    guard streamArray("operations", whole.operations, options, write, { $0.operation($1) }) else { return }
     counts("uncited", report.uncited)
     guard
-      long("findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
-      long("incidents", whole.incidents, options, write, { $0.incident($1) })
+      streamArray("findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
+      streamArray("incidents", whole.incidents, options, write, { $0.incident($1) })
     else { return }
-    objects("disturbances", report.disturbances) { $0.disturbance($1) }
+    objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }
     if let shutdown = report.shutdown { member("shutdown", at: shutdown) }
-    objects("open", report.open) { $0.openEnd($1) }
+    objects("open", report.unresolvedIssues) { $0.unresolvedIssue($1) }
     objects("tasks", whole.withoutKnown.tasks) { $0.task($1, of: whole, options) }
     objects("timelines", report.timelines) { $0.timeline($1) }
     objects("sync", report.sync) { $0.syncRow($1) }
     objects("notEvaluable", report.notEvaluable) { $0.notEvaluable($1) }
     objects("harmless", report.harmless) { $0.harmless($1) }
     objects("unmatched", report.unmatched) { $0.unmatched($1) }
-    objects("troubles", report.troubles) { json, trouble in
+    objects("troubles", report.inputProblems) { json, trouble in
       json.member("source", trouble.source)
-      json.member("says", trouble.says)
+      json.member("says", trouble.message)
     }
     objects("unreadNodes", report.unreadNodes) { json, unread in
       json.member("node", unread.node)
@@ -80,12 +80,12 @@ extension JsonWriter {
     object("coverage", report.coverage) { $0.totals($1) }
     objects("skipped", report.skipped) { $0.skipped($1) }
     objects("late", report.late) { $0.late($1) }
-    counts("cut", report.cut)
+    counts("cut", report.omittedCounts)
     key("evidence")
     beginObject()
-    for start in stride(from: 0, to: whole.evidence.count, by: JsonWriter.readAtATime) {
-      let end = min(start + JsonWriter.readAtATime, whole.evidence.count)
-      let isTaken = pieces(whole.evidence.read(places: Array(start..<end)), options, write) {
+    for start in stride(from: 0, to: whole.evidence.count, by: JsonWriter.readBatchSize) {
+      let end = min(start + JsonWriter.readBatchSize, whole.evidence.count)
+      let isTaken = writeInBatches(whole.evidence.read(indices: Array(start..<end)), options, write) {
         json, evidence in json.object(evidence.id, evidence) { $0.evidence($1) }
       }
       guard isTaken else { return }
@@ -93,22 +93,22 @@ extension JsonWriter {
     endObject()
     endObject()
     endLine()
-    _ = write(take())
+    _ = write(drain())
   }
 
   /// The number of cited records loaded per batch; each batch decompresses files from their start.
-  private static let readAtATime = 20_000
+  private static let readBatchSize = 20_000
 
   /// The number of list elements redacted and written per batch.
-  private static let atATime = 500
+  private static let writeBatchSize = 500
 
-  private mutating func long<Element: HoldingTexts & Sendable>(
+  private mutating func streamArray<Element: Redactable & Sendable>(
     _ name: String, _ all: [Element], _ options: RenderOptions, _ write: ([UInt8]) -> Bool,
     _ body: (inout JsonWriter, Element) -> Void
   ) -> Bool {
     key(name)
     beginArray()
-    let isWhole = pieces(all, options, write) { json, element in
+    let isWhole = writeInBatches(all, options, write) { json, element in
       json.beginObject()
       body(&json, element)
       json.endObject()
@@ -117,14 +117,14 @@ extension JsonWriter {
     return isWhole
   }
 
-  private mutating func pieces<Element: HoldingTexts & Sendable>(
+  private mutating func writeInBatches<Element: Redactable & Sendable>(
     _ all: [Element], _ options: RenderOptions, _ write: ([UInt8]) -> Bool,
     _ body: (inout JsonWriter, Element) -> Void
   ) -> Bool {
-    for start in stride(from: 0, to: all.count, by: JsonWriter.atATime) {
-      let part = Array(all[start...].prefix(JsonWriter.atATime))
-      for element in Outgoing(part, options).value { body(&self, element) }
-      guard write(take()) else { return false }
+    for start in stride(from: 0, to: all.count, by: JsonWriter.writeBatchSize) {
+      let part = Array(all[start...].prefix(JsonWriter.writeBatchSize))
+      for element in Redacted(part, options).value { body(&self, element) }
+      guard write(drain()) else { return false }
     }
     return true
   }

@@ -50,7 +50,7 @@ package indirect enum JsonValue: Sendable, Equatable {
 extension JsonValue {
   /// Reads one JSON document (RFC 8259).
   ///
-  /// Duplicate keys, trailing data, invalid UTF-8 and nesting deeper than `mostDepth` are errors, because parsers
+  /// Duplicate keys, trailing data, invalid UTF-8 and nesting deeper than `maxDepth` are errors, because parsers
   /// disagree on them.
   /// - Complexity: O(n)
   /// - Throws: `JsonError` with line and column; depth errors have no location.
@@ -68,7 +68,7 @@ extension JsonValue {
         line: max(0, Int(failure.line)), column: max(0, Int(failure.column)), reason: reason)
     }
     defer { unsafe json_decref(tree) }
-    self = unsafe try JsonValue(tree, depthLeft: JsonValue.mostDepth)
+    self = unsafe try JsonValue(tree, depthLeft: JsonValue.maxDepth)
   }
 
   /// Reads one JSON document from text.
@@ -77,7 +77,7 @@ extension JsonValue {
     try self.init(reading: [UInt8](text.utf8))
   }
 
-  private static let mostDepth = 64
+  private static let maxDepth = 64
 
   private init(_ tree: UnsafeMutablePointer<json_t>, depthLeft: Int) throws(JsonError) {
     switch unsafe tree.pointee.type {

@@ -52,7 +52,7 @@ package struct JsonWriter: Sendable {
   package mutating func null() { literal("null") }
 
   /// Returns and clears the buffered output, for documents too large to hold in memory.
-  package mutating func take() -> [UInt8] {
+  package mutating func drain() -> [UInt8] {
     defer { bytes = [] }
     return bytes
   }
@@ -193,7 +193,7 @@ extension JsonWriter {
 
   /// Writes a time, given in ms since the epoch, in RFC 3339 format.
   mutating func member(_ name: String, at moment: Int64?) {
-    member(name, moment.flatMap { TimeText.rfc3339($0) })
+    member(name, moment.flatMap { TimeFormatter.rfc3339($0) })
   }
 
   /// Writes a bilingual text as an object with `en` and `zh`.

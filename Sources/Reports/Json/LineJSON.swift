@@ -3,7 +3,7 @@ package import Explaining
 
 /// Encodes one object per record for `nacoscope explain --format jsonl` (schema/nacoscope.explain-1.schema.json).
 package struct ExplanationJSON {
-  let clean: CleanRecord
+  let clean: RecordRedactor
 
   /// Encodes an explanation as one line of JSON.
   /// - Complexity: O(size of the record)
@@ -11,7 +11,7 @@ package struct ExplanationJSON {
     _ made: Explanation, _ options: RenderOptions = RenderOptions()
   ) -> [UInt8] {
     JsonWriter.document("nacoscope.explain/1", openDepth: 0) {
-      ExplanationJSON(clean: CleanRecord(made, options)).write(made, &$0)
+      ExplanationJSON(clean: RecordRedactor(made, options)).write(made, &$0)
     }
   }
 
@@ -21,19 +21,19 @@ package struct ExplanationJSON {
     json.member("number", made.line)
     json.member("lines", made.lineCount)
     var stripped: [(what: String, text: [UInt8])] = []
-    let around = made.front + made.behind
+    let around = made.removedPrefix + made.removedSuffix
     if !around.isEmpty { stripped.append(("around", around)) }
-    if made.isMended { stripped.append(("retyped", [])) }
+    if made.isRepaired { stripped.append(("retyped", [])) }
     json.objects("stripped", stripped) { json, part in
       json.member("what", part.what)
       json.member("text", clean(part.text))
     }
     json.member("layout", made.isRequest ? "request" : "\(made.layout)")
     json.member("level", made.level == .none ? nil : "\(made.level)".uppercased())
-    let first = made.readings.first
+    let first = made.interpretations.first
     json.member("log", first?.logs.first?.name)
     write(first, &json)
-    json.objects("others", Array(made.readings.dropFirst())) { json, reading in
+    json.objects("others", Array(made.interpretations.dropFirst())) { json, reading in
       json.member("log", reading.logs.first?.name)
       write(reading, &json)
     }
@@ -45,7 +45,7 @@ package struct ExplanationJSON {
   }
 
   /// Writes the members for one pattern match; they are null or empty if there is no match.
-  private func write(_ reading: Explanation.Reading?, _ json: inout JsonWriter) {
+  private func write(_ reading: Explanation.Interpretation?, _ json: inout JsonWriter) {
     json.list("logs", reading?.logs ?? []) { $0.string($1.name) }
     json.member("pattern", reading?.pattern.id)
     json.member("kind", reading?.events.first?.kind)
@@ -61,10 +61,10 @@ package struct ExplanationJSON {
       json.member("value", clean.value(field))
     }
     json.objects("events", reading?.events ?? []) { json, event in
-      EventJSON.members(Outgoing(event, clean.options, of: clean.secrets), &json)
+      EventJSON.members(Redacted(event, clean.options, of: clean.secrets), &json)
     }
     json.member("routine", reading?.isRoutine ?? false)
-    json.member("cut", reading?.isCut ?? false)
+    json.member("cut", reading?.isTruncated ?? false)
     json.member("frontMissing", reading?.isFrontMissing ?? false)
     json.member("does", reading?.does.map { Report.Text($0) })
     json.object("fault", reading?.fault) { write($1, &$0) }
@@ -75,12 +75,12 @@ package struct ExplanationJSON {
   }
 
   /// Writes the severity, title, cause and remedy of an error or of its reason.
-  private func write(_ told: Explanation.Told, _ json: inout JsonWriter) {
-    let fault = told.fault
+  private func write(_ match: Explanation.MatchedError, _ json: inout JsonWriter) {
+    let fault = match.fault
     json.member("severity", "\(fault.severity)")
     var places = ["node": WordingExplanation.thisNode.text]
-    let fields = Dictionary(told.fields.map { ($0.name, clean.value($0)) }) { $1 }
-    let remedy = Advice.fill(
+    let fields = Dictionary(match.fields.map { ($0.name, clean.value($0)) }) { $1 }
+    let remedy = AdviceFormatter.fill(
       Report.Text(en: fault.remedy.en, zh: fault.remedy.zh), places, fields: fields)
     for (name, value) in fields { places[name] = Report.Text(value) }
     for (name, text) in [("title", fault.title), ("cause", fault.cause)] {
@@ -94,7 +94,7 @@ package struct ExplanationJSON {
 /// Encodes an event as JSON members, for both `events` and `explain`.
 package enum EventJSON {
   /// Writes `kind`, the subject, `flags` and `fields` into the open object.
-  package static func members(_ outgoing: Outgoing<EventFacts>, _ json: inout JsonWriter) {
+  package static func members(_ outgoing: Redacted<ResolvedEvent>, _ json: inout JsonWriter) {
     let event = outgoing.value
     json.member("kind", event.kind)
     json.member("namespace", event.namespace)
@@ -109,7 +109,7 @@ package enum EventJSON {
   }
 
   /// Writes the parts of an event as one object.
-  package static func fields(_ event: Outgoing<EventFacts>, _ json: inout JsonWriter) {
+  package static func fields(_ event: Redacted<ResolvedEvent>, _ json: inout JsonWriter) {
     json.beginObject()
     for part in event.value.parts {
       switch part.value {
@@ -133,10 +133,10 @@ package enum ChangeJSON {
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
-    _ finding: Report.Finding, _ change: TerminalLine.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
     _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let finding = Outgoing(finding, options).value
+    let finding = Redacted(finding, options).value
     let bytes = JsonWriter.document("nacoscope.change/1", openDepth: 0) { json in
       json.member("change", change.rawValue)
       json.member("at", at: finding.interval.from ?? finding.interval.to)
@@ -144,7 +144,7 @@ package enum ChangeJSON {
       json.member("title", finding.title)
       json.member("text", finding.text)
       json.member(advice: finding.advice)
-      json.objects("evidence", evidence) { $0.evidence(Outgoing($1, options).value) }
+      json.objects("evidence", evidence) { $0.evidence(Redacted($1, options).value) }
     }
     return String(decoding: bytes, as: UTF8.self)
   }

@@ -4,27 +4,27 @@ internal import Analysis
 struct ReportIndex: Sendable {
   private let report: Report
   /// The index of each finding in the report, by id.
-  private let findingPlaces: [String: Int]
+  private let findingIndices: [String: Int]
   /// The index of the first operation that cites each evidence id; `worstFinding` is the equivalent for findings.
   private let firstOperation: [String: Int]
   private let worstFinding: [String: Int]
   /// The incidents: critical ones, then results of operations, then the rest, each by severity, certainty and time.
   let incidents: [Report.Incident]
   /// The incidents, grouped where their main findings differ only in instance or time.
-  let stories: [[Report.Incident]]
+  let incidentGroups: [[Report.Incident]]
   /// Findings that belong to no incident, worst first.
-  let loose: [Report.Finding]
+  let ungroupedFindings: [Report.Finding]
 
   /// Ids of the findings caused by a node problem.
-  let followers: Set<String>
+  let consequenceIDs: Set<String>
 
   /// Builds the indexes.
   /// - Complexity: O(n log n) in the listed items and citations
   init(_ report: Report) {
     self.report = report
-    followers = report.followers
+    consequenceIDs = report.consequenceIDs
     let places = Dictionary(firstOf: report.findings.enumerated().map { ($1.id, $0) })
-    findingPlaces = places
+    findingIndices = places
     var firstOperation: [String: Int] = [:]
     for (place, operation) in report.operations.enumerated() {
       for id in operation.evidence where firstOperation[id] == nil { firstOperation[id] = place }
@@ -37,10 +37,10 @@ struct ReportIndex: Sendable {
       }
     }
     self.worstFinding = worstFinding
-    func weight(_ incident: Report.Incident) -> (importance: Int, Weight) {
+    func weight(_ incident: Report.Incident) -> (importance: Int, SortKey) {
       let findings = incident.findings.compactMap { places[$0] }
       let importance =
-        findings.first.map { Grouping.importance(report.findings[$0]) }
+        findings.first.map { IncidentGrouping.importance(report.findings[$0]) }
         ?? (incident.severity == .critical ? 1 : 3)
       let surest = findings.map { report.findings[$0].verdict }.max() ?? .ruledOut
       return (importance, (incident.severity, surest, incident.interval.from, incident.id))
@@ -49,18 +49,18 @@ struct ReportIndex: Sendable {
       one.importance != other.importance
         ? one.importance < other.importance : ReportIndex.isWorse(one.1, other.1)
     }
-    stories = incidents.grouped { incident in
+    incidentGroups = incidents.grouped { incident in
       let findings = incident.findings.compactMap { places[$0] }.map { report.findings[$0] }
       return ReportIndex.lead(findings).map {
         "\(incident.severity.rawValue) \($0.kind)"
       } ?? incident.id
     }
     let grouped = Set(report.incidents.flatMap(\.findings))
-    loose = ReportIndex.worstFirst(report.findings.filter { !grouped.contains($0.id) })
+    ungroupedFindings = ReportIndex.worstFirst(report.findings.filter { !grouped.contains($0.id) })
   }
 
   private func finding(_ id: String) -> Report.Finding? {
-    findingPlaces[id].map { report.findings[$0] }
+    findingIndices[id].map { report.findings[$0] }
   }
 
   /// The worst finding that cites a line of the operation at the given index.
@@ -122,11 +122,11 @@ struct ReportIndex: Sendable {
     }
   }
 
-  private typealias Weight = (
+  private typealias SortKey = (
     severity: Report.Severity, verdict: Report.Verdict, from: Int64?, id: String
   )
 
-  private static func isWorse(_ a: Weight, _ b: Weight) -> Bool {
+  private static func isWorse(_ a: SortKey, _ b: SortKey) -> Bool {
     (b.severity, b.verdict, a.from ?? .min, a.id) < (a.severity, a.verdict, b.from ?? .min, b.id)
   }
 
@@ -136,7 +136,7 @@ struct ReportIndex: Sendable {
     return isWorse(weight(report.findings[one]), weight(report.findings[other])) ? one : other
   }
 
-  private static func weight(_ finding: Report.Finding) -> Weight {
+  private static func weight(_ finding: Report.Finding) -> SortKey {
     (finding.severity, finding.verdict, finding.interval.from, finding.id)
   }
 }

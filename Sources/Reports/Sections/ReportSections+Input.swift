@@ -3,8 +3,8 @@ internal import Analysis
 /// The sections on sync between nodes, log coverage, clocks and time zones.
 extension ReportSections {
   /// Tables of sync delays, with senders as rows and receivers as columns; large clusters get only the worst pairs.
-  func syncMatrix() -> [Block] {
-    let tables = Set(report.sync.map(\.kind)).sorted().flatMap { kind -> [Block] in
+  func syncMatrix() -> [DocumentBlock] {
+    let tables = Set(report.sync.map(\.kind)).sorted().flatMap { kind -> [DocumentBlock] in
       let rows = report.sync.filter { $0.kind == kind }
       let receivers = ordered(Set(rows.map(\.to)))
       guard receivers.count <= ReportSections.receivers else { return worstPairs(rows, kind) }
@@ -15,7 +15,7 @@ extension ReportSections {
               .joined(separator: words.comma)
           }
       }
-      let head: [Phrase] = ["\(kind) · p50 / p95 / max"] + receivers.map { "→ \($0)" }
+      let head: [RichText] = ["\(kind) · p50 / p95 / max"] + receivers.map { "→ \($0)" }
       return [.table(Table(head: head, rows: cells))]
     }
     return section(.sync, tables)
@@ -25,23 +25,23 @@ extension ReportSections {
   private static let receivers = 12
 
   /// A table of the node pairs with the most failed or unfinished syncs, then the slowest ones.
-  private func worstPairs(_ rows: [Report.SyncRow], _ kind: String) -> [Block] {
+  private func worstPairs(_ rows: [Report.SyncStatistics], _ kind: String) -> [DocumentBlock] {
     let worst = rows.sorted {
       ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs)
     }
-    let cells = worst.prefix(ReportSections.receivers).map { row -> [Phrase] in
+    let cells = worst.prefix(ReportSections.receivers).map { row -> [RichText] in
       ["\(row.from) → \(row.to)", transfers(row)]
     }
-    let head: [Phrase] = [words(WordingHeading.nodes), "\(kind) · p50 / p95 / max"]
+    let head: [RichText] = [words(WordingHeading.nodes), "\(kind) · p50 / p95 / max"]
     return [.table(Table(head: head, rows: cells))] + leftOut(rows.count - cells.count)
   }
 
   /// The sync durations and failure counts of one node pair.
-  private func transfers(_ row: Report.SyncRow) -> Phrase {
-    var parts: [Phrase] = []
+  private func transfers(_ row: Report.SyncStatistics) -> RichText {
+    var parts: [RichText] = []
     if row.count > 0 {
       let times = [row.p50Ms, row.p95Ms, row.maxMs].map { Wording.duration(Int64($0)) }
-      parts.append(Phrase(own: times.joined(separator: " / ")))
+      parts.append(RichText(own: times.joined(separator: " / ")))
       parts.append(words(WordingNote.count, ["count": "\(row.count)"]))
     }
     if row.failed > 0 { parts.append(.strong("\(words(WordingHeading.failed)) \(row.failed)")) }
@@ -56,17 +56,17 @@ extension ReportSections {
   }
 
   /// The log coverage section, with one row per node.
-  func coverage() -> [Block] {
+  func coverage() -> [DocumentBlock] {
     let nodes = report.nodes.filter { !$0.logs.isEmpty }
     guard !nodes.isEmpty else { return [] }
     let rows = nodes.map { node in
       let gaps = node.logs.flatMap { log in
-        log.gaps.map { "\(log.log) \(interval($0))" as Phrase }
+        log.gaps.map { "\(log.log) \(interval($0))" as RichText }
       }
       return [
         "\(node.id)", interval(Report.Interval(around: node.logs.map(\.span))),
         node.logs.map { records(of: $0) }.joined(separator: words.comma),
-        some(gaps, ReportSections.gaps, separator: words.comma),
+        abbreviatedList(gaps, ReportSections.gaps, separator: words.comma),
       ]
     }
     let lossy = Set(nodes.flatMap(\.logs).filter(\.lossy).map(\.log)).sorted()
@@ -81,37 +81,37 @@ extension ReportSections {
   private static let gaps = 3
 
   /// A log's name and record count, such as "naming-server 123", with the number of unmatched records.
-  private func records(of log: Report.Log) -> Phrase {
-    let all: Phrase = "\(log.log) \(log.records)"
+  private func records(of log: Report.LogCoverage) -> RichText {
+    let all: RichText = "\(log.log) \(log.records)"
     guard log.unmatched > 0 else { return all }
     return "\(all) (\(words(WordingCoverage.unknown, ["count": "\(log.unmatched)"])))"
   }
 
-  func clocks() -> [Block] {
-    let rows: [[Phrase]] = report.nodes.map { node in
+  func clocks() -> [DocumentBlock] {
+    let rows: [[RichText]] = report.nodes.map { node in
       [
         "\(node.id)", codes(node.addresses, separator: " "),
         node.version.map { "\($0.value) (\($0.basis))" } ?? "?",
         node.zone.map { zone($0) }.joined(separator: words.comma), clock(of: node),
-        node.clock.map { "\($0.pairs)" } ?? Phrase(),
-        node.clock.map { "\(signed(-$0.appliedMs)) ms" } ?? Phrase(),
+        node.clock.map { "\($0.pairs)" } ?? RichText(),
+        node.clock.map { "\(signed(-$0.appliedMs)) ms" } ?? RichText(),
       ]
     }
     return section(
       .clocks, table([.node, .addresses, .version, .zone, .clock, .pairs, .applied], rows))
   }
 
-  private func clock(of node: Report.Node) -> Phrase {
+  private func clock(of node: Report.Node) -> RichText {
     guard let clock = node.clock else { return words(WordingNote.noClock) }
     if clock.reference == node.id { return words(WordingNote.reference) }
     return words(WordingNote.ahead, ["low": signed(clock.lowMs), "high": signed(clock.highMs)])
   }
 
-  private func signed(_ number: Int) -> Phrase {
+  private func signed(_ number: Int) -> RichText {
     number < 0 ? "−\(number.magnitude)" : number == 0 ? "0" : "+\(number)"
   }
 
-  private func zone(_ zone: Report.Zone) -> Phrase {
+  private func zone(_ zone: Report.Zone) -> RichText {
     let basis = words(ZoneBasis.self, zone.basis)
     guard let from = zone.from else { return "\(zone.offset) (\(basis))" }
     return words(
@@ -126,7 +126,7 @@ extension ReportSections {
   /// The maximum number of rows in a table of files.
   private static let fileRows = 200
 
-  func byteTotals() -> [Block] {
+  func byteTotals() -> [DocumentBlock] {
     let all = report.coverage
     guard all.bytes > 0 else { return [] }
     let others: [(WordingCoverage, Int64)] = [
@@ -141,7 +141,7 @@ extension ReportSections {
   }
 
   /// The section on skipped files: a table of unrecognised files, and one line for each other reason.
-  func skipped() -> [Block] {
+  func skipped() -> [DocumentBlock] {
     let unknown = report.skipped.filter { $0.reason == .unrecognised }
     let others = Report.SkipReason.allCases.filter { $0 != .unrecognised }.compactMap { reason in
       skipped(report.skipped.filter { $0.reason == reason }, reason)
@@ -149,12 +149,12 @@ extension ReportSections {
     return section(.skipped, unrecognised(unknown) + (others.isEmpty ? [] : [.list(others)]))
   }
 
-  private func unrecognised(_ files: [Report.Skipped]) -> [Block] {
+  private func unrecognised(_ files: [Report.SkippedInput]) -> [DocumentBlock] {
     guard !files.isEmpty else { return [] }
-    let rows: [[Phrase]] = files.prefix(ReportSections.fileRows).map { file in
+    let rows: [[RichText]] = files.prefix(ReportSections.fileRows).map { file in
       [
         .code(file.file), "\(file.node ?? "")", "\(file.bytes)", file.lines.map { "\($0)" } ?? "?",
-        file.shape.map { .code($0.clipped(to: 120)) } ?? Phrase(),
+        file.shape.map { .code($0.clipped(to: 120)) } ?? RichText(),
       ]
     }
     return [.paragraph(words(Report.SkipReason.unrecognised))]
@@ -163,24 +163,24 @@ extension ReportSections {
   }
 
   /// A line about the files skipped for one reason, or nil if there are none.
-  private func skipped(_ files: [Report.Skipped], _ reason: Report.SkipReason) -> Phrase? {
+  private func skipped(_ files: [Report.SkippedInput], _ reason: Report.SkipReason) -> RichText? {
     guard !files.isEmpty else { return nil }
     let names = files.map { file in
-      let name = Phrase.code(file.file)
-      return file.original.map { "\(name) = \(Phrase.code($0))" } ?? name
+      let name = RichText.code(file.file)
+      return file.original.map { "\(name) = \(RichText.code($0))" } ?? name
     }
     let bytes = files.reduce(Int64(0)) { $0 + $1.bytes }
     let count = words(reason, ["files": "\(files.count)", "bytes": "\(bytes)"])
-    let named = some(names, ReportSections.filesPerReason, separator: words.comma)
+    let named = abbreviatedList(names, ReportSections.filesPerReason, separator: words.comma)
     return "\(count)\(words.colon)\(named)"
   }
 
-  func late() -> [Block] {
+  func late() -> [DocumentBlock] {
     guard !report.late.isEmpty else { return [] }
-    let rows: [[Phrase]] = report.late.prefix(ReportSections.fileRows).map { item in
+    let rows: [[RichText]] = report.late.prefix(ReportSections.fileRows).map { item in
       [
         "\(item.node)", .code(item.file), "\(item.count)", moment(item.interval.from),
-        moment(item.interval.to), Phrase(own: Wording.duration(item.latestMs)),
+        moment(item.interval.to), RichText(own: Wording.duration(item.latestMs)),
       ]
     }
     return section(
@@ -193,28 +193,28 @@ extension ReportSections {
 
 /// The closing sections: skipped checks, ignored lines, how to reproduce the report, and evidence.
 extension ReportSections {
-  func notEvaluable() -> [Block] {
-    let rows: [[Phrase]] = report.notEvaluable.map { item in
-      [.code(item.rule), "\(item.node ?? "")", say(item.reason), say(item.remedy)]
+  func notEvaluable() -> [DocumentBlock] {
+    let rows: [[RichText]] = report.notEvaluable.map { item in
+      [.code(item.rule), "\(item.node ?? "")", localized(item.reason), localized(item.remedy)]
     }
     return section(.notEvaluable, table([.rule, .node, .reason, .remedy], rows))
   }
 
-  func unmatched() -> [Block] {
-    let rows: [[Phrase]] = report.unmatched.map { shape in
+  func unmatched() -> [DocumentBlock] {
+    let rows: [[RichText]] = report.unmatched.map { shape in
       [
         "\(shape.log)", .code(shape.shape.clipped(to: 200)),
         shape.isExact ? "\(shape.count)" : "≥ \(shape.count)",
-        shape.example.map { link($0) } ?? Phrase(),
+        shape.example.map { link($0) } ?? RichText(),
       ]
     }
     return section(.unmatched, table([.log, .shape, .count, .example], rows))
   }
 
-  func harmless() -> [Block] {
-    let most = report.harmless.sorted { $0.count > $1.count }.prefix(ReportSections.harmlessKinds)
-    let rows: [[Phrase]] = most.map { item in
-      [.code(item.pattern), "\(item.count)", say(item.says)]
+  func harmless() -> [DocumentBlock] {
+    let mostFrequent = report.harmless.sorted { $0.count > $1.count }.prefix(ReportSections.harmlessKinds)
+    let rows: [[RichText]] = mostFrequent.map { item in
+      [.code(item.pattern), "\(item.count)", localized(item.says)]
     }
     return section(
       .harmless,
@@ -224,15 +224,15 @@ extension ReportSections {
   /// The number of most frequent harmless patterns to list.
   private static let harmlessKinds = 5
 
-  func troubles() -> [Block] {
-    guard !report.troubles.isEmpty else { return [] }
-    let items = report.troubles.map { trouble in
-      "\(Phrase.code(trouble.source))\(words.colon)\(say(trouble.says))" as Phrase
+  func inputProblems() -> [DocumentBlock] {
+    guard !report.inputProblems.isEmpty else { return [] }
+    let items = report.inputProblems.map { trouble in
+      "\(RichText.code(trouble.source))\(words.colon)\(localized(trouble.message))" as RichText
     }
     return section(.troubles, [.list(items)])
   }
 
-  func reproduce() -> [Block] {
+  func reproduce() -> [DocumentBlock] {
     let tool = report.tool
     let versions = words(
       WordingNote.toolNote,
@@ -240,7 +240,7 @@ extension ReportSections {
         "name": "\(tool.name)", "version": "\(tool.version)", "pcre2": "\(tool.pcre2)",
         "patterns": .code(String(tool.patterns.prefix(16))),
       ])
-    var run: [Block] = [.paragraph(versions)]
+    var run: [DocumentBlock] = [.paragraph(versions)]
     if !report.ownOutputs.isEmpty {
       let files = codes(report.ownOutputs, separator: words.listComma)
       run.append(.paragraph(words(WordingScope.ownOutputs, ["files": files])))
@@ -251,15 +251,15 @@ extension ReportSections {
   }
 
   /// The evidence section, with the log lines that `blocks` link to.
-  func evidence(citedBy blocks: [Block]) -> [Block] {
+  func evidence(citedBy blocks: [DocumentBlock]) -> [DocumentBlock] {
     let citations = records(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
       CitedLine(
-        id: item.id, place: "\(item.node) \(Phrase.code(item.place))",
-        text: item.text.clipped(to: ReportSections.longLine))
+        id: item.id, location: "\(item.node) \(RichText.code(item.location))",
+        text: item.text.clipped(to: ReportSections.maxLineLength))
     }
     return citations.isEmpty ? [] : section(.evidence, [.evidence(citations)])
   }
 
   /// The maximum number of characters shown of a cited line.
-  private static let longLine = 800
+  private static let maxLineLength = 800
 }

@@ -3,61 +3,61 @@ internal import Analysis
 /// The layout of the HTML report: verdict, tasks and charts are expanded, and details are collapsed.
 extension ReportSections {
   /// The maximum number of card items and of instance table rows; the JSON report has them all.
-  private static let mostRows = 200
+  private static let maxRows = 200
 
-  func page() -> Page {
+  func page() -> HTMLPage {
     let answer = ShortAnswer(self)
     let toDo = cards(tasks.filter(\.isCertain))
     let toCheck = cards(tasks.filter { !$0.isCertain })
-    let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(told)
-    let pictures = Page.sections(picture())
-    let details = known(whole) + disturbances() + incidents()
+    let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(render)
+    let pictures = HTMLPage.sections(chart())
+    let details = known(fullReport) + nodeProblems() + incidents()
     let closed = looseFindings() + operations() + timeline() + syncMatrix()
     // "It is over" would mislead next to open tasks, so it then goes after the past events.
     let (early, late) = tasks.isEmpty ? ([answer.closing], []) : ([], [answer.closing])
     let notes = early + [answer.header + clockNote()] + answer.scope + limits()
-    var page = Page(
-      title: words(WordingHeading.report), verdict: answer.verdict.says,
+    var page = HTMLPage(
+      title: words(WordingHeading.report), verdict: answer.verdict.headline,
       tone: answer.verdict.state == .unknown ? nil : answer.verdict.tone,
       notes: paragraphs(notes), sections: [])
     for (title, cards, tone) in [
-      (WordingPage.toDo, toDo, Tone.critical), (.toCheck, toCheck, .warning),
+      (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
     ] where !cards.isEmpty {
-      page.sections.append(Page.Section(title: words(title), content: .cards(cards, tone)))
+      page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
     page.sections += activity() + pictures
-    let story = (happened.isEmpty ? [] : [Block.list(happened)]) + paragraphs(late)
-    page.sections.append(Page.Section(title: words(WordingPage.happened), content: .blocks(story)))
-    page.sections += instances() + Page.sections(details) + Page.sections(closed, areOpen: false)
+    let story = (happened.isEmpty ? [] : [DocumentBlock.list(happened)]) + paragraphs(late)
+    page.sections.append(HTMLPage.Section(title: words(WordingPage.happened), content: .blocks(story)))
+    page.sections += instances() + HTMLPage.sections(details) + HTMLPage.sections(closed, areOpen: false)
     page.sections.append(
-      Page.Section(title: words(WordingPage.about), content: .blocks(about()), isOpen: false))
-    page.sections += Page.sections(evidence(citedBy: page.blocks), areOpen: false)
+      HTMLPage.Section(title: words(WordingPage.about), content: .blocks(about()), isOpen: false))
+    page.sections += HTMLPage.sections(evidence(citedBy: page.blocks), areOpen: false)
     return page
   }
 
-  private func paragraphs(_ phrases: [Phrase]) -> [Block] {
+  private func paragraphs(_ phrases: [RichText]) -> [DocumentBlock] {
     phrases.filter { !$0.isEmpty }.map { .paragraph($0) }
   }
 
   // MARK: cards
 
   /// One card per task entry, listing each affected instance with its command.
-  private func cards(_ tasks: [Report.Task]) -> [Page.Card] {
+  private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
     tasks.grouped(by: \.group).flatMap { alike in
-      let items = alike.compactMap { task -> Page.Item? in
+      let items = alike.compactMap { task -> HTMLPage.CardItem? in
         if case .disturbance = task.source { return nil }
         guard alike.count > 1 || task.command != nil else { return nil }
         let one = task.asFinding(of: report)
         let name = task.command == nil ? nil : name(one.subject)
-        return Page.Item(name: name ?? say(one.title), command: task.command)
+        return HTMLPage.CardItem(name: name ?? localized(one.title), command: task.command)
       }
-      return AnswerContents(self).entries(alike).map { entry in
-        Page.Card(
+      return ShortAnswerBuilder(self).entries(alike).map { entry in
+        HTMLPage.TaskCard(
           says: entry.lines.joined(separator: words.gap),
-          footnote: [entry.time ?? Phrase(), links(entry.evidence, limit: 2)].joined(
+          footnote: [entry.time ?? RichText(), links(entry.evidence, limit: 2)].joined(
             separator: " · "),
-          items: Array(items.prefix(ReportSections.mostRows)),
-          leftOut: max(0, items.count - ReportSections.mostRows))
+          items: Array(items.prefix(ReportSections.maxRows)),
+          leftOut: max(0, items.count - ReportSections.maxRows))
       }
     }
   }
@@ -65,21 +65,21 @@ extension ReportSections {
   // MARK: over time
 
   /// A histogram of problems and instance changes over time; empty if there are none.
-  private func activity() -> [Page.Section] {
+  private func activity() -> [HTMLPage.Section] {
     guard let from = report.span.from, let to = report.span.to, from < to, clock.isKnown(from)
     else { return [] }
-    let slots = Int64(Page.Activity.slots)
-    func series(_ name: WordingPage, _ tone: Tone, _ moments: [Int64]) -> Page.Activity.Series {
+    let slots = Int64(HTMLPage.ActivityHistogram.slots)
+    func series(_ name: WordingPage, _ tone: SemanticColor, _ moments: [Int64]) -> HTMLPage.ActivityHistogram.Series {
       let counts = Dictionary(grouping: moments.filter((from...to).contains)) {
         min(slots - 1, ($0 - from) * slots / (to - from))
       }
       let bars = counts.sorted { $0.key < $1.key }.map { slot, all in
         let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
         return (
-          Int(slot), all.count, "\(time) · \(words(name))\(words.colon)\(all.count)" as Phrase
+          Int(slot), all.count, "\(time) · \(words(name))\(words.colon)\(all.count)" as RichText
         )
       }
-      return Page.Activity.Series(name: words(name), tone: tone, bars: bars)
+      return HTMLPage.ActivityHistogram.Series(name: words(name), tone: tone, bars: bars)
     }
     let problems = report.findings.filter { $0.severity >= .notice }.compactMap(\.interval.from)
     let all = [
@@ -87,72 +87,72 @@ extension ReportSections {
       series(.changes, .shown, report.operations.compactMap(\.began)),
     ]
     guard all.contains(where: { !$0.bars.isEmpty }) else { return [] }
-    let activity = Page.Activity(time: from...to, ticks: clock.ticks(from...to), series: all)
-    return [Page.Section(title: words(WordingPage.activity), content: .activity(activity))]
+    let activity = HTMLPage.ActivityHistogram(time: from...to, ticks: clock.ticks(from...to), series: all)
+    return [HTMLPage.Section(title: words(WordingPage.activity), content: .activity(activity))]
   }
 
   // MARK: instances
 
   /// A table of the instances that have a timeline, with their final state and last request.
-  private func instances() -> [Page.Section] {
+  private func instances() -> [HTMLPage.Section] {
     guard !report.timelines.isEmpty, let end = lastMoment else { return [] }
     let all = report.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
     let ordered = all.filter(\.state.isWrong) + all.filter { !$0.state.isWrong }
-    let rows = ordered.prefix(ReportSections.mostRows).map { timeline, state -> [Phrase] in
+    let rows = ordered.prefix(ReportSections.maxRows).map { timeline, state -> [RichText] in
       let requests = report.operations.filter {
         $0.by != nil && $0.guess.subject.isSame(as: timeline.subject)
       }
       let request = requests.max { $0.began ?? .min < $1.began ?? .min }
       return [
-        .code(timeline.subject.address ?? "?"), subject(timeline.subject.ofService), state.says,
-        lastChange(of: timeline, before: end).map(clock.second) ?? Phrase(),
-        request.map(told) ?? Phrase(), "\(request?.by?.address ?? "")",
+        .code(timeline.subject.address ?? "?"), subject(timeline.subject.serviceOnly), state.says,
+        lastChange(of: timeline, before: end).map(clock.second) ?? RichText(),
+        request.map(requestSummary) ?? RichText(), "\(request?.by?.address ?? "")",
       ]
     }
     let head: [WordingPage] = [.instance, .service, .atEnd, .lastChange, .lastRequest, .by]
     let table = Table(head: head.map { words($0) }, rows: rows)
-    let left = all.count - rows.count + (report.cut["timelines"] ?? 0)
+    let left = all.count - rows.count + (report.omittedCounts["timelines"] ?? 0)
     return [
-      Page.Section(
+      HTMLPage.Section(
         title: words(WordingPage.instances), content: .blocks([.table(table)] + leftOut(left)),
-        isOpen: rows.count <= ReportSections.rowsOfPicture)
+        isOpen: rows.count <= ReportSections.maxChartRows)
     ]
   }
 
   /// The time of the instance's last state change on any node, ignoring periods of unknown state.
   private func lastChange(of timeline: Report.Timeline, before end: Int64) -> Int64? {
     timeline.nodes.compactMap { row in
-      let known = row.stretches.filter { $0.state != .unknown && $0.from ?? .min <= end }
+      let known = row.periods.filter { $0.state != .unknown && $0.from ?? .min <= end }
       return known.reversed().prefix { $0.state == known.last?.state }.last?.from
     }.max()
   }
 
   /// The request's kind, such as "offline", with its certainty if unproved and its status if it failed.
-  private func told(_ request: Report.Operation) -> Phrase {
+  private func requestSummary(_ request: Report.Operation) -> RichText {
     let guess = request.guess
-    let doubt = guess.verdict == .proved ? Phrase() : words(guess.verdict)
+    let doubt = guess.verdict == .proved ? RichText() : words(guess.verdict)
     let failure = request.status.flatMap { status in
       status < 400 ? nil : words(WordingNote.statusWas, ["status": "\(status)"])
     }
-    let says = [kind(guess.kind), doubt, failure ?? Phrase()].joined(separator: words.comma)
+    let says = [kind(guess.kind), doubt, failure ?? RichText()].joined(separator: words.comma)
     return "\(says) \(links(request.evidence, limit: 1))"
   }
 
   /// The instance's state per node ("offline: node1, node2 · online: node3"), and whether any node lists it wrongly.
-  private func state(of timeline: Report.Timeline, at end: Int64) -> (says: Phrase, isWrong: Bool) {
+  private func state(of timeline: Report.Timeline, at end: Int64) -> (says: RichText, isWrong: Bool) {
     let states = timeline.nodes.map { row in
-      let state = row.stretches.last { $0.from ?? .min <= end }?.state ?? .unknown
-      let isWrong = wrong(row, timeline.away).contains { $0.from <= end && end < $0.to }
+      let state = row.periods.last { $0.from ?? .min <= end }?.state ?? .unknown
+      let isWrong = wronglyListedPeriods(row, timeline.removalPeriods).contains { $0.from <= end && end < $0.to }
       let says = isWrong ? words(WordingPage.stillOnline) : words(state)
       return (node: row.node, says: says, isWrong: isWrong)
     }
-    let groups = states.grouped(by: \.says.spelled)
+    let groups = states.grouped(by: \.says.plainText)
     let says = groups.map { group in
       let nodes =
         groups.count == 1
-        ? words(WordingPage.allNodes) : some(group.map(\.node), AnswerContents.named)
-      return "\(Phrase.toned(group[0].says, group[0].isWrong ? .trouble : .faint)) \(nodes)"
-        as Phrase
+        ? words(WordingPage.allNodes) : abbreviatedList(group.map(\.node), ShortAnswerBuilder.maxNames)
+      return "\(RichText.toned(group[0].says, group[0].isWrong ? .trouble : .faint)) \(nodes)"
+        as RichText
     }
     return (says.joined(separator: " "), states.contains(where: \.isWrong))
   }

@@ -3,41 +3,41 @@ internal import Analysis
 /// Builds a report's sections as format-independent blocks, with one function per section.
 struct ReportSections {
   /// The report including the problems acknowledged in `--known`.
-  let whole: Report
+  let fullReport: Report
   /// The report without the problems acknowledged in `--known`.
   let report: Report
   let tasks: [Report.Task]
   let index: ReportIndex
-  let words: Words
-  let clock: NodeTime
+  let words: Localizer
+  let clock: NodeTimeFormatter
   let options: RenderOptions
   /// The findings by their ids.
   private let findings: [String: Report.Finding]
 
   /// The sections of a report that was redacted and masked.
-  init(_ outgoing: Outgoing<Report>) {
-    whole = outgoing.value
-    report = whole.withoutKnown
+  init(_ outgoing: Redacted<Report>) {
+    fullReport = outgoing.value
+    report = fullReport.withoutKnown
     tasks = report.tasks
     index = ReportIndex(report.withoutConsequences)
-    words = Words(language: outgoing.options.language)
-    clock = NodeTime(whole)
+    words = Localizer(language: outgoing.options.language)
+    clock = NodeTimeFormatter(fullReport)
     options = outgoing.options
     findings = Dictionary(firstOf: report.findings.map { ($0.id, $0) })
   }
 
   /// The cited records of these ids, redacted and masked as the report was.
   func records(_ ids: some Sequence<String>) -> [Report.Evidence] {
-    Outgoing(report.evidence.read(ids), options).value
+    Redacted(report.evidence.read(ids), options).value
   }
 
   /// The blocks of all non-empty sections, the most important first.
-  func all() -> [Block] {
+  func all() -> [DocumentBlock] {
     let answer = ShortAnswer(self)
-    let sections: [[Block]] = [
+    let sections: [[DocumentBlock]] = [
       [.heading(words(WordingHeading.report), level: 1), .paragraph(answer.header + clockNote())],
-      [.heading(words(WordingHeading.answer), level: 2)] + told(answer),
-      known(whole), picture(), disturbances(), incidents(), looseFindings(), operations(),
+      [.heading(words(WordingHeading.answer), level: 2)] + render(answer),
+      known(fullReport), chart(), nodeProblems(), incidents(), looseFindings(), operations(),
       timeline(), syncMatrix(), about(),
     ]
     let blocks = sections.flatMap(\.self)
@@ -45,52 +45,52 @@ struct ReportSections {
   }
 
   /// The sections about the input, the checks that were not possible, and how to reproduce the report.
-  func about() -> [Block] {
+  func about() -> [DocumentBlock] {
     let sections = [
-      coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(), troubles(),
+      coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(), inputProblems(),
       reproduce(),
     ]
     return sections.flatMap(\.self)
   }
 
   /// A note naming the reference clock, if any node's times were corrected.
-  func clockNote() -> Phrase {
+  func clockNote() -> RichText {
     guard report.nodes.contains(where: \.isCorrected),
       let node = report.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
-    else { return Phrase() }
+    else { return RichText() }
     return " · " + words(WordingNote.timesNote, ["node": "\(node)"])
   }
 
   /// The short answer as blocks, with evidence links and caveats.
-  private func told(_ answer: ShortAnswer) -> [Block] {
-    let parts = answer.parts.flatMap { part -> [Block] in
+  private func render(_ answer: ShortAnswer) -> [DocumentBlock] {
+    let parts = answer.parts.flatMap { part -> [DocumentBlock] in
       let commands = part.entries.flatMap(\.commands)
-      return [.paragraph(.strong(words(part.title))), .list(part.entries.map(told))]
+      return [.paragraph(.strong(words(part.title))), .list(part.entries.map(render))]
         + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
     }
-    let verdict = Phrase.toned(.strong(answer.verdict.says), answer.verdict.tone)
+    let verdict = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
     return ([verdict] + answer.scope).map { .paragraph($0) } + parts
       + (answer.closing.isEmpty ? [] : [.paragraph(answer.closing)])
       + limits().map { .paragraph($0) }
   }
 
   /// An entry of the answer with its time and the lines that prove it.
-  func told(_ entry: ShortAnswer.Entry) -> Phrase {
+  func render(_ entry: ShortAnswer.Entry) -> RichText {
     let says = entry.lines.joined(separator: words.gap)
     let proof = links(entry.evidence, limit: 2)
-    return [entry.time.map { .strong($0) } ?? Phrase(), says, proof].joined(separator: " ")
+    return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
   }
 
   /// How many checks could not be made, and how much input could not be read.
-  func limits() -> [Phrase] {
+  func limits() -> [RichText] {
     let notes: [(WordingNote, Int)] = [
-      (.limits, report.notEvaluable.count), (.troublesNote, report.troubles.count),
+      (.limits, report.notEvaluable.count), (.troublesNote, report.inputProblems.count),
     ]
     return notes.filter { $0.1 > 0 }.map { words($0.0, ["count": "\($0.1)"]) }
   }
 
   /// The findings caused by a node problem, worst first.
-  func consequences(of one: Report.Disturbance) -> [Report.Finding] {
+  func consequences(of one: Report.NodeProblem) -> [Report.Finding] {
     ReportIndex.worstFirst(one.findings.compactMap { findings[$0] })
   }
 
@@ -100,7 +100,7 @@ struct ReportSections {
   }
 
   /// A suffix for similar findings: " (also nacos-2:8848)" if their titles differ only in a name, else their count.
-  func alike(_ first: Report.Finding, in findings: [Report.Finding]) -> Phrase {
+  func similarSuffix(_ first: Report.Finding, in findings: [Report.Finding]) -> RichText {
     let own = first.title.en.split(separator: " ")
     let others = findings.filter {
       $0.kind == first.kind && $0.id != first.id
@@ -114,52 +114,52 @@ struct ReportSections {
     }
     guard !names.isEmpty, names.count == others.count else {
       let nodes = Set(others.compactMap(\.nodes.operated)).filter { $0 != first.nodes.operated }
-      guard !nodes.isEmpty else { return alike(others.count) }
-      let names = some(nodes.sorted(), AnswerContents.named)
+      guard !nodes.isEmpty else { return similarSuffix(others.count) }
+      let names = abbreviatedList(nodes.sorted(), ShortAnswerBuilder.maxNames)
       return words.gap + words(WordingNote.alikeOn, ["count": "\(others.count)", "names": names])
     }
     let each = names.grouped { $0 }.map { $0[0] }
-    return words.gap + words(WordingNote.alsoOf, ["names": some(each, AnswerContents.named)])
+    return words.gap + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ShortAnswerBuilder.maxNames)])
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.
-  func alike(_ count: Int) -> Phrase {
-    count > 0 ? "\(words.gap)\(words(WordingNote.alike, ["count": "\(count)"]))" : Phrase()
+  func similarSuffix(_ count: Int) -> RichText {
+    count > 0 ? "\(words.gap)\(words(WordingNote.alike, ["count": "\(count)"]))" : RichText()
   }
 
   /// The blocks preceded by a heading; empty if there are no blocks.
-  func section(_ heading: WordingHeading, level: Int = 2, _ blocks: [Block]) -> [Block] {
+  func section(_ heading: WordingHeading, level: Int = 2, _ blocks: [DocumentBlock]) -> [DocumentBlock] {
     blocks.isEmpty ? [] : [.heading(words(heading), level: level)] + blocks
   }
 
   /// A table with these column headings; empty if there are no rows.
-  func table(_ headings: [WordingHeading], _ rows: [[Phrase]]) -> [Block] {
+  func table(_ headings: [WordingHeading], _ rows: [[RichText]]) -> [DocumentBlock] {
     rows.isEmpty ? [] : [.table(Table(head: headings.map { words($0) }, rows: rows))]
   }
 
   /// A note that `count` elements were omitted; empty if none were.
   ///
   /// With a subject, the note includes the `trace` command for it.
-  func leftOut(_ count: Int, like subject: Report.Subject? = nil) -> [Block] {
+  func leftOut(_ count: Int, like subject: Report.Subject? = nil) -> [DocumentBlock] {
     guard count > 0 else { return [] }
     var text = words(WordingNote.capped, ["count": "\(count)"])
     if let name = subject.flatMap({ $0.address ?? $0.service ?? $0.client }) {
       let trace = [report.tool.name, "trace", name].map { Escaping.shell($0) }
-      let command = Phrase.code(trace.joined(separator: " "))
+      let command = RichText.code(trace.joined(separator: " "))
       text += words.gap + words(WordingNote.seeRest, ["command": command])
     }
     return [.paragraph(text)]
   }
 
   /// Joins the first `limit` items and appends the number of remaining ones.
-  func some(_ phrases: [Phrase], _ limit: Int, separator: Phrase) -> Phrase {
+  func abbreviatedList(_ phrases: [RichText], _ limit: Int, separator: RichText) -> RichText {
     let shown = phrases.prefix(limit).joined(separator: separator)
     let rest = phrases.count - limit
     return rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence, ["count": "\(rest)"]))" : shown
   }
 
   /// Joins the first `limit` names and appends the number of remaining ones.
-  func some(_ names: [String], _ limit: Int) -> Phrase {
-    some(names.map { "\($0)" }, limit, separator: words.listComma)
+  func abbreviatedList(_ names: [String], _ limit: Int) -> RichText {
+    abbreviatedList(names.map { "\($0)" }, limit, separator: words.listComma)
   }
 }

@@ -7,48 +7,48 @@ package import Explaining
 ///     [PUSH-SUCC] 13ms, all deley time 541ms
 ///                           ^ gave up at byte 22
 package struct ExplanationText {
-  let clean: CleanRecord
-  let words: Words
+  let clean: RecordRedactor
+  let words: Localizer
   let writer: TextWriter
 
   /// The maximum displayed width of the record's first line.
   private static let width = 160
   /// The number of characters shown before and after the mismatch marker.
-  private static let (before, behind) = (56, 40)
+  private static let (contextBefore, contextAfter) = (56, 40)
 
   /// Renders one explanation, followed by an empty line.
   /// - Complexity: O(size of the record)
   package static func render(
     _ explanation: Explanation, _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let teller = ExplanationText(
-      clean: CleanRecord(explanation, options), words: Words(language: options.language),
+    let renderer = ExplanationText(
+      clean: RecordRedactor(explanation, options), words: Localizer(language: options.language),
       writer: TextWriter(options))
-    var lines = teller.place(explanation)
+    var lines = renderer.locationLines(explanation)
     // Show the meaning first.
-    if let first = explanation.readings.first { lines += teller.meaning(first) }
-    lines += teller.head(explanation)
-    if explanation.readings.isEmpty { lines += teller.unknown(explanation) }
-    for (number, reading) in explanation.readings.enumerated() {
+    if let first = explanation.interpretations.first { lines += renderer.meaning(first) }
+    lines += renderer.head(explanation)
+    if explanation.interpretations.isEmpty { lines += renderer.unknown(explanation) }
+    for (number, reading) in explanation.interpretations.enumerated() {
       if number > 0 {
-        lines.append("  \(teller.words(WordingExplanation.also))")
-        lines += teller.meaning(reading)
+        lines.append("  \(renderer.words(WordingExplanation.also))")
+        lines += renderer.meaning(reading)
       }
-      lines += teller.reading(reading, explanation)
+      lines += renderer.reading(reading, explanation)
     }
-    return lines.map { teller.writer.line($0) + "\n" }.joined() + "\n"
+    return lines.map { renderer.writer.line($0) + "\n" }.joined() + "\n"
   }
 
   /// A labelled row; wrapped lines do not repeat the label.
-  func row(_ label: WordingExplanation, _ text: Phrase) -> Phrase {
-    let lines = writer.filled(text, behind: "  " + Columns.padded(words.text(label), 10))
-    return Phrase(own: lines.joined(separator: "\n"))
+  func row(_ label: WordingExplanation, _ text: RichText) -> RichText {
+    let lines = writer.wrapped(text, prefix: "  " + TextColumns.padded(words.text(label), 10))
+    return RichText(own: lines.joined(separator: "\n"))
   }
 
   // MARK: the record
 
-  func place(_ made: Explanation) -> [Phrase] {
-    var lines: [Phrase] = []
+  func locationLines(_ made: Explanation) -> [RichText] {
+    var lines: [RichText] = []
     if let file = made.file { lines.append(.toned("\(clean(file)):\(made.line)", .faint)) }
     let first = clean(made.text).prefix { !$0.isNewline }
     lines.append(.strong("\(String(first).clippedInside(to: ExplanationText.width))"))
@@ -59,62 +59,62 @@ package struct ExplanationText {
     return lines
   }
 
-  func head(_ made: Explanation) -> [Phrase] {
-    var lines: [Phrase] = []
-    for (label, text) in [(WordingExplanation.front, made.front), (.behind, made.behind)]
+  func head(_ made: Explanation) -> [RichText] {
+    var lines: [RichText] = []
+    for (label, text) in [(WordingExplanation.front, made.removedPrefix), (.behind, made.removedSuffix)]
     where text.contains(where: { $0 > 0x20 }) {
       lines.append(row(label, "\(clean(text).clipped(to: 60))"))
     }
-    if made.isMended { lines.append(row(.mended, words(WordingExplanation.putBack))) }
+    if made.isRepaired { lines.append(row(.mended, words(WordingExplanation.putBack))) }
     let layout = made.isRequest ? words(WordingExplanation.request) : words(made.layout)
     lines.append(row(.layout, layout))
-    if made.stamp != Record.noStamp { lines.append(row(.at, stamp(made))) }
+    if made.timestamp != Record.noTimestamp { lines.append(row(.at, timestamp(made))) }
     if made.level != .none { lines.append(row(.level, "\("\(made.level)".uppercased())")) }
     return lines
   }
 
-  private func stamp(_ made: Explanation) -> Phrase {
+  private func timestamp(_ made: Explanation) -> RichText {
     let zone =
       made.zoneMinutes == Record.noZone
       ? "" : " " + RFC3339.offset(minutes: Int(made.zoneMinutes))
-    return Phrase(own: TimeText.dateAndTime(made.stamp) + zone)
+    return RichText(own: TimeFormatter.dateAndTime(made.timestamp) + zone)
   }
 
   // MARK: matched records
 
   /// The rows that give the line's meaning and, for an error, its cause and remedy.
-  func meaning(_ reading: Explanation.Reading) -> [Phrase] {
+  func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
     let pattern = reading.pattern
     let says = words.language.pick((pattern.english, pattern.chinese))
     var lines = [row(.says, "\(clean(says))")]
     let all = [reading.fault, reading.reason].compactMap { $0 }
-    for told in all { lines.append(row(.fault, text(told.fault.title, told.fields))) }
-    for told in all { lines.append(row(.cause, text(told.fault.cause, told.fields))) }
+    for match in all { lines.append(row(.fault, text(match.fault.title, match.fields))) }
+    for match in all { lines.append(row(.cause, text(match.fault.cause, match.fields))) }
     // The remedy for a specific reason replaces the general one.
     let known = all.last { $0.fault.severity > .info } ?? all.last
     if let known {
       lines.append(row(.remedy, text(known.fault.remedy, known.fields, isAdvice: true)))
     }
-    for told in all where !told.fault.fixed.isEmpty {
+    for match in all where !match.fault.fixed.isEmpty {
       lines.append(
-        row(.remedy, words(WordingExplanation.fixed, ["version": "\(clean(told.fault.fixed))"])))
+        row(.remedy, words(WordingExplanation.fixed, ["version": "\(clean(match.fault.fixed))"])))
     }
     return lines
   }
 
   /// Fills the placeholders of an error's text with the fields captured from the line.
-  private func text(_ text: Fault.Text, _ fields: [Explanation.Field], isAdvice: Bool = false)
-    -> Phrase
+  private func text(_ text: ErrorDefinition.BilingualText, _ fields: [Explanation.Field], isAdvice: Bool = false)
+    -> RichText
   {
     var places = ["node": words(WordingExplanation.thisNode)]
     for field in fields {
       let value = clean.value(field)
-      places[field.name] = "\(isAdvice ? Advice.field(field.name, value) : value)"
+      places[field.name] = "\(isAdvice ? AdviceFormatter.field(field.name, value) : value)"
     }
     return words(Report.Text(en: text.en, zh: text.zh), places)
   }
 
-  func reading(_ reading: Explanation.Reading, _ made: Explanation) -> [Phrase] {
+  func reading(_ reading: Explanation.Interpretation, _ made: Explanation) -> [RichText] {
     let pattern = reading.pattern
     var lines = [
       row(.log, list(reading.logs.map(\.name))),
@@ -125,7 +125,7 @@ package struct ExplanationText {
       lines.append(row(.field, "\(clean(field.name)) = \(clean.value(field))"))
     }
     if let does = reading.does { lines.append(row(.does, "\(words.language.pick(does))")) }
-    if reading.isCut {
+    if reading.isTruncated {
       let what = reading.isFrontMissing ? WordingExplanation.frontMissing : .cutOff
       return lines + [row(.event, words(what))]
     }
@@ -133,7 +133,7 @@ package struct ExplanationText {
       return lines + [row(.event, words(WordingExplanation.noEvent))]
     }
     let none = made.isRequest ? WordingExplanation.onlyAsked : .noEvent
-    for event in reading.events { lines.append(row(.event, "\(told(event))")) }
+    for event in reading.events { lines.append(row(.event, "\(describe(event))")) }
     if reading.events.isEmpty { lines.append(row(.event, words(none))) }
     if reading.isRoutine { lines.append(row(.event, words(WordingExplanation.routine))) }
     lines.append(row(.proves, "\(words.language.pick(meaning.proves))"))
@@ -142,11 +142,11 @@ package struct ExplanationText {
     return lines
   }
 
-  private func list(_ names: [String]) -> Phrase {
+  private func list(_ names: [String]) -> RichText {
     names.map { "\($0)" }.joined(separator: words.listComma)
   }
 
-  private func told(_ event: EventFacts) -> String {
+  private func describe(_ event: ResolvedEvent) -> String {
     var parts = [event.kind]
     let names = [
       ("instance", event.instance), ("cluster", event.cluster), ("service", event.service),
@@ -166,7 +166,7 @@ package struct ExplanationText {
 
   // MARK: unmatched records
 
-  func unknown(_ made: Explanation) -> [Phrase] {
+  func unknown(_ made: Explanation) -> [RichText] {
     let tried =
       made.logs.isEmpty ? words(WordingExplanation.everyLog) : list(made.logs.map(\.name))
     var lines = [row(.log, tried), row(.pattern, words(WordingExplanation.none))]
@@ -179,7 +179,7 @@ package struct ExplanationText {
   }
 
   /// The message with a caret under the byte at which a pattern stopped matching.
-  private func mark(_ byte: Int, in made: Explanation) -> [Phrase] {
+  private func mark(_ byte: Int, in made: Explanation) -> [RichText] {
     let message = made.text[Int(made.message.start)..<Int(made.message.end)]
     let cut = min(byte, message.count)
     // Redacted as a whole: the cut must not split a secret's name from its value.
@@ -187,8 +187,8 @@ package struct ExplanationText {
     let front = clean(message.prefix(cut))
     let common = zip(whole.unicodeScalars, front.unicodeScalars).prefix { $0 == $1 }.count
     let scalars = Array(whole.unicodeScalars)
-    let from = max(0, common - ExplanationText.before)
-    let to = min(scalars.count, common + ExplanationText.behind)
+    let from = max(0, common - ExplanationText.contextBefore)
+    let to = min(scalars.count, common + ExplanationText.contextAfter)
     let head = (from > 0 ? "…" : "") + text(scalars[from..<common])
     let tail = text(scalars[common..<to]) + (to < scalars.count ? "…" : "")
     let said =
@@ -196,10 +196,10 @@ package struct ExplanationText {
       ? words(WordingExplanation.cutOff)
       : words(WordingExplanation.gaveUp, ["byte": "\(byte)"])
     // Measure the width after escaping.
-    let indent = Columns.padded("", 12 + Columns.width(Escaping.terminal(head)))
+    let indent = TextColumns.padded("", 12 + TextColumns.width(Escaping.terminal(head)))
     return [
       "            \(head + tail)",
-      "\(Phrase(own: indent))\(Phrase.toned("^", .warning)) \(said)",
+      "\(RichText(own: indent))\(RichText.toned("^", .warning)) \(said)",
     ]
   }
 
@@ -209,7 +209,7 @@ package struct ExplanationText {
 }
 
 /// Redacts and masks text taken from one record.
-struct CleanRecord {
+struct RecordRedactor {
   let options: RenderOptions
   let secrets: RecordSecrets
 

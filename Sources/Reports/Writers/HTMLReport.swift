@@ -8,22 +8,22 @@ package enum HTMLReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(ReportSections(Outgoing(report, options)).page(), options)
+    render(ReportSections(Redacted(report, options)).page(), options)
   }
 
   /// Renders a page model as an HTML document.
-  static func render(_ page: Page, _ options: RenderOptions) -> String {
-    let words = Words(language: options.language)
+  static func render(_ page: HTMLPage, _ options: RenderOptions) -> String {
+    let words = Localizer(language: options.language)
     func label(_ entry: some WordingTopic) -> String { Escaping.html(words.text(entry)) }
     let filter = Escaping.html(options.language.pick(page.filter))
-    let kept = options.keptAt.map { time in
+    let kept = options.refreshedAt.map { time in
       let says = html(words(WordingPicture.kept, ["time": "\(time)"]))
       return "<!-- run -->\n<p id=\"kept\">\(says)</p>\n<!-- /run -->\n"
     }
     // Fallback for browsers without JavaScript.
     let reload =
       kept == nil ? "" : "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
-    var body = Body(page, words)
+    var body = BodyWriter(page, words)
     let notes = body.text(page.notes)
     let sections = page.sections.map { body.text($0) }.joined()
     let policy =
@@ -35,7 +35,7 @@ package enum HTMLReport {
       <html lang="\(options.language == .zh ? "zh-CN" : "en")"><head><meta charset="utf-8">
       <meta http-equiv="Content-Security-Policy" content="\(policy)">
       <meta name="viewport" content="width=device-width,initial-scale=1"><meta name="referrer" content="no-referrer">\(reload)
-      <title>\(Escaping.html((page.title + words.colon + page.verdict).spelled))</title>
+      <title>\(Escaping.html((page.title + words.colon + page.verdict).plainText))</title>
       <style>\(style)</style></head><body data-copy="\(label(WordingPage.copy))" data-copied="\(label(WordingPage.copied))">
       <main><header class="\(page.tone.map { "\($0)" } ?? "")"><p>\(html(page.title))</p><h1>\(html(page.verdict))</h1>
       \(notes)\(kept ?? "")</header>
@@ -49,7 +49,7 @@ package enum HTMLReport {
   }
 
   /// Converts rich text to escaped HTML; no other function does.
-  static func html(_ phrase: Phrase) -> String {
+  static func html(_ phrase: RichText) -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
       case .own(let words), .foreign(let words): text += Escaping.html(words)
@@ -73,11 +73,11 @@ package enum HTMLReport {
   }
 
   /// Renders a page's sections, and tracks the table of contents and the cited lines already shown.
-  private struct Body {
+  private struct BodyWriter {
     /// The number of card items shown before the rest is collapsed.
     private static let openItems = 5
 
-    private let words: Words
+    private let words: Localizer
     private let citations: [String: CitedLine]
     /// Ids of the cited lines already on the page.
     private var written: Set<String> = []
@@ -85,7 +85,7 @@ package enum HTMLReport {
     /// The HTML of the table of contents.
     private(set) var contents = ""
 
-    init(_ page: Page, _ words: Words) {
+    init(_ page: HTMLPage, _ words: Localizer) {
       self.words = words
       let all = page.blocks.flatMap { block -> [CitedLine] in
         if case .evidence(let citations) = block { citations } else { [] }
@@ -93,12 +93,12 @@ package enum HTMLReport {
       citations = Dictionary(firstOf: all.map { ($0.id, $0) })
     }
 
-    mutating func text(_ section: Page.Section) -> String {
+    mutating func text(_ section: HTMLPage.Section) -> String {
       let inner =
         switch section.content {
         case .blocks(let blocks): text(blocks)
         case .cards(let cards, let tone): cards.map { text($0, tone) }.joined()
-        case .activity(let activity): PictureSVG.page(activity)
+        case .activity(let activity): SVGChartRenderer.page(activity)
         }
       // A section may be empty, or have only lines that were already shown.
       guard !inner.isEmpty else { return "" }
@@ -108,9 +108,9 @@ package enum HTMLReport {
         + "<summary><h2>\(html(section.title))</h2></summary>\n\(inner)</details>\n"
     }
 
-    mutating func text(_ blocks: [Block]) -> String { blocks.map { text($0) }.joined() }
+    mutating func text(_ blocks: [DocumentBlock]) -> String { blocks.map { text($0) }.joined() }
 
-    private mutating func text(_ block: Block) -> String {
+    private mutating func text(_ block: DocumentBlock) -> String {
       switch block {
       case .heading(let title, _): return "<h3>\(html(title))</h3>\n"
       case .paragraph(let phrase): return "<p>\(html(phrase))</p>\n"
@@ -119,7 +119,7 @@ package enum HTMLReport {
         return "<\(tag)>\n" + items.map { "<li>\(html($0))</li>\n" }.joined() + "</\(tag)>\n"
       case .table(let table): return text(table)
       case .command(let command): return text(command: command)
-      case .picture(let picture): return PictureSVG.page(picture)
+      case .picture(let picture): return SVGChartRenderer.page(picture)
       case .part(let title, _, let blocks):
         var inner = text(blocks)
         let cited = unwritten(block.phrases.flatMap(\.evidence).compactMap { citations[$0] })
@@ -133,18 +133,18 @@ package enum HTMLReport {
       }
     }
 
-    private func folded(_ kind: String, _ title: Phrase, _ inner: String) -> String {
+    private func folded(_ kind: String, _ title: RichText, _ inner: String) -> String {
       "<details class=\"\(kind)\"><summary>\(html(title))</summary>\n\(inner)</details>\n"
     }
 
-    private func text(_ card: Page.Card, _ tone: Tone) -> String {
+    private func text(_ card: HTMLPage.TaskCard, _ tone: SemanticColor) -> String {
       let items = card.items.map { item in
         "<div class=\"item\">\(html(item.name))\(item.command.map(text(command:)) ?? "")</div>\n"
       }
-      var inner = items.prefix(Body.openItems).joined()
-      if items.count > Body.openItems {
-        let more = words(WordingPage.more, ["count": "\(items.count - Body.openItems)"])
-        inner += folded("more", more, items.dropFirst(Body.openItems).joined())
+      var inner = items.prefix(BodyWriter.openItems).joined()
+      if items.count > BodyWriter.openItems {
+        let more = words(WordingPage.more, ["count": "\(items.count - BodyWriter.openItems)"])
+        inner += folded("more", more, items.dropFirst(BodyWriter.openItems).joined())
       }
       let rest = card.leftOut > 0 ? words(WordingNote.capped, ["count": "\(card.leftOut)"]) : ""
       let footnote = [rest, card.footnote].joined(separator: " ")
@@ -159,7 +159,7 @@ package enum HTMLReport {
     /// Renders a table; each cell carries its column heading for the stacked layout on phones.
     private func text(_ table: Table) -> String {
       let head = table.head.map { "<th scope=\"col\">\(html($0))</th>" }.joined()
-      let names = table.head.map { Escaping.html($0.spelled) }
+      let names = table.head.map { Escaping.html($0.plainText) }
       let rows = table.rows.enumerated().map { place, row in
         var cells = row.map(html)
         if let path = table.pages[place] {
@@ -182,7 +182,7 @@ package enum HTMLReport {
     private func text(_ citations: [CitedLine]) -> String {
       guard !citations.isEmpty else { return "" }
       let items = citations.map { one in
-        "<li id=\"\(Escaping.html(one.id))\">\(Escaping.html(one.id)) \(html(one.place))"
+        "<li id=\"\(Escaping.html(one.id))\">\(Escaping.html(one.id)) \(html(one.location))"
           + "<pre>\(Escaping.html(one.text, keepsLineEnds: true))</pre></li>\n"
       }
       return "<ul class=\"lines\">\n\(items.joined())</ul>\n"

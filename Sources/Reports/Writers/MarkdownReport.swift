@@ -12,14 +12,14 @@ package enum MarkdownReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(ReportSections(Outgoing(report, options)).all())
+    render(ReportSections(Redacted(report, options)).all())
   }
 
   /// Renders document blocks as Markdown.
-  static func render(_ blocks: [Block]) -> String { lines(blocks).map { $0 + "\n" }.joined() }
+  static func render(_ blocks: [DocumentBlock]) -> String { lines(blocks).map { $0 + "\n" }.joined() }
 
   /// The Markdown lines of the blocks, with a blank line after each block.
-  static func lines(_ blocks: [Block]) -> [String] {
+  static func lines(_ blocks: [DocumentBlock]) -> [String] {
     blocks.flatMap { block -> [String] in
       switch block {
       case .heading(let title, let level):
@@ -34,7 +34,7 @@ package enum MarkdownReport {
           + table.rows.map { row($0) } + [""]
       case .command(let command): Escaping.fence(command, language: "sh") + [""]
       case .picture(let picture):
-        Escaping.fence(PictureText.lines(picture).map(\.spelled).joined(separator: "\n")) + [""]
+        Escaping.fence(TextChartRenderer.lines(picture).map(\.plainText).joined(separator: "\n")) + [""]
       case .part(let title, let level, let blocks):
         lines([.heading(title, level: level)] + blocks)
       case .evidence(let citations): citations.flatMap { cited($0) } + [""]
@@ -43,12 +43,12 @@ package enum MarkdownReport {
     }
   }
 
-  private static func row(_ cells: [Phrase]) -> String {
+  private static func row(_ cells: [RichText]) -> String {
     "| " + cells.map { markdown($0) }.joined(separator: " | ") + " |"
   }
 
   /// Converts rich text to escaped Markdown; no other function does.
-  private static func markdown(_ phrase: Phrase) -> String {
+  private static func markdown(_ phrase: RichText) -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
       case .own(let words): text += words
@@ -67,8 +67,8 @@ package enum MarkdownReport {
   private static func cited(_ citation: CitedLine) -> [String] {
     let heading = "#### \(citation.id)"
     guard citation.text.contains(where: \.isNewline) else {
-      return [heading, "\(markdown(citation.place)) \(Escaping.code(citation.text))"]
+      return [heading, "\(markdown(citation.location)) \(Escaping.code(citation.text))"]
     }
-    return [heading, markdown(citation.place)] + Escaping.fence(citation.text)
+    return [heading, markdown(citation.location)] + Escaping.fence(citation.text)
   }
 }

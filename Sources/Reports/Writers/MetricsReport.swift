@@ -5,7 +5,7 @@ package enum MetricsReport {
   /// Renders the complete metrics file.
   /// - Complexity: O(findings, logs)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    let whole = Outgoing(report, options).value
+    let whole = Redacted(report, options).value
     let report = whole.withoutKnown
     var text = "# \(JSONReport.schema)\n"
     func metric(_ name: String, _ help: String, _ rows: [(labels: [(String, String)], Int64)]) {
@@ -24,7 +24,7 @@ package enum MetricsReport {
     metric(
       "known", "Findings and disturbances that somebody knows; they are in no other number.",
       [([], Int64(whole.known.reduce(0) { $0 + $1.matches.count }))])
-    metric("open", "What is left to do.", [([], Int64(report.open.count))])
+    metric("open", "What is left to do.", [([], Int64(report.unresolvedIssues.count))])
     let logs = report.nodes.flatMap { node in
       node.logs.map { (labels: [("node", node.id), ("log", $0.log)], log: $0) }
     }
@@ -38,7 +38,7 @@ package enum MetricsReport {
     metric(
       "late_milliseconds", "How far behind the worst of them came.",
       report.late.map { ([("node", $0.node), ("file", $0.file)], $0.latestMs) })
-    metric("troubles", "Inputs that could not be read.", [([], Int64(report.troubles.count))])
+    metric("troubles", "Inputs that could not be read.", [([], Int64(report.inputProblems.count))])
     return text
   }
 

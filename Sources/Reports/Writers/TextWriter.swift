@@ -5,7 +5,7 @@ package enum TextReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    TextWriter(options).text(ReportSections(Outgoing(report, options)).all())
+    TextWriter(options).text(ReportSections(Redacted(report, options)).all())
   }
 }
 
@@ -16,17 +16,17 @@ struct TextWriter: Sendable {
   let hasColours: Bool
   /// Whether to wrap paragraphs and list items for a terminal; otherwise each is one line, which suits `grep`.
   var wraps = false
-  var width = Columns.lineWidth
+  var width = TextColumns.lineWidth
 
   /// A stand-in for a non-breaking space; `Escaping.terminal` removes this character from untrusted text.
-  private static let glue: Character = "\u{1}"
+  private static let nonBreakingSpace: Character = "\u{1}"
   /// The escape sequence that resets colours.
-  private static let plain = "\u{1B}[0m"
+  private static let resetColours = "\u{1B}[0m"
 
   /// Converts rich text to terminal-safe text; no other function does.
   ///
   /// `blank` replaces the spaces in names and commands.
-  func line(_ phrase: Phrase, blank: Character = " ") -> String {
+  func line(_ phrase: RichText, blank: Character = " ") -> String {
     phrase.pieces.reduce(into: "") { text, piece in
       switch piece {
       case .own(let words), .link(let words): text += words
@@ -43,13 +43,13 @@ struct TextWriter: Sendable {
   }
 
   private func coloured(_ code: String, _ text: String) -> String {
-    hasColours && !text.isEmpty ? "\u{1B}[\(code)m\(text)\(TextWriter.plain)" : text
+    hasColours && !text.isEmpty ? "\u{1B}[\(code)m\(text)\(TextWriter.resetColours)" : text
   }
 
   /// The ANSI colour code of a tone.
   ///
   /// Source: ECMA-48, 8.3.117, "Select graphic rendition".
-  private static func code(_ tone: Tone) -> String {
+  private static func code(_ tone: SemanticColor) -> String {
     switch tone {
     case .critical: "1;31"
     case .warning, .gone: "33"
@@ -61,72 +61,72 @@ struct TextWriter: Sendable {
   }
 
   /// Renders the blocks, separated by blank lines.
-  func text(_ blocks: [Block]) -> String {
+  func text(_ blocks: [DocumentBlock]) -> String {
     blocks.map { block in lines(block).map { $0 + "\n" }.joined() }.joined(separator: "\n")
   }
 
-  private func lines(_ block: Block) -> [String] {
+  private func lines(_ block: DocumentBlock) -> [String] {
     switch block {
     case .heading(let title, let level): heading(line(title), level)
-    case .paragraph(let phrase): filled(phrase)
+    case .paragraph(let phrase): wrapped(phrase)
     case .list(let items, let isNumbered):
-      items.enumerated().flatMap { filled($1, behind: isNumbered ? "\($0 + 1). " : "- ") }
+      items.enumerated().flatMap { wrapped($1, prefix: isNumbered ? "\($0 + 1). " : "- ") }
     case .table(let table): lines(table)
     case .command(let command): [indented(command)]
-    case .picture(let picture): PictureText.lines(picture, width: width).map { line($0) }
+    case .picture(let picture): TextChartRenderer.lines(picture, width: width).map { line($0) }
     case .part(let title, let level, let blocks):
       heading(line(title), level) + (blocks.isEmpty ? [] : ["", joined(blocks)])
     case .ofRun(let blocks): [joined(blocks)]
     case .evidence(let citations):
-      citations.flatMap { [line("[\($0.id)] \($0.place)"), indented($0.text)] }
+      citations.flatMap { [line("[\($0.id)] \($0.location)"), indented($0.text)] }
     }
   }
 
   /// Wraps text after a prefix; continuation lines align with the first word, or start at `indent`.
   ///
   /// Commands are never broken, so that they can be pasted.
-  func filled(_ phrase: Phrase, behind mark: String = "", indent: Int? = nil) -> [String] {
+  func wrapped(_ phrase: RichText, prefix mark: String = "", indent: Int? = nil) -> [String] {
     guard wraps else { return [mark + line(phrase)] }
-    let text = line(phrase, blank: TextWriter.glue)
-    return broken(text, behind: mark, indent: indent ?? Columns.width(mark))
+    let text = line(phrase, blank: TextWriter.nonBreakingSpace)
+    return wrapText(text, prefix: mark, indent: indent ?? TextColumns.width(mark))
   }
 
-  private func broken(_ text: String, behind mark: String, indent: Int) -> [String] {
+  private func wrapText(_ text: String, prefix mark: String, indent: Int) -> [String] {
     // The filler reserves the part of the prefix that is wider than the indent.
-    let overhang = max(0, Columns.width(mark) - indent)
-    let filler = String(repeating: TextWriter.glue, count: overhang)
-    var lines = Columns.wrapped(filler + text, indent: indent, width: width)
+    let overhang = max(0, TextColumns.width(mark) - indent)
+    let filler = String(repeating: TextWriter.nonBreakingSpace, count: overhang)
+    var lines = TextColumns.wrapped(filler + text, indent: indent, width: width)
     lines[0] = mark + String(lines[0].unicodeScalars.dropFirst(indent + overhang))
     // Pagers reset colours at the end of each line, so reopen them.
     var open = ""
     return lines.map { line in
-      let whole = open + line.map { $0 == TextWriter.glue ? " " : $0 }
+      let whole = open + line.map { $0 == TextWriter.nonBreakingSpace ? " " : $0 }
       let tail =
-        whole.split(separator: TextWriter.plain, omittingEmptySubsequences: false).last ?? ""
+        whole.split(separator: TextWriter.resetColours, omittingEmptySubsequences: false).last ?? ""
       open = tail.split(separator: "\u{1B}", omittingEmptySubsequences: false).dropFirst()
         .map { "\u{1B}\($0.prefix { $0 != "m" })m" }.joined()
-      return open.isEmpty ? whole : whole + TextWriter.plain
+      return open.isEmpty ? whole : whole + TextWriter.resetColours
     }
   }
 
   /// Renders the blocks without the final newline.
-  private func joined(_ blocks: [Block]) -> String { String(text(blocks).dropLast()) }
+  private func joined(_ blocks: [DocumentBlock]) -> String { String(text(blocks).dropLast()) }
 
   /// Renders a heading, underlined at levels 1 and 2.
   private func heading(_ title: String, _ level: Int) -> [String] {
     guard level < 3 else { return [title] }
-    return [title, String(repeating: level == 1 ? "=" : "-", count: Columns.width(title))]
+    return [title, String(repeating: level == 1 ? "=" : "-", count: TextColumns.width(title))]
   }
 
   private func lines(_ table: Table) -> [String] {
     let head = table.head.map { line($0) }
     let rows = table.rows.map { $0.map { line($0) } }
-    let lines = Columns.table([head] + rows)
-    if lines.allSatisfy({ Columns.width($0) <= width }) { return lines }
+    let lines = TextColumns.table([head] + rows)
+    if lines.allSatisfy({ TextColumns.width($0) <= width }) { return lines }
     return rows.flatMap { row in
       let cells = zip(head, row).filter { !$1.isEmpty }.map { $0.isEmpty ? $1 : "\($0): \($1)" }
       guard wraps else { return ["- " + cells.joined(separator: "; ")] }
-      return cells.enumerated().flatMap { broken($1, behind: $0 == 0 ? "- " : "  ", indent: 4) }
+      return cells.enumerated().flatMap { wrapText($1, prefix: $0 == 0 ? "- " : "  ", indent: 4) }
     }
   }
 
@@ -147,7 +147,7 @@ extension TextWriter {
 ///
 ///     06:09:50.230  WARNING  new     node3 came 11.2 s late with the deregistration of 10.0.3.5:8080 [sync-delay, proved]
 ///                   node2/logs/naming-server.log:812 · raise nacos.core.protocol.distro.…
-package enum TerminalLine {
+package enum FindingLine {
   /// The change of a finding's state that causes it to be printed.
   package enum Change: String, Sendable, CaseIterable {
     case new
@@ -169,33 +169,33 @@ package enum TerminalLine {
     _ finding: Report.Finding, change: Change = .new, evidence: [Report.Evidence] = [],
     zones: Report = Report(), _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let words = Words(language: options.language)
+    let words = Localizer(language: options.language)
     let writer = TextWriter(options)
-    let finding = Outgoing(finding, options).value
+    let finding = Redacted(finding, options).value
     let at = finding.interval.from ?? finding.interval.to
     let severity = words.text(finding.severity).uppercased()
-    let time = Columns.padded(at.map { NodeTime(zones).marked($0) } ?? "–", 14)
-    let first: [Phrase] = [
-      .toned(column(severity, 9), Tone(finding.severity)),
+    let time = TextColumns.padded(at.map { NodeTimeFormatter(zones).marked($0) } ?? "–", 14)
+    let first: [RichText] = [
+      .toned(column(severity, 9), SemanticColor(finding.severity)),
       column(words.text(change), change == .takenBack ? 11 : 8),
       "\(options.language.pick(finding.title))",
       .toned(" [\(finding.rule)\(words.comma)\(words(finding.verdict))]", .faint),
     ]
-    var second: [Phrase] = []
+    var second: [RichText] = []
     if let first = evidence.first {
-      second.append("\(Escaping.fileName(Outgoing(first, options).value.place))")
+      second.append("\(Escaping.fileName(Redacted(first, options).value.location))")
     }
     if change != .healed, change != .takenBack, let advice = finding.advice.first {
       second.append("\(options.language.pick(advice))")
     }
-    var lines = writer.filled(first.joined(separator: ""), behind: time)
+    var lines = writer.wrapped(first.joined(separator: ""), prefix: time)
     if !second.isEmpty {
-      lines += writer.filled(second.joined(separator: " · "), behind: Columns.padded("", 14))
+      lines += writer.wrapped(second.joined(separator: " · "), prefix: TextColumns.padded("", 14))
     }
     return lines.map { $0 + "\n" }.joined()
   }
 
-  private static func column(_ text: String, _ width: Int) -> Phrase {
-    Phrase(own: Columns.padded(text, width))
+  private static func column(_ text: String, _ width: Int) -> RichText {
+    RichText(own: TextColumns.padded(text, width))
   }
 }

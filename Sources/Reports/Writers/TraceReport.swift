@@ -25,45 +25,45 @@ package enum TraceReport {
     _ rows: [Report.TraceRow], _ timelines: [Report.Timeline] = [], of report: Report = Report(),
     answer: Report? = nil, what: String, _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let words = Words(language: options.language)
+    let words = Localizer(language: options.language)
     let writer = TextWriter(options)
-    let what: [String: Phrase] = ["what": "\(options.clean(what))"]
+    let what: [String: RichText] = ["what": "\(options.clean(what))"]
     guard !rows.isEmpty else { return writer.line(words(WordingNote.traceEmpty, what)) + "\n" }
-    let clock = NodeTime(report)
-    let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? Phrase())
+    let clock = NodeTimeFormatter(report)
+    let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
     let head = [time] + [WordingHeading.written, .node, .log].map { words($0) }
     var days: [String] = []
     var cells = [head + [" "]]
     var texts = [words(WordingHeading.what)]
-    for row in rows.lazy.map({ Outgoing($0, options).value }) {
+    for row in rows.lazy.map({ Redacted($0, options).value }) {
       days.append(row.at.map { String(clock.dateAndTime($0).prefix(10)) } ?? days.last ?? "")
-      let place = row.evidence.map { "  \(Phrase.toned("(\($0))", .faint))" } ?? Phrase()
+      let place = row.evidence.map { "  \(RichText.toned("(\($0))", .faint))" } ?? RichText()
       let says = marked(options.language.pick(row.says), row.mark)
       cells.append([
-        Phrase(own: row.at.map { clock.time($0) } ?? ""), "\(shortStamp(row.written))",
-        "\(row.node)", "\(row.log)", Phrase(own: row.mark.rawValue),
+        RichText(own: row.at.map { clock.time($0) } ?? ""), "\(shortTimestamp(row.written))",
+        "\(row.node)", "\(row.log)", RichText(own: row.mark.rawValue),
       ])
       texts.append(says + place)
     }
-    let isNarrow = writer.width < ShortText.narrow
+    let isNarrow = writer.width < ShortAnswerText.narrow
     // Drop the original timestamp, which can be looked up in the log.
     if isNarrow { for i in cells.indices { cells[i].remove(at: 1) } }
-    let fronts = Columns.table(cells.map { $0.map { writer.line($0) } + ["|"] })
+    let fronts = TextColumns.table(cells.map { $0.map { writer.line($0) } + ["|"] })
     let lines = zip(fronts, texts).map { front, text in
       // The bar was only there to preserve the last column's padding.
       let front = String(front.dropLast(2))
-      let indent = writer.width - Columns.width(front) >= 50 ? nil : 4
-      return writer.filled(text, behind: front, indent: indent).joined(separator: "\n")
+      let indent = writer.width - TextColumns.width(front) >= 50 ? nil : 4
+      return writer.wrapped(text, prefix: front, indent: indent).joined(separator: "\n")
     }
     var text = writer.line(words(WordingNote.traceOf, what)) + "\n"
     if let answer {
-      text += "\n" + ShortText.text(ReportSections(Outgoing(answer, options)), options)
+      text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
     }
-    let told = summary(timelines, clock, words, options).flatMap { writer.filled($0, indent: 4) }
-    if let picture = picture(timelines, report, options) {
+    let descriptions = summary(timelines, clock, words, options).flatMap { writer.wrapped($0, indent: 4) }
+    if let picture = chart(timelines, report, options) {
       text += "\n" + writer.text([.picture(picture)])
     }
-    if !told.isEmpty { text += "\n" + told.map { $0 + "\n" }.joined() }
+    if !descriptions.isEmpty { text += "\n" + descriptions.map { $0 + "\n" }.joined() }
     if !isNarrow { text += "\n" + writer.text([.paragraph(words(WordingVerdict.traceTimes))]) }
     var day = ""
     for (i, line) in lines.dropFirst().enumerated() {
@@ -76,64 +76,64 @@ package enum TraceReport {
     return text
   }
 
-  private static func picture(
+  private static func chart(
     _ timelines: [Report.Timeline], _ report: Report, _ options: RenderOptions
-  ) -> Picture? {
+  ) -> TimelineChart? {
     guard !timelines.isEmpty else { return nil }
     var drawn = report
     drawn.timelines = timelines
     // Skip redacting the parts that are not drawn.
-    (drawn.evidence, drawn.findings, drawn.incidents, drawn.cut) = ([], [], [], [:])
-    let sections = ReportSections(Outgoing(drawn, options))
-    return sections.picture(of: sections.report.timelines)
+    (drawn.evidence, drawn.findings, drawn.incidents, drawn.omittedCounts) = ([], [], [], [:])
+    let sections = ReportSections(Redacted(drawn, options))
+    return sections.chart(of: sections.report.timelines)
   }
 
-  /// The maximum number of summary lines above the table; `mostSteps` limits the state changes per line.
-  private static let mostStates = 24
-  private static let mostSteps = 6
+  /// The maximum number of summary lines above the table; `maxSteps` limits the state changes per line.
+  private static let maxStates = 24
+  private static let maxSteps = 6
 
   /// One line per node that ever had the instance, with its online, offline and gone periods.
   private static func summary(
-    _ timelines: [Report.Timeline], _ clock: NodeTime, _ words: Words, _ options: RenderOptions
-  ) -> [Phrase] {
-    var lines: [Phrase] = []
-    for timeline in timelines.lazy.map({ Outgoing($0, options).value }) {
+    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer, _ options: RenderOptions
+  ) -> [RichText] {
+    var lines: [RichText] = []
+    for timeline in timelines.lazy.map({ Redacted($0, options).value }) {
       let subject = timeline.subject
       let what = "\(subject.ip ?? "")\(subject.port.map { ":\($0)" } ?? "")"
       for row in timeline.nodes
-      where row.stretches.contains(where: { $0.state == .shown || $0.state == .offline }) {
-        var told = row.stretches.enumerated()
+      where row.periods.contains(where: { $0.state == .shown || $0.state == .offline }) {
+        var descriptions = row.periods.enumerated()
           // Skip the period before the first registration.
           .filter { $0.offset > 0 || $0.element.state != .gone }
           .map { step($0.element, clock, words) }
         // Keep the first and the last changes.
-        if told.count > mostSteps { told[mostSteps - 2..<told.count - 2] = ["…"] }
+        if descriptions.count > maxSteps { descriptions[maxSteps - 2..<descriptions.count - 2] = ["…"] }
         lines.append(
           "\(row.node)  \(what) (\(subject.service ?? ""))  "
-            + told.joined(separator: words.comma))
+            + descriptions.joined(separator: words.comma))
       }
     }
     guard !lines.isEmpty else { return [] }
-    let rest = lines.count - mostStates
-    let zone = clock.zone.map { " (\($0))" as Phrase } ?? Phrase()
-    return [words(WordingNote.traceStates) + zone + words.closingColon] + lines.prefix(mostStates)
+    let rest = lines.count - maxStates
+    let zone = clock.zone.map { " (\($0))" as RichText } ?? RichText()
+    return [words(WordingNote.traceStates) + zone + words.closingColon] + lines.prefix(maxStates)
       + (rest > 0 ? ["… +\(rest)"] : [])
   }
 
   private static func step(
-    _ one: Report.Timeline.Stretch, _ clock: NodeTime, _ words: Words
-  ) -> Phrase {
-    let time: Phrase =
+    _ one: Report.Timeline.VisibilityPeriod, _ clock: NodeTimeFormatter, _ words: Localizer
+  ) -> RichText {
+    let time: RichText =
       switch (one.from, one.to) {
       case (let from?, let until?): "\(clock.second(from)) – \(clock.second(until))"
       case (let from?, nil): words(WordingNote.opened, ["time": clock.second(from)])
       case (nil, let until?): words(WordingNote.closed, ["time": clock.second(until)])
-      case (nil, nil): Phrase()
+      case (nil, nil): RichText()
       }
     return [words(one.state), time].joined(separator: " ")
   }
 
-  private static func marked(_ says: String, _ mark: Report.TraceRow.Mark) -> Phrase {
+  private static func marked(_ says: String, _ mark: Report.TraceRow.RowMarker) -> RichText {
     switch mark {
     case .plain: "\(says)"
     case .operation: .strong("\(says)")
@@ -144,7 +144,7 @@ package enum TraceReport {
   }
 
   /// Removes the leading date from a timestamp; all Nacos logs but the access log have one.
-  private static func shortStamp(_ written: String) -> String {
+  private static func shortTimestamp(_ written: String) -> String {
     let bytes = Array(written.utf8)
     guard bytes.count > 11, bytes[4] == UInt8(ascii: "-"), bytes[10] == 0x20 else { return written }
     return String(decoding: bytes[11...], as: UTF8.self)

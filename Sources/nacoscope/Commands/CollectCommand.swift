@@ -5,61 +5,61 @@ import Reports
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.
 enum CollectCommand {
   static func run(
-    _ options: Options, redacts: Bool, _ surroundings: Surroundings, _ engine: some Engine
+    _ options: Options, redacts: Bool, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
-    let (found, file) = (try engine.files(options, surroundings), options.files[0])
-    func say(_ words: Bilingual) { if options.talk != .quiet { surroundings.remark(words) } }
+    let (found, file) = (try engine.files(options, processEnvironment), options.files[0])
+    func say(_ words: Bilingual) { if options.verbosity != .quiet { processEnvironment.printMessage(words) } }
     do {
-      let logs = try LogCollection(
-        found, redacts: redacts, place: surroundings.keeping, now: surroundings.now)
+      let logs = try LogArchiveWriter(
+        found, redacts: redacts, place: processEnvironment.spoolLocation, now: processEnvironment.now)
       for one in logs.troubles { say(RunWords.at(place: one.source, reason: one.words)) }
       guard !found.nodes.isEmpty else {
-        surroundings.complain(FetchWords.nothingCollected)
+        processEnvironment.printError(FetchWords.nothingCollected)
         return .incomplete
       }
-      let packed = try logs.finish(manifest: manifest(logs, options, redacts, surroundings))
+      let packed = try logs.finish(manifest: manifest(logs, options, redacts, processEnvironment))
       var isWhole = false
       try file.replace { write throws(OutputError) in
-        do throws(SystemError) { isWhole = try packed.pieces(write) } catch {
+        do throws(SystemError) { isWhole = try packed.forEachChunk(write) } catch {
           throw OutputError(path: file.path, number: error.number)
         }
       }
-      if options.talk != .quiet { surroundings.announce(file, isLinked: options.colours) }
-      say(FetchWords.collected(packed: logs.members.count, others: logs.leftOut.count))
+      if options.verbosity != .quiet { processEnvironment.announce(file, isLinked: options.colours) }
+      say(FetchWords.collected(packed: logs.members.count, others: logs.excluded.count))
       if !redacts { say(FetchWords.secrets) }
       return isWhole && logs.troubles.isEmpty ? .finished : .incomplete
     } catch {
       let number = (error as? SystemError)?.number ?? 0
       let failure = error as? OutputError ?? OutputError(path: file.path, number: number)
-      surroundings.complain(failure.message)
+      processEnvironment.printError(failure.message)
       return .incomplete
     }
   }
 
   /// Builds the archive's JSON manifest (schema `nacoscope.collection/1`).
   private static func manifest(
-    _ logs: LogCollection, _ options: Options, _ redacts: Bool, _ surroundings: Surroundings
+    _ logs: LogArchiveWriter, _ options: Options, _ redacts: Bool, _ processEnvironment: ProcessEnvironment
   ) -> [UInt8] {
     JsonWriter.document("nacoscope.collection/1") { json in
       json.member("tool", Nacoscope.version)
-      json.member("at", RFC3339.text(surroundings.now * 1_000))
+      json.member("at", RFC3339.text(processEnvironment.now * 1_000))
       json.member("redacted", redacts)
       json.objects("sources", options.sources) { json, source in
         json.member("node", source.node)
-        json.member("location", surroundings.whole(source.location))
+        json.member("location", processEnvironment.absolutePath(source.location))
       }
       json.objects("files", logs.members) { json, member in
         json.member("name", member.name)
         json.member("bytes", member.bytes)
         json.member("sha256", member.sha256)
       }
-      json.member("leftOut", logs.leftOut)
+      json.member("leftOut", logs.excluded)
       json.objects("unread", logs.troubles) { json, trouble in
-        var (node, reason): (String?, Trouble) = (nil, trouble)
+        var (node, reason): (String?, InputError) = (nil, trouble)
         if case .wholeNode(let name, let kind) = trouble.kind { (node, reason.kind) = (name, kind) }
         json.member("source", trouble.source)
         json.member("node", node)
-        json.member("reason", Redaction.apply(surroundings.language.pick(reason.words)))
+        json.member("reason", Redaction.apply(processEnvironment.language.pick(reason.words)))
       }
     }
   }

@@ -8,39 +8,39 @@ import Reports
 /// `nacoscope events SOURCE…`: every event in order, as JSON lines, CSV or an SQLite file.
 enum EventsCommand {
   static func run(
-    _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     guard let events = options.events else { return .usage }
     // Catch signals so that a partial file is removed before exiting.
-    if events.path != nil { surroundings.endGracefully() }
-    let writing: EventWriting
+    if events.path != nil { processEnvironment.endGracefully() }
+    let writing: EventWriter
     do throws(OutputError) {
-      writing = try EventWriting(options, events, surroundings)
+      writing = try EventWriter(options, events, processEnvironment)
     } catch {
       throw UsageError(error.message)
     }
     defer { writing.abandon() }
     var count = 0
-    let outcome = try engine.events(options, surroundings) { row in
+    let outcome = try engine.events(options, processEnvironment) { row in
       count += 1
-      return writing.write(row) && surroundings.signal() == 0
+      return writing.write(row) && processEnvironment.signal() == 0
     }
-    guard surroundings.signal() == 0 else { return .interrupted }
+    guard processEnvironment.signal() == 0 else { return .interrupted }
     try UsageError.check(outcome.report, options)
     let isWritten = writing.finish(outcome)
-    AnalyzeCommand.tellTroubles(outcome.report, options, surroundings)
-    if options.talk != .quiet {
+    AnalyzeCommand.printInputProblems(outcome.report, options, processEnvironment)
+    if options.verbosity != .quiet {
       if isWritten, let file = events.file {
-        surroundings.announce(file, isLinked: options.colours)
+        processEnvironment.announce(file, isLinked: options.colours)
       }
-      if count == 0 { tellFilters(options, events, surroundings) }
-      tellRoutine(outcome, surroundings)
+      if count == 0 { printActiveFilters(options, events, processEnvironment) }
+      printRoutineCounts(outcome, processEnvironment)
     }
     return isWritten ? ExitStatus(of: outcome.report, failOn: nil) : .incomplete
   }
 
-  private static func tellFilters(
-    _ options: Options, _ events: EventOptions, _ surroundings: Surroundings
+  private static func printActiveFilters(
+    _ options: Options, _ events: EventOptions, _ processEnvironment: ProcessEnvironment
   ) {
     var filters = events.about.map { ["--about \($0)"] } ?? []
     filters += events.filter.nodes.sorted().map { "--node \($0)" }
@@ -51,13 +51,13 @@ enum EventsCommand {
     guard !filters.isEmpty else { return }
     let typed = filters.joined(separator: " ")
     let words = options.mask?.apply(typed) ?? typed
-    surroundings.remark(RunWords.noEvent(words: words))
+    processEnvironment.printMessage(RunWords.noEvent(words: words))
   }
 
-  private static func tellRoutine(_ outcome: EventOutcome, _ surroundings: Surroundings) {
+  private static func printRoutineCounts(_ outcome: EventExportResult, _ processEnvironment: ProcessEnvironment) {
     let (beats, reads, requests) = outcome.routine
     guard beats + reads + requests > 0 else { return }
-    surroundings.remark(RunWords.routine(beats: beats, reads: reads, requests: requests))
+    processEnvironment.printMessage(RunWords.routine(beats: beats, reads: reads, requests: requests))
   }
 }
 
@@ -77,7 +77,7 @@ struct EventOptions: Sendable {
       }
     }
 
-    var output: OwnOutput {
+    var output: ToolOutputKind {
       switch self {
       case .jsonl: .events
       case .csv: .eventTable
@@ -97,7 +97,7 @@ struct EventOptions: Sendable {
 
   /// Validates the options and checks that the output would not overwrite one of `sources`.
   /// - Throws: `UsageError` for the first invalid option.
-  init(_ parsed: Parsed, sources: [Options.Source]) throws(UsageError) {
+  init(_ parsed: ParsedArguments, sources: [Options.Source]) throws(UsageError) {
     about = parsed.text("about")
     filter.nodes = Set(parsed.all("node"))
     for word in parsed.all("kind") { filter.kinds.insert(try EventOptions.kind(word)) }
@@ -121,15 +121,15 @@ struct EventOptions: Sendable {
   ///
   /// The default is JSON lines.
   private static func format(_ word: String?, _ path: String?) throws(UsageError) -> Format {
-    let told = path.flatMap { Format(extensionOf: $0) }
+    let inferred = path.flatMap { Format(extensionOf: $0) }
     guard let word else {
-      guard let path, told == nil else { return told ?? .jsonl }
+      guard let path, inferred == nil else { return inferred ?? .jsonl }
       throw .refused("-o", path, RefusalWords.noExtension(endings: ".jsonl .csv .db"))
     }
     guard let asked = Format(rawValue: word == "json" ? "jsonl" : word) else {
       throw .refused("--format", word, RefusalWords.noEventFormat)
     }
-    if let told, let path, told != asked {
+    if let inferred, let path, inferred != asked {
       throw .conflict("--format \(word)", "-o \(path)", RefusalWords.otherExtension)
     }
     return asked
@@ -144,31 +144,31 @@ struct EventOptions: Sendable {
     if let kind = EventKind(rawValue: word), knownKinds.contains(kind) { return kind }
     throw .refused(
       "--kind", word, RefusalWords.noKind,
-      nearest: Nearest.name(to: word, in: knownKinds.map(\.rawValue)))
+      nearest: SpellingSuggestion.name(to: word, in: knownKinds.map(\.rawValue)))
   }
 }
 
 /// Streams events to stdout, or to a file that appears only once it is complete.
-final class EventWriting {
+final class EventWriter {
   /// The output file, or nil for stdout.
-  private let file: GrowingFile?
+  private let file: AtomicFileWriter?
   /// The SQLite database that writes `file`; nil for text formats.
   private let database: EventDatabase?
-  private let text: EventText
-  private let surroundings: Surroundings
+  private let text: EventTextFormat
+  private let processEnvironment: ProcessEnvironment
   private let options: RenderOptions
   /// Buffered output, since a system call per row would dominate the run time.
   private var pending: [UInt8] = []
   private var hasFailed = false
-  private static let enough = 64 * 1024
+  private static let flushThresholdBytes = 64 * 1024
 
   init(
-    _ options: Options, _ events: EventOptions, _ surroundings: Surroundings
+    _ options: Options, _ events: EventOptions, _ processEnvironment: ProcessEnvironment
   ) throws(OutputError) {
-    self.surroundings = surroundings
-    self.options = Rendering(options, surroundings).options
+    self.processEnvironment = processEnvironment
+    self.options = OutputRenderer(options, processEnvironment).options
     text = events.format == .csv ? .csv : .jsonl
-    file = try events.file.map { file throws(OutputError) in try GrowingFile(file) }
+    file = try events.file.map { file throws(OutputError) in try AtomicFileWriter(file) }
     guard let file, events.format == .sqlite else {
       database = nil
       pending = text.head
@@ -187,12 +187,12 @@ final class EventWriting {
       return store { database throws(EventDatabase.Failure) in try database.write(row, options) }
     }
     pending += text.bytes(row, options)
-    return pending.count < EventWriting.enough || flush()
+    return pending.count < EventWriter.flushThresholdBytes || flush()
   }
 
   private func flush() -> Bool {
     defer { pending.removeAll(keepingCapacity: true) }
-    guard let file else { return surroundings.out(pending) }
+    guard let file else { return processEnvironment.out(pending) }
     return succeeds { () throws(OutputError) in try file.append(pending) }
   }
 
@@ -213,13 +213,13 @@ final class EventWriting {
       return true
     } catch {
       hasFailed = true
-      surroundings.complain(error.message)
+      processEnvironment.printError(error.message)
       return false
     }
   }
 
   /// Completes the result; false when it could not be written.
-  func finish(_ outcome: EventOutcome) -> Bool {
+  func finish(_ outcome: EventExportResult) -> Bool {
     _ = flush()
     return !hasFailed
       && store { database throws(EventDatabase.Failure) in

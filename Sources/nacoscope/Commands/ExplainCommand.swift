@@ -5,17 +5,17 @@ import Reports
 /// `nacoscope explain LINE|FILE:LINE|-`: what each record means, or why no pattern matches.
 enum ExplainCommand {
   static func run(
-    _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
-    let rendering = Rendering(options, surroundings)
+    let rendering = OutputRenderer(options, processEnvironment)
     var isKnown = false
-    let troubles = try engine.explain(options, surroundings) { made in
+    let troubles = try engine.explain(options, processEnvironment) { made in
       if made.isKnown { isKnown = true }
-      return surroundings.out(rendering.explanation(made))
+      return processEnvironment.out(rendering.explanation(made))
     }
-    if options.talk != .quiet {
+    if options.verbosity != .quiet {
       for trouble in troubles {
-        surroundings.remark("\(trouble.source): \(surroundings.language.pick(trouble.says))")
+        processEnvironment.printMessage("\(trouble.source): \(processEnvironment.language.pick(trouble.message))")
       }
     }
     return troubles.isEmpty && isKnown ? .finished : .incomplete
@@ -25,15 +25,15 @@ enum ExplainCommand {
 /// `nacoscope trace WHAT SOURCE…`: prints a table of the log lines of all nodes about one subject.
 enum TraceCommand {
   static func run(
-    _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
+    _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
-    let trace = try engine.trace(options, surroundings)
+    let trace = try engine.trace(options, processEnvironment)
     try UsageError.check(trace.report, options)
-    AnalyzeCommand.tellTroubles(trace.report, options, surroundings)
-    var writing = ReportWriting(options, surroundings)
+    AnalyzeCommand.printInputProblems(trace.report, options, processEnvironment)
+    var writing = ReportWriter(options, processEnvironment)
     // Name the filters in the title, since the table omits the rows that they exclude.
     let what = [options.subject ?? ""] + options.filters.map { "\($0.option) \($0.value)" }
-    let answer = options.subject.flatMap { trace.report.knows($0) ? trace.report.about($0) : nil }
+    let answer = options.subject.flatMap { trace.report.mentions($0) ? trace.report.about($0) : nil }
     let complete = writing.write { rendering, output in
       rendering.table(trace, answer, of: what.joined(separator: " "), for: output)
     }
@@ -42,7 +42,7 @@ enum TraceCommand {
   }
 }
 
-enum Question: Equatable {
+enum ExplainInput: Equatable {
   case text(String)
   /// A file and a 1-based line number.
   case place(file: String, line: Int)
@@ -52,13 +52,13 @@ enum Question: Equatable {
   /// Parses each operand as `-`, FILE or FILE:LINE.
   ///
   /// If any operand has another form, all are joined into one pasted line.
-  static func of(_ operands: [String], exists: (String) -> Bool) -> [Question] {
-    let questions = operands.compactMap { one($0, exists) }
+  static func of(_ operands: [String], exists: (String) -> Bool) -> [ExplainInput] {
+    let questions = operands.compactMap { parseOperand($0, exists) }
     return questions.count == operands.count
       ? questions : [.text(operands.joined(separator: " "))]
   }
 
-  private static func one(_ word: String, _ exists: (String) -> Bool) -> Question? {
+  private static func parseOperand(_ word: String, _ exists: (String) -> Bool) -> ExplainInput? {
     if word == "-" { return .standardInput }
     // Both log lines and paths may contain spaces, so a path must exist or be named like a log.
     if exists(word) { return .file(word) }

@@ -4,39 +4,39 @@ import Arguments
 /// `nacoscope help [COMMAND]`, `--help`, and the hint shown when there are no arguments.
 enum HelpCommand {
   /// `--help`: the general text, or that of the command that was named.
-  static func run(of parsed: Parsed, _ surroundings: Surroundings) throws(UsageError) -> ExitStatus
+  static func run(of parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> ExitStatus
   {
     let names = parsed.command.words.prefix(1).filter { parsed.named && $0 != "help" }
-    return try run(about: names, isShort: parsed.wantsShortHelp, surroundings)
+    return try run(about: names, isShort: parsed.wantsShortHelp, processEnvironment)
   }
 
   /// Runs `help`, which prints help text, completions, a completion script or the manual page.
   static func run(
-    _ parsed: Parsed, _ options: Options, _ surroundings: Surroundings, _ engine: some Engine
+    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let table = ReportFormat.table
     if parsed.isOn("complete") {
-      let completion = Completion(table, parsed.operands, in: surroundings.language) {
-        KnownNames.of($0, parsed.operands, options, surroundings, engine)
+      let completion = Completion(table, parsed.operands, in: processEnvironment.language) {
+        CompletionNames.of($0, parsed.operands, options, processEnvironment, engine)
       }
-      surroundings.say(completion.text)
+      processEnvironment.printOutput(completion.text)
     } else if parsed.isOn("man") {
-      surroundings.say(table.manualPage(version: Nacoscope.version, in: surroundings.language))
+      processEnvironment.printOutput(table.manualPage(version: Nacoscope.version, in: processEnvironment.language))
     } else if let shell = parsed.text("completions").flatMap(ShellScript.init) {
-      surroundings.say(shell.text(for: table.program))
+      processEnvironment.printOutput(shell.text(for: table.program))
     } else {
-      return try run(about: parsed.operands, surroundings)
+      return try run(about: parsed.operands, processEnvironment)
     }
     return .finished
   }
 
   static func run(
-    about words: [String], isShort: Bool = false, _ surroundings: Surroundings
+    about words: [String], isShort: Bool = false, _ processEnvironment: ProcessEnvironment
   ) throws(UsageError) -> ExitStatus {
-    let (table, language) = (ReportFormat.table, surroundings.language)
-    let width = surroundings.width ?? 80
+    let (table, language) = (ReportFormat.table, processEnvironment.language)
+    let width = processEnvironment.width ?? 80
     if words.isEmpty {
-      surroundings.say(
+      processEnvironment.printOutput(
         isShort
           ? table.shortHelp(in: language, width: width) : table.help(in: language, width: width))
       return .finished
@@ -44,30 +44,30 @@ enum HelpCommand {
     guard let text = table.help(of: words, isShort: isShort, in: language, width: width) else {
       let name = words.joined(separator: " ")
       throw UsageError(
-        RunWords.noCommand(name: name), nearest: Nearest.name(to: words[0], in: table.commandNames))
+        RunWords.noCommand(name: name), nearest: SpellingSuggestion.name(to: words[0], in: table.commandNames))
     }
-    surroundings.say(text)
+    processEnvironment.printOutput(text)
     return .finished
   }
 
-  static func hint(_ surroundings: Surroundings) -> ExitStatus {
+  static func hint(_ processEnvironment: ProcessEnvironment) -> ExitStatus {
     let text = ReportFormat.table.shortHelp(
-      in: surroundings.language, width: surroundings.width ?? 80)
-    surroundings.remark(String(text.dropLast()))
+      in: processEnvironment.language, width: processEnvironment.width ?? 80)
+    processEnvironment.printMessage(String(text.dropLast()))
     return .usage
   }
 }
 
 /// Supplies names for shell completion, such as rules, time zones and nodes.
-enum KnownNames {
+enum CompletionNames {
   /// Every name of a kind; `typed` is the command line that is to be completed.
   static func of(
-    _ kind: NameKind, _ typed: [String], _ options: Options, _ surroundings: Surroundings,
-    _ engine: some Engine
-  ) -> [Completion.Word] {
-    let language = surroundings.language
-    func words(_ cards: [Card]) -> [Completion.Word] {
-      cards.map { Completion.Word($0.id, language.pick($0.says)) }
+    _ kind: CompletionNameKind, _ typed: [String], _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
+  ) -> [Completion.Candidate] {
+    let language = processEnvironment.language
+    func words(_ cards: [CatalogEntry]) -> [Completion.Candidate] {
+      cards.map { Completion.Candidate($0.id, language.pick($0.says)) }
     }
     switch kind {
     case .rules: return words(engine.rules)
@@ -80,14 +80,14 @@ enum KnownNames {
       return Rule.allCases.flatMap { rule in
         rule.card.limits.map { limit in
           let says = language.pick(rule.card.words(of: limit))
-          return Completion.Word("\(rule.rawValue).\(limit.key)=", "\(says) (\(limit.standard))")
+          return Completion.Candidate("\(rule.rawValue).\(limit.key)=", "\(says) (\(limit.defaultValue))")
         }
       }
-    case .kinds: return EventOptions.knownKinds.map { Completion.Word($0.rawValue) }
-    case .logs: return LogKind.allCases.filter { $0 != .unknown }.map { Completion.Word($0.name) }
+    case .kinds: return EventOptions.knownKinds.map { Completion.Candidate($0.rawValue) }
+    case .logs: return LogKind.allCases.filter { $0 != .unknown }.map { Completion.Candidate($0.name) }
     case .zones:
-      return ZoneWord.names(in: surroundings.zoneDirectory).map { Completion.Word($0) }
-    case .nodes: return nodes(typed.dropLast(), surroundings)
+      return ZoneArgument.names(in: processEnvironment.zoneDirectory).map { Completion.Candidate($0) }
+    case .nodes: return nodes(typed.dropLast(), processEnvironment)
     }
   }
 
@@ -99,17 +99,17 @@ enum KnownNames {
 
   /// The nodes that the sources name: `NODE=LOCATION`, or the folders in a folder.
   private static func nodes(
-    _ typed: ArraySlice<String>, _ surroundings: Surroundings
-  ) -> [Completion.Word] {
-    var found: [Completion.Word] = []
+    _ typed: ArraySlice<String>, _ processEnvironment: ProcessEnvironment
+  ) -> [Completion.Candidate] {
+    var found: [Completion.Candidate] = []
     for word in typed where !word.hasPrefix("-") {
-      let source = Options.Source(word, exists: surroundings.exists)
+      let source = Options.Source(word, exists: processEnvironment.exists)
       let folder = Path(source.location)
       let folders = (SmallFile.names(in: folder) ?? []).sorted().filter {
         SmallFile.names(in: folder.appending($0)) != nil
       }
       found += (source.node.map { [$0] } ?? folders.map(\.text)).map {
-        Completion.Word($0, source.location)
+        Completion.Candidate($0, source.location)
       }
     }
     return found.filter { isPlain($0.word) }
@@ -119,6 +119,6 @@ enum KnownNames {
   ///
   /// A shell may execute other completions.
   private static func isPlain(_ word: String) -> Bool {
-    word.utf8.allSatisfy { $0 >= 0x80 || $0.isKeySign }
+    word.utf8.allSatisfy { $0 >= 0x80 || $0.isKeyCharacter }
   }
 }

@@ -14,11 +14,11 @@ final class StateDirectory {
 
   /// Opens the directory, creating it if necessary.
   /// - Throws: `UsageError` if it cannot be created or another process has locked it.
-  init(_ directory: String, _ surroundings: Surroundings) throws(UsageError) {
+  init(_ directory: String, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
     guard SmallFile.makeDirectory(Path(directory)) else {
       throw UsageError(RunWords.noStateDirectory(directory: directory))
     }
-    file = StateFile("nacoscope.state", in: directory, surroundings)
+    file = StateFile("nacoscope.state", in: directory, processEnvironment)
     do throws(SystemError) {
       lock = try FileLock(Path(directory).appending(Path("nacoscope.lock")))
     } catch {
@@ -36,13 +36,13 @@ final class StateDirectory {
 /// A file of named binary sections that persists between runs.
 struct StateFile {
   private let path: Path
-  private let surroundings: Surroundings
+  private let processEnvironment: ProcessEnvironment
   /// The error of the last write, stored so that it is reported only once.
-  private(set) var trouble: CheckpointError?
+  private(set) var lastError: CheckpointError?
 
-  init(_ name: String, in directory: String, _ surroundings: Surroundings) {
+  init(_ name: String, in directory: String, _ processEnvironment: ProcessEnvironment) {
     path = Path(directory).appending(Path(name))
-    self.surroundings = surroundings
+    self.processEnvironment = processEnvironment
   }
 
   /// Passes the sections saved by the previous run to `body`.
@@ -57,7 +57,7 @@ struct StateFile {
       // Drop the advice after the semicolon.
       let english = error.words.en.split(separator: ";").prefix(1).joined()
       let reason: Bilingual = (english, error.words.zh.split(separator: "；").prefix(1).joined())
-      surroundings.complain(
+      processEnvironment.printError(
         isMoved
           ? RunWords.stateMoved(reason: reason, place: place, loss: loss)
           : RunWords.stateUnused(reason: reason, loss: loss))
@@ -68,10 +68,10 @@ struct StateFile {
   mutating func write(_ sections: [String: [UInt8]]) {
     do throws(CheckpointError) {
       try Checkpoint(sections: sections).write(to: path)
-      trouble = nil
+      lastError = nil
     } catch {
-      if trouble != error { surroundings.complain(error.words) }
-      trouble = error
+      if lastError != error { processEnvironment.printError(error.words) }
+      lastError = error
     }
   }
 }
@@ -79,13 +79,13 @@ struct StateFile {
 /// Notifies systemd that the service is ready, alive or stopping.
 ///
 /// Source: sd_notify(3): datagrams go to the socket in `NOTIFY_SOCKET`; a leading `@` means an abstract socket.
-struct ServiceNotice {
+struct SystemdNotifier {
   private let address: String?
-  private var lastSign: Int64 = 0
+  private var lastPingMs: Int64 = 0
   private var isReady = false
 
   /// The interval between watchdog pings, in ms; well below any watchdog timeout.
-  private static let signs: Int64 = 5_000
+  private static let pingIntervalMs: Int64 = 5_000
 
   init(_ environment: (String) -> String?) {
     address = environment("NOTIFY_SOCKET").flatMap {
@@ -93,14 +93,14 @@ struct ServiceNotice {
     }
   }
 
-  mutating func isAlive(_ now: Int64) {
-    guard address != nil, !isReady || now - lastSign >= ServiceNotice.signs else { return }
+  mutating func notifyAlive(_ now: Int64) {
+    guard address != nil, !isReady || now - lastPingMs >= SystemdNotifier.pingIntervalMs else { return }
     send(isReady ? "WATCHDOG=1" : "READY=1")
     isReady = true
-    lastSign = now
+    lastPingMs = now
   }
 
-  func isStopping() { send("STOPPING=1") }
+  func notifyStopping() { send("STOPPING=1") }
 
   private func send(_ message: String) {
     guard let address, address.utf8.count < 108 else { return }

@@ -57,7 +57,7 @@ struct ClusterFile: Sendable {
       guard !sources.isEmpty else { throw file.missing("sources", SettingWords.sources, in: item) }
       nodes.append(
         Node(
-          name: name, sources: sources.map { ClusterFile.place($0, in: parent) },
+          name: name, sources: sources.map { ClusterFile.resolve($0, in: parent) },
           addresses: try ClusterFile.texts("addresses", of: item, in: file),
           zone: try file.text("zone", in: item)))
     }
@@ -78,7 +78,7 @@ struct ClusterFile: Sendable {
     }
   }
 
-  private static func place(_ source: String, in directory: Path) -> String {
+  private static func resolve(_ source: String, in directory: Path) -> String {
     source == "-" || source.hasPrefix("/") || RemoteSource.isAddress(source)
       || directory.text == "."
       ? source : directory.appending(Path(source)).text
@@ -97,7 +97,7 @@ struct ClusterFile: Sendable {
 extension Options {
   /// Adds the sources and zones of the `--cluster` file; zones on the command line take precedence.
   /// - Throws: `UsageError` if the file is invalid or an output would overwrite one of its sources.
-  mutating func readCluster(_ path: String?, _ surroundings: Surroundings) throws(UsageError) {
+  mutating func readCluster(_ path: String?, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
     guard let path else { return }
     let file = try ClusterFile(path)
     cluster = file
@@ -107,7 +107,7 @@ extension Options {
     let zones = [(node: nil, name: file.zone)] + file.nodes.map { (node: $0.name, name: $0.zone) }
     for (node, name) in zones {
       guard let name, !self.zones.contains(where: { $0.node == node }) else { continue }
-      do throws(UsageError) { try addZone(name, of: node, surroundings) } catch {
+      do throws(UsageError) { try addZone(name, of: node, processEnvironment) } catch {
         throw UsageError(RunWords.at(place: path, reason: error.message))
       }
     }
@@ -121,33 +121,33 @@ extension Options {
 ///       about: 10.0.0.9:8080            # an ip, ip:port, service or node; optional
 ///       until: 2026-12-31               # the last day on which it counts; optional
 ///       because: 'node3 is moved, ticket 4711'
-enum KnownFile {
+enum KnownIssuesFile {
   /// Reads the file's entries; empty if `path` is nil.
   /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func entries(
     _ path: String?, rules: @autoclosure () -> [String]
-  ) throws(UsageError) -> [Report.Known] {
+  ) throws(UsageError) -> [Report.KnownIssue] {
     guard let path else { return [] }
     return try SettingsFile.read(path, of: "--known") { text throws(YamlFileError) in
       let file = try YamlFile(name: path, text: text)
       guard let items = file.root.items else {
         throw file.failure(SettingWords.noEntries, at: file.root)
       }
-      let names = rules() + Disturbance.Kind.allCases.map(\.rawValue)
+      let names = rules() + NodeProblem.Kind.allCases.map(\.rawValue)
       return try items.map { item throws(YamlFileError) in try entry(item, file, names) }
     }
   }
 
   private static func entry(
     _ node: YamlNode, _ file: YamlFile, _ rules: [String]
-  ) throws(YamlFileError) -> Report.Known {
+  ) throws(YamlFileError) -> Report.KnownIssue {
     try file.check(node, ["rule", "about", "until", "because"])
     guard let rule = try file.text("rule", in: node), let place = node["rule"] else {
       throw file.missing("rule", in: node)
     }
     guard rules.contains(rule) else {
       throw file.failure(
-        Nearest.text(SettingWords.noRule(rule: rule), Nearest.name(to: rule, in: rules)), at: place)
+        SpellingSuggestion.text(SettingWords.noRule(rule: rule), SpellingSuggestion.name(to: rule, in: rules)), at: place)
     }
     guard let because = try file.text("because", in: node) else {
       throw file.missing("because", SettingWords.because, in: node)
@@ -156,7 +156,7 @@ enum KnownFile {
     if let until, !isDay(until) {
       throw file.failure(SettingWords.noDay, at: node["until"] ?? node)
     }
-    return Report.Known(
+    return Report.KnownIssue(
       rule: rule, about: try file.text("about", in: node), until: until, because: because,
       line: node.line)
   }
@@ -169,42 +169,42 @@ enum KnownFile {
     guard parts.map(\.utf8.count) == [4, 2, 2], numbers.count == 3, 1...12 ~= numbers[1] else {
       return false
     }
-    return 1...Civil.daysIn(month: numbers[1], year: numbers[0]) ~= numbers[2]
+    return 1...CivilCalendar.daysIn(month: numbers[1], year: numbers[0]) ~= numbers[2]
   }
 }
 
 /// Warns once on stderr about each `--known` entry that has expired or matches nothing.
-struct KnownTelling {
+struct KnownIssueWarnings {
   let options: Options
-  private(set) var told: Set<String> = []
+  private(set) var printed: Set<String> = []
 
   /// Warns about expired entries, and for the final report (`isLast`) also about unused ones.
-  mutating func tell(_ report: Report, isLast: Bool, _ surroundings: Surroundings) {
-    guard options.talk != .quiet else { return }
-    for entry in report.known where entry.isOver || isLast && entry.matches.isEmpty {
+  mutating func warn(_ report: Report, isLast: Bool, _ processEnvironment: ProcessEnvironment) {
+    guard options.verbosity != .quiet else { return }
+    for entry in report.known where entry.isExpired || isLast && entry.matches.isEmpty {
       let what = [entry.rule, entry.about].compactMap(\.self).joined(separator: " ")
-      let says = entry.isOver ? WordingScope.knownOver : .knownUnused
-      let line = Template.text(
-        surroundings.language.pick(says.text),
+      let says = entry.isExpired ? WordingScope.knownOver : .knownUnused
+      let line = MessageTemplate.text(
+        processEnvironment.language.pick(says.text),
         ["entry": "'\(options.mask?.apply(what) ?? what)'", "until": entry.until ?? ""])
       let remark = "\(options.knownFile ?? ""):\(entry.line): \(line)"
-      if told.insert(remark).inserted { surroundings.remark(remark) }
+      if printed.insert(remark).inserted { processEnvironment.printMessage(remark) }
     }
   }
 }
 
-enum LayoutLoading {
+enum LayoutLoader {
   /// Loads the `--layout` file; nil if the option was not given.
   /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
   static func load(
-    _ options: Options, _ surroundings: Surroundings
+    _ options: Options, _ processEnvironment: ProcessEnvironment
   ) throws(UsageError) -> LayoutFile? {
     guard let path = options.layoutFile else { return nil }
-    let directory = surroundings.zoneDirectory
+    let directory = processEnvironment.zoneDirectory
     return try SettingsFile.read(path, of: "--layout") { text throws(YamlFileError) in
       try LayoutFile(
-        name: path, text: text, zoneOf: { ZoneWord.layoutZone($0, in: directory) },
-        zones: { ZoneWord.names(in: directory) })
+        name: path, text: text, zoneOf: { ZoneArgument.layoutZone($0, in: directory) },
+        zones: { ZoneArgument.names(in: directory) })
     }
   }
 }

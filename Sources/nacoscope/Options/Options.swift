@@ -6,13 +6,13 @@ import Reports
 
 /// The validated command-line options.
 ///
-/// The engine turns them into the pipeline's `Plan`. Times are in milliseconds.
+/// The engine turns them into the pipeline's `RunOptions`. Times are in milliseconds.
 struct Options: Sendable {
   /// The operands that are sources, as typed: `[NODE=]LOCATION`.
   var sources: [Source] = []
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
   /// The options that affect the result, as arguments for reproducing it.
-  var repeated: [String] = []
+  var rerunArguments: [String] = []
   /// Options that leave something out of a report.
   var filters: [Report.Filter] = []
   /// The subject that the report is limited to; nil for a full report.
@@ -20,7 +20,7 @@ struct Options: Sendable {
   /// The subject of `trace`; nil for other commands.
   var subject: String?
   /// The operands of `explain`; empty for other commands.
-  var asked: [String] = []
+  var explainOperands: [String] = []
   /// The reports that `verify`, `diff` and `fleet` read, as typed; empty for other commands.
   var reports: [String] = []
   /// The `--root` directory, in which `verify` looks for a report's logs.
@@ -32,7 +32,7 @@ struct Options: Sendable {
   /// Whether `explain` or `follow` writes JSON lines.
   var writesJSONLines = false
   /// The destinations of the report, which include stdout only without `-o` or with `-o -`.
-  var outputs: [Output] = []
+  var outputs: [OutputDestination] = []
   var outputsAreNamed = false
   /// The minimum severity that causes exit status 1; nil for never.
   var failOn: Report.Severity? = .warning
@@ -41,11 +41,11 @@ struct Options: Sendable {
   /// Whether the files of `-o` may replace any file but a log.
   var forces = false
   /// Replaces addresses by pseudonyms; nil to show them.
-  var mask: Mask?
+  var mask: AddressMask?
   var inputDescriptor: Int32 = 0
   var redacts = true
-  var since: TimeWord?
-  var until: TimeWord?
+  var since: TimeArgument?
+  var until: TimeArgument?
   /// The `--zone` values in order; a nil node means all nodes, and `data` is nil for a fixed offset.
   var zones: [(node: String?, minutesEast: Int16, data: ZoneFile?)] = []
   /// The machine's zone in minutes east of UTC.
@@ -78,9 +78,9 @@ struct Options: Sendable {
   static let worthwhileThreads = 2
   var showsProgress = false
   var colours = false
-  var talk = Talk.normal
+  var verbosity = Verbosity.normal
 
-  enum Talk: Sendable {
+  enum Verbosity: Sendable {
     /// Errors only.
     case quiet
     /// Errors and input problems.
@@ -96,7 +96,7 @@ struct Options: Sendable {
     var location: String
     var typed: String
     /// The archive fetched for a remote source; `failure` explains why it is incomplete, if it is.
-    var copy: KeptFile?
+    var copy: TemporaryFile?
     var failure: String?
   }
 
@@ -104,11 +104,11 @@ struct Options: Sendable {
   ///
   /// This lets users query the names that they see in masked output.
   mutating func readMask(
-    _ surroundings: Surroundings, _ engine: some Engine, isGrowing: Bool
+    _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine, isGrowing: Bool
   ) throws(UsageError) {
     // A followed stdin cannot be read to its end first, so keep the random key.
     if isGrowing, readsStandardInput { return }
-    let mask = try engine.mask(&self, surroundings)
+    let mask = try engine.mask(&self, processEnvironment)
     self.mask = mask
     subject = subject.map(mask.reveal)
     about = about.map(mask.reveal)
@@ -123,20 +123,20 @@ struct Options: Sendable {
 /// Records the options that a report lists: those needed to reproduce it, and its filters.
 extension Options {
   /// Options that affect the presentation, destination or speed of a result, but not its content.
-  private static let ofTelling: Set = [
+  private static let presentationOptions: Set = [
     "output", "format", "brief", "state", "until-idle", "from", "threads", "progress", "color",
     "quiet", "verbose", "alert", "force",
   ]
   private static let filtering: Set = ["since", "until", "only", "skip", "limit", "known", "about"]
 
-  mutating func readScope(_ parsed: Parsed) {
-    for spec in ReportFormat.table.options where !Options.ofTelling.contains(spec.name) {
+  mutating func readScope(_ parsed: ParsedArguments) {
+    for spec in ReportFormat.table.options where !Options.presentationOptions.contains(spec.name) {
       for value in parsed.all(spec.name) {
         guard spec.value != .flag else {
-          repeated.append(parsed.isOff(spec.name) ? "--no-\(spec.name)" : "--\(spec.name)")
+          rerunArguments.append(parsed.isOff(spec.name) ? "--no-\(spec.name)" : "--\(spec.name)")
           break
         }
-        repeated += ["--\(spec.name)", value]
+        rerunArguments += ["--\(spec.name)", value]
         if Options.filtering.contains(spec.name) {
           filters.append(Report.Filter(option: "--\(spec.name)", value: value))
         }
@@ -166,7 +166,7 @@ extension Language {
 extension UsageError {
   /// Rejects a time range without any log lines, whose report would look like an all-clear.
   static func check(_ report: Report, _ options: Options) throws(UsageError) {
-    guard let other = report.otherTime else { return }
+    guard let other = report.actualLogRange else { return }
     func written(_ at: Int64) -> String {
       let text = RFC3339.text(at + other.offset).dropLast()
       return "'\(text.replacing("T", with: " "))'"
@@ -182,17 +182,17 @@ extension UsageError {
 }
 
 /// Warns about options that are valid but have no effect on this run.
-enum Ineffective {
+enum IneffectiveOptionWarnings {
   /// Prints the warnings that can be determined before the logs are read.
-  static func tell(_ options: Options, _ parsed: Parsed, _ surroundings: Surroundings) {
-    guard options.talk != .quiet else { return }
-    for remark in remarks(options, parsed) { surroundings.remark(remark) }
+  static func warn(_ options: Options, _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) {
+    guard options.verbosity != .quiet else { return }
+    for remark in remarks(options, parsed) { processEnvironment.printMessage(remark) }
     for source in options.sources where isEmpty(source.location) {
-      surroundings.remark(IneffectiveWords.emptySource(source: source.location))
+      processEnvironment.printMessage(IneffectiveWords.emptySource(source: source.location))
     }
   }
 
-  private static func remarks(_ options: Options, _ parsed: Parsed) -> [Bilingual] {
+  private static func remarks(_ options: Options, _ parsed: ParsedArguments) -> [Bilingual] {
     let command = parsed.command.words.first ?? ""
     var remarks: [Bilingual] = []
     func say(_ option: String, _ reason: Bilingual) {
@@ -230,7 +230,7 @@ enum Ineffective {
     if command == "follow", parsed.text("progress") == "always" {
       say("--progress always", IneffectiveWords.noProgress)
     }
-    if options.talk == .verbose, options.sources.isEmpty {
+    if options.verbosity == .verbose, options.sources.isEmpty {
       say("-v", IneffectiveWords.noDetails(command: command))
     }
     for directory in options.patternDirectories {
@@ -247,8 +247,8 @@ enum Ineffective {
   }
 
   /// Warns about options that name a node that is not in `nodes`.
-  static func tell(_ options: Options, nodes: [String], _ surroundings: Surroundings) {
-    guard options.talk != .quiet else { return }
+  static func warn(_ options: Options, nodes: [String], _ processEnvironment: ProcessEnvironment) {
+    guard options.verbosity != .quiet else { return }
     let nodes = nodes.filter { !$0.isEmpty }
     let named =
       options.zones.compactMap { zone in zone.node.map { ("--zone", $0) } }
@@ -256,9 +256,9 @@ enum Ineffective {
       + (options.events?.filter.nodes.sorted() ?? []).map { ("--node", $0) }
     for (option, name) in named where !nodes.contains(name) {
       let clean = { (text: String) in options.mask?.apply(text) ?? text }
-      let shown = nodes.prefix(mostNodes).map { "'\(clean($0))'" }.joined(separator: ", ")
+      let shown = nodes.prefix(maxListedNodes).map { "'\(clean($0))'" }.joined(separator: ", ")
       let list = (shown, shown.replacing(", ", with: "、"))
-      let (others, count) = (nodes.count - mostNodes, nodes.count)
+      let (others, count) = (nodes.count - maxListedNodes, nodes.count)
       let there =
         nodes.isEmpty
         ? ("", "")
@@ -267,13 +267,13 @@ enum Ineffective {
           : IneffectiveWords.nodes(list: list)
       let effect: Bilingual =
         option == "--node" ? IneffectiveWords.findsNothing : IneffectiveWords.hasNoEffect
-      surroundings.remark(
-        Nearest.text(
+      processEnvironment.printMessage(
+        SpellingSuggestion.text(
           IneffectiveWords.noSuchNode(
             option: option, effect: effect, name: clean(name), there: there),
-          Nearest.name(to: name, in: nodes).map(clean)))
+          SpellingSuggestion.name(to: name, in: nodes).map(clean)))
     }
   }
 
-  private static let mostNodes = 12
+  private static let maxListedNodes = 12
 }

@@ -1,6 +1,6 @@
 // Made by tools/list-zones.py of the tz database. Do not edit.
 
-extension ZoneWord {
+extension ZoneArgument {
   /// Rules (`ZoneRule`), each with the zones that follow nothing else since 2018; lines that begin with a blank go on.
   static let rules = """
     <+00>0<+02>-2,M3.5.0/1,M10.5.0/3 Antarctica/Troll

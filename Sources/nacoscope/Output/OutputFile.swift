@@ -8,10 +8,10 @@ import Glibc
 struct OutputFile: Sendable {
   /// The path as typed.
   var path: String
-  var kind: OwnOutput
+  var kind: ToolOutputKind
   private let forces: Bool
 
-  init(_ path: String, _ kind: OwnOutput, forces: Bool = false) {
+  init(_ path: String, _ kind: ToolOutputKind, forces: Bool = false) {
     self.forces = forces
     self.path = path
     self.kind = kind
@@ -20,31 +20,31 @@ struct OutputFile: Sendable {
   /// Why the file cannot be written, or nil if it can; checked before any work is done.
   var obstacle: Bilingual? {
     func isDirectory(_ path: String) -> Bool {
-      OutputFile.facts(of: path).map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
+      OutputFile.fileStatus(of: path).map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
     }
     let target = target
     if isDirectory(target) { return OutputWords.directory }
     let isWrittenTo = isSpecial && kind != .eventDatabase
     let directory = Path(target).parent.text
     guard isWrittenTo || isDirectory(directory) else {
-      return OutputWords.unwritable(reason: System.message(ENOENT))
+      return OutputWords.unwritable(reason: SystemCalls.message(ENOENT))
     }
     guard unsafe access(isWrittenTo ? target : directory, W_OK) == 0 else {
-      return OutputWords.unwritable(reason: System.message(errno))
+      return OutputWords.unwritable(reason: SystemCalls.message(errno))
     }
-    return isWrittenTo ? nil : occupant
+    return isWrittenTo ? nil : overwriteRefusal
   }
 
   /// Why the existing file must not be overwritten; nil if the path is free to use.
-  var occupant: Bilingual? {
+  var overwriteRefusal: Bilingual? {
     guard let mode else { return nil }
     guard mode & S_IFMT == S_IFREG else { return OutputWords.noFile }
-    guard let head = try? System.head(of: Path(target), OwnOutput.headCount) else {
+    guard let head = try? SystemCalls.head(of: Path(target), ToolOutputKind.headCount) else {
       return OutputWords.unreadable
     }
     guard !head.isEmpty else { return nil }
     let content: Bilingual
-    switch OwnOutput.Occupant(head: head) {
+    switch ToolOutputKind.ExistingFileKind(head: head) {
     case .output(kind): return nil
     case .output(let other): content = OutputWords.log(other: other.words)
     case .log: return OutputWords.contains
@@ -57,8 +57,8 @@ struct OutputFile: Sendable {
   /// Whether `other` refers to the same file, including through symbolic or hard links.
   func isSame(as other: String) -> Bool {
     let other = OutputFile.resolved(other)
-    guard let mine = OutputFile.facts(of: target), let its = OutputFile.facts(of: other) else {
-      return OutputFile.place(of: target) == OutputFile.place(of: other)
+    guard let mine = OutputFile.fileStatus(of: target), let its = OutputFile.fileStatus(of: other) else {
+      return OutputFile.canonicalPath(of: target) == OutputFile.canonicalPath(of: other)
     }
     return mine.st_dev == its.st_dev && mine.st_ino == its.st_ino
   }
@@ -66,9 +66,9 @@ struct OutputFile: Sendable {
   /// The path with symbolic links resolved.
   var target: String { OutputFile.resolved(path) }
   /// The file mode; nil if the file does not exist.
-  var mode: mode_t? { OutputFile.facts(of: target)?.st_mode }
+  var mode: mode_t? { OutputFile.fileStatus(of: target)?.st_mode }
   /// The size in bytes; nil if the file does not exist.
-  var size: Int64? { OutputFile.facts(of: target).map { Int64($0.st_size) } }
+  var size: Int64? { OutputFile.fileStatus(of: target).map { Int64($0.st_size) } }
   /// Whether the target is a device, pipe or socket.
   var isSpecial: Bool { mode.map { ![S_IFREG, S_IFDIR].contains($0 & S_IFMT) } ?? false }
 
@@ -88,8 +88,8 @@ struct OutputFile: Sendable {
   func replace(by pieces: (_ write: ([UInt8]) -> Bool) throws(OutputError) -> Void)
     throws(OutputError)
   {
-    try Interruption.heldBack { () throws(OutputError) in
-      let file = try GrowingFile(self)
+    try SignalHandling.withSignalsBlocked { () throws(OutputError) in
+      let file = try AtomicFileWriter(self)
       defer { file.abandon() }
       var failure: OutputError?
       try pieces { bytes in
@@ -106,12 +106,12 @@ struct OutputFile: Sendable {
 
   /// Moves the finished temporary file to the target, or deletes it if a protected file has appeared there meanwhile.
   /// - Throws: `OutputError` with the path as typed.
-  func put(_ temporary: String) throws(OutputError) {
+  func moveToTarget(_ temporary: String) throws(OutputError) {
     defer { unsafe unlink(temporary) }
     let target = target
     // Unlike rename, link never overwrites a file, but some file systems do not support it.
     if mode == nil, unsafe link(temporary, target) == 0 { return }
-    if let occupant { throw OutputError(path: path, reason: occupant) }
+    if let overwriteRefusal { throw OutputError(path: path, reason: overwriteRefusal) }
     if unsafe rename(temporary, target) != 0 { throw OutputError(path: path, number: errno) }
   }
 
@@ -123,11 +123,11 @@ struct OutputFile: Sendable {
   }
 
   /// The canonical path of a file that does not exist yet, found by resolving its directory.
-  private static func place(of path: String) -> String {
+  private static func canonicalPath(of path: String) -> String {
     resolved(Path(path).parent.text) + "/" + (path.split(separator: "/").last ?? "")
   }
 
-  private static func facts(of path: String) -> stat? {
+  private static func fileStatus(of path: String) -> stat? {
     var facts = stat()
     return unsafe stat(path, &facts) == 0 ? facts : nil
   }
@@ -143,14 +143,14 @@ struct OutputError: Error, Sendable {
 
 extension OutputError {
   init(path: String, number: Int32) {
-    self.init(path: path, reason: (System.message(number), System.message(number)))
+    self.init(path: path, reason: (SystemCalls.message(number), SystemCalls.message(number)))
   }
 }
 
 /// Writes an output incrementally to a temporary file, and moves it to the target when complete.
 ///
 /// A device or pipe is written directly.
-final class GrowingFile {
+final class AtomicFileWriter {
   /// The path as typed.
   var path: String { file.path }
   let temporary: String
@@ -183,7 +183,7 @@ final class GrowingFile {
   @discardableResult
   func append(_ bytes: [UInt8]) throws(OutputError) -> Bool {
     do throws(SystemError) {
-      try System.write(descriptor, bytes)
+      try SystemCalls.write(descriptor, bytes)
       return true
     } catch {
       if isSpecial, error.number == EPIPE { return false }
@@ -203,7 +203,7 @@ final class GrowingFile {
       unsafe unlink(temporary)
       throw OutputError(path: path, number: error)
     }
-    if !isSpecial { try file.put(temporary) }
+    if !isSpecial { try file.moveToTarget(temporary) }
   }
 
   func abandon() {

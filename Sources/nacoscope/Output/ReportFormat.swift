@@ -65,13 +65,13 @@ enum ReportFormat: String, Sendable, CaseIterable {
     case .markdown: _ = write(Array(MarkdownReport.render(report, options).utf8))
     case .html: _ = write(Array(HTMLReport.render(report, options).utf8))
     case .text: _ = write(Array(TextReport.render(report, options).utf8))
-    case .brief: _ = write(Array(ShortText.render(report, options).utf8))
+    case .brief: _ = write(Array(ShortAnswerText.render(report, options).utf8))
     case .briefJSON: _ = write(AnswerJSON.bytes(report, options))
     case .metrics: _ = write(Array(MetricsReport.render(report, options).utf8))
     }
   }
 
-  func render(_ review: Review) -> [UInt8] {
+  func render(_ review: ReviewDocument) -> [UInt8] {
     switch self {
     case .json, .briefJSON: review.json
     case .markdown: Array(review.markdown.utf8)
@@ -81,20 +81,20 @@ enum ReportFormat: String, Sendable, CaseIterable {
   }
 }
 
-struct Output: Sendable, Equatable {
+struct OutputDestination: Sendable, Equatable {
   /// The file; nil is stdout.
   var path: String?
   var format: ReportFormat
-  var kind: OwnOutput
+  var kind: ToolOutputKind
 
-  init(path: String?, format: ReportFormat, kind: OwnOutput? = nil) {
+  init(path: String?, format: ReportFormat, kind: ToolOutputKind? = nil) {
     self.path = path
     self.format = format
     self.kind = kind ?? (format == .json ? .reportData : .report)
   }
 
   /// This output with its kind adjusted for `verify`, `diff` and `fleet`; HTML pages keep the kind of a report.
-  var ofReview: Output {
+  var forReview: OutputDestination {
     var output = self
     switch format {
     case .json, .briefJSON: output.kind = .reviewData
@@ -111,53 +111,53 @@ struct Output: Sendable, Equatable {
 /// Renders findings, traces and explanations with the user's output options.
 ///
 /// One value serves a whole run.
-struct Rendering {
+struct OutputRenderer {
   /// The render options for files, which have no colours.
   var options = RenderOptions()
   /// The render options for stdout.
-  private var shown = RenderOptions()
+  private var stdoutOptions = RenderOptions()
   /// A report with the nodes alone: `follow` prints times in their zone.
   var zones = Report()
   private let writesJSONLines: Bool
 
   /// Combines the redaction, masking and colour options with the language and terminal of the process.
-  init(_ options: Options, _ surroundings: Surroundings) {
-    self.options.language = surroundings.language
+  init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
+    self.options.language = processEnvironment.language
     self.options.redacts = options.redacts
     self.options.mask = options.mask
-    shown = self.options
-    shown.colors = options.colours
-    shown.wraps = surroundings.outIsTerminal
-    shown.width = surroundings.width ?? shown.width
+    stdoutOptions = self.options
+    stdoutOptions.colors = options.colours
+    stdoutOptions.wraps = processEnvironment.outIsTerminal
+    stdoutOptions.width = processEnvironment.width ?? stdoutOptions.width
     writesJSONLines = options.writesJSONLines
   }
 
   /// The render options for an output path, or for stdout if it is nil.
-  func options(for output: String?) -> RenderOptions { output == nil ? shown : options }
+  func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
 
   /// One finding as `follow` prints it: a line or two, or an object for programs.
   func line(
-    _ finding: Report.Finding, _ change: TerminalLine.Change, _ evidence: [Report.Evidence]
+    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence]
   ) -> String {
     writesJSONLines
       ? ChangeJSON.line(finding, change, evidence, options)
-      : TerminalLine.render(finding, change: change, evidence: evidence, zones: zones, shown)
+      : FindingLine.render(finding, change: change, evidence: evidence, zones: zones, stdoutOptions)
   }
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Report.Finding, _ change: TerminalLine.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
     withLine: Bool
   ) -> AlertChange {
     let line = withLine ? ChangeJSON.line(finding, change, evidence, options) : ""
-    var alert = AlertChange(Outgoing(finding, options).value, change, line: Array(line.utf8))
-    alert.time = alert.at.map { TimeText.second($0, of: zones) }
+    var alert = AlertChange(Redacted(finding, options).value, change, line: Array(line.utf8))
+    alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
     return alert
   }
 
   /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)
-  func table(_ trace: Trace, _ answer: Report?, of what: String, for output: Output) -> [UInt8] {
+  func table(_ trace: TraceResult, _ answer: Report?, of what: String, for output: OutputDestination) -> [UInt8] {
     let text = TraceReport.render(
       trace.rows, trace.timelines, of: trace.report, answer: answer, what: what,
       options(for: output.path))
@@ -170,32 +170,32 @@ struct Rendering {
   func explanation(_ made: Explanation) -> [UInt8] {
     writesJSONLines
       ? ExplanationJSON.bytes(made, options)
-      : Array(ExplanationText.render(made, shown).utf8)
+      : Array(ExplanationText.render(made, stdoutOptions).utf8)
   }
 }
 
-struct ReportWriting {
+struct ReportWriter {
   private let options: Options
-  private let surroundings: Surroundings
+  private let processEnvironment: ProcessEnvironment
   /// The last write error of each path, so that repeated writes report it only once.
   private var failed: [String: String] = [:]
-  var rendering: Rendering
+  var rendering: OutputRenderer
 
-  init(_ options: Options, _ surroundings: Surroundings) {
+  init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
     self.options = options
-    self.surroundings = surroundings
-    rendering = Rendering(options, surroundings)
+    self.processEnvironment = processEnvironment
+    rendering = OutputRenderer(options, processEnvironment)
   }
 
   /// Writes the result of `render` to each output.
   /// - Returns: Whether all outputs were written.
-  mutating func write(_ render: @escaping (Rendering, Output) -> [UInt8]) -> Bool {
+  mutating func write(_ render: @escaping (OutputRenderer, OutputDestination) -> [UInt8]) -> Bool {
     let rendering = rendering
     return writePieces { output, write in _ = write(render(rendering, output)) }
   }
 
   /// Writes the result of `verify`, `diff` or `fleet` to each output.
-  mutating func write(_ make: @escaping (RenderOptions) -> Review) -> Bool {
+  mutating func write(_ make: @escaping (RenderOptions) -> ReviewDocument) -> Bool {
     write { rendering, output in output.format.render(make(rendering.options(for: output.path))) }
   }
 
@@ -210,29 +210,29 @@ struct ReportWriting {
     let (rendering, keptAt) = (rendering, isKept ? WallClock.time : nil)
     return writePieces(toStandardOutput: toStandardOutput, isKept: isKept) { output, write in
       var options = rendering.options(for: output.path)
-      options.keptAt = keptAt
+      options.refreshedAt = keptAt
       output.format.render(report, options, to: write)
     }
   }
 
   private mutating func writePieces(
     toStandardOutput: Bool = true, isKept: Bool = false,
-    _ render: @escaping (Output, ([UInt8]) -> Bool) -> Void
+    _ render: @escaping (OutputDestination, ([UInt8]) -> Bool) -> Void
   ) -> Bool {
     var complete = true
     for output in options.outputs {
       guard let file = output.file(forces: options.forces) else {
-        if toStandardOutput { render(output, surroundings.out) }
+        if toStandardOutput { render(output, processEnvironment.out) }
         continue
       }
       do throws(OutputError) {
         try file.replace { render(output, $0) }
         failed[file.path] = nil
-        if !isKept, options.talk != .quiet {
-          surroundings.announce(file, isLinked: options.colours)
+        if !isKept, options.verbosity != .quiet {
+          processEnvironment.announce(file, isLinked: options.colours)
         }
       } catch {
-        if failed[file.path] != error.message.en { surroundings.complain(error.message) }
+        if failed[file.path] != error.message.en { processEnvironment.printError(error.message) }
         failed[file.path] = error.message.en
         complete = false
       }

@@ -11,12 +11,12 @@ enum StandardOutput {
   /// disk, exits with a message, since the result would be lost.
   static func write(_ bytes: [UInt8]) -> Bool {
     do throws(SystemError) {
-      try System.write(STDOUT_FILENO, bytes)
+      try SystemCalls.write(STDOUT_FILENO, bytes)
       return true
     } catch {
       if [EPIPE, EIO, EBADF].contains(error.number) { return false }
-      let message = "error: stdout cannot be written: \(System.message(error.number))\n"
-      try? System.write(STDERR_FILENO, Array(message.utf8))
+      let message = "error: stdout cannot be written: \(SystemCalls.message(error.number))\n"
+      try? SystemCalls.write(STDERR_FILENO, Array(message.utf8))
       exitProcess(.incomplete)
     }
   }
@@ -24,7 +24,7 @@ enum StandardOutput {
   /// The number of bytes that a writable pipe accepts without blocking.
   ///
   /// Source: pipe(7), PIPE_BUF.
-  private static let pipeful = 4096
+  private static let atomicWriteBytes = 4096
   /// How long to wait for the reader to accept the rest of a partial write during shutdown, in ms.
   private static let grace: Int32 = 1_000
 
@@ -32,7 +32,7 @@ enum StandardOutput {
   ///
   /// A write larger than PIPE_BUF may then block. If shutdown is requested meanwhile, a partial line remains and counts
   /// as undelivered.
-  static func offer(_ bytes: [UInt8]) -> Surroundings.Delivery {
+  static func offer(_ bytes: [UInt8]) -> ProcessEnvironment.WriteResult {
     var rest = bytes[...]
     while !rest.isEmpty {
       var entry = pollfd(fd: STDOUT_FILENO, events: Int16(POLLOUT), revents: 0)
@@ -40,11 +40,11 @@ enum StandardOutput {
       let count = unsafe poll(&entry, 1, isFirst ? 0 : grace)
       if Int32(entry.revents) & POLLERR != 0 { return .closed }
       guard count > 0 else {
-        if isFirst || Interruption.signal != 0 { return .later }
+        if isFirst || SignalHandling.signal != 0 { return .later }
         continue
       }
-      guard write(Array(rest.prefix(pipeful))) else { return .closed }
-      rest = rest.dropFirst(pipeful)
+      guard write(Array(rest.prefix(atomicWriteBytes))) else { return .closed }
+      rest = rest.dropFirst(atomicWriteBytes)
     }
     return .delivered
   }
@@ -59,26 +59,26 @@ enum StandardOutput {
 /// The progress line on stderr, shown only if enabled.
 struct ProgressLine: Sendable {
   private let isOn: Bool
-  private let surroundings: Surroundings
+  private let processEnvironment: ProcessEnvironment
   private let began = MonotonicClock.milliseconds
 
-  init(_ options: Options, _ surroundings: Surroundings) {
+  init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
     isOn = options.showsProgress
-    self.surroundings = surroundings
+    self.processEnvironment = processEnvironment
   }
 
   func show(_ progress: BatchRun.Progress) {
     guard isOn else { return }
     let elapsed = MonotonicClock.milliseconds - began
-    surroundings.progress(ProgressLine.text(progress, after: elapsed, surroundings.language))
+    processEnvironment.progress(ProgressLine.text(progress, after: elapsed, processEnvironment.language))
   }
 
   func clear() {
-    if isOn { surroundings.progress(nil) }
+    if isOn { processEnvironment.progress(nil) }
   }
 
   /// The delay before the remaining time is shown, in ms, since early estimates are unreliable.
-  private static let earliest: Int64 = 2_000
+  private static let estimateDelayMs: Int64 = 2_000
 
   /// Formats a byte count, such as `26 KB` or `4 MB`.
   static func size(_ bytes: Int64) -> String {
@@ -92,7 +92,7 @@ struct ProgressLine: Sendable {
     var text = language.pick(RunWords.bytesRead(size: ProgressLine.size(progress.bytes)))
     guard let share = progress.share else { return text }
     text += language.pick(RunWords.share(percent: Int(share * 100)))
-    guard elapsed >= earliest, share > 0.01 else { return text }
+    guard elapsed >= estimateDelayMs, share > 0.01 else { return text }
     let seconds = Int((Double(elapsed) / 1_000 * (1 - share) / share).rounded(.up))
     let rest = seconds < 100 ? "\(seconds) s" : "\((seconds + 59) / 60) min"
     return text + language.pick(RunWords.timeLeft(rest: rest))
@@ -154,7 +154,7 @@ enum Pager {
         separator: 0x0A, maxSplits: screen.rows, omittingEmptySubsequences: false
       )
       .prefix(screen.rows).reduce(0) { rows, line in
-        rows + 1 + max(0, Columns.width(String(decoding: line, as: UTF8.self)) - 1) / screen.columns
+        rows + 1 + max(0, TextColumns.width(String(decoding: line, as: UTF8.self)) - 1) / screen.columns
       }
       // The prompt needs the last line, which is empty, and a hint one more.
       guard rows >= screen.rows else {

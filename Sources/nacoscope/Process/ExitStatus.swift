@@ -26,7 +26,7 @@ enum ExitStatus: Int32, Sendable {
     let recognised =
       report.findings.contains(where: \.isLoggedError)
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
-    if !report.troubles.isEmpty || !recognised {
+    if !report.inputProblems.isEmpty || !recognised {
       self = .incomplete
     } else if let failOn, case let (all, open) = report.withoutKnown.severities,
       let worst = ignoresHealed ? open : all, worst >= failOn
@@ -45,15 +45,15 @@ private func handle(_ signals: [Int32], by handler: @convention(c) (Int32) -> Vo
 }
 
 /// Handles unrecoverable failures: Swift traps (SIGILL or SIGTRAP) and running out of memory.
-enum Defect {
+enum CrashHandler {
   /// Installs handlers that print one line to stderr and exit with status 70.
   static func install() {
     handle([SIGILL, SIGTRAP]) { _ in
-      Defect.end(
+      CrashHandler.end(
         "error: nacoscope crashed because of a bug; please report it with the command line\n")
     }
-    Heap.whenExhausted { Defect.endExhausted() }
-    if !Heap.widenStack() { endExhausted() }
+    ProcessMemory.whenExhausted { CrashHandler.endExhausted() }
+    if !ProcessMemory.widenStack() { endExhausted() }
   }
 
   private static func endExhausted() -> Never {
@@ -76,7 +76,7 @@ private let graceful = Atomic<Bool>(false)
 private let reload = Atomic<Bool>(false)
 
 /// Handles SIGINT and SIGTERM, and SIGHUP for `follow`.
-enum Interruption {
+enum SignalHandling {
   /// The termination signal received, or 0.
   static var signal: Int32 { received.load(ordering: .relaxed) }
 
@@ -92,11 +92,11 @@ enum Interruption {
         _exit(128 + number)
       }
     }
-    letThrough([SIGINT, SIGTERM])
+    unblock([SIGINT, SIGTERM])
   }
 
   /// Unblocks signals, since the process inherits the signal mask of the thread that started it.
-  private static func letThrough(_ numbers: [Int32]) {
+  private static func unblock(_ numbers: [Int32]) {
     var signals = sigset_t()
     unsafe sigemptyset(&signals)
     for number in numbers { unsafe sigaddset(&signals, number) }
@@ -113,21 +113,21 @@ enum Interruption {
   /// Makes the first termination signal only set `signal`; a second one still ends the process.
   static func endGracefully() { graceful.store(true, ordering: .relaxed) }
 
-  /// Makes SIGHUP request a reload (see `takeReload`), as is usual for services.
+  /// Makes SIGHUP request a reload (see `consumeReloadRequest`), as is usual for services.
   ///
   /// Does nothing on a terminal, where SIGHUP means that the terminal was closed.
   static func reloadOnHangup() {
     guard isatty(STDIN_FILENO) == 0, isatty(STDOUT_FILENO) == 0 else { return }
     reload.store(false, ordering: .relaxed)
     handle([SIGHUP]) { _ in reload.store(true, ordering: .relaxed) }
-    letThrough([SIGHUP])
+    unblock([SIGHUP])
   }
 
   /// Whether SIGHUP arrived since the last call.
-  static func takeReload() -> Bool { reload.exchange(false, ordering: .relaxed) }
+  static func consumeReloadRequest() -> Bool { reload.exchange(false, ordering: .relaxed) }
 
   /// Runs `body` with SIGINT and SIGTERM blocked, so that they cannot interrupt it.
-  static func heldBack<Value, Failure: Error>(
+  static func withSignalsBlocked<Value, Failure: Error>(
     _ body: () throws(Failure) -> Value
   ) throws(Failure) -> Value {
     var held = sigset_t()

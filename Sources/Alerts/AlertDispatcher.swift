@@ -1,0 +1,379 @@
+package import Analysis
+package import Reports
+
+/// Delivers alerts: queues changes per receiver, starts the delivery processes and checks their results.
+///
+/// No method blocks, and one thread polls it frequently. `now` is monotonic time and `wall` is wall-clock time, both in
+/// ms.
+package final class AlertDispatcher {
+  private let receiverStates: [ReceiverState]
+  /// Reports a delivery problem to the operator.
+  private let remark: (Report.Text) -> Void
+  /// True if the persistent state has changed since the caller last reset this flag.
+  package var isChanged = false
+
+  /// How long a command may take, in ms; curl has limits of its own.
+  private static let commandTimeoutMs: Int64 = 60_000
+
+  /// The maximum number of ongoing findings tracked per receiver.
+  private static let maxOpenFindings = 10_000
+
+  private final class ReceiverState {
+    var receiver: AlertReceiver { feed.receiver }
+    var feed: any AlertFeed
+    var child: ChildProcess?
+    var started: Int64 = 0
+    /// Ids of the ongoing findings sent to this receiver; their resolution is sent regardless of severity.
+    var open: Set<String> = []
+    /// The last delivery error, stored so that it is reported only once.
+    var lastError: Report.Text?
+
+    init(_ receiver: AlertReceiver) {
+      feed = receiver.resendsActiveAlerts ? ActiveAlerts(receiver) : AlertQueue(receiver)
+    }
+  }
+
+  package init(_ receivers: [AlertReceiver], remark: @escaping (Report.Text) -> Void) {
+    self.remark = remark
+    receiverStates = receivers.map { ReceiverState($0) }
+  }
+
+  /// Applies reloaded settings to the existing receivers, keeping their queues.
+  /// - Returns: False if the number of receivers or their kind of queue changed, which requires a new dispatcher.
+  package func change(_ receivers: [AlertReceiver]) -> Bool {
+    guard receivers.map(\.resendsActiveAlerts) == receiverStates.map(\.receiver.resendsActiveAlerts) else {
+      return false
+    }
+    for (state, receiver) in zip(receiverStates, receivers) {
+      state.feed.receiver = receiver
+      state.lastError = nil
+    }
+    return true
+  }
+
+  /// True if any receiver needs the JSON lines of `--format jsonl`.
+  package var needsJSONLines: Bool { receiverStates.contains { $0.receiver.acceptsJSONLines } }
+
+  /// Queues a change for every receiver whose severity threshold it meets.
+  package func enqueue(_ change: AlertChange, now: Int64, wall: Int64) {
+    for state in receiverStates {
+      let wasSent = state.open.contains(change.id)
+      guard change.severity >= state.receiver.minSeverity || wasSent && !change.isFiring else { continue }
+      if change.isFiring, change.isOver == false, state.open.count < AlertDispatcher.maxOpenFindings {
+        state.open.insert(change.id)
+      } else {
+        state.open.remove(change.id)
+      }
+      var change = change
+      if !state.receiver.acceptsJSONLines { change.line = [] }
+      state.feed.add(change, now: now, wall: wall)
+      isChanged = true
+    }
+  }
+
+  /// Updates active alerts from the latest report, which must exclude acknowledged findings.
+  /// - Complexity: O(findings) where there is an Alertmanager, else O(1)
+  package func reconcile(_ report: Report, now: Int64, wall: Int64) {
+    guard receiverStates.contains(where: \.receiver.resendsActiveAlerts),
+      report.omittedCounts["findings"] == nil
+    else { return }
+    let signs =
+      report.findings.flatMap {
+        AlertChange.identityKeys($0.id, $0.rule, $0.interval.from ?? $0.interval.to)
+      }
+      + report.nodeProblems.flatMap {
+        AlertChange.identityKeys($0.id, $0.kind, $0.interval.from ?? $0.interval.to)
+      }
+    let present = Set(signs)
+    for state in receiverStates { state.feed.reconcile(present, now: now, wall: wall) }
+  }
+
+  /// Checks running deliveries and starts those that are due; `isLast` skips the batching delay before exit.
+  package func poll(now: Int64, wall: Int64, isLast: Bool = false) {
+    for state in receiverStates {
+      if state.child != nil { pollDelivery(state, now) }
+      guard state.child == nil,
+        let body = state.feed.next(now: now, wall: wall, isLast: isLast)
+      else { continue }
+      start(state, body, now, wall)
+    }
+  }
+
+  /// The time until the next poll is needed, in ms, or nil if nothing is pending.
+  package func idleTimeMs(now: Int64) -> Int64? {
+    receiverStates.compactMap { state in
+      state.child != nil ? AlertDispatcher.pollIntervalMs : state.feed.due.map { max(0, $0 - now) }
+    }.min()
+  }
+
+  /// The interval for polling a running delivery process, in ms.
+  private static let pollIntervalMs: Int64 = 100
+
+  package var isIdle: Bool { receiverStates.allSatisfy { $0.child == nil } }
+
+  /// Stops running deliveries and reports undelivered changes, unless `isKept` says they are saved for the next run.
+  package func close(now: Int64, isKept: Bool) {
+    for state in receiverStates {
+      if let child = state.child {
+        // A command that has received all its input may keep running.
+        let isLeft = !state.receiver.needsCurl && child.detach()
+        child.terminate()
+        state.child = nil
+        _ = state.feed.recordOutcome(
+          isLeft ? .delivered : .later(WordingAlert.noAnswer.filled([:])), now: now)
+      }
+      let waiting = state.feed.waiting
+      guard waiting > 0, !isKept else { continue }
+      let places = ["name": state.receiver.name, "count": String(waiting)]
+      remark(WordingAlert.droppedAtEnd.filled(places))
+    }
+  }
+
+  private func start(_ state: ReceiverState, _ body: [UInt8], _ now: Int64, _ wall: Int64) {
+    let receiver = state.receiver
+    state.started = now
+    do throws(SystemError) {
+      switch receiver.transport {
+      case .command(let command):
+        let words = ["/bin/sh", "-c", command]
+        state.child = try ChildProcess(words, input: body, .shown)
+      case .web(let address):
+        let request = CurlRequest(body, to: receiver, at: address, wall: wall)
+        state.child = try ChildProcess(
+          CurlRequest.commandLine, input: request.configuration, .answer)
+      }
+    } catch {
+      recordOutcome(state, .later(WordingAlert.noStart.filled([:])), now)
+    }
+  }
+
+  private func pollDelivery(_ state: ReceiverState, _ now: Int64) {
+    guard let child = state.child else { return }
+    let receiver = state.receiver
+    if let status = child.pollStatus() {
+      state.child = nil
+      recordOutcome(
+        state,
+        receiver.needsCurl
+          ? DeliveryOutcome(curl: status, child.capturedOutput, receiver.preset)
+          : DeliveryOutcome(command: status), now)
+    } else if now - state.started > AlertDispatcher.commandTimeoutMs {
+      child.terminate()
+      state.child = nil
+      recordOutcome(state, .later(WordingAlert.noAnswer.filled([:])), now)
+    }
+  }
+
+  private func recordOutcome(_ state: ReceiverState, _ outcome: DeliveryOutcome, _ now: Int64) {
+    let dropped = state.feed.recordOutcome(outcome, now: now)
+    isChanged = true
+    let reason: Report.Text
+    switch outcome {
+    case .delivered:
+      state.lastError = nil
+      return
+    case .later(let words, _), .refused(let words): reason = words
+    }
+    guard state.lastError != reason else { return }
+    state.lastError = reason
+    let wording = dropped > 0 ? WordingAlert.refused : .notDelivered
+    let (name, count) = (Report.Text(state.receiver.name), Report.Text(String(dropped)))
+    remark(Wording.fill(wording.text, ["name": name, "count": count, "reason": reason]))
+  }
+
+  /// The state to persist across restarts, as one state file section per receiver.
+  package var sections: [String: [UInt8]] {
+    var sections: [String: [UInt8]] = [:]
+    for state in receiverStates where !state.receiver.key.isEmpty {
+      var writer = StateWriter()
+      writer.write(list: state.open.sorted()) { $0.write($1) }
+      state.feed.encode(&writer)
+      sections[AlertDispatcher.section(state.receiver)] = writer.bytes
+    }
+    return sections
+  }
+
+  /// Restores the state saved by an earlier run, ignoring receivers that are no longer configured.
+  /// - Throws: `CheckpointError` for a damaged section; the remaining queues stay empty.
+  package func restore(_ sections: [String: [UInt8]]) throws(CheckpointError) {
+    for state in receiverStates {
+      guard let bytes = sections[AlertDispatcher.section(state.receiver)] else { continue }
+      var reader = StateReader(bytes)
+      let open = try reader.readList { reader throws(CheckpointError) in try reader.readText() }
+      var feed = state.feed
+      try feed.decode(&reader)
+      state.open = Set(open)
+      state.feed = feed
+    }
+  }
+
+  private static func section(_ receiver: AlertReceiver) -> String {
+    "\(receiver.resendsActiveAlerts ? "active" : "queue")/1/\(receiver.key)"
+  }
+}
+
+/// A bounded queue of changes for a chat, command or webhook; when full, it drops and counts the least severe.
+struct AlertQueue: AlertFeed {
+  var receiver: AlertReceiver {
+    didSet { pacing = AlertRateLimiter(receiver) }
+  }
+  private var changes: [AlertChange] = []
+  private var bytes = 0
+  private var leftOut = 0
+  private var pacing: AlertRateLimiter
+  /// When the oldest waiting change was queued.
+  private var since: Int64 = 0
+  /// The numbers of changes and dropped changes in the message being sent, or nil if there is none.
+  private var sending: (changes: Int, leftOut: Int)?
+
+  private let capacityBytes: Int
+  /// How long changes are batched before sending, in ms; findings with one cause appear within a few seconds.
+  static let batchDelayMs: Int64 = 2_000
+  /// The maximum number of attempts to deliver the same changes to a command.
+  private static let maxAttempts = 8
+
+  init(_ receiver: AlertReceiver, capacityBytes room: Int = 2 << 20) {
+    self.receiver = receiver
+    self.capacityBytes = room
+    pacing = AlertRateLimiter(receiver)
+  }
+
+  var waiting: Int { changes.count }
+
+  var due: Int64? {
+    changes.isEmpty || sending != nil ? nil : max(since + AlertQueue.batchDelayMs, pacing.next)
+  }
+
+  mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
+    if changes.count == sending?.changes ?? 0 { since = now }
+    changes.append(change)
+    bytes += change.size
+    if bytes > capacityBytes { dropLeastSevere() }
+  }
+
+  /// Drops queued changes, least severe and oldest first, until a tenth of the capacity is free.
+  ///
+  /// Changes that are being sent are kept.
+  private mutating func dropLeastSevere() {
+    let fixed = sending?.changes ?? 0
+    for severity in Report.Severity.allCases where bytes > capacityBytes / 10 * 9 {
+      var kept = Array(changes[..<fixed])
+      for change in changes[fixed...] {
+        guard change.severity == severity, bytes > capacityBytes / 10 * 9 else {
+          kept.append(change)
+          continue
+        }
+        bytes -= change.size
+        leftOut += 1
+      }
+      changes = kept
+    }
+  }
+
+  mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]? {
+    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast) else { return nil }
+    let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: wall)
+    sending = (message.count, leftOut)
+    guard !message.body.isEmpty else {
+      // All findings were retracted before they were sent.
+      drop()
+      return nil
+    }
+    pacing.begin(now, since: since)
+    return message.body
+  }
+
+  mutating func recordOutcome(_ outcome: DeliveryOutcome, now: Int64) -> Int {
+    guard let sent = sending else { return 0 }
+    switch outcome {
+    case .delivered:
+      leftOut -= sent.leftOut
+      pacing.succeed()
+      drop()
+      return 0
+    case .later(_, let least):
+      pacing.fail(now, minDelayMs: least)
+      if receiver.needsCurl || pacing.attempts < AlertQueue.maxAttempts {
+        sending = nil
+        return 0
+      }
+    case .refused: break
+    }
+    leftOut += sent.changes
+    pacing.succeed()
+    drop()
+    return sent.changes
+  }
+
+  private mutating func drop() {
+    let count = sending?.changes ?? 0
+    for change in changes[..<count] { bytes -= change.size }
+    changes.removeFirst(count)
+    sending = nil
+  }
+
+  func encode(_ writer: inout StateWriter) {
+    writer.write(UInt64(leftOut))
+    writer.write(list: changes) { $1.encode(&$0) }
+  }
+
+  mutating func decode(_ reader: inout StateReader) throws(CheckpointError) {
+    leftOut = Int(truncatingIfNeeded: try reader.read(UInt64.self) & 0xFFFF_FFFF)
+    changes = try reader.readList { reader throws(CheckpointError) in
+      try AlertChange(decoding: &reader)
+    }
+    bytes = changes.reduce(0) { $0 + $1.size }
+  }
+}
+
+/// Limits the message rate, with growing delays during alert storms and after failures.
+///
+/// Times are monotonic, in ms.
+struct AlertRateLimiter: Sendable {
+  private let perMinute: Int
+  /// Whether the delay between messages grows during an alert storm.
+  private let slowsDown: Bool
+  /// The earliest time at which the next message may be sent.
+  private(set) var next = Int64.min
+  /// The number of failed attempts to send the current message.
+  private(set) var attempts = 0
+
+  private var gap: Int64
+  private var sent: [Int64] = []
+
+  private static let longestGap: Int64 = 60_000
+  private static let firstRetry: Int64 = 5_000
+  private static let longestRetry: Int64 = 600_000
+
+  init(_ receiver: AlertReceiver) {
+    perMinute = receiver.perMinute
+    slowsDown = receiver.preset.isChat
+    gap = 60_000 / Int64(perMinute)
+  }
+
+  /// True if a message may be sent now; `isLast` marks the final chance before exit.
+  func isOpen(_ now: Int64, isLast: Bool) -> Bool {
+    if isLast, attempts == 0 { return sent.count { $0 > now - 60_000 } < perMinute }
+    return now >= next
+  }
+
+  /// Records that a message is being sent whose first change was queued at `since`.
+  ///
+  /// If that was soon after the previous message, a storm is under way and the delay doubles.
+  mutating func begin(_ now: Int64, since: Int64) {
+    let least = 60_000 / Int64(perMinute)
+    let isStorm = slowsDown && attempts == 0 && sent.last.map { since < $0 + 2 * gap } ?? false
+    gap = isStorm ? min(gap * 2, max(least, AlertRateLimiter.longestGap)) : least
+    next = now + gap
+    sent = sent.suffix(perMinute) + [now]
+  }
+
+  mutating func succeed() { attempts = 0 }
+
+  /// Records a failed delivery and delays the retry exponentially, by at least the given time in ms.
+  mutating func fail(_ now: Int64, minDelayMs least: Int64) {
+    let pause = min(AlertRateLimiter.firstRetry << min(attempts, 10), AlertRateLimiter.longestRetry)
+    attempts += 1
+    next = max(next, now + max(pause, least))
+  }
+}

@@ -1,0 +1,428 @@
+/// The state of the cluster at one point of the merged timeline, queried by the detectors.
+///
+/// It is built only from events, in time order, and never looks ahead.
+package final class ClusterState {
+  package let names: SymbolTable
+  package let nodeCount: Int
+  /// One heartbeat table per source, filled before the sources are merged.
+  package var routines: [HeartbeatTable] = []
+  package var membership: Membership
+  package let operations = OperationStore()
+  package private(set) var nodes: [NodeState]
+  package internal(set) var clocks: [ClockBound?]
+  var zoneMilliseconds: [Int64]
+  /// Which node an address belongs to, as learned so far.
+  package var nodeNames: NodeAddressMap
+  package private(set) var now = Instant.distantPast
+  /// The periods in which no node logged anything.
+  package private(set) var idlePeriods = IdlePeriods()
+
+  /// How long a heartbeat is retained, in ms.
+  ///
+  /// Covers `HeartbeatCollector.settling` plus its polling interval, and the 30–35 s that an expiry looks back.
+  package static let beatMemory: Int64 = 60_000
+
+  /// Upper limit for the logged delay of a push, in ms; larger values are clamped.
+  private static let longestPush: Int64 = 3_600_000
+
+  private(set) var views = ServiceViews()
+  /// Index in `views`, by service id × (nodes + 1) + node id; -1 when there is none.
+  private(set) var viewIndex: [Int32] = []
+  /// Views by service, for all nodes.
+  private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
+  private(set) var servicesByClient: [ServicesByClient]
+  /// Recent HTTP registrations.
+  package private(set) var posts = RecentRegistrations()
+  /// Instances whose last request registered them.
+  private(set) var registered = IDSet<InstanceID>()
+  private var nextSweep = Instant.distantPast
+  /// Number of calls to `advance`, used to spread heartbeat expiry over several seconds.
+  private var round = 0
+  private static let rounds = 4
+  /// Recent events that rules look back at.
+  package internal(set) var recent = RecentEvents()
+  package private(set) var connectivity = Connectivity()
+  package private(set) var requestSettings = RequestSettings()
+  /// Instances whose `ip:port` was logged, by service.
+  ///
+  /// Needed because a gRPC client's id lacks the instance's port.
+  package private(set) var named: [ServiceID: [InstanceID]] = [:]
+  /// Whether each instance is in `named`, indexed by instance id.
+  private var isNamed: ContiguousArray<Bool> = []
+  /// Services with a newly logged instance address since the last call of `nameWrites`.
+  var namedLately: Set<ServiceID> = []
+  /// An index of services by name, ignoring namespace and group.
+  var servicesByName = ServicesByName()
+  /// When each 1.x instance left a node's list, keyed by instance and node; the distant future while it is listed.
+  var listedUntil: [UInt64: Instant] = [:]
+  /// Instances that were registered as persistent, and not as ephemeral since.
+  var persistent: Set<InstanceID> = []
+  /// Services with at least one logged offline.
+  var switched: Set<ServiceID> = []
+  /// Nodes whose time zone is known from a log line or an option.
+  var hasZone: Set<NodeID> = []
+  /// The Nacos version of each node, if logged.
+  private var versions: [ServerVersion?]
+  /// The instances that applications registered, according to their own logs.
+  package private(set) var registering: Set<InstanceID> = []
+  private static let maxRegistering = 100_000
+  /// When to check unidentified writes next.
+  var nextResolve = Instant.distantPast
+
+  package init(nodeCount: Int, nodeNames: NodeAddressMap, names: SymbolTable = SymbolTable()) {
+    self.names = names
+    self.nodeCount = nodeCount
+    self.nodeNames = nodeNames
+    membership = Membership(nodeCount: nodeCount)
+    nodes = (0...nodeCount).map { NodeState(node: NodeID(UInt16($0))) }
+    clocks = Array(repeating: nil, count: nodeCount + 1)
+    zoneMilliseconds = Array(repeating: 0, count: nodeCount + 1)
+    servicesByClient = Array(repeating: ServicesByClient(), count: nodeCount + 1)
+    versions = Array(repeating: nil, count: nodeCount + 1)
+  }
+
+  /// All nodes, in order.
+  package var allNodes: [NodeID] { (0..<nodeCount).map { NodeID(UInt16($0 + 1)) } }
+
+  package func state(of node: NodeID) -> NodeState { nodes[Int(node.rawValue)] }
+
+  /// Whether `client` is connected to `node` itself: `NodeState.isNative`, without a copy of the state.
+  package func isNative(_ client: ClientID, on node: NodeID) -> Bool {
+    nodes[Int(node.rawValue)].isNative(client)
+  }
+
+  /// True if `node` has a connection or a synced copy of `client`.
+  ///
+  /// Calls `NodeState.knowsClient` without copying the state.
+  package func knowsClient(_ client: ClientID, on node: NodeID) -> Bool {
+    nodes[Int(node.rawValue)].knowsClient(client)
+  }
+
+  /// Whether a node removed a service of its own client because a peer's older copy of that client lacks it.
+  package func isOverwritten(_ removal: Event) -> Bool {
+    nodes[Int(removal.node.rawValue)].isOverwritten(removal.client, at: removal.at)
+  }
+
+  /// Whether `client` publishes `service` now, as the lines of `node` say.
+  package func publishes(_ client: ClientID, _ service: ServiceID, on node: NodeID) -> Bool {
+    servicesByClient[Int(node.rawValue)].contains(client, service)
+  }
+
+  /// When the first record of `log` was written: `NodeState.begin`, without a copy of the state.
+  package func begin(of log: LogKind, on node: NodeID) -> Instant {
+    nodes[Int(node.rawValue)].begin(of: log)
+  }
+
+  /// True if `node` is starting, shutting down or waking from a sleep, which all look the same to its peers.
+  ///
+  /// Calls `NodeState.isStartingOrStopping` without copying the state.
+  package func isStartingOrStopping(_ node: NodeID, at moment: Instant) -> Bool {
+    nodes[Int(node.rawValue)].isStartingOrStopping(moment) || idlePeriods.isWaking(at: moment)
+  }
+
+  // MARK: observe
+
+  /// Applies the next event of the timeline, changing the event only to fill in a missing namespace.
+  ///
+  /// `inout` to avoid a copy: copying an event that was just written waits for all stores before it (80 cycles an event).
+  package func observe(_ event: inout Event) {
+    now = now.moved(to: event.at)
+    if !listedUntil.isEmpty, ClusterState.mayLackNamespace(event.kind) { findNamespace(&event) }
+    let node = Int(event.node.rawValue)
+    nodes[node].observe(&event, isConnection: isOfConnection(event))
+    // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
+    if event.kind == .healthyListChanged { membership.observe(event, names) }
+    if NodeState.mayBegin(event), nodes[node].begins(event) { restart(event) }
+    switch event.kind {
+    case .register:
+      posts.append(event)
+      requestSettings.record(event, names)
+      name(event.instance)
+      if event.status == 200 {
+        recordPersistence(event.instance, event.flags.contains(.persistent))
+        if !event.instance.isNone { registered.insert(event.instance) }
+      }
+    case .deregister, .update:
+      if event.kind == .deregister, !event.instance.isNone { registered.remove(event.instance) }
+      name(event.instance)
+      requestSettings.record(event, names)
+      request(event)
+    case .clientChange:
+      if !names.isConnection(event.client) {
+        let instance = names.instance(event.service, names.address(event.client))
+        recordPersistence(instance, names.isPersistent(event.client))
+      }
+      if servicesByClient[node].add(event.client, event.service) {
+        recordObservation(&event, .add, service: event.service)
+      } else if nodes[node].isNative(event.client) {
+        recent.republished[ClusterState.key(event.client, event.service)] = event.at
+      }
+    case .clientRemove:
+      if servicesByClient[node].remove(event.client, event.service) {
+        recordObservation(&event, .remove, service: event.service)
+      } else if servicesByClient[node].isNew(event.client) {
+        // Nacos logs a removal only for an instance that it held (`AbstractClient.removeServiceInstance`).
+        recordObservation(&event, .remove, service: event.service, marks: .isFromBefore)
+      }
+      if names.isConnection(event.client), nodes[node].isNative(event.client),
+        !isOverwritten(event)
+      {
+        grpcRemoval(event)
+      }
+    case .clientDisconnect:
+      for service in servicesByClient[node].removeAll(event.client) {
+        recordObservation(&event, .remove, service: service, marks: .byDisconnect)
+      }
+    case .push: push(&event)
+    case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled:
+      datum(&event)
+    case .listed, .unlisted:
+      if !nodes[node].hasDatumLog(at: event.at) { datum(&event) }
+    case .datumWeight:
+      recent.weights.append(
+        RecentEvents.WeightChange(
+          at: event.at, node: event.node, instance: event.instance, weight: event.weight,
+          formerWeight: event.formerWeight, citation: Citation(event)))
+    case .version: recordVersion(event)
+    case .nodeStarting, .memberList:
+      if !event.name.isNone {
+        membership.addConfigured(MemberList.addresses(names.text(event.name)))
+      }
+    case .memberLookup:
+      nodes[node].standalone =
+        names.text(event.name).hasPrefix("Standalone") ? Citation(event) : nil
+    case .autoDelete: recent.expiries.append(RecentEvents.ServerAction(event))
+    case .metadataExpired:
+      recent.metadataExpiries.append(RecentEvents.ServerAction(event))
+      name(event.instance)
+    case .verifyInvalid: recent.installed.append(RecentEvents.ServerAction(event))
+    case .removeUnknownClient: recent.unknownRemovals.append(RecentEvents.ServerAction(event))
+    case .raftPreVote:
+      recent.preVotes.append(RecentEvents.ServerAction(event))
+      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordPreVote(event) }
+    case .raftLeader, .raftBecameLeader:
+      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordLeader(event) }
+    case .memberReportFailed:
+      guard let peer = self.node(of: names.text(event.peer)) else { break }
+      let lastSeen = nodes[Int(peer.rawValue)].lastSeen
+      connectivity.recordFailedReport(event, to: peer, peerLastSeen: lastSeen)
+    // 3.x writes it to nacos.log.
+    case .raftApplyFailed where event.log == .namingServer || event.log == .nacos:
+      recent.refusedByRaft.append(RecentEvents.ServerAction(event))
+    case .catalogRead: recent.append(RecentEvents.ConsolePageRead(&event))
+    case .registering:
+      if registering.count < ClusterState.maxRegistering { registering.insert(event.instance) }
+    case .changeChecked:
+      recent.permissionChecks.append(RecentEvents.ServerAction(event))
+      requestSettings.needsLogin = true
+    case .forwardFailed:
+      recent.lostForwards.append(
+        RecentEvents.FailedForward(at: event.at, node: event.node, peer: event.peer, path: event.name))
+    default: break
+    }
+  }
+
+  /// Prefetches the client data that `observe` will read into the CPU cache.
+  package func prefetch(_ client: ClientID, onNode node: Int) {
+    servicesByClient[node].prefetch(client)
+    names.prefetch(client)
+  }
+
+  /// True for a sync, connect or disconnect event whose client is a gRPC connection.
+  @inline(__always)
+  private func isOfConnection(_ event: Event) -> Bool {
+    switch event.kind {
+    case .clientAdd, .clientConnect, .clientDisconnect:
+      !event.client.isNone && names.isConnection(event.client)
+    default: false
+    }
+  }
+
+  /// Advances to the next whole second, closing windows and dropping data that no rule needs any more.
+  package func advance(to second: Instant) {
+    now = max(now, second)
+    let latest = nodes.reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
+    if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
+      let isSleep = nodes.contains { NodeState.connectionCheckLogs.contains(where: $0.isSteady) }
+      idlePeriods.record(since: latest, at: second, isSleep: isSleep)
+    }
+    recent.advance()
+    operations.advance(to: now)
+    identifyDueWrites()
+    views.fold(at: now, operations: operations, names: names)
+    round &+= 1
+    for index in stride(from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds) {
+      routines[index].expire(before: now - ClusterState.beatMemory + ahead(routines[index].node))
+    }
+    guard now >= nextSweep else { return }
+    nextSweep = now + 10_000
+    posts.expire(before: now - 660_000)
+    recent.expire(before: now - 660_000)
+    if listedUntil.values.contains(where: { $0 < now - ClusterState.beatMemory }) {
+      listedUntil = listedUntil.filter { $0.value >= now - ClusterState.beatMemory }
+    }
+    operations.forget(foldedAt: views.foldedAtLeast)
+  }
+
+  private static func key(_ client: ClientID, _ service: ServiceID) -> UInt64 {
+    UInt64(client.rawValue) << 32 | UInt64(service.rawValue)
+  }
+
+  /// When a gRPC client last registered a service that it already published, according to the node with its connection.
+  ///
+  /// The port may have changed (`AbstractClient.addServiceInstance` keeps one instance per service), so the instance is
+  /// then unknown.
+  package func republished(_ client: ClientID, _ service: ServiceID) -> Instant? {
+    recent.republished[ClusterState.key(client, service)]
+  }
+
+  private func recordObservation(
+    _ event: inout Event, _ kind: ServiceObservation.Kind, service: ServiceID,
+    marks: ServiceViews.ObservationFlags = []
+  ) {
+    guard !service.isNone else { return }
+    let slot = viewSlot(service, event.node)
+    views.append(&event, kind, marks: marks, view: slot)
+    guard kind == .remove || kind == .datumRemoved else { return }
+    recordDeparture(event, service: service, isV1: kind == .datumRemoved)
+    // Only a complete list reveals instances registered before the logs begin.
+    if views.isEmptied(slot),
+      kind == .datumRemoved || views.lastDelivered(slot) >= 0
+        || nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
+    {
+      recent.emptied.append(.init(at: event.at, service: service))
+    }
+  }
+
+  private func recordDeparture(_ event: Event, service: ServiceID, isV1: Bool) {
+    var instance = event.instance
+    var host = names.ip(event.client)
+    if isV1 {
+      host = names.ip(instance)
+    } else if !names.isConnection(event.client) {
+      instance = names.knownInstance(service, names.address(event.client)) ?? .none
+    }
+    recent.departures.append(
+      RecentEvents.InstanceDeparture(
+        at: event.at, service: service, instance: instance, host: host, isV1: isV1,
+        citation: Citation(event)))
+  }
+
+  private func restart(_ event: Event) {
+    guard nodes[Int(event.node.rawValue)].begin(of: event.log) < event.at - 5_000 else { return }
+    servicesByClient[Int(event.node.rawValue)].clear()
+    var lent = event
+    for index in views.views.indices where views.views[index].node == event.node {
+      // A single server has no peer to restore its data from.
+      if nodeCount == 1, !views.isEmptied(index) {
+        recent.emptied.append(.init(at: event.at, service: views.views[index].service))
+      }
+      views.append(&lent, .restart, view: index)
+    }
+  }
+
+  private func datum(_ event: inout Event) {
+    // 2.0.x writes 1.x lines beside the v2 ones, 4 s late: not a sync delay (docs/nacos.md, Storage).
+    let node = Int(event.node.rawValue)
+    guard !nodes[node].hasV2Core || nodes[node].isBeingUpgraded else { return }
+    let kind: ServiceObservation.Kind =
+      switch event.kind {
+      case .datumAdded, .listed: .datumAdded
+      case .datumRemoved, .unlisted: .datumRemoved
+      case .datumEnabled: .datumEnabled
+      default: .datumDisabled
+      }
+    if kind == .datumAdded {
+      listedUntil[ClusterState.key(event.instance, event.node)] = .distantFuture
+      if event.kind == .datumAdded {
+        recordPersistence(event.instance, event.flags.contains(.persistent))
+      }
+    } else if kind == .datumRemoved {
+      let isGone = listedUntil.updateValue(event.at, forKey: ClusterState.key(event.instance, event.node))
+      // The line for the single instance may come before or after the list without it.
+      if event.kind == .unlisted, let isGone, event.at - isGone < 1_000, isGone <= event.at {
+        return
+      }
+    }
+    // In a log that begins mid-run, the first datum lists existing instances, not new ones.
+    let isFromBefore =
+      event.isFromFirstDatum && !nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
+    recordObservation(&event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
+    if kind == .datumEnabled || kind == .datumDisabled {
+      recent.flips.append(RecentEvents.ServerAction(event, disabled: kind == .datumDisabled))
+    }
+  }
+
+  private func push(_ event: inout Event) {
+    guard !event.service.isNone else { return }
+    let slot = viewSlot(event.service, event.node)
+    let lag = min(max(event.sinceRebuilt, 0), ClusterState.longestPush)
+    let isNew = event.flags.contains(.forSubscriber)
+    if isNew, views.isShorter(event, than: slot), !mayBeHidden(event, at: event.at - lag) { return }
+    let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
+    if views.append(&event, .push, lag: lag, marks: marks, view: slot) {
+      recent.unexplainedLists.append(.init(at: event.at - lag, service: event.service))
+    }
+    if event.listSize == 0 {
+      recent.emptied.append(.init(at: event.at - lag, service: event.service))
+    }
+  }
+
+  /// True if an offline instance may explain why a new subscriber got a shorter list.
+  ///
+  /// Otherwise the subscriber asked for only some clusters (docs/nacos.md, Pushes).
+  private func mayBeHidden(_ event: Event, at moment: Instant) -> Bool {
+    switched.contains(event.service)
+      || operations.hidden.mayExplain(listsIn: moment...moment, of: event.service)
+  }
+
+  private func recordVersion(_ event: Event) {
+    guard let version = ServerVersion(names.text(event.name)) else { return }
+    let node = event.peer.isNone ? event.node : self.node(of: names.text(event.peer)) ?? .none
+    if !node.isNone { versions[Int(node.rawValue)] = version }
+  }
+
+  /// The Nacos version of a node, as logged by itself or a peer.
+  ///
+  /// Falls back to the lowest version of the other nodes.
+  package func version(of node: NodeID) -> ServerVersion? {
+    versions[Int(node.rawValue)] ?? versions.lazy.compactMap { $0 }.min()
+  }
+
+  /// Remembers that a line names this instance's ip:port.
+  private func name(_ instance: InstanceID) {
+    guard !instance.isNone else { return }
+    let index = Int(instance.rawValue)
+    if index >= isNamed.count {
+      isNamed.append(contentsOf: repeatElement(false, count: index * 2 + 64 - isNamed.count))
+    }
+    guard !isNamed[index] else { return }
+    isNamed[index] = true
+    let service = names.service(instance)
+    named[service, default: []].append(instance)
+    namedLately.insert(service)
+  }
+
+  /// The logged instances of `service` at an IP address.
+  func named(_ service: ServiceID, at ip: NameID) -> [InstanceID] {
+    (named[service] ?? []).filter { names.ip(names.address($0)) == ip }
+  }
+
+  /// The logged instance of `service` at an IP address, if there is exactly one.
+  func onlyNamed(_ service: ServiceID, at ip: NameID) -> InstanceID? {
+    let same = named(service, at: ip)
+    return same.count == 1 ? same.first : nil
+  }
+
+  private func viewSlot(_ service: ServiceID, _ node: NodeID) -> Int {
+    let key = Int(service.rawValue) * (nodeCount + 1) + Int(node.rawValue)
+    if key >= viewIndex.count {
+      viewIndex.append(contentsOf: repeatElement(-1, count: key + 1 - viewIndex.count + 64))
+    }
+    if viewIndex[key] >= 0 { return Int(viewIndex[key]) }
+    let index = views.add(service: service, node: node)
+    viewIndex[key] = Int32(index)
+    viewsOfService[service, default: []].append(Int32(index))
+    return index
+  }
+}

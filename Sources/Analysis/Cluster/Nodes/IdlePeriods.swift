@@ -1,0 +1,44 @@
+/// Periods in which no node logged anything, because the machines slept or nothing ran.
+///
+/// They do not count towards the duration of a problem that spans them.
+package struct IdlePeriods: Sendable {
+  /// Minimum length of an idle period, in ms.
+  ///
+  /// Even unused servers log every few seconds (docs/nacos.md, Logs).
+  static let minDurationMs: Int64 = 60_000
+  /// How long nodes need to reconnect to each other after a sleep, in ms.
+  private static let reconnectMs: Int64 = 60_000
+
+  private struct IdlePeriod: Sendable {
+    /// Time of the last record before the period.
+    var from: Instant
+    /// The last moment without a record.
+    var until: Instant
+    /// True if the nodes normally log continuously, so that the silence indicates a sleep.
+    var isSleep: Bool
+  }
+  /// The idle periods, oldest first.
+  private var all: [IdlePeriod] = []
+
+  /// Records that nothing was logged from `latest` to `moment`.
+  mutating func record(since latest: Instant, at moment: Instant, isSleep: Bool) {
+    if let last = all.last, last.from == latest {
+      all[all.count - 1].until = moment
+    } else {
+      all.append(IdlePeriod(from: latest, until: moment, isSleep: isSleep))
+    }
+  }
+
+  /// Whether machines that slept woke shortly before `moment`.
+  func isWaking(at moment: Instant) -> Bool {
+    guard let last = all.last, last.isSleep else { return false }
+    return moment >= last.until && moment - last.until <= IdlePeriods.reconnectMs
+  }
+
+  /// Milliseconds between two moments, excluding idle periods.
+  package func awake(from: Instant, to: Instant) -> Int64 {
+    all.reduce(to - from) { left, rest in
+      left - max(0, min(rest.until, to) - max(rest.from, from))
+    }
+  }
+}

@@ -1,0 +1,115 @@
+/// The member list each node works with, and when it changed.
+///
+/// Read from `healthy server list changed` lines (`DistroMapper`) and, before the first of them, from `cluster.conf`.
+package struct Membership: Sendable {
+  /// One change of a node's list.
+  package struct MemberListChange: Sendable {
+    package var at: Instant
+    package var node: NodeID
+    package var before: Int
+    package var after: Int
+    /// The sorted members before and after the change.
+    package var old: [String]
+    package var new: [String]
+    package var citation: Citation
+  }
+
+  /// Each node's current members as sorted `ip:port` strings; empty if unknown.
+  private var lists: [[String]]
+  /// Hosts that any node was ever configured with, healthy or not.
+  private var configuredHosts: Set<Substring> = []
+  /// Changes that altered a member list, newest last.
+  ///
+  /// Entries older than `retentionMs` are dropped.
+  package private(set) var changes: [MemberListChange] = []
+  private let retentionMs: Int64 = 660_000
+
+  package init(nodeCount: Int) {
+    lists = Array(repeating: [], count: nodeCount + 1)
+  }
+
+  /// Initialises a node's member list from its `cluster.conf`.
+  package mutating func seed(_ node: NodeID, members: [String]) {
+    if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
+    addConfigured(members)
+  }
+
+  mutating func addConfigured(_ members: [String]) {
+    configuredHosts.formUnion(members.map { $0.prefix { $0 != ":" } })
+  }
+
+  /// Whether `address` is certainly no member.
+  ///
+  /// A host name may stand for any address, so only IPv4 addresses are compared.
+  func excludes(_ address: String) -> Bool {
+    func isIPv4(_ host: Substring) -> Bool {
+      host.split(separator: ".").compactMap { UInt8($0) }.count == 4
+    }
+    let host = address.prefix { $0 != ":" }
+    return !configuredHosts.isEmpty && !configuredHosts.contains(host) && isIPv4(host)
+      && configuredHosts.allSatisfy(isIPv4)
+  }
+
+  package mutating func observe(_ event: Event, _ clusterState: SymbolTable) {
+    guard event.kind == .healthyListChanged else { return }
+    let members = MemberList.addresses(clusterState.text(event.name))
+    if !members.isEmpty || event.memberCount == 0 { lists[Int(event.node.rawValue)] = members }
+    guard !event.flags.contains(.same) else { return }
+    changes.append(
+      MemberListChange(
+        at: event.at, node: event.node, before: Int(event.oldMemberCount),
+        after: Int(event.memberCount),
+        old: MemberList.addresses(clusterState.text(event.other)), new: members,
+        citation: Citation(event)))
+    let limit = event.at - retentionMs
+    if let first = changes.first, first.at < limit { changes.removeAll { $0.at < limit } }
+  }
+
+  /// The list `node` works with, sorted; empty when not known.
+  package func list(of node: NodeID) -> [String] { lists[Int(node.rawValue)] }
+
+  /// The largest size of any node's member list, now or in a retained change.
+  package var maxMemberCount: Int {
+    changes.reduce(lists.reduce(0) { max($0, $1.count) }) { max($0, $1.before, $1.after) }
+  }
+
+  /// The member list changes of all nodes in `from...to`.
+  package func changed(from: Instant, to: Instant) -> [MemberListChange] {
+    changes.filter { $0.at >= from && $0.at <= to }
+  }
+
+  /// The address of the owner of `tag` as `node` sees it, nil when its list is not known.
+  package func owner(of tag: String, seenBy node: NodeID) -> String? {
+    Membership.owner(of: tag, among: lists[Int(node.rawValue)])
+  }
+
+  /// Address of the member that owns `tag`; nil if the sorted list is empty or the tag is a masked address.
+  package static func owner(of tag: String, among list: [String]) -> String? {
+    guard !list.isEmpty, masked.match(Array(tag.utf8)[...]) == nil else { return nil }
+    return list[Ownership.index(tag, members: list.count)]
+  }
+
+  /// Matches masked addresses such as `10.x.x.1:8080`, `10.0.*.*:8080` or `ip-1:8080`, whose hash differs from the one
+  /// Nacos used.
+  private static let masked = LineExpression(
+    known: #"(?i)(?:(?=.*[x*#])[\dx*#.]+|<?(?:ip|host)[-_]?[\da-z]{0,8}>?):\d+$"#)
+}
+
+/// Computes which cluster member is responsible for an instance or service, as Nacos does.
+///
+/// Source: `DistroMapper.responsible`: the healthy members sorted by their address text; the owner is the one at
+/// `abs(hash(tag)) % size`. The tag is `ip:port` from 2.0 on (`DistroIpPortTagGenerator`), `group@@service` on 1.x.
+package enum Ownership {
+  /// Java's `String.hashCode`, which goes by UTF-16 units, folded as `Math.abs(hash % Integer.MAX_VALUE)`.
+  /// - Complexity: O(`tag.utf8.count`)
+  package static func hash(_ tag: String) -> Int {
+    var h: Int32 = 0
+    for unit in tag.utf16 { h = h &* 31 &+ Int32(unit) }
+    return abs(Int(h % Int32.max))
+  }
+
+  /// The index of the owner of `tag` among `members` sorted members.
+  package static func index(_ tag: String, members: Int) -> Int {
+    members > 0 ? hash(tag) % members : 0
+  }
+}

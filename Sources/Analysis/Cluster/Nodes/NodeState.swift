@@ -1,0 +1,457 @@
+/// The process state of one node: its starts and stops, log coverage and version features.
+package struct NodeState: Sendable {
+  package let node: NodeID
+  /// True if the node uses the client model of 2.x and 3.x.
+  ///
+  /// Datum lines then describe only the copy kept for an upgrade.
+  package private(set) var hasV2Core = false
+  /// True if the node logs 1.x datum lines.
+  package private(set) var hasDatum = false
+  /// HTTP requests of API version 3, or `/v3/console`, were seen.
+  package private(set) var hasV3 = false
+  private var upgraded: Instant?
+  /// When the node logged its first 1.x datum.
+  private var datumSince: Instant?
+  /// True if the node was upgraded from 1.x within its logs but has not yet logged `Upgrade to 2.0.X`.
+  ///
+  /// Until then it serves 1.x data, and its 2.x lines describe only a copy.
+  package private(set) var isBeingUpgraded = false
+  /// The lines that report a finished start.
+  ///
+  /// If their log was not read, the last line of a start after which the node worked is used.
+  package private(set) var started: [Citation] = []
+  /// True if the last entry of `started` reports the start explicitly rather than by inference.
+  private var wasStartExplicit = false
+  /// One entry of `started` per restart, excluding the start at the beginning of the logs.
+  package private(set) var restarts: [Citation] = []
+  /// The latest line of a start that has neither succeeded nor failed yet.
+  package private(set) var starting: Citation?
+  /// When the node last logged that it was still starting.
+  private var lastStillStarting = Instant.distantPast
+  /// When the node resumed logging after its last silence longer than `longestStart`.
+  private var writesSince = Instant.distantPast
+  package private(set) var stopping: [Citation] = []
+  /// The shutdown lines that end a failed start.
+  ///
+  /// Another process of the node may have kept running.
+  package private(set) var failedStartStops: Set<Citation> = []
+  /// The first line of the node's final shutdown; nil while it runs.
+  package private(set) var lastStop: Citation?
+  /// True if the last start failed while no other process of the node ran.
+  ///
+  /// The timers of such a process may keep logging for days.
+  private var lingers = false
+  /// When the node's latest process started, according to its logs.
+  package private(set) var processStart = Instant.distantPast
+  /// Time of the first line of the latest process.
+  private var firstOfProcess = Instant.distantFuture
+  /// When the node last logged its version, which each process does once.
+  private var versionLoggedAt = Instant.distantFuture
+  package private(set) var firstSeen: Instant?
+  package private(set) var lastSeen: Instant?
+  /// Time of the node's last record with a known date.
+  private(set) var lastDated: Instant?
+  /// The latest period in which the node was silent for longer than a running server normally is.
+  private var lastSilence: ClosedRange<Instant>?
+  private static let maxLogGapMs: Int64 = 4_000
+  /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
+  package private(set) var checksIdentity: Citation?
+  /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
+  var standalone: Citation?
+  /// True if start.out comes from running startup.sh on Windows.
+  ///
+  /// Later starts with startup.cmd leave that file unchanged.
+  private(set) var triedShellOnWindows = false
+  /// The latest locally connected client for which a peer sent a copy back.
+  private var sentBack: (client: ClientID, at: Instant)?
+  /// Times of the first and last record of each log, indexed by `LogKind`.
+  ///
+  /// A missing log has the distant future and the distant past.
+  private var logs = InlineArray<32, LogTimeRange>(
+    repeating: LogTimeRange(first: .distantFuture, last: .distantPast))
+  private struct LogTimeRange: Sendable {
+    var first: Instant
+    var last: Instant
+    /// Number of seconds that have at least one record.
+    var seconds: Int64 = 0
+  }
+  /// When a client that may have been a subscriber last left this node.
+  private(set) var lastDisconnect = Instant.distantPast
+  private(set) var launches = ApplicationStarts()
+  /// True if the node's access log was read.
+  package private(set) var hasAccess = false
+  package private(set) var hasPushes = false
+  /// True if push lines give the published instance count as well as the delivered one (2.1.1 and later).
+  package private(set) var pushesSizes = false
+
+  /// Connections made to this node itself: `connect` without a sync before it.
+  private var native = IDSet<ClientID>()
+  private var synced = IDSet<ClientID>()
+
+  /// Very recent connections, which may still turn out to be copies from a peer.
+  ///
+  /// A copy is logged as two lines, in either order.
+  private var newest: [(client: ClientID, at: Instant)] = []
+  private static let maxCopyGapMs: Int64 = 500
+
+  init(node: NodeID) { self.node = node }
+
+  /// True if the latest process finished starting.
+  var hasComeUp: Bool { started.last.map { $0.at >= processStart } ?? false }
+
+  /// Whether `client` is connected to this node, not copied from a peer.
+  ///
+  /// Copies are logged in naming-distro.log, so without that log the result is false.
+  @inline(__always)
+  package func isNative(_ client: ClientID) -> Bool {
+    native.contains(client) && begin(of: .namingDistro) < .distantFuture
+  }
+
+  private func isNew(_ client: ClientID, at moment: Instant) -> Bool {
+    newest.contains { $0.client == client && moment - $0.at <= NodeState.maxCopyGapMs }
+  }
+
+  /// Whether a peer's copy of `client`, which is connected to this node, replaced the original just before `moment`.
+  func isOverwritten(_ client: ClientID, at moment: Instant) -> Bool {
+    sentBack.map { $0.client == client && moment - $0.at <= NodeState.maxCopyGapMs } ?? false
+  }
+
+  /// The period without records that ended just before `moment`, if any.
+  func silence(before moment: Instant) -> ClosedRange<Instant>? {
+    lastSilence.flatMap { moment - $0.upperBound <= NodeState.maxLogGapMs ? $0 : nil }
+  }
+
+  /// True if the node logged a connection or a synced copy of `client`, and no disconnect.
+  package func knowsClient(_ client: ClientID) -> Bool {
+    native.contains(client) || synced.contains(client)
+  }
+
+  /// True if the node logged neither a stop nor a start between `from` and `to`.
+  package func runsContinuously(from: Instant, to: Instant) -> Bool {
+    if processStart >= from, processStart <= to { return false }
+    return !stopping.contains { $0.at >= from && $0.at <= to }
+      && !started.contains { $0.at >= from && $0.at <= to }
+  }
+
+  /// Records a start line and returns true if it belongs to a new process, which has lost the earlier state.
+  ///
+  /// One start produces several such lines within its first two minutes.
+  mutating func begins(_ event: Event) -> Bool {
+    guard NodeState.mayBegin(event) else { return false }
+    let isNew = isOfNewProcess(event)
+    if isNew { firstOfProcess = event.at }
+    if event.kind == .version { versionLoggedAt = event.at }
+    processStart = max(processStart, event.at)
+    return isNew
+  }
+
+  private func isOfNewProcess(_ event: Event) -> Bool {
+    if event.at - processStart > NodeState.longestStart { return true }
+    // The node was up, fell silent and is starting again: it died soon after its last start.
+    guard let gap = lastSilence, let up = started.last?.at else { return false }
+    return event.kind != .nodeStarted && processStart <= gap.lowerBound && up <= gap.lowerBound
+      && gap.upperBound - gap.lowerBound > 2 * NodeState.maxLogGapMs
+  }
+
+  /// True if `moment` lies within the node's last start and that start succeeded.
+  func isOfLastStart(_ moment: Instant) -> Bool {
+    guard let up = started.first(where: { $0.at >= firstOfProcess })?.at else { return false }
+    return firstOfProcess <= moment && moment < up
+      && !stopping.contains { $0.at >= moment && $0.at <= up }
+  }
+
+  /// When the last start began, if nacos.log or the console shows that start but not its end.
+  package var unfinishedStart: Instant? {
+    // A node that serves requests is up. A nacos.log that ends long before the other logs was truncated.
+    let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
+    let lastEvidence = max(end(of: .nacos), lastStillStarting)
+    guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
+      lastEvidence >= firstOfProcess,
+      let lastSeen, lastSeen - lastEvidence <= NodeState.oneStart
+    else { return nil }
+    return firstOfProcess
+  }
+
+  /// When the process that was starting at `moment` aborted its start; nil if the node still has a running process.
+  func gaveUp(after moment: Instant) -> Instant? {
+    guard let lastStop, firstOfProcess <= moment else { return nil }
+    return failedStartStops.map(\.at).filter { $0 >= max(moment, lastStop.at) }.min()
+  }
+
+  /// True if a process stopped after `moment` and a later one failed to start.
+  func failedAgain(after moment: Instant) -> Bool {
+    stopping.contains { moment < $0.at && $0.at < processStart } && failedStartStops.contains { $0.at > processStart }
+  }
+
+  /// True if the event indicates a start.
+  ///
+  /// A node logs its own version in its first lines.
+  @inline(__always)
+  static func mayBegin(_ event: Event) -> Bool {
+    event.kind == .nodeStarting || event.kind == .nodeStarted
+      || (event.kind == .version && event.peer.isNone)
+  }
+
+  /// True if the logs cover the process running at `moment` from its start.
+  ///
+  /// Anything that they do not mention is then absent from the node.
+  package func isLoggedSinceStart(at moment: Instant) -> Bool { processStart > .distantPast && processStart <= moment }
+
+  mutating func observe(_ event: inout Event, isConnection: Bool) {
+    if firstSeen == nil { firstSeen = event.at }
+    let seen = lastSeen ?? event.at
+    let latest = seen.moved(to: event.at)
+    if latest - seen > NodeState.maxLogGapMs {
+      lastSilence = seen...latest
+      if latest - seen > NodeState.longestStart { writesSince = latest }
+    }
+    lastSeen = latest
+    // Nearly every event is the latest of its log, so usually only one field is written.
+    let log = event.log.index
+    if event.at > logs[log].last { logs[log].last = event.at }
+    if event.at < logs[log].first { logs[log].first = event.at }
+    if event.log == .access {
+      hasAccess = true
+      if event.flags.contains(.v3) { hasV3 = true }
+    }
+    if let starting, shows(event, thatItStartedAfter: starting.at) {
+      comeUp(starting, isSaid: false)
+    }
+    switch event.kind {
+    case .clientAdd where isConnection:
+      // Starting peers send back the data that they received.
+      guard !native.contains(event.client) || isNew(event.client, at: event.at) else {
+        sentBack = (event.client, event.at)
+        break
+      }
+      synced.insert(event.client)
+      native.remove(event.client)
+    case .clientConnect where isConnection:
+      guard !synced.contains(event.client) else { break }
+      native.insert(event.client)
+      newest.removeAll { event.at - $0.at > NodeState.maxCopyGapMs }
+      newest.append((event.client, event.at))
+    case .clientDisconnect where !isConnection: lastDisconnect = event.at
+    case .clientDisconnect:
+      if !synced.contains(event.client) { lastDisconnect = event.at }
+      native.remove(event.client)
+      synced.remove(event.client)
+    case .alive:
+      logs[log].seconds += 1
+      if !SyntheticTime.holds(event.at.milliseconds) { lastDated = max(lastDated ?? event.at, event.at) }
+      if let lastStop, event.at > end(ofStop: lastStop.at), !isLeftOver(event) {
+        (self.lastStop, lingers) = (nil, false)
+      }
+    case .nodeStarting: starting = Citation(event)
+    case .stillStarting: lastStillStarting = event.at
+    case .nodeStarted:
+      comeUp(Citation(event), isSaid: true)
+      // Up to 1.2 no other line shows standalone mode.
+      if !event.name.isNone { standalone = standalone ?? Citation(event) }
+    case .springStarting:
+      launches.began.append(event.at)
+      lastStop = nil
+    case .springStarted: launches.succeeded.append(event.at)
+    case .shellOnWindows: triedShellOnWindows = true
+    case .nodeStopping:
+      starting = nil
+      stopping.append(Citation(event))
+      if !hasComeUp, event.at - processStart <= NodeState.longestStart {
+        failedStartStops.insert(Citation(event))
+        if event.log == .nacos, beganAlone { lingers = true }
+      }
+      // A process whose start failed may wait a long time to be killed, and only then write its last lines.
+      let waited = silence(before: event.at).flatMap { silence in
+        stopping.first {
+          failedStartStops.contains($0) && $0.at >= firstOfProcess
+            && silence.lowerBound - $0.at <= NodeState.longestStop
+        }
+      }
+      lastStop = lastStop ?? waited ?? Citation(event)
+    case .identityChecked: checksIdentity = Citation(event)
+    case .upgradedToV2:
+      upgraded = upgraded ?? event.at
+      isBeingUpgraded = false
+    case .datumAdded, .datumSame:
+      if !hasDatum { datumSince = event.at }
+      hasDatum = true
+    case .clientChange:
+      guard !hasV2Core else { break }
+      hasV2Core = true
+      // On a node that started as 2.0.x, the copy lags by only a few seconds.
+      isBeingUpgraded = datumSince.map { event.at - $0 > 15_000 } ?? false
+    case .push:
+      hasPushes = true
+      if event.publishedSize >= 0 { pushesSizes = true }
+    default: break
+    }
+  }
+
+  /// True if an event proves a successful start when nacos.log is missing.
+  ///
+  /// The node must serve requests, or run longer than a failing start would.
+  private func shows(_ event: Event, thatItStartedAfter start: Instant) -> Bool {
+    guard !covers(.nacos, from: start, to: start - NodeState.longestStart) else { return false }
+    // A line without a date says nothing of how long it ran.
+    guard !SyntheticTime.isOrder(event.at.milliseconds) else { return false }
+    return (event.log == .access || event.kind == .push) && event.at > start
+      || event.at - max(start, writesSince, lastStillStarting) > NodeState.longestStart
+  }
+
+  private mutating func comeUp(_ line: Citation, isSaid: Bool) {
+    defer { wasStartExplicit = isSaid }
+    // This start did not fail: the shutdown lines came from the previous process.
+    if isSaid, let up = started.last, up.at < versionLoggedAt,
+      line.at - NodeState.longestStart < versionLoggedAt
+    {
+      failedStartStops = failedStartStops.filter { $0.at < versionLoggedAt }
+    }
+    let isAgain =
+      if let before = started.last {
+        line.at - before.at > (isSaid && wasStartExplicit ? NodeState.shortestStart : NodeState.oneStart)
+          || stopping.last?.at ?? before.at > before.at
+      } else {
+        min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > NodeState.longestStart
+          || !failedStartStops.isEmpty
+      }
+    if isAgain { restarts.append(line) }
+    started.append(line)
+    (starting, lastStop, lingers) = (nil, nil, false)
+  }
+
+  /// True if no other process of the node was running when the latest one started.
+  ///
+  /// The node had either been stopped or been silent.
+  private var beganAlone: Bool {
+    if let lastStop, lastStop.at < processStart, !failedStartStops.contains(lastStop) { return true }
+    let since = max(writesSince, firstSeen ?? processStart)
+    let isFirst = since == firstSeen && started.isEmpty
+    // A running server can be silent too, unless it has a log that is written continuously.
+    let wasOff =
+      Self.connectionCheckLogs.contains { begin(of: $0) < since && $0 != .nacos }
+      && started.last?.at ?? .distantPast < since
+    return processStart - since <= NodeState.oneStart && (isFirst || wasOff)
+  }
+
+  /// True if a line may come from the process whose start failed: no newer process exists and the line shows no client
+  /// traffic.
+  private func isLeftOver(_ event: Event) -> Bool {
+    lingers && processStart <= stopping.last?.at ?? processStart
+      && ![.access, .namingEvent, .namingPush].contains(event.log)
+  }
+
+  /// The time after which any record proves that the node is up again, even without start lines.
+  ///
+  /// The lines of a failed start end sooner.
+  private func end(ofStop stop: Instant) -> Instant {
+    processStart > stop ? processStart + NodeState.longestStart : stop + NodeState.longestStop
+  }
+
+  /// True if the node served 1.x data at `moment`.
+  ///
+  /// 2.0.x serves 1.x data until it logs `Upgrade to 2.0.X`, 25–60 s after its start (docs/nacos.md, Storage).
+  package func isV1(at moment: Instant) -> Bool {
+    guard hasDatum else { return false }
+    // Before that line both kinds of lines are written.
+    if let upgraded { return moment < upgraded }
+    return !hasV2Core || isBeingUpgraded
+  }
+
+  /// Time of the first record of `log`, or the distant future if it has none.
+  package func begin(of log: LogKind) -> Instant { logs[log.index].first }
+
+  /// Time of the last record of `log`, or the distant past if it has none.
+  package func end(of log: LogKind) -> Instant { logs[log.index].last }
+
+  /// True if `log` was read and reaches the node's last start.
+  ///
+  /// Valid only for logs that every start writes to.
+  func isRead(_ log: LogKind) -> Bool {
+    begin(of: log) < .distantFuture && end(of: log) + NodeState.longestStart >= processStart
+  }
+
+  /// True if naming-server.log was read up to `moment`.
+  ///
+  /// Its datum lines come just before the lists in naming-event.log and have more detail.
+  func hasDatumLog(at moment: Instant) -> Bool { end(of: .namingServer) + NodeState.maxLogGapMs >= moment }
+
+  /// True if the logs would show running clients registering again between the last start and `end`.
+  func wouldShowReregistrations(until end: Instant) -> Bool {
+    guard let up = started.last?.at, hasComeUp, end - up > NodeState.oneStart else { return false }
+    return hasV2Core
+      ? self.end(of: .namingEvent) >= processStart
+      : isRead(.namingServer) && hasDatumLog(at: self.end(of: .namingEvent))
+  }
+
+  /// The logs that get a connection check line every 3 s: up to 2.1, in 2.2, and from 2.3 on, respectively.
+  package static let connectionCheckLogs: [LogKind] = [.remoteDigest, .nacos, .pluginControlConnection]
+
+  /// True if `log` gets a record every few seconds regardless of activity.
+  package func isSteady(_ log: LogKind) -> Bool {
+    let extent = logs[log.index]
+    return extent.seconds >= 20 && extent.last - extent.first <= extent.seconds * 8_000
+  }
+
+  /// True if a continuously written log covers the whole period from `from` to `to`.
+  func writesSteadily(from: Instant, to: Instant) -> Bool {
+    NodeState.connectionCheckLogs.contains { isSteady($0) && covers($0, from: from, to: to) }
+  }
+
+  /// True if a log that would show a network partition begins at or before `moment`.
+  ///
+  /// A log that begins later may have been truncated, so missing lines prove nothing.
+  package func wouldShowPartition(at moment: Instant) -> Bool {
+    ([.nacosCluster, .alipayJraft, .remote] + NodeState.connectionCheckLogs.filter(isSteady)).contains {
+      begin(of: $0) <= moment
+    } || hasDatum && begin(of: .namingServer) <= moment
+  }
+
+  /// True if a log that records starts begins at or before `moment`.
+  func wouldShowStart(at moment: Instant) -> Bool {
+    [.nacos, .startOut, .remote, .protocolRaft, .namingServer].contains { begin(of: $0) <= moment }
+  }
+
+  /// Whether `log` was read from `from` or earlier up to `to` or later.
+  package func covers(_ log: LogKind, from: Instant, to: Instant) -> Bool {
+    begin(of: log) <= from && end(of: log) >= to
+  }
+
+  /// Longest duration of a start on a busy host, in ms.
+  package static let longestStart: Int64 = 180_000
+
+  /// "Started" lines this close together belong to one start, in ms.
+  ///
+  /// Both nacos.log and start.out report it.
+  private static let shortestStart: Int64 = 15_000
+
+  /// Longest gap between two lines of the same start when one only implies success, in ms.
+  private static let oneStart: Int64 = 60_000
+
+  /// Longest time from the first line of a shutdown to the last line of the process, in ms.
+  private static let longestStop: Int64 = 30_000
+
+  /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
+  ///
+  /// Lines from these periods are noise (docs/nacos.md, Logs).
+  package func isStartingOrStopping(_ at: Instant) -> Bool {
+    if let first = firstSeen {
+      if at < first + 30_000, started.isEmpty { return true }
+      // Its log begins with the start.
+      if let up = started.first, at <= up.at + 30_000, up.at - first < NodeState.longestStart {
+        return true
+      }
+    }
+    if isComingUp(at) { return true }
+    // Only the nearest line of each kind counts, and that is nearly always the last one.
+    return started.last { $0.at <= at + 30_000 }.map { at <= $0.at + 30_000 } == true
+      || stopping.last { $0.at <= at + 1_000 }.map { at <= $0.at + 15_000 } == true
+  }
+
+  /// True if the process had begun at `at` but had not yet logged that it was up.
+  private func isComingUp(_ at: Instant) -> Bool {
+    guard processStart > .distantPast, at >= processStart - 1_000, at <= processStart + NodeState.longestStart else {
+      return false
+    }
+    return (started.last?.at ?? .distantPast) < processStart - NodeState.longestStart
+  }
+}

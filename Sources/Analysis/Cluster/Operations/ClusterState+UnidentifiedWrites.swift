@@ -1,0 +1,350 @@
+/// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
+extension ClusterState {
+  /// Maximum number of candidate instances reported for an unidentified write.
+  private static let maxCandidates = 8
+
+  /// Tries to identify the writes without a logged body that are due for a check.
+  ///
+  /// The evidence is a datum line during the request (1.x), or a single unexplained list change just after it (2.x,
+  /// 3.x). Ambiguous writes get a list of candidates.
+  func identifyDueWrites() {
+    guard now >= nextResolve else { return }
+    nextResolve = now + 2_000
+    resolve(operations.hidden.dequeueDue(at: now))
+  }
+
+  /// Makes a last attempt to identify the remaining writes at the end of the input.
+  package func finish() {
+    resolve(operations.hidden.drainRemaining())
+  }
+
+  private func resolve(_ due: [Int]) {
+    nameWrites()
+    var known = ReplayCache()
+    for id in due {
+      inferService(id)
+      let operation = operations[id]
+      guard let span = operation.requested else { continue }
+      if operation.status >= 400 {
+        identifyByPage(operation, span)
+      } else if !identifyByDatum(operation, span) {
+        identifyByList(operation, span, &known)
+      }
+      guard operations[id].kind != .write else { continue }
+      if operations[id].kind == .offline { switched.insert(operations[id].service) }
+      // The identified write may now explain lists that were unexplained.
+      known.forget(operations[id].service)
+    }
+  }
+
+  /// Completes writes known only by client address with the instance that a line has since named at that address.
+  private func nameWrites() {
+    guard !namedLately.isEmpty else { return }
+    for id in operations.unnamed where namedLately.contains(operations[id].service) {
+      let operation = operations[id]
+      guard let only = onlyNamed(operation.service, at: names.ip(operation.client)) else {
+        continue
+      }
+      let mark = recent.metadataExpiries.first { $0.instance == only }
+      operations.name(id, only, evidence: mark.map { [$0.citation] } ?? [])
+    }
+    namedLately.removeAll(keepingCapacity: true)
+  }
+
+  private func identifyByDatum(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool {
+    let first = recent.flips.partitioningIndex { $0.at >= span.from - 50 }
+    let flips = recent.flips[first...].prefix { $0.at <= span.to + 50 }
+      .filter { $0.node == span.node }
+    guard let only = flips.first, flips.allSatisfy({ $0.instance == only.instance }) else {
+      return flips.isEmpty && identifyByWeight(operation, span)
+    }
+    operations.identify(
+      operation.id, kind: only.disabled ? .offline : .online, service: only.service,
+      instance: only.instance, client: .none, identified: .likely,
+      evidence: [only.citation])
+    return true
+  }
+
+  private func identifyByWeight(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool {
+    let marks = recent.weights.filter {
+      $0.node == span.node && $0.at >= span.from - 50 && $0.at <= span.to + 50
+    }
+    guard let only = marks.first, marks.allSatisfy({ $0.instance == only.instance }) else {
+      return false
+    }
+    operations.identify(
+      operation.id, kind: .update, service: names.service(only.instance), instance: only.instance,
+      client: .none, identified: .likely, evidence: [only.citation])
+    operations[operation.id].weight = only.weight
+    operations[operation.id].formerWeight = only.formerWeight
+    return true
+  }
+
+  /// The weight change that a request caused, if a datum line shows one.
+  package func weightChange(by operation: Operation) -> RecentEvents.WeightChange? {
+    guard let span = operation.span, !operation.instance.isNone else { return nil }
+    return recent.weights.first {
+      $0.instance == operation.instance && $0.at >= span.from - 50
+        && $0.at <= span.to + ClusterState.settling(true)
+    }
+  }
+
+  private func identifyByList(
+    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout ReplayCache
+  ) {
+    var found: ListSizeChange?
+    var hasRivals = false
+    if operation.service.isNone {
+      let changed = changes(after: operation, span, &known)
+      // Explained lists stay explained, so other services need no second check.
+      operations[operation.id].suspects = changed.map(\.service)
+      found = only(changed, operation, span)
+      let to = span.to + UnidentifiedWrites.maxListDelayMs
+      hasRivals = operations.hidden.mayExplain(
+        listsIn: span.from...to, of: found?.service ?? .none, except: operation.id)
+    } else {
+      found = changeByLists(operation, span, known.of(operation.service, self))
+    }
+    guard var found else {
+      let candidates = pageCandidates(operation, pageBefore(operation, span), span)
+      if !candidates.isEmpty { operations[operation.id].candidates = candidates }
+      return
+    }
+    let kind: Operation.Kind = found.change < 0 ? .offline : .online
+    if kind == .offline, !operation.service.isNone, found.clients.count > 1,
+      let left = leftHidden(operation, span, found, known.of(found.service, self))
+    {
+      found.clients = [left.client]
+      found.evidence += left.evidence
+    }
+    let all = candidates(operation, kind, found.service, found.clients, found.evidence)
+    if all.count == 1, !hasRivals, !found.hasUnloggedClients {
+      operations.identify(
+        operation.id, kind: kind, service: found.service, instance: all[0].instance,
+        client: all[0].client, identified: .likely, evidence: found.evidence)
+      // Its instance may have been named long before.
+      namedLately.insert(found.service)
+      return
+    }
+    if !all.isEmpty {
+      operations[operation.id].candidates = Array(all.prefix(ClusterState.maxCandidates))
+    }
+    // The service is known only if no competing write could have changed the list.
+    guard operation.service.isNone, !hasRivals else { return }
+    operations.setService(operation.id, found.service)
+    _ = changeByLists(operations[operation.id], span, known.of(found.service, self))
+  }
+
+  /// The services with an unexplained list change just after a write.
+  private func changes(
+    after operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout ReplayCache
+  ) -> [ListSizeChange] {
+    let due = UnidentifiedWrites.listWindow(after: span)
+    // Consider only services with a matching permission check, if there are any.
+    let checked = permissionChecks(operation).map(\.service)
+    var services: [ServiceID] = []
+    for row in recent.unexplainedLists where due.contains(row.at) {
+      if !services.contains(row.service), checked.isEmpty || checked.contains(row.service),
+        operation.suspects?.contains(row.service) ?? true
+      {
+        services.append(row.service)
+      }
+    }
+    return services.compactMap { changed($0, by: known.unexplained($0, in: due, self)) }
+  }
+
+  /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
+  private func only(_ changed: [ListSizeChange], _ operation: Operation, _ span: Operation.ProcessingPeriod) -> ListSizeChange? {
+    guard changed.count > 1, let read = pageBefore(operation, span) else {
+      return changed.count == 1 ? changed.first : nil
+    }
+    let found = changed.filter { $0.service == read.service }
+    return found.count == 1 ? found.first : nil
+  }
+
+  /// Combines the unexplained lists of a service into one change; nil if there are none.
+  private func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange]) -> ListSizeChange? {
+    guard let first = odd.first else { return nil }
+    var found = ListSizeChange(service, first)
+    for list in odd.dropFirst() where (list.change < 0) == (first.change < 0) { found.add(list) }
+    return found
+  }
+
+  /// An unexplained change in a service's list size, with the clients that may have caused it.
+  struct ListSizeChange {
+    var service: ServiceID
+    var change: Int
+    var clients: Set<ClientID>
+    var hasUnloggedClients: Bool
+    var evidence: [Citation]
+
+    init(_ service: ServiceID, _ list: ServiceReplay.UnexplainedListChange) {
+      self.service = service
+      change = list.change
+      clients = Set(list.clients)
+      hasUnloggedClients = list.hasUnloggedClients
+      evidence = [list.event]
+    }
+
+    /// Merges another list that changed in the same direction.
+    mutating func add(_ list: ServiceReplay.UnexplainedListChange) {
+      clients.formIntersection(list.clients)
+      hasUnloggedClients = hasUnloggedClients || list.hasUnloggedClients
+      evidence.append(list.event)
+    }
+  }
+
+  /// The last console page that the same caller read before the write, and so probably clicked on.
+  private func pageBefore(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> RecentEvents.ConsolePageRead? {
+    let limit = span.from - 300_000
+    for number in recent.reads.indices.reversed() {
+      let read = recent.reads[number]
+      if read.ended < limit { break }
+      if read.remote == operation.remote, read.ended <= span.to { return read }
+    }
+    return nil
+  }
+
+  /// Identifies a failed write from the console page that the browser had open, if that page has a single instance.
+  private func identifyByPage(_ operation: Operation, _ span: Operation.ProcessingPeriod) {
+    let read = pageBefore(operation, span)
+    let all = pageCandidates(operation, read, span)
+    // A browser sends its clicks to the node that served the page.
+    guard all.count == 1, let only = all.first, let read, read.node == span.node else {
+      operations[operation.id].candidates = all
+      return
+    }
+    operations.identify(
+      operation.id, kind: only.kind, service: read.service, instance: only.instance,
+      client: only.client, identified: .likely, evidence: [read.citation])
+  }
+
+  /// The possible targets of a click: the instances on the console page at that time.
+  ///
+  /// A click on a hidden instance puts it online.
+  private func pageCandidates(
+    _ operation: Operation, _ read: RecentEvents.ConsolePageRead?, _ span: Operation.ProcessingPeriod
+  ) -> [Operation.WriteCandidate] {
+    guard let service = operation.service.isNone ? read?.service : operation.service else {
+      return operation.candidates
+    }
+    let evidence = read.map { $0.service == service ? [$0.citation] : [] } ?? []
+    let before = replays(service, until: span.from)
+    // The receiving node served the page, so prefer its lines.
+    let own = before.filter { $0.node == span.node && !$0.namesNoPublisher }
+    var clients: [Operation.Kind: Set<ClientID>] = [:]
+    var instances: [InstanceID: Operation.Kind] = [:]
+    for replay in own.isEmpty ? before : own {
+      for (client, shown) in replay.state.clients {
+        clients[shown == .hidden ? .online : .offline, default: []].insert(client)
+      }
+      for (instance, shown) in replay.state.instances {
+        instances[instance] = shown == .hidden ? .online : .offline
+      }
+    }
+    let hidden = clients[.online] ?? []
+    clients[.offline]?.subtract(hidden)
+    var all = [Operation.Kind.offline, .online].flatMap {
+      candidates(operation, $0, service, clients[$0] ?? [], evidence)
+    }
+    for (instance, kind) in instances.sorted(by: {
+      names.text(names.address($0.key)) < names.text(names.address($1.key))
+    }) where isOwn(instance, operation) && !all.contains(where: { $0.instance == instance }) {
+      all.append(
+        Operation.WriteCandidate(
+          kind: kind, service: service, instance: instance, client: .none, evidence: evidence))
+    }
+    return Array(all.prefix(ClusterState.maxCandidates))
+  }
+
+  /// The instances of `clients` that the receiving node owns, as candidate targets of a write.
+  ///
+  /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
+  private func candidates(
+    _ operation: Operation, _ kind: Operation.Kind, _ service: ServiceID, _ clients: Set<ClientID>,
+    _ evidence: [Citation]
+  ) -> [Operation.WriteCandidate] {
+    var all: [Operation.WriteCandidate] = []
+    let inOrder = clients.map { (text: names.text($0), client: $0) }.sorted { $0.text < $1.text }
+    for client in inOrder.lazy.map(\.client) {
+      guard all.count <= ClusterState.maxCandidates else { break }
+      var instances: [InstanceID] = []
+      if names.isConnection(client) {
+        instances = named(service, at: names.ip(client))
+      } else if let known = names.knownInstance(service, names.address(client)) {
+        instances = [known]
+      }
+      instances = instances.filter { isOwn($0, operation) }
+      if instances.isEmpty, names.isConnection(client) { instances = [.none] }
+      all += instances.map {
+        Operation.WriteCandidate(
+          kind: kind, service: service, instance: $0, client: client, evidence: evidence)
+      }
+    }
+    return all
+  }
+
+  /// True if the node that was to execute a write owns `instance`, or if the owner is unknown.
+  private func isOwn(_ instance: InstanceID, _ operation: Operation) -> Bool {
+    guard operation.api == 1, let span = operation.span,
+      let address = ownerAddress(of: instance, for: operation)
+    else { return true }
+    let owner = node(of: address)
+    // The request may have been forwarded to a member whose logs were not read.
+    if operation.status < 400 { return owner == nil || owner == span.node }
+    // A rejected request never reached the forwarding step.
+    if operation.status < 500 { return true }
+    if let target = lostTarget(of: span) {
+      return target == address || owner != nil && owner == node(of: target)
+    }
+    guard isRefusedByRaft(span) else { return true }
+    return owner.map { $0 == span.node } ?? nodeNames.addresses(of: span.node).isEmpty
+  }
+
+  /// True if the receiving node executed the request itself and raft rejected it.
+  ///
+  /// Only an instance's owner gets that far.
+  private func isRefusedByRaft(_ span: Operation.ProcessingPeriod) -> Bool {
+    recent.refusedByRaft.contains {
+      $0.node == span.node && $0.at >= span.from && $0.at <= span.to + 50
+    }
+  }
+
+  /// The address that a failed request was forwarded to without an answer; nil where none was.
+  private func lostTarget(of span: Operation.ProcessingPeriod) -> String? {
+    recent.lostForwards.first {
+      $0.node == span.node && $0.at >= span.from && $0.at <= span.to
+        && names.text($0.path).hasSuffix("/ns/instance")
+    }.map { names.text($0.peer) }
+  }
+
+  /// Whether the node that executed `operation` owned its instance by the members it knew then; nil when that is not known.
+  package func isExecutedByOwner(_ operation: Operation) -> Bool? {
+    let owner = ownerAddress(of: operation.instance, for: operation).flatMap { node(of: $0) }
+    return owner.map { $0 == operation.span?.node }
+  }
+
+  /// The node to which `node` now forwards requests for `instance`; nil if that is not known.
+  package func owner(of instance: InstanceID, seenBy node: NodeID) -> NodeID? {
+    guard !instance.isNone else { return nil }
+    let tag = ownerTag(names.service(instance), instance, isV1: state(of: node).isV1(at: now))
+    return Membership.owner(of: tag, among: membership.list(of: node)).flatMap(self.node(of:))
+  }
+
+  /// Address of the owner of `instance`, according to the member list at the time of `operation`; nil if unknown.
+  private func ownerAddress(of instance: InstanceID, for operation: Operation) -> String? {
+    guard !instance.isNone, let span = operation.span else { return nil }
+    let isV1 = nodes[Int(span.node.rawValue)].isV1(at: span.from)
+    let tag = ownerTag(names.service(instance), instance, isV1: isV1)
+    return Membership.owner(of: tag, among: operation.members)
+  }
+
+  /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
+  ///
+  /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
+  func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
+    isV1
+      ? "\(names.group(service))@@\(names.serviceName(service))"
+      : names.text(names.address(instance))
+  }
+}

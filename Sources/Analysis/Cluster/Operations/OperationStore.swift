@@ -1,0 +1,336 @@
+/// Stores the write operations of a run and joins each request with its forwarded copy.
+///
+/// The executing node logs the copy and names the forwarder (`Request-Source`, or the remote address). The copy's time
+/// lies within the request's, unless the forwarder timed out first (2 s; docs/nacos.md, Responsible node) or the
+/// executor froze.
+package final class OperationStore {
+  /// How long an operation stays open unless another one on the same instance ends it, in ms.
+  package static let window: Int64 = 600_000
+  /// How long a request and its forwarded copy wait to be joined, in ms.
+  static let joinWindowMs: Int64 = 15_000
+
+  package private(set) var all: [Operation] = []
+  /// The processing period of each operation, stored separately because it is read very often.
+  private var times: [(from: Instant, to: Instant)?] = []
+  /// Sorted ids of the operations that are still needed, indexed by service id.
+  private var byService: [[Int]] = []
+  /// The services that have entries in `byService`.
+  private var services: Set<ServiceID> = []
+  /// Unidentified requests whose body was not logged.
+  package internal(set) var hidden = UnidentifiedWrites()
+  /// Ids of recent requests and forwarded copies that have not been joined yet.
+  private var unjoined: [Int] = []
+  private var now = Instant.distantPast
+
+  package init() {}
+
+  package subscript(_ id: Int) -> Operation {
+    // Yields in place, so that reading one field does not copy the operation.
+    _read { yield all[id] }
+    _modify { yield &all[id] }
+  }
+
+  /// The fields needed to collect an operation's heartbeats, without copying it; nil if no rule needs them.
+  package func watched(_ id: Int) -> (instance: InstanceID, from: Instant, closedAt: Instant?)? {
+    guard !all[id].instance.isNone, all[id].kind != .register, let span = times[id] else {
+      return nil
+    }
+    return (all[id].instance, span.from, all[id].closedAt)
+  }
+
+  /// Ids of the operations on `service` that are still needed.
+  private func ids(of service: ServiceID) -> [Int] {
+    Int(service.rawValue) < byService.count ? byService[Int(service.rawValue)] : []
+  }
+
+  /// Every operation on `service`, oldest first.
+  package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }
+
+  /// True if a successful offline or removal request explains why the instance left.
+  func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
+    ids(of: leaving.service).contains { id in
+      guard all[id].kind.hides, all[id].status < 400, let span = all[id].span,
+        span.from <= leaving.at, span.to >= leaving.at - 5_000
+      else { return false }
+      return all[id].instance.isNone || leaving.instance.isNone
+        || all[id].instance == leaving.instance
+    }
+  }
+
+  /// Every offline and online on `service`, oldest first.
+  func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
+    ids(of: service).lazy.filter { self.all[$0].kind == .offline || self.all[$0].kind == .online }
+      .compactMap { ServiceReplay.OpenOperation(self[$0]) }
+  }
+
+  /// Start of the oldest operation on `service` that was open at `moment`, or nil.
+  ///
+  /// The service's views must retain their observations from then on.
+  func keepFrom(_ service: ServiceID, at moment: Instant) -> Instant? {
+    var earliest: Instant?
+    for id in ids(of: service) {
+      guard let span = times[id], moment - span.to <= OperationStore.window else { continue }
+      earliest = min(earliest ?? span.from, span.from)
+    }
+    return earliest
+  }
+
+  /// The time up to which a service's observations may be folded into the base state.
+  ///
+  /// An operation needs those of the `ServiceView.retentionMs` before it.
+  func foldLimit(_ service: ServiceID, at moment: Instant) -> Instant {
+    min(moment, keepFrom(service, at: moment) ?? moment) - ServiceView.retentionMs
+  }
+
+  /// Drops closed operations that can no longer explain any retained observation.
+  ///
+  /// An operation's effect is seen within a minute. `moment` is the oldest fold time of any view: operations that were
+  /// open then are still needed by some views.
+  func forget(foldedAt moment: Instant) {
+    for service in services {
+      let limit = foldLimit(service, at: moment)
+      byService[Int(service.rawValue)].removeAll { [times] id in
+        guard let span = times[id] else { return true }
+        return moment - span.to > OperationStore.window && span.to + 60_000 < limit
+      }
+      if ids(of: service).isEmpty { services.remove(service) }
+    }
+  }
+
+  /// Number of operations that may still be queried, joined or identified.
+  var indexedCount: Int {
+    byService.reduce(hidden.count + unjoined.count + unnamed.count) { $0 + $1.count }
+  }
+
+  // MARK: add
+
+  /// The node that forwarded a request, if known, and the pause from which the executing node has just resumed.
+  typealias ExecutorPause = (asker: NodeID?, silence: ClosedRange<Instant>)
+
+  /// Adds an HTTP operation, joining it with the matching request or forwarded copy if there is one.
+  func add(_ operation: Operation, isCopy: Bool, waking: ExecutorPause? = nil) {
+    let span = isCopy ? operation.executed : operation.requested
+    guard let span else { return }
+    var best = -1
+    var bestGap = Int64.max
+    for id in unjoined where (all[id].requested == nil) != isCopy {
+      guard fits(operation, all[id], isCopy: isCopy) else { continue }
+      let theirs = isCopy ? all[id].requested : all[id].executed
+      guard let theirs, theirs.node != span.node else { continue }
+      // The copy must have begun within the request, which may have given up before the copy ended.
+      let (outer, inner) = isCopy ? (theirs, span) : (span, theirs)
+      // A frozen node executes the requests queued on its connections when it resumes, however late.
+      let waited = waking.map {
+        outer.status >= 500 && $0.asker ?? outer.node == outer.node
+          && $0.silence.overlaps(outer.from...outer.to)
+      }
+      guard inner.from <= outer.to || waited == true, inner.to >= outer.from else { continue }
+      let gap = abs(outer.from - inner.from) + (outer.status == inner.status ? 0 : 2_000)
+      if gap < bestGap {
+        bestGap = gap
+        best = id
+      }
+    }
+    if best >= 0 {
+      join(best, operation, isCopy: isCopy)
+    } else {
+      open(operation)
+      unjoined.append(operation.id)
+    }
+  }
+
+  /// Adds a new operation without trying to join it.
+  func open(_ operation: Operation) {
+    var operation = operation
+    operation.id = all.count
+    all.append(operation)
+    times.append(operation.span.map { ($0.from, $0.to) })
+    index(operation)
+    updateWindows(operation.id)
+  }
+
+  package var nextID: Int { all.count }
+
+  private func index(_ operation: Operation) {
+    if operation.service.isNone {
+      hidden.append(operation)
+    } else {
+      index(operation.id, of: operation.service)
+    }
+  }
+
+  /// Inserts an operation into its service's index in id order, since it may have been identified late.
+  private func index(_ id: Int, of service: ServiceID) {
+    services.insert(service)
+    let number = Int(service.rawValue)
+    byService += repeatElement([], count: max(0, number + 1 - byService.count))
+    byService[number].insert(id, at: byService[number].partitioningIndex { $0 > id })
+  }
+
+  private func fits(_ one: borrowing Operation, _ other: borrowing Operation, isCopy: Bool) -> Bool
+  {
+    guard one.instance.isNone || other.instance.isNone || one.instance == other.instance else {
+      return false
+    }
+    let (parent, copy) = isCopy ? (other.kind, one.kind) : (one.kind, other.kind)
+    guard parent == .write else { return parent == copy || parent.isRemoval && copy.isRemoval }
+    return (copy == .offline || copy == .online || copy == .update)
+      && ((isCopy ? other.service : one.service).isNone || one.service == other.service)
+  }
+
+  private func join(_ id: Int, _ operation: Operation, isCopy: Bool) {
+    unjoined.removeAll { $0 == id }
+    var merged = all[id]
+    if isCopy {
+      merged.executed = operation.executed
+      if merged.instance.isNone { merged.instance = operation.instance }
+      if merged.kind == .write {
+        merged.kind = operation.kind
+        merged.service = operation.service
+        hidden.remove(id)
+        index(id, of: operation.service)
+      }
+      merged.persistent = merged.persistent || operation.persistent
+      merged.weight = merged.weight ?? operation.weight
+    } else {
+      merged.requested = operation.requested
+      merged.remote = operation.remote
+      merged.agent = operation.agent
+      merged.via = operation.via
+      merged.status = operation.status
+      merged.opener = operation.opener
+      if operation.kind.isRemoval { merged.kind = operation.kind }
+    }
+    merged.missesKind = merged.missesKind || operation.missesKind
+    merged.evidence += operation.evidence
+    merged.identified = .proved
+    all[id] = merged
+    times[id] = merged.span.map { ($0.from, $0.to) }
+    updateWindows(id)
+  }
+
+  /// Ids of identified writes for which only the client's IP address is known so far.
+  package private(set) var unnamed: [Int] = []
+
+  /// Sets the instance of an operation after a later line has named it.
+  package func name(_ id: Int, _ instance: InstanceID, evidence: [Citation]) {
+    unnamed.removeAll { $0 == id }
+    all[id].instance = instance
+    all[id].evidence += evidence
+    updateWindows(id)
+  }
+
+  /// Sets the service and processing period of an unidentified write from a permission check.
+  func setService(_ id: Int, _ mark: RecentEvents.ServerAction, in span: Operation.ProcessingPeriod) {
+    all[id].service = mark.service
+    all[id].requested = span
+    times[id] = all[id].span.map { ($0.from, $0.to) }
+    all[id].evidence.append(mark.citation)
+    hidden.setService(id, mark.service, in: span)
+  }
+
+  /// Sets the service of an unidentified write when a changed list is the only evidence.
+  func setService(_ id: Int, _ service: ServiceID) {
+    guard let span = all[id].requested else { return }
+    all[id].service = service
+    all[id].identified = .likely
+    hidden.setService(id, service, in: span)
+  }
+
+  /// Sets the kind and target of a previously unidentified write.
+  package func identify(
+    _ id: Int, kind: Operation.Kind, service: ServiceID, instance: InstanceID, client: ClientID,
+    identified: Certainty, evidence: [Citation]
+  ) {
+    guard all[id].kind == .write else { return }
+    all[id].kind = kind
+    all[id].service = service
+    all[id].instance = instance
+    if instance.isNone {
+      all[id].client = client
+      unnamed.append(id)
+    }
+    all[id].identified = identified
+    all[id].evidence += evidence
+    hidden.remove(id)
+    index(id, of: service)
+    updateWindows(id)
+  }
+
+  /// Updates the observation windows of all operations on the same instance, so that each ends the previous one.
+  ///
+  /// This also works for an operation that was identified late.
+  private func updateWindows(_ id: Int) {
+    guard !all[id].instance.isNone else { return }
+    (all[id].closedAt, all[id].closedBy) = (nil, nil)
+    for other in ids(of: all[id].service) where all[other].instance == all[id].instance {
+      close(other, by: id)
+      close(id, by: other)
+    }
+  }
+
+  private func close(_ id: Int, by later: Int) {
+    guard all[later].status < 400, all[later].kind != .update, let own = all[id].span?.from,
+      let next = all[later].span?.from, own < next, next < all[id].closedAt ?? .distantFuture
+    else { return }
+    (all[id].closedAt, all[id].closedBy) = (next, all[later].kind)
+  }
+
+  func advance(to now: Instant) {
+    self.now = now
+    unjoined.removeAll { id in
+      guard let span = all[id].span else { return true }
+      // A request that got no answer may wait at a frozen node.
+      let mayWait = all[id].executed == nil && span.status >= 500
+      return now - span.to > (mayWait ? OperationStore.window - OperationStore.joinWindowMs : OperationStore.joinWindowMs)
+    }
+    unnamed.removeAll { id in
+      guard let span = all[id].span else { return true }
+      return now - span.to > OperationStore.window
+    }
+    hidden.expire(before: now - OperationStore.window)
+  }
+}
+
+extension Operation.Kind {
+  /// True for an explicitly requested removal.
+  package var isRemoval: Bool { self == .deregister || self == .delete }
+}
+
+/// A citation packed into 41 bytes, for large tables.
+struct PackedCitation: BitwiseCopyable, Sendable {
+  /// The record's time on the reference clock.
+  let at: Instant
+  private let digest: UInt64
+  private let extent: RecordExtent
+  private let line: UInt32
+  /// How many ms the clock of its node is ahead of the reference clock.
+  private let ahead: Int32
+  private let source: SourceID
+  private let file: UInt16
+  let node: NodeID
+  private let ordinal: UInt16
+  private let log: LogKind
+
+  /// Packs the citation of an event; `inout` only avoids a copy, as in `ClusterState.observe`.
+  @inline(__always)
+  init(_ event: inout Event) {
+    at = event.at
+    digest = event.digest
+    extent = RecordExtent(event.evidence)
+    line = event.evidence.line
+    ahead = Int32(clamping: event.written - event.at)
+    source = event.evidence.source
+    file = event.evidence.file
+    node = event.node
+    ordinal = event.ordinal
+    log = event.log
+  }
+
+  var citation: Citation {
+    Citation(
+      ref: RecordRef(
+        source: source, file: file, offset: extent.offset, length: extent.length, line: line),
+      digest: digest, at: at, written: at + Int64(ahead), node: node, log: log, ordinal: ordinal)
+  }
+}

@@ -1,0 +1,308 @@
+// Applies pushed lists, following the size equation documented on `ServiceReplay`.
+extension ServiceReplay {
+  mutating func push(_ observation: ServiceObservation, _ names: SymbolTable) {
+    confirmStale(before: observation.at, names)
+    recordList(observation)
+    let before = state.delivered
+    if before == -2 { applyFirstList(observation, names) }
+    let doubtful = state.removed.count { $0.shown == .unknown }
+    let unsure = state.added.count { $0.shown == .unknown }
+    var left = 0
+    if before != -2 {
+      let removedShown = state.removed.count { $0.shown == .shown }
+      left = Int(observation.delivered) - (Int(before) - removedShown + state.added.count - unsure)
+      if doubtful + unsure == 0 { left -= unloggedGrowth(left, observation) }
+    }
+    if doubtful + unsure > 0 || (left < 0 && !state.added.isEmpty && !open.isEmpty) {
+      resolveUnknownStates(&left, isFirst: before == -2, observation, names)
+    } else if recordsHistory {
+      confirm(observation, names)
+    }
+    if !state.added.isEmpty { state.added.removeAll() }
+    if !state.removed.isEmpty { state.removed.removeAll() }
+    state.pendingSince = .distantFuture
+    if left != 0 { attribute(left, observation, names) }
+    state.published = observation.published
+    state.unloggedCount = observation.published - Int32(truncatingIfNeeded: state.clients.count)
+    state.delivered = observation.delivered
+    state.listedAt = observation.at
+    resync(observation)
+  }
+
+  /// The part of a list's size change caused by registrations and removals that were not logged since the previous
+  /// list.
+  ///
+  /// Lines and lists come from different threads, so a line can fall on the wrong side of the list that first shows it.
+  private func unloggedGrowth(_ change: Int, _ list: ServiceObservation) -> Int {
+    guard list.published >= 0, state.published >= 0 else { return 0 }
+    let growth = Int(list.published) - state.clients.count - Int(state.unloggedCount)
+    guard growth != 0 else { return 0 }
+    if growth > 0, dueOffline(at: list.at) != nil { return growth }
+    // Such an instance may be offline itself, so it explains a change but never implies one.
+    return growth > 0 ? max(0, min(growth, change)) : min(0, max(growth, change))
+  }
+
+  /// An offline that no list has shown yet, and that a list rebuilt at `moment` may be the first to show.
+  private func dueOffline(at moment: Instant) -> OpenOperation? {
+    open[firstOpen...].first {
+      $0.hides && !$0.done && $0.from <= moment && moment <= $0.to + OperationPushes.due
+    }
+  }
+
+  /// Marks the target of a due offline as unknown, since a list may lack it instead of `newcomer`.
+  ///
+  /// Returns false if there is none.
+  private mutating func doubtDueOffline(
+    besides newcomer: ClientID, _ list: ServiceObservation, _ names: SymbolTable
+  ) -> Bool {
+    guard let offline = dueOffline(at: list.at), !offline.target.isPublished(by: newcomer, names)
+    else { return false }
+    let targets = state.clients.keys { $1 == .shown && offline.target.isPublished(by: $0, names) }
+    for client in targets { state.clients[client] = .unknown }
+    if recordsHistory, !targets.isEmpty { ambiguousOfflines.append(offline.id) }
+    return !targets.isEmpty
+  }
+
+  /// Sorts clients by their logged ids, because numeric ids depend on the reading order.
+  private func ordered(_ clients: [ClientID], _ names: SymbolTable) -> [ClientID] {
+    // Nearly always there is one, or none.
+    guard clients.count > 1 else { return clients }
+    var texts: [(String, ClientID)] = []
+    for client in clients { texts.append((names.text(client), client)) }
+    return texts.sorted { $0.0 < $1.0 }.map(\.1)
+  }
+
+  /// Uses a list's size change to resolve clients of unknown visibility, and records the resulting transitions.
+  ///
+  /// Such clients are rare.
+  private mutating func resolveUnknownStates(
+    _ change: inout Int, isFirst: Bool, _ observation: ServiceObservation, _ names: SymbolTable
+  ) {
+    // The size shows whether a client that left had been hidden.
+    var doubtful = state.removed.keys { $1.shown == .unknown }
+    if doubtful.count > 1 { doubtful.sort { $0.rawValue < $1.rawValue } }
+    // If the list hides fewer clients than before, its unchanged size comes from those being shown again, not from a
+    // hidden one leaving.
+    var shownAgain = 0
+    if !isFirst, observation.published >= 0 {
+      let hidden = Int(observation.published) - Int(observation.delivered)
+      shownAgain = state.clients.count(of: .hidden) - hidden - max(0, change)
+    }
+    for client in doubtful {
+      let isMissing = change < 0
+      let wasShown = isFirst || isMissing || shownAgain > 0
+      if !isFirst, wasShown { change += 1 }
+      if !isMissing { shownAgain -= 1 }
+      state.removed[client]?.shown = wasShown ? .shown : .hidden
+      if !wasShown { state.remembered.insert(names.ip(client)) }
+    }
+    var suspects = ordered(state.added.keys { $1.shown == .unknown }, names)
+    // A client that registered after its offline and is missing from its first list was hidden from the start.
+    if change < 0, !state.added.isEmpty, !open.isEmpty {
+      let late = state.added.keys { $1.shown == .shown && wasTakenOffline($0, $1.at, names) }
+      for client in ordered(late, names) where change < 0 {
+        state.added[client]?.shown = .unknown
+        suspects.append(client)
+        change += 1
+      }
+    }
+    if recordsHistory { confirm(observation, names) }
+    // An earlier offline may still apply to these new clients; the size shows whether it does.
+    for client in suspects {
+      guard let pending = state.added[client] else { continue }
+      if change > 0 {
+        change -= 1
+        state.clients[client] = .shown
+        state.remembered.remove(names.ip(client))
+        record(.appeared, client, observation, pending, names)
+      } else if change == 0, doubtDueOffline(besides: client, observation, names) {
+        state.clients[client] = .unknown
+      } else {
+        state.clients[client] = .hidden
+        record(.bornHidden, client, observation, pending, names)
+      }
+    }
+  }
+
+  /// Records the pending additions and removals that this list confirms.
+  private mutating func confirm(_ observation: ServiceObservation, _ names: SymbolTable) {
+    guard !state.added.isEmpty || !state.removed.isEmpty else { return }
+    // There is nearly always exactly one.
+    if state.added.count + state.removed.count == 1 {
+      for (client, pending) in state.removed {
+        emit(ClientChange(client: client, pending: pending, added: false), rebuilt: observation, names)
+      }
+      for (client, pending) in state.added where pending.shown == .shown {
+        emit(ClientChange(client: client, pending: pending, added: true), rebuilt: observation, names)
+      }
+      return
+    }
+    let all =
+      state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
+      + state.added.filter { $0.value.shown == .shown }
+      .map { ClientChange(client: $0.key, pending: $0.value, added: true) }
+    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: observation, names) }
+  }
+
+  /// True if an offline of `client` was already in force when it registered at `added`.
+  private func wasTakenOffline(_ client: ClientID, _ added: Instant, _ names: SymbolTable) -> Bool {
+    open.contains { one in
+      one.hides && one.from < added && added < one.closedAt
+        && one.target.isPublished(by: client, names)
+    }
+  }
+
+  /// Initialises visibility from the first pushed list, whose sizes show how many clients are hidden but not which.
+  private mutating func applyFirstList(_ observation: ServiceObservation, _ names: SymbolTable) {
+    guard observation.published >= 0 else { return }
+    let hidden = observation.published - observation.delivered
+    if hidden == 0 {
+      state.clients.setAll(.shown)
+    } else if observation.delivered == 0 {
+      state.clients.setAll(.hidden)
+      // Pending additions are hidden from the start, whatever the cause.
+      state.added.update { $1.shown = .unknown }
+    } else {
+      state.clients.setAll(.unknown)
+    }
+  }
+
+  /// Attributes a size change to open operations and records the remainder as unexplained.
+  private mutating func attribute(_ change: Int, _ observation: ServiceObservation, _ names: SymbolTable) {
+    var left = change
+    while firstOpen < open.count, open[firstOpen].explainsNothing(after: observation.at) {
+      firstOpen += 1
+    }
+    // Operations that are due now come first: an earlier one may have been masked by another change in the same list.
+    for isDue in [true, false] {
+      for index in open.indices[firstOpen...] where left != 0 {
+        let one = open[index]
+        guard observation.at >= one.from, !one.explainsNothing(after: observation.at),
+          one.hides == (left < 0), (observation.at <= one.to + OperationPushes.due) == isDue
+        else { continue }
+        explain(&left, by: index, isDue: isDue, observation, names)
+      }
+    }
+    guard left != 0 else { return }
+    let from: ServiceView.Visibility = left < 0 ? .shown : .hidden
+    let hasStrangers = hasUnloggedClients(observation)
+    let isOdd = observation.at >= oddSince
+    if !isOdd {
+      let count = state.clients.count(of: from) + state.clients.count(of: .unknown)
+      if count != abs(left) || hasStrangers {
+        state.clients.doubt(from)
+        return
+      }
+    }
+    var clients = state.clients.keys { $1 == from || $1 == .unknown }
+    let areIdentified = clients.count == abs(left) && !hasStrangers
+    if areIdentified, isOdd { clients = ordered(clients, names) }
+    if isOdd {
+      unexplained.append(
+        UnexplainedListChange(
+          at: observation.at, change: left, event: observation.event,
+          clients: clients, hasUnloggedClients: hasStrangers))
+    }
+    if areIdentified {
+      for client in clients {
+        state.clients[client] = left < 0 ? .hidden : .shown
+        if left < 0 { state.remembered.insert(names.ip(client)) }
+        recordVisibility(client, isHidden: left < 0, by: observation)
+      }
+    } else {
+      for client in clients { state.clients[client] = .unknown }
+    }
+  }
+
+  /// Attributes one unit of a list's size change to an open operation, if its target fits.
+  private mutating func explain(
+    _ change: inout Int, by index: Int, isDue: Bool, _ observation: ServiceObservation,
+    _ names: SymbolTable
+  ) {
+    let one = open[index]
+    let from: ServiceView.Visibility = one.hides ? .shown : .hidden
+    let clients = state.clients.keys {
+      ($1 == from || $1 == .unknown) && one.target.isPublished(by: $0, names)
+    }
+    let client = ordered(clients, names).first
+    // A client registered before the log begins is assumed to be the target only within the usual delay.
+    guard client != nil || isDue && hasUnloggedClients(observation) else { return }
+    open[index].done = true
+    change += one.hides ? 1 : -1
+    if let client {
+      state.clients[client] = one.hides ? .hidden : .shown
+      if one.hides {
+        state.remembered.insert(names.ip(client))
+      } else {
+        state.remembered.remove(names.ip(client))
+      }
+    }
+    recordVisibility(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
+  }
+
+  /// Records that a list hides a client or shows it again.
+  private mutating func recordVisibility(
+    _ client: ClientID, isHidden: Bool, by list: ServiceObservation, operation: Int = -1
+  ) {
+    recordTransition(
+      VisibilityTransition(
+        kind: isHidden ? .hidden : .shownAgain, client: client, instance: .none, from: list.at - 60,
+        to: list.at + 20, basis: .pushGap, cause: list.event, operation: operation,
+        wasShown: isHidden, changedAt: list.at))
+  }
+
+  /// True if the list has more instances than the log lines account for.
+  private func hasUnloggedClients(_ observation: ServiceObservation) -> Bool {
+    if observation.published >= 0 { return Int(observation.published) > state.clients.count }
+    let known = state.clients.count - state.clients.count(of: .hidden)
+    return max(Int(observation.delivered), Int(state.delivered)) > known
+  }
+
+  /// Resets every client's visibility if the sizes show that all or none are listed.
+  private mutating func resync(_ observation: ServiceObservation) {
+    if observation.published >= 0 {
+      if observation.published == observation.delivered {
+        state.clients.setAll(.shown)
+      } else if observation.delivered == 0 {
+        state.clients.setAll(.hidden)
+      }
+    }
+  }
+}
+
+extension ServiceReplay.OpenOperation {
+  /// True if the operation cannot explain any list rebuilt at or after `moment`.
+  fileprivate func explainsNothing(after moment: Instant) -> Bool {
+    done || closedAt < moment - 2_000
+  }
+}
+
+// Queries about which instances a node held.
+extension ServiceReplay {
+  /// True if the node held the operation's target at `moment`.
+  ///
+  /// Uses the surrounding transitions or, without any, the final state.
+  package func held(_ operation: Operation, at moment: Instant, _ names: SymbolTable) -> Bool {
+    let mine = transitions.filter { operation.isAbout($0, names) }
+    if let next = mine.first(where: { $0.changedAt >= moment }) { return !next.kind.isArrival }
+    if let last = mine.last { return last.kind != .gone }
+    return state.instances[operation.instance] != nil
+      || state.clients.keys.contains { operation.isAbout($0, names) }
+  }
+
+  /// When a possible target of `operation` registered, if no list has been rebuilt since; otherwise nil.
+  package func unlisted(_ operation: Operation, _ names: SymbolTable) -> Instant? {
+    state.added.filter { operation.isAbout($0.key, names) }.map(\.value.at).max()
+  }
+
+  /// Whether a gRPC client of the operation's address published the service on this node at `moment`.
+  package func heldByConnection(
+    _ operation: Operation, at moment: Instant, _ names: SymbolTable
+  ) -> Bool {
+    func isMine(_ client: ClientID) -> Bool {
+      names.isConnection(client) && operation.isAbout(client, names)
+    }
+    let next = transitions.first { isMine($0.client) && $0.changedAt >= moment }
+    return next.map { !$0.kind.isArrival } ?? state.clients.keys.contains(where: isMine)
+  }
+}

@@ -1,0 +1,391 @@
+/// Replays one node's observations of a service and attributes each change to its cause.
+///
+/// The change in a pushed list's delivered size must equal visible additions − visible removals + onlines − offlines.
+/// Any difference left after additions and removals is attributed to the service's open operations in execution order.
+/// The remainder is reported as unexplained.
+package struct ServiceReplay: Sendable {
+  package internal(set) var state: ServiceView.State
+  /// The replayed service, or `.none` if the replay only updates base states.
+  package let service: ServiceID
+  package let node: NodeID
+  /// Offlines and onlines of the service's instances, oldest first.
+  var open: [OpenOperation]
+  /// Index of the first operation that may still explain a list.
+  ///
+  /// Earlier ones are done or were closed long ago.
+  var firstOpen = 0
+  package private(set) var transitions: [VisibilityTransition] = []
+  /// Lists that shrank or grew without a known cause.
+  package internal(set) var unexplained: [UnexplainedListChange] = []
+  /// Ids of offlines whose list came together with a registration, so that its size does not show which instance it left out.
+  var ambiguousOfflines: [Int] = []
+  /// The lists that were rebuilt, oldest first, and whether one was seen before these.
+  package private(set) var lists: [ServiceObservation] = []
+  private let wasListed: Bool
+
+  /// True if transitions and lists are recorded, rather than only the final state.
+  let recordsHistory: Bool
+  /// Unexplained lists are recorded from this time on; the distant future disables that.
+  let oddSince: Instant
+
+  package struct UnexplainedListChange: Sendable {
+    package var at: Instant
+    package var change: Int
+    package var event: Citation
+    /// The clients that may have changed: previously shown ones if the list shrank, hidden ones if it grew.
+    package var clients: [ClientID]
+    /// True if the list has instances registered before the log begins, one of which may be the cause.
+    package var hasUnloggedClients: Bool
+  }
+
+  /// An offline or online that may explain what a list shows.
+  package struct OpenOperation: Sendable {
+    let id: Int
+    let target: Operation.Target
+    let hides: Bool
+    /// The period in which the operation was processed.
+    let from: Instant
+    let to: Instant
+    /// When the next operation on the same instance ended this one's observation window.
+    let closedAt: Instant
+    var done = false
+
+    @inline(__always)
+    init?(_ operation: borrowing Operation) {
+      guard let span = operation.span else { return nil }
+      id = operation.id
+      target = operation.target
+      hides = operation.kind == .offline
+      from = span.from
+      to = span.to
+      closedAt = operation.closedAt ?? .distantFuture
+    }
+  }
+
+  /// A removal or addition that no list has confirmed yet.
+  struct ClientChange {
+    var client: ClientID
+    var pending: ServiceView.PendingChange
+    var added: Bool
+  }
+
+  /// Creates a replay from an initial state and the operations that may explain later changes.
+  ///
+  /// If `oddSince` is set, only the unexplained lists from that time on are recorded.
+  init(
+    state: ServiceView.State, service: ServiceID, node: NodeID, operations: [OpenOperation],
+    oddSince: Instant? = nil
+  ) {
+    recordsHistory = oddSince == nil
+    self.oddSince = oddSince ?? .distantPast
+    self.state = state
+    self.service = service
+    self.node = node
+    open = operations
+    wasListed = state.delivered != -2
+  }
+
+  /// Creates a reusable replay that updates states without recording history.
+  init() {
+    recordsHistory = false
+    oddSince = .distantFuture
+    state = ServiceView.State()
+    service = .none
+    node = NodeID(0)
+    open = []
+    wasListed = false
+  }
+
+  /// Moves `state` into the replay to update it in place; `swapOut` moves it out again.
+  mutating func swapIn(_ state: inout ServiceView.State, operations: [OpenOperation]) {
+    swap(&self.state, &state)
+    if !operations.isEmpty || !open.isEmpty {
+      open = operations
+      firstOpen = 0
+    }
+  }
+
+  /// Reserves capacity for replaying the given number of observations.
+  mutating func reserveCapacity(_ observations: Int) {
+    lists.reserveCapacity(observations / 2)
+    transitions.reserveCapacity(observations / 2)
+  }
+
+  /// Moves the updated state back to the caller.
+  mutating func swapOut(_ state: inout ServiceView.State) { swap(&self.state, &state) }
+
+  /// This node's lists that are relevant to `operation`.
+  func lists(of operation: Operation) -> OperationPushes {
+    OperationPushes(operation, among: lists, wasListed: wasListed)
+  }
+
+  /// Records a pushed list, if history is being recorded.
+  mutating func recordList(_ list: ServiceObservation) {
+    if recordsHistory { lists.append(list) }
+  }
+
+  mutating func apply(_ observation: ServiceObservation, _ names: SymbolTable) {
+    switch observation.kind {
+    case .add: add(observation, names)
+    case .remove: remove(observation, names)
+    case .push: push(observation, names)
+    case .restart: restart(observation, names)
+    case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled: datum(observation)
+    }
+  }
+
+  /// Records the changes that no pushed list confirmed as visible 500–700 ms after their lines.
+  ///
+  /// Lists without a subscriber are not logged. The delay is that of `PushDelayTask`: 500 ms and a 100 ms tick
+  /// (docs/nacos.md, Pushes).
+  mutating func settle(_ names: SymbolTable) {
+    let all =
+      state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
+      + state.added.map { ClientChange(client: $0.key, pending: $0.value, added: true) }
+    for one in ServiceReplay.inOrder(all, names) { emit(one, rebuilt: nil, names) }
+  }
+
+  /// True if the last list has more instances than the log lines account for, both then and now.
+  ///
+  /// Both are checked because no list follows once the last subscriber has left.
+  var holdsUnloggedClients: Bool { state.unloggedCount > 0 && Int(state.published) > state.clients.count }
+
+  /// True if no line of this node names a publisher of the service.
+  var namesNoPublisher: Bool { transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty }
+
+  /// The node holds an instance that is not known to be offline.
+  var offersAny: Bool {
+    state.clients.count(of: .hidden) < state.clients.count
+      || state.instances.values.contains { $0 != .hidden }
+  }
+
+  /// The node keeps this service as 1.x data.
+  var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
+
+  /// Sorts changes by time, then by logged client id.
+  ///
+  /// Static, with names looked up before sorting, because a closure that captures a borrowed value copies it (Swift
+  /// 6.3). There is nearly always only one change.
+  static func inOrder(_ all: [ClientChange], _ names: SymbolTable) -> [ClientChange] {
+    guard all.count > 1 else { return all }
+    var texts: [(text: String, one: ClientChange)] = []
+    for one in all { texts.append((names.text(one.client), one)) }
+    texts.sort {
+      $0.one.pending.at != $1.one.pending.at
+        ? $0.one.pending.at < $1.one.pending.at : $0.text < $1.text
+    }
+    return texts.map(\.one)
+  }
+
+  // MARK: 2.x and 3.x
+
+  private mutating func add(_ observation: ServiceObservation, _ names: SymbolTable) {
+    confirmStale(before: observation.at, names)
+    let client = observation.client
+    if let gone = state.removed[client], observation.at - gone.at < 450 {
+      // Removed and added within half a second: never visible.
+      state.removed[client] = nil
+      state.clients[client] = gone.shown
+      return
+    }
+    // The set is nearly always empty, and looking up the IP address is a cache miss.
+    let remembered = !state.remembered.isEmpty && state.remembered.contains(names.ip(client))
+    let shown = remembered ? ServiceView.Visibility.unknown : .shown
+    guard state.clients.add(client, shown, at: observation.at) else { return }
+    state.pendingSince = min(state.pendingSince, observation.at)
+    state.added[client] = ServiceView.PendingChange(
+      at: observation.at, event: observation.event, shown: shown, byDisconnect: false)
+  }
+
+  private mutating func remove(_ observation: ServiceObservation, _ names: SymbolTable) {
+    confirmStale(before: observation.at, names)
+    let client = observation.client
+    if observation.isFromBefore, state.removed[client] != nil { return }
+    let held = state.clients.remove(client)
+    guard let shown = held ?? (observation.isFromBefore ? .unknown : nil) else { return }
+    if shown == .hidden { state.remembered.insert(names.ip(client)) }
+    if let added = state.added.removeValue(forKey: client), observation.at - added.at < 450 {
+      return
+    }
+    state.pendingSince = min(state.pendingSince, observation.at)
+    state.removed[client] = ServiceView.PendingChange(
+      at: observation.at, event: observation.event, shown: shown,
+      byDisconnect: observation.byDisconnect)
+  }
+
+  private mutating func restart(_ observation: ServiceObservation, _ names: SymbolTable) {
+    settle(names)
+    for client in state.clients.keys.sorted(by: { $0.rawValue < $1.rawValue }) {
+      gone(client: client, instance: .none, state.clients[client], observation)
+    }
+    for instance in state.instances.keys.sorted(by: { $0.rawValue < $1.rawValue }) {
+      gone(client: .none, instance: instance, state.instances[instance], observation)
+    }
+    let remembered = state.remembered
+    state = ServiceView.State()
+    state.remembered = remembered
+  }
+
+  private mutating func gone(
+    client: ClientID, instance: InstanceID, _ shown: ServiceView.Visibility?,
+    _ observation: ServiceObservation
+  ) {
+    recordTransition(
+      VisibilityTransition(
+        kind: .gone, client: client, instance: instance, from: observation.at, to: observation.at,
+        basis: .clientLine, cause: observation.event, wasShown: shown != .hidden,
+        byDisconnect: true, byRestart: true, changedAt: observation.at))
+  }
+
+  /// Confirms changes that no pushed list followed within 3 s, which means that the service has no subscriber.
+  mutating func confirmStale(before now: Instant, _ names: SymbolTable) {
+    guard state.pendingSince < now - 3_000 else { return }
+    var stale: [ClientChange] = []
+    state.pendingSince = .distantFuture
+    for (client, pending) in state.removed {
+      collectIfStale(pending, of: client, added: false, now, &stale)
+    }
+    for (client, pending) in state.added { collectIfStale(pending, of: client, added: true, now, &stale) }
+    for one in recordsHistory ? ServiceReplay.inOrder(stale, names) : stale {
+      if recordsHistory { emit(one, rebuilt: nil, names) }
+      if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }
+    }
+    // The next list is compared with the one that would have been pushed now.
+    guard state.delivered >= 0 else { return }
+    let growth = stale.reduce(0) { $0 + ($1.pending.shown != .shown ? 0 : $1.added ? 1 : -1) }
+    state.delivered = max(0, state.delivered + Int32(growth))
+  }
+
+  private mutating func collectIfStale(
+    _ pending: ServiceView.PendingChange, of client: ClientID, added: Bool, _ now: Instant,
+    _ stale: inout [ClientChange]
+  ) {
+    if now - pending.at > 3_000 {
+      stale.append(ClientChange(client: client, pending: pending, added: added))
+    } else {
+      state.pendingSince = min(state.pendingSince, pending.at)
+    }
+  }
+
+  mutating func emit(_ one: ClientChange, rebuilt: ServiceObservation?, _ names: SymbolTable) {
+    let pending = one.pending
+    if one.added {
+      if let rebuilt {
+        record(.appeared, one.client, rebuilt, pending, names)
+      } else {
+        var transition = VisibilityTransition(
+          kind: pending.shown == .unknown ? .bornHidden : .appeared, client: one.client,
+          instance: .none, from: pending.at + 400, to: pending.at + 750, basis: .clientLine,
+          cause: pending.event, changedAt: pending.at)
+        if pending.shown == .unknown { return }
+        transition.wasShown = false
+        recordTransition(transition)
+      }
+      return
+    }
+    var transition = VisibilityTransition(
+      kind: .gone, client: one.client, instance: .none, from: pending.at + 400,
+      to: pending.at + 750, basis: .clientLine,
+      cause: pending.event, list: rebuilt?.event,
+      changedAt: pending.at)
+    if let rebuilt {
+      transition.from = rebuilt.at - 60
+      transition.to = rebuilt.at + 20
+      transition.basis = .pushGap
+    }
+    transition.wasShown = pending.shown != .hidden
+    transition.byDisconnect = pending.byDisconnect
+    recordTransition(transition)
+  }
+
+  mutating func record(
+    _ kind: VisibilityTransition.Kind, _ client: ClientID, _ rebuilt: ServiceObservation,
+    _ pending: ServiceView.PendingChange, _ names: SymbolTable
+  ) {
+    var transition = VisibilityTransition(
+      kind: kind, client: client, instance: .none, from: rebuilt.at - 60, to: rebuilt.at + 20,
+      basis: .pushGap, cause: pending.event, list: rebuilt.event, changedAt: pending.at)
+    transition.wasShown = false
+    recordTransition(transition)
+  }
+
+  mutating func recordTransition(_ transition: VisibilityTransition) {
+    if recordsHistory { transitions.append(transition) }
+  }
+
+  // MARK: 1.x
+
+  private mutating func datum(_ observation: ServiceObservation) {
+    let instance = observation.instance
+    let before = state.instances[instance]
+    var transition = VisibilityTransition(
+      kind: .appeared, client: .none, instance: instance, from: observation.at - 20,
+      to: observation.at + 60, basis: .datum, cause: observation.event,
+      changedAt: observation.at)
+    switch observation.kind {
+    case .datumAdded:
+      state.instances[instance] = .shown
+      if observation.isFromBefore { return }
+      guard before == nil else { return }
+      transition.wasShown = false
+    case .datumRemoved:
+      // A removal line proves that the instance existed.
+      guard let before = before ?? (observation.isFromBefore ? .shown : nil) else { return }
+      state.instances[instance] = nil
+      transition.kind = .gone
+      transition.wasShown = before != .hidden
+    case .datumDisabled:
+      state.instances[instance] = .hidden
+      guard before != .hidden, !observation.isFromBefore else { return }
+      if let last = transitions.last, last.instance == instance, last.kind == .appeared,
+        last.changedAt == observation.at
+      {
+        transitions[transitions.count - 1].kind = .bornHidden
+        return
+      }
+      transition.kind = .hidden
+    case .datumEnabled:
+      state.instances[instance] = .shown
+      guard before != .shown else { return }
+      transition.kind = .shownAgain
+      transition.wasShown = false
+    default: return
+    }
+    recordTransition(transition)
+  }
+}
+
+/// Caches the replays of recently queried services while the cluster state does not change.
+///
+/// Many simultaneous operations can concern the same service.
+package struct ReplayCache {
+  /// Maximum number of cached services; the cache is cleared when it is full.
+  private static let maxCount = 16
+
+  private var replays: [ServiceID: [ServiceReplay]] = [:]
+  private var odd: [ServiceID: (since: Instant, lists: [ServiceReplay.UnexplainedListChange])] = [:]
+
+  /// The cached `ClusterState.replays` of a service; all calls must pass the same moment.
+  package mutating func of(
+    _ service: ServiceID, until moment: Instant = .distantFuture, _ clusterState: ClusterState
+  ) -> [ServiceReplay] {
+    if let known = replays[service] { return known }
+    if replays.count >= ReplayCache.maxCount { replays.removeAll(keepingCapacity: true) }
+    let made = clusterState.replays(service, until: moment)
+    replays[service] = made
+    return made
+  }
+
+  /// The lists of a service with an unexplained size change within `time`.
+  mutating func unexplained(
+    _ service: ServiceID, in time: ClosedRange<Instant>, _ clusterState: ClusterState
+  ) -> [ServiceReplay.UnexplainedListChange] {
+    if odd[service]?.since ?? .distantFuture > time.lowerBound {
+      odd[service] = (time.lowerBound, clusterState.unexplained(service, since: time.lowerBound))
+    }
+    return odd[service]?.lists.filter { time.contains($0.at) } ?? []
+  }
+
+  /// Invalidates the cached results for a service.
+  mutating func forget(_ service: ServiceID) { (replays[service], odd[service]) = (nil, nil) }
+}

@@ -1,0 +1,294 @@
+/// Stores the observations of all services, with one view per node and service.
+///
+/// The latest 75 s are queued in arrival order: a large cluster produces thousands of observations per second over a
+/// thousand lists, and sequential writes avoid a cache miss for each. Older observations are folded into the base state
+/// of their view, or retained separately until the service's open operations are evaluated.
+///
+///     rows:  … │ folded │ of any view, each naming the one before it of its view │ newest
+///
+/// The views are split into ten partitions with one queue each. One partition is folded per second, because folding all
+/// at once would stall processing for several milliseconds.
+package struct ServiceViews: Sendable {
+  /// How far beyond the fold limit rows are scanned for lists that were pushed late, in ms.
+  private static let latePushMarginMs: Int64 = 5_000
+
+  /// Longest gap between the lists that a node rebuilds for one change, in ms.
+  ///
+  /// The next change is pushed at least 500 ms later (`pushTaskDelay`).
+  static let oneChange: Int64 = 100
+
+  package private(set) var views: [ServiceView] = []
+  private static let parts = 10
+  /// One queue of observations per partition; a view uses its index modulo `parts`.
+  private var rows = ContiguousArray(repeating: Queue<9, PackedObservation>(), count: parts)
+  /// When each partition was last folded.
+  private var foldedAt = ContiguousArray(repeating: Instant.distantPast, count: parts)
+  /// A summary of each view's latest observations.
+  private var newest: ContiguousArray<ViewSummary> = []
+  /// Older observations of views whose service has open operations, by view, oldest first.
+  private var held: [[ServiceObservation]] = []
+  private var spare = RowsByView()
+
+  package init() {}
+
+  /// Adds an empty view and returns its index.
+  package mutating func add(service: ServiceID, node: NodeID) -> Int {
+    views.append(ServiceView(service: service, node: node))
+    newest.append(ViewSummary())
+    held.append([])
+    return views.count - 1
+  }
+
+  /// Number of retained observations.
+  package var observationCount: Int {
+    var count = held.reduce(0) { $0 + $1.count }
+    for part in rows { count += part.indices.count { !part[$0].isFolded } }
+    return count
+  }
+
+  /// Appends an observation to `view` for a change that happened `lag` ms before the event.
+  ///
+  /// `inout` only to avoid a copy, as in `ClusterState.observe`.
+  ///
+  /// - Returns: True for a pushed list whose sizes additions and removals alone do not explain.
+  @discardableResult
+  package mutating func append(
+    _ event: inout Event, _ kind: ServiceObservation.Kind, lag: Int64 = 0, marks: ObservationFlags = [], view: Int
+  ) -> Bool {
+    let part = view % ServiceViews.parts
+    if kind == .push, isRedundantPush(event, at: event.at - lag, marks, view) { return false }
+    let number = rows[part].end
+    let before = newest[view].row
+    let back = before == 0 ? 0 : UInt32(clamping: number - (before - 1))
+    rows[part].append(PackedObservation(&event, kind, lag: lag, marks: marks, view: view, back: back))
+    newest[view].row = number + 1
+    newest[view].endsInList = kind == .push
+    switch kind {
+    case .push:
+      newest[view].rebuilt = UInt32(truncatingIfNeeded: (event.at - lag).milliseconds)
+      newest[view].marks = marks.rawValue
+      return newest[view].list(published: event.publishedSize, delivered: event.listSize)
+    case .add, .datumAdded, .datumEnabled: newest[view].grow(by: 1)
+    case .remove, .datumRemoved, .datumDisabled: newest[view].grow(by: -1)
+    // A new process holds nothing.
+    case .restart: newest[view].growth = -max(0, newest[view].delivered)
+    }
+    return false
+  }
+
+  /// True if a push is redundant: of the lists sent to each subscriber for one change, only the longest is stored.
+  ///
+  /// A subscriber with a shorter list asked for only some clusters (docs/nacos.md, Pushes). Shorter lists that were
+  /// already stored are discarded.
+  private mutating func isRedundantPush(
+    _ event: Event, at moment: Instant, _ marks: ObservationFlags, _ view: Int
+  ) -> Bool {
+    guard newest[view].isOfSameChange(event, at: moment, marks) else { return false }
+    if newest[view].delivered >= event.listSize { return true }
+    let part = view % ServiceViews.parts
+    while newest[view].row > rows[part].first {
+      let number = newest[view].row - 1
+      let last = rows[part][number]
+      guard last.kind == .push, !last.isFolded, abs(moment - last.at) <= ServiceViews.oneChange,
+        Int32(bitPattern: last.subject) == event.publishedSize,
+        last.marks & 3 == marks.rawValue, last.delivered < event.listSize
+      else { return false }
+      rows[part].change(number..<number + 1) { _, row in
+        row.marks |= 128
+        return true
+      }
+      newest[view].row = last.back == 0 ? 0 : number - Int(last.back) + 1
+    }
+    return false
+  }
+
+  /// True if a push delivers fewer instances than the view's last list although nothing was added or removed.
+  func isShorter(_ event: Event, than view: Int) -> Bool {
+    let last = newest[view]
+    return event.publishedSize >= 0 && !last.hasChanged && last.published == event.publishedSize
+      && event.listSize < last.delivered
+  }
+
+  /// True if the observations leave the view without instances.
+  ///
+  /// This may be wrong if the log begins mid-run.
+  func isEmptied(_ view: Int) -> Bool {
+    let last = newest[view]
+    return max(0, last.delivered) + last.growth <= 0
+  }
+
+  /// The one-based position of a view's newest row.
+  func newestRow(_ view: Int) -> Int { newest[view].row }
+
+  /// Size of the last list pushed of a view; -1 before the first.
+  package func lastDelivered(_ view: Int) -> Int32 { newest[view].delivered }
+
+  /// The most instances that any of these views showed at a time.
+  func peakInstanceCount(of views: [Int32]) -> Int {
+    views.reduce(0) { max($0, Int(newest[Int($1)].peakCount)) }
+  }
+
+  /// True if the latest observations leave all these views without instances.
+  ///
+  /// False if no view ever named a publisher.
+  func areEmpty(_ views: [Int32]) -> Bool {
+    var isNamed = false
+    for view in views {
+      let last = newest[Int(view)]
+      guard last.namesClients else { continue }
+      isNamed = true
+      guard last.delivered < 0 ? last.growth <= 0 : last.delivered == 0 || last.growth < 0 else {
+        return false
+      }
+    }
+    return isNamed
+  }
+
+  /// True if the last list of `view` before `moment` had an instance and no client has left since.
+  ///
+  /// Also false if only a replay could decide.
+  /// - Complexity: O(observations kept of that view)
+  func showedAny(_ view: Int, at moment: Instant) -> Bool {
+    guard held[view].isEmpty else { return false }
+    let rows = rows[view % ServiceViews.parts]
+    var number = newest[view].row - 1
+    while number >= rows.first, !rows[number].isFolded {
+      let row = rows[number]
+      if row.at <= moment {
+        if row.kind == .push { return row.delivered > 0 }
+        guard row.kind == .add else { return false }
+      }
+      guard row.back > 0 else { break }
+      number -= Int(row.back)
+    }
+    return views[view].base.delivered > 0
+  }
+
+  /// Folds observations older than `ServiceView.retentionMs` into the base states, preserving the effects of closed
+  /// operations.
+  ///
+  /// For a service with open operations, age is measured from the oldest of them. Called every second; each call folds
+  /// one partition, plus any that missed their turn.
+  /// - Complexity: O(observations of the last round)
+  package mutating func fold(at now: Instant, operations: OperationStore, names: SymbolTable) {
+    let turn = Int(now.milliseconds / 1000 % Int64(ServiceViews.parts))
+    for part in 0..<ServiceViews.parts
+    where part == turn || now - foldedAt[part] >= ServiceViews.round {
+      foldedAt[part] = now
+      fold(part: part, at: now, operations, names)
+    }
+  }
+
+  /// Interval between two folds of the same view, in ms.
+  private static let round = Int64(parts) * 1000
+
+  /// When the least recently folded partition was folded.
+  var foldedAtLeast: Instant { foldedAt.min() ?? .distantPast }
+
+  private mutating func fold(part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable) {
+    let limit = now - ServiceView.retentionMs
+    var replay = ServiceReplay()
+    for view in stride(from: part, to: held.count, by: ServiceViews.parts) where !held[view].isEmpty
+    {
+      release(view, &replay, at: now, operations, names)
+    }
+    let oldest = rows[part].first
+    guard oldest < rows[part].end, rows[part][oldest].cited < limit + ServiceViews.latePushMarginMs else {
+      return
+    }
+    // The buffer is reused for the next partition.
+    var due = RowsByView()
+    swap(&due, &spare)
+    defer { swap(&due, &spare) }
+    due.removeAll(viewCount: views.count / ServiceViews.parts + 1)
+    // All rows before this position are folded.
+    var leading = oldest
+    rows[part].change(rows[part].indices) { number, row in
+      guard row.cited < limit + ServiceViews.latePushMarginMs else { return false }
+      if !row.isFolded, row.at < limit {
+        due.append(number, at: row.at, of: Int(row.view) / ServiceViews.parts)
+        row.marks |= 128
+      }
+      if leading == number, row.isFolded { leading += 1 }
+      return true
+    }
+    due.order()
+    for group in 0..<due.groups {
+      let view = due.viewIndex(group) * ServiceViews.parts + part
+      fold(view, due, due.range(group), &replay, operations, names, at: now)
+    }
+    rows[part].drop(before: leading)
+  }
+
+  /// Folds the observations of a view that are due.
+  private mutating func fold(
+    _ view: Int, _ due: borrowing RowsByView, _ range: Range<Int>, _ replay: inout ServiceReplay,
+    _ operations: OperationStore, _ names: SymbolTable, at now: Instant
+  ) {
+    let limit = operations.foldLimit(views[view].service, at: now)
+    let rows = rows[view % ServiceViews.parts]
+    var next = range.lowerBound
+    if held[view].isEmpty {
+      while next < range.upperBound, due[next].at < limit { next += 1 }
+      views[view].fold(&replay, operations.switches(of: views[view].service)) { replay in
+        for i in range.lowerBound..<next {
+          replay.apply(ServiceViews.unpack(rows[due[i].number]), names)
+        }
+      }
+    }
+    guard next < range.upperBound else { return }
+    held[view] += (next..<range.upperBound).map {
+      ServiceViews.unpack(rows[due[$0].number])
+    }
+    held[view].sort { $0.at < $1.at }
+  }
+
+  /// Folds the retained observations of a view that no operation needs any more.
+  private mutating func release(
+    _ view: Int, _ replay: inout ServiceReplay, at now: Instant, _ operations: OperationStore,
+    _ names: SymbolTable
+  ) {
+    let kept = held[view]
+    let limit = operations.foldLimit(views[view].service, at: now)
+    let count = kept.firstIndex { $0.at >= limit } ?? kept.count
+    guard count > 0 else { return }
+    views[view].fold(&replay, operations.switches(of: views[view].service)) { replay in
+      for observation in kept[..<count] { replay.apply(observation, names) }
+    }
+    held[view] = Array(kept[count...])
+  }
+
+  /// The retained observations of a view up to `moment`, oldest first.
+  /// - Complexity: O(n log n)
+  package func observations(of view: Int, until moment: Instant = .distantFuture) -> [ServiceObservation] {
+    var found: [ServiceObservation] = []
+    found.reserveCapacity(ServiceViews.initialCapacity)
+    let rows = rows[view % ServiceViews.parts]
+    var number = newest[view].row - 1
+    while number >= rows.first {
+      let row = rows[number]
+      if !row.isFolded, row.at <= moment { found.append(ServiceViews.unpack(row)) }
+      guard row.back > 0 else { break }
+      number -= Int(row.back)
+    }
+    found.reverse()
+    found.insert(contentsOf: held[view].prefix { $0.at <= moment }, at: 0)
+    var isOrdered = true
+    for i in found.indices.dropFirst() where found[i - 1].at > found[i].at { isOrdered = false }
+    if isOrdered { return found }
+    let order = found.indices.sorted { (found[$0].at, $0) < (found[$1].at, $1) }
+    return order.map { found[$0] }
+  }
+
+  /// Initial capacity, enough for the observations of most views.
+  private static let initialCapacity = 64
+
+  /// Replays a view up to `moment`, attributing its changes to `operations`.
+  /// - Complexity: O(observations kept + operations given)
+  package func replay(
+    _ view: Int, _ operations: [ServiceReplay.OpenOperation] = [], until moment: Instant = .distantFuture,
+    names: SymbolTable
+  ) -> ServiceReplay {
+    views[view].replay(observations(of: view, until: moment), operations, names: names)
+  }
+}

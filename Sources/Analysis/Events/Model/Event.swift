@@ -1,0 +1,298 @@
+/// A typed, fixed-size fact extracted from one log record.
+///
+/// `EventKind` documents which fields each kind fills; unused fields are `none` or 0.
+public struct Event: BitwiseCopyable, Sendable {
+  /// The event's time on the reference clock; equal to `written` until `Timelines` corrects it.
+  ///
+  /// For an access log line, this is the second in which the request ended.
+  public var at: Instant
+  /// The time by the node's own clock, converted to UTC with the node's time zone.
+  public var written: Instant
+  /// The request's duration in ms for an access log line, so it may have begun that long before `at`; otherwise 0.
+  public var took: UInt32
+  /// The node that logged the event.
+  public var node: NodeID
+  /// The kind of the event, which determines the meaning of the generic fields.
+  public var kind: EventKind
+  /// The log that contains the event's record.
+  public var log: LogKind
+  /// The event's Boolean attributes.
+  public var flags: EventFlags
+  /// HTTP status of an access-log line, else 0.
+  public var status: UInt16
+  /// The record's position among those with the same timestamp and digest in its source; part of a finding's id.
+  public var ordinal: UInt16
+  /// The service that the event concerns.
+  public var service: ServiceID
+  /// The instance that the event concerns.
+  public var instance: InstanceID
+  /// The client that the event concerns.
+  public var client: ClientID
+  /// The other node, as the record names it.
+  public var peer: NameID
+  /// A name whose meaning depends on `kind`.
+  public var name: NameID
+  /// A second name whose meaning depends on `kind`.
+  public var other: NameID
+  /// The first of four numbers whose meaning depends on `kind`.
+  public var a: Int64
+  /// The second number whose meaning depends on `kind`.
+  public var b: Int64
+  /// The third number whose meaning depends on `kind`.
+  public var c: Int32
+  /// The fourth number whose meaning depends on `kind`.
+  public var d: Int32
+  /// The hash of the record's raw bytes, from which finding ids are derived.
+  public var digest: UInt64
+  /// The location of the event's record in its log file.
+  public var evidence: RecordRef
+
+  /// A placeholder event for initialising storage that will be overwritten.
+  @inlinable public static var placeholder: Event {
+    Event(
+      written: Instant(0), node: NodeID(0), log: .unknown, kind: .none,
+      evidence: RecordRef(source: SourceID(0), file: 0, offset: 0, length: 0, line: 0))
+  }
+
+  /// Creates an event with its time, origin and kind, leaving all other fields empty.
+  ///
+  /// Inlined, because an event built out of line is copied, which reads it back before the writes complete.
+  @inlinable
+  public init(written: Instant, node: NodeID, log: LogKind, kind: EventKind, evidence: RecordRef) {
+    at = written
+    self.written = written
+    took = 0
+    self.node = node
+    self.kind = kind
+    self.log = log
+    // Assigned explicitly: from another module, default property values are function calls (Swift 6.3).
+    flags = EventFlags(rawValue: 0)
+    status = 0
+    ordinal = 0
+    service = .none
+    instance = .none
+    client = .none
+    peer = .none
+    name = .none
+    other = .none
+    a = 0
+    b = 0
+    c = 0
+    d = 0
+    digest = 0
+    self.evidence = evidence
+  }
+}
+
+/// The Boolean attributes of an event.
+public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
+  /// The bit mask, with one bit per flag.
+  public let rawValue: UInt16
+  /// Creates flags from a bit mask.
+  public init(rawValue: UInt16) { self.rawValue = rawValue }
+  /// Whether all of `flags` are set; implemented here so that other modules can inline it.
+  @inline(__always)
+  public func contains(_ flags: EventFlags) -> Bool { rawValue & flags.rawValue == flags.rawValue }
+  /// A node's forwarded copy or internal call: `nofix=1`, or an agent that contains `Nacos-Server`.
+  package static let forwarded = EventFlags(rawValue: 1)
+  /// The record contains `enabled=true` or `enable=true`.
+  package static let enabled = EventFlags(rawValue: 2)
+  /// The record contains `enabled=false`.
+  package static let disabled = EventFlags(rawValue: 4)
+  /// The record contains `ephemeral=false`.
+  package static let persistent = EventFlags(rawValue: 8)
+  /// The request came from a loopback address.
+  package static let loopback = EventFlags(rawValue: 16)
+  /// The request came through the console (browser agent, `/v3/console`, or `?&accessToken=`).
+  package static let console = EventFlags(rawValue: 32)
+  /// API version 2 (`/v2/`).
+  package static let v2 = EventFlags(rawValue: 64)
+  /// API version 3 (`/v3/`).
+  package static let v3 = EventFlags(rawValue: 128)
+  /// The operation succeeded (`result: true`).
+  package static let ok = EventFlags(rawValue: 256)
+  /// The old and new values are equal; on a `loggedError`, the line also produces another event.
+  package static let same = EventFlags(rawValue: 512)
+  /// A push for one new subscriber, not for a change.
+  package static let forSubscriber = EventFlags(rawValue: 1024)
+  /// The query names neither an instance nor a service, so the parameters are in a request body that was not logged.
+  package static let bodyHidden = EventFlags(rawValue: 2048)
+  /// The response size shows that a heartbeat was answered with "unknown instance" (code 20404 or 21003).
+  package static let unknownInstance = EventFlags(rawValue: 4096)
+  /// The record arrived after the merged timeline had stopped waiting for it.
+  package static let late = EventFlags(rawValue: 8192)
+  /// The query of an update or a removal has a non-empty `accessToken`.
+  package static let hasToken = EventFlags(rawValue: 32_768)
+}
+
+// Named accessors for the kind-specific numbers of an event.
+
+// Requests
+extension Event {
+  /// The HTTP response size in bytes, or -1 if it was not logged.
+  @inlinable public var responseSize: Int64 { a }
+  /// The context path of a request about an instance: nil for `/nacos`, `.none` for the root.
+  package var contextPath: NameID? {
+    get { d == 0 ? nil : NameID(UInt32(bitPattern: d &- 1)) }
+    set { d = newValue.map { Int32(bitPattern: $0.rawValue &+ 1) } ?? 0 }
+  }
+  /// Whether a switch change applies only to the node that received the request.
+  package var appliesToOneNode: Bool { b == 1 }
+  /// The purpose of a `peerRequest` event.
+  package var peerRequest: PeerRequestKind { PeerRequestKind(rawValue: b) ?? .other }
+}
+
+// Pushes
+extension Event {
+  /// The time in ms from rebuilding the instance list to logging the push.
+  @inlinable public var sinceRebuilt: Int64 { a }
+  /// The time in ms from a change until the push reached the subscriber.
+  @inlinable public var pushDelay: Int64 { b }
+  /// The number of instances in a push.
+  @inlinable public var listSize: Int32 { c }
+  /// The number of instances before hidden ones were filtered out of a push, or -1 if it was not logged.
+  @inlinable public var publishedSize: Int32 { d }
+}
+
+// Logged errors
+extension Event {
+  /// The index of the pattern that defines a `loggedError`, or -1 if none matched.
+  package var errorPattern: Int { Int(a) }
+  /// The index of the pattern that identifies the error's cause, or nil if the cause is unknown.
+  package var reasonPattern: Int? { b < 0 ? nil : Int(b) }
+  /// Whether a `loggedError` has the level ERROR or higher.
+  package var isError: Bool { c == 1 }
+  /// Whether this is a `loggedError` whose line also produces another event.
+  package var hasCompanionEvent: Bool { kind == .loggedError && flags.contains(.same) }
+}
+
+// Instances
+extension Event {
+  /// The instance's new or requested weight, or nil if it was not logged.
+  package var weight: InstanceWeight? { InstanceWeight(stored: c) }
+  /// The instance's weight before the change.
+  package var formerWeight: InstanceWeight? { InstanceWeight(stored: d) }
+  /// Whether an update leaves omitted parameters unchanged; otherwise an omitted `enabled` means true.
+  package var isPartial: Bool { b == 1 }
+  /// Whether a removal used the 3.x client API rather than the admin API.
+  package var usesClientAPI: Bool { b == 1 }
+  /// The time of a removed instance's last heartbeat by the server's clock, or nil if it was not logged.
+  package var lastBeat: Instant? { a > 0 ? Instant(a) : nil }
+  /// Whether a removal failed because the node's own HTTP client has stopped.
+  package var isOwnClientDead: Bool { b == 1 }
+  /// Whether an `autoDeleteFailed` happened because the node answered its own request with 401 or 403.
+  package var isOwnRequestRefused: Bool { b == 2 }
+}
+
+// Lists of 1.x, members, raft groups, zones
+extension Event {
+  /// Whether the event comes from the first datum of its key in this source, and so shows existing state rather than a
+  /// change.
+  @inlinable public var isFromFirstDatum: Bool { b == 1 }
+  /// How many members are in the new list.
+  @inlinable public var memberCount: Int64 { a }
+  /// How many members were in the old list.
+  @inlinable public var oldMemberCount: Int64 { b }
+  /// The size of the raft group that the node now leads, or 0 if it was not logged.
+  @inlinable public var groupSize: Int64 { b }
+  /// Whether the node logs this line repeatedly for as long as the condition lasts.
+  @inlinable public var isRepeated: Bool { b == 1 }
+  /// Whether a standalone node also logs this line.
+  @inlinable public var alsoOccursStandalone: Bool { b == 1 }
+  /// Whether a `nodeStarting` event is a start in cluster mode with an empty member list.
+  var startsWithoutMembers: Bool { b == 1 }
+  /// Whether a leader steps down because its group lost its majority.
+  @inlinable public var hasLostMajority: Bool { b == 1 }
+  /// The time zone of a `zoneSeen` event, in minutes east of UTC.
+  @inlinable public var zoneMinutes: Int64 { a }
+  /// Whether the time zone was explicit in a timestamp, rather than inferred from an epoch value in a message.
+  @inlinable public var isZoneWritten: Bool { b == 1 }
+  /// Whether the time zone is only a guess from a number that looks like an epoch time.
+  @inlinable public var isZoneLikely: Bool { b == 3 }
+}
+
+/// The events from one read of a source, in file order, before they are merged into the timeline.
+///
+///     heads:   16 bytes each: read for every event
+///     packed:  64 bytes each
+///     wide:    the few events that cannot be packed
+///
+/// A batch is reused. It owns its memory, which avoids copy-on-write checks.
+package struct EventBatch: ~Copyable, Sendable {
+  /// The few fields that are read for every event in a batch.
+  package struct EventHeader: BitwiseCopyable, Sendable {
+    /// The logged timestamp in milliseconds.
+    package var written: Int64
+    /// Index in `wide`; -1 when the event is packed.
+    package var wide: Int32 = -1
+    /// The log that contains the event's record.
+    package var log: LogKind
+
+    init(_ written: Int64, _ log: LogKind) {
+      self.written = written
+      self.log = log
+    }
+  }
+
+  /// The header of each event.
+  package private(set) var heads = ReusableBuffer<EventHeader>()
+  /// The packed form of each event; incomplete for events that are also in `wide`.
+  package private(set) var packed = ReusableBuffer<PackedEvent>()
+  /// The events that cannot be packed without loss; their headers hold their indices.
+  package private(set) var wide: [Event] = []
+  /// The source shared by all events of the batch.
+  private var source = SourceID(0)
+  private var node = NodeID(0)
+
+  package init() {}
+
+  /// Creates a batch from events that share one source.
+  package init(_ events: some Sequence<Event>) { for event in events { append(event) } }
+
+  package var count: Int { heads.count }
+
+  /// Removes all events, keeping the allocated capacity.
+  package mutating func removeAll() {
+    heads.removeAll()
+    packed.removeAll()
+    if !wide.isEmpty { wide.removeAll(keepingCapacity: true) }
+  }
+
+  /// Appends an event, which must have the same source as the others.
+  package mutating func append(_ event: Event) {
+    source = event.evidence.source
+    node = event.node
+    var head = EventHeader(event.written.milliseconds, event.log)
+    if !PackedEvent.canRepresent(event) {
+      head.wide = Int32(wide.count)
+      wide.append(event)
+    }
+    heads.append(head)
+    packed.append(PackedEvent(event))
+  }
+
+  /// Appends the event made from a draft and its interned names.
+  @inline(__always)
+  mutating func append(
+    _ draft: inout EventDraft, node: NodeID, log: LogKind, ordinal: UInt16, _ named: EventExtractor.InternedNames
+  ) {
+    source = draft.source
+    self.node = node
+    heads.append(EventHeader(draft.written, log))
+    let place = packed.extend()
+    packed[place].fill(&draft, ordinal: ordinal, named)
+  }
+
+  /// The unpacked event at `index`.
+  package subscript(_ index: Int) -> Event {
+    let head = heads[index]
+    guard head.wide < 0 else { return wide[Int(head.wide)] }
+    var event = Event.placeholder
+    packed[index].unpack(
+      into: &event, written: head.written, node: node, log: head.log, source: source)
+    return event
+  }
+
+  /// All events of the batch, unpacked.
+  package var all: [Event] { (0..<count).map { self[$0] } }
+}

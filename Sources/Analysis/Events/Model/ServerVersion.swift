@@ -1,0 +1,200 @@
+/// A Nacos version, as major, minor and patch numbers.
+package struct ServerVersion: Comparable, Sendable, Hashable {
+  package let major: Int
+  package let minor: Int
+  package let patch: Int
+
+  package init(_ major: Int, _ minor: Int, _ patch: Int = 0) {
+    self.major = major
+    self.minor = minor
+    self.patch = patch
+  }
+
+  /// Parses a version such as `2.3.2` or `v3.1.0-bugfix`; nil unless it starts with at least two numbers.
+  package init?(_ text: Span<UInt8>) {
+    var numbers = [0, 0, 0]
+    var place = 0
+    var digits = 0
+    var at = text.count > 0 && text[0] == UInt8(ascii: "v") ? 1 : 0
+    while at < text.count {
+      let digit = text[at] &- UInt8(ascii: "0")
+      if digit < 10, digits < 4 {
+        numbers[place] = numbers[place] * 10 + Int(digit)
+        digits += 1
+      } else if text[at] == UInt8(ascii: "."), digits > 0, place < 2 {
+        place += 1
+        digits = 0
+      } else {
+        break
+      }
+      at += 1
+    }
+    guard place > 1 || place == 1 && digits > 0 else { return nil }
+    self.init(numbers[0], numbers[1], numbers[2])
+  }
+
+  /// Parses a version string such as `2.3.2`; nil unless it starts with at least two numbers.
+  package init?(_ text: String) {
+    var copy = text
+    guard let version = copy.withUTF8({ unsafe ServerVersion(Span(_unsafeElements: $0)) }) else {
+      return nil
+    }
+    self = version
+  }
+
+  /// The version with all three numbers, such as `3.2.0`.
+  package var text: String { "\(major).\(minor).\(patch)" }
+
+  package static func < (a: ServerVersion, b: ServerVersion) -> Bool {
+    (a.major, a.minor, a.patch) < (b.major, b.minor, b.patch)
+  }
+}
+
+/// A Nacos behaviour that was introduced in a specific release and affects the analysis.
+///
+/// Rules and texts take all such facts from here, and bugs from `KnownBug`. A test checks that docs/nacos.md has the
+/// same table.
+package enum VersionFact: CaseIterable, Sendable {
+  case patchForwarded
+  case instancesApart
+  case offlineOutlives
+  case upgradeOptional
+  case publishedSize
+  case microseconds
+  case operatorAPIsOff
+  case legacyAPIsGone
+  case writesForwarded
+
+  /// The first release with this behaviour.
+  package var since: ServerVersion {
+    switch self {
+    case .patchForwarded: ServerVersion(1, 4, 1)
+    case .instancesApart: ServerVersion(2, 0, 0)
+    case .offlineOutlives, .upgradeOptional: ServerVersion(2, 1, 0)
+    case .publishedSize: ServerVersion(2, 1, 1)
+    case .microseconds, .operatorAPIsOff: ServerVersion(3, 0, 0)
+    case .legacyAPIsGone: ServerVersion(3, 2, 0)
+    case .writesForwarded: ServerVersion(3, 2, 2)
+    }
+  }
+
+  /// The HTTP status of a request rejected because of this behaviour, or nil if it rejects none.
+  package var status: UInt16? {
+    switch self {
+    case .operatorAPIsOff: 410
+    case .legacyAPIsGone: 404
+    default: nil
+    }
+  }
+
+  /// The HTTP status for removed v1 paths, returned by a filter that finds no handler method.
+  package static let firstAPIGone: UInt16 = 501
+
+  /// Whether an HTTP status may indicate a disabled or removed API.
+  package static func isGone(_ status: UInt16) -> Bool {
+    [firstAPIGone, legacyAPIsGone.status, operatorAPIsOff.status].contains(status)
+  }
+
+  /// The description of the behaviour, as in docs/nacos.md.
+  package var summary: String {
+    switch self {
+    case .patchForwarded: "PATCH requests are forwarded to the responsible node"
+    case .instancesApart: "each instance is stored by itself, not with the list of its service"
+    case .offlineOutlives:
+      "the offline state is kept for 60 s after the instance goes away (also on 2.0.x after it logs `Upgrade to 2.0.X`)"
+    case .upgradeOptional:
+      "nodes work with 1.x nodes only if `nacos.core.support.upgrade.from.1x=true` is set, and from 2.2 not at all"
+    case .publishedSize: "pushes say how many instances the whole service has"
+    case .microseconds: "durations in access logs are in microseconds, for every path"
+    case .operatorAPIsOff:
+      "the v1 and v2 APIs for operators return 410, unless they are switched on"
+    case .legacyAPIsGone:
+      "the v1 and v2 APIs are gone: v1 paths return 501, v2 paths return 404"
+    case .writesForwarded:
+      "v3 registrations and removals over HTTP are forwarded to the responsible node"
+    }
+  }
+}
+
+extension ServerVersion {
+  /// Whether this release has the given behaviour.
+  package func has(_ fact: VersionFact) -> Bool { self >= fact.since }
+
+  /// The version without a zero patch number: `3.2` for 3.2.0, but `3.2.2` in full.
+  package var short: String { patch == 0 ? "\(major).\(minor)" : text }
+}
+
+/// A known Nacos bug that shows in the logs; the raw value is its GitHub issue number.
+///
+/// Rules and texts take the affected releases from here. A test checks that docs/nacos.md has the same table.
+package enum KnownBug: Int, CaseIterable, Sendable {
+  case neverRemoved = 4829
+  case deadHTTPClient = 7698
+  case removedByOthers = 5169
+  case offlineLostByReconnect = 10975
+  case offlineLostByRestart = 11890
+  case verificationFails = 10056
+  case cutClientStays = 10773
+  case writesStay = 14992
+  case snapshotOverwrites = 15857
+
+  /// The first and last affected releases; `first` is nil if all earlier releases are affected.
+  private var releases: (first: String?, last: String) {
+    switch self {
+    case .neverRemoved: (nil, "1.4.1")
+    case .deadHTTPClient: ("1.4", "1.4")
+    case .removedByOthers: ("2.0.0", "2.0.0")
+    case .offlineLostByReconnect: ("2.0", "2.2.4")
+    case .offlineLostByRestart: ("2.0", "3.2.4")
+    case .verificationFails: ("2.1.2", "2.2.4")
+    case .cutClientStays: ("2.2.0", "2.2.4")
+    case .writesStay: ("2.2", "3.2.1")
+    case .snapshotOverwrites: ("2.0", "3.2.4")
+    }
+  }
+
+  /// The first release with the fix, formatted for display.
+  package var fixed: String {
+    switch self {
+    case .neverRemoved: "1.4.2"
+    case .deadHTTPClient: "not known"
+    case .offlineLostByRestart: "3.3.0"
+    case .snapshotOverwrites: "2.5.5, 3.3.0"
+    case .removedByOthers: "2.0.1"
+    case .offlineLostByReconnect, .verificationFails, .cutClientStays: "2.3.0"
+    case .writesStay: VersionFact.writesForwarded.since.text
+    }
+  }
+
+  /// The last affected release.
+  package var last: String { releases.last }
+
+  /// The affected releases in English, such as `2.0 to 3.2.3`.
+  package var english: String { span("up to ", " to ") }
+  /// The affected releases in Chinese.
+  package var chinese: String { span("截至 ", " 至 ") }
+
+  private func span(_ until: String, _ to: String) -> String {
+    guard let first = releases.first else { return until + last }
+    return first == last ? first : first + to + last
+  }
+
+  /// The description of the bug, as in docs/nacos.md.
+  package var summary: String {
+    switch self {
+    case .neverRemoved: "an instance that has no heartbeat check is never removed"
+    case .deadHTTPClient: "a node's HTTP client dies, and it syncs nothing until it is restarted"
+    case .removedByOthers: "nodes that are not responsible remove instances"
+    case .offlineLostByReconnect:
+      "an offline state is deleted 60 s after its client reconnected to another node"
+    case .offlineLostByRestart:
+      "an offline state is deleted 4 min after a restart of the node that its client was connected to"
+    case .verificationFails:
+      "copies fail every verification, are dropped after 3 min and come back"
+    case .cutClientStays: "a client whose network was cut is never dropped"
+    case .writesStay: "v3 writes are not forwarded"
+    case .snapshotOverwrites:
+      "when several nodes restart together, a peer's snapshot deletes what clients have just registered"
+    }
+  }
+}

@@ -1,0 +1,313 @@
+/// A borrowed view of a match's captures, indexed by the event field that they fill.
+///
+/// Valid only while the underlying `PatternMatcher` or `CaptureStorage` is unchanged.
+///
+/// Safety: the creator supplies a group number for every slot and a group for every number, and does not use the view
+/// after the next match.
+@safe
+struct CapturedFields {
+  /// The slot that holds a captured field; fields that fill the same part of an event share a slot.
+  enum FieldSlot: UInt8, Sendable {
+    case namespace, group, service, ephemeral, cluster, address, ip, port, metadataID, json
+    case client, madeAt, knownSince, key, keys, removed, updated, peer, leader
+    case name, subscriber, members, oldMembers, operation, revision, a, b, c, d, result
+
+    /// Selects the slot for a named pattern field.
+    init(_ field: EventField) {
+      switch field {
+      case .namespace: self = .namespace
+      case .group: self = .group
+      case .service: self = .service
+      case .ephemeral: self = .ephemeral
+      case .cluster: self = .cluster
+      case .address: self = .address
+      case .ip: self = .ip
+      case .port: self = .port
+      case .metadataId: self = .metadataID
+      case .json, .instances: self = .json
+      case .client: self = .client
+      case .madeAt: self = .madeAt
+      case .knownSince: self = .knownSince
+      case .key: self = .key
+      case .keys: self = .keys
+      case .removed: self = .removed
+      case .updated: self = .updated
+      case .peer, .target: self = .peer
+      case .leader: self = .leader
+      case .name, .state, .raftGroup, .version: self = .name
+      case .subscriber: self = .subscriber
+      case .members: self = .members
+      case .oldMembers: self = .oldMembers
+      case .operation: self = .operation
+      case .revision: self = .revision
+      case .term, .ms, .errors, .status, .lastBeat: self = .a
+      case .totalMs: self = .b
+      case .size: self = .c
+      case .originalSize: self = .d
+      case .result: self = .result
+      }
+    }
+  }
+
+  /// The size of a table indexed by slot, slightly more than the number of slots.
+  static let slotCount = 32
+
+  private let groups: UnsafePointer<CapturedGroup>
+  private let numbers: UnsafePointer<UInt8>
+
+  /// Creates a view of `groups`, where `numbers` maps each slot to its group number.
+  ///
+  /// An unfilled slot must map to an empty group, such as `CapturedGroup.noGroup`.
+  @inline(__always)
+  init(_ groups: UnsafePointer<CapturedGroup>, _ numbers: UnsafePointer<UInt8>) {
+    unsafe self.groups = groups
+    unsafe self.numbers = numbers
+  }
+
+  /// Returns the captured group that fills a slot.
+  @inline(__always)
+  private func group(_ place: FieldSlot) -> CapturedGroup {
+    unsafe groups[Int(numbers[Int(place.rawValue)])]
+  }
+
+  /// Whether the match captured a value for a slot.
+  @inline(__always)
+  func has(_ place: FieldSlot) -> Bool { self[place].exists }
+
+  /// The buffer range captured for a slot, or `none`.
+  @inline(__always)
+  subscript(_ place: FieldSlot) -> ByteRange { group(place).range }
+
+  var namespace: ByteRange { self[.namespace] }
+  var group: ByteRange { self[.group] }
+  var service: ByteRange { self[.service] }
+  var cluster: ByteRange { self[.cluster] }
+  var address: ByteRange { self[.address] }
+  var ip: ByteRange { self[.ip] }
+  var port: ByteRange { self[.port] }
+  var metadataID: ByteRange { self[.metadataID] }
+  var json: ByteRange { self[.json] }
+  var client: ByteRange { self[.client] }
+  var madeAt: ByteRange { self[.madeAt] }
+  var knownSince: ByteRange { self[.knownSince] }
+  var key: ByteRange { self[.key] }
+  var keys: ByteRange { self[.keys] }
+  var removed: ByteRange { self[.removed] }
+  var updated: ByteRange { self[.updated] }
+  var peer: ByteRange { self[.peer] }
+  var leader: ByteRange { self[.leader] }
+  /// The captured name, falling back to the captured subscriber.
+  @inline(__always) var name: ByteRange {
+    let name = self[.name]
+    return name.exists ? name : self[.subscriber]
+  }
+  var isForSubscriber: Bool { has(.subscriber) }
+  var members: ByteRange { self[.members] }
+  var oldMembers: ByteRange { self[.oldMembers] }
+
+  /// Returns the integer captured for a slot, or nil if there is none.
+  @inline(__always)
+  func number(_ place: FieldSlot, in buffer: Span<UInt8>) -> Int64? {
+    let group = group(place)
+    guard group.range.exists else { return nil }
+    return group.value == CapturedGroup.unparsed
+      ? CapturedFields.read(group.range, in: buffer) : group.value
+  }
+
+  /// Parses a captured integer.
+  ///
+  /// Not inlined, because field programs have already parsed most of them.
+  @inline(never)
+  private static func read(_ range: ByteRange, in buffer: Span<UInt8>) -> Int64? {
+    Digits.decimal(buffer, from: Int(range.start), to: Int(range.end))
+  }
+
+  /// Returns the captured Distro operation as a code: 1 for change, 2 for delete, 3 for add, otherwise 0.
+  func operation(in buffer: Span<UInt8>) -> Int64 {
+    let range = self[.operation]
+    let text = buffer.extracting(Int(range.start)..<Int(range.end))
+    if ByteSearch.equals(text, "CHANGE") || ByteSearch.equals(text, "DistroSyncChangeTask") { return 1 }
+    if ByteSearch.equals(text, "DELETE") || ByteSearch.equals(text, "DistroSyncDeleteTask") { return 2 }
+    return ByteSearch.equals(text, "ADD") ? 3 : 0
+  }
+
+  /// Whether the line contains `ephemeral=false`.
+  @inline(__always)
+  func isPersistent(in buffer: Span<UInt8>) -> Bool {
+    has(.ephemeral) && QueryFields.parseBoolean(self[.ephemeral], in: buffer) == 0
+  }
+
+  /// Whether the line contains `result: true`.
+  @inline(__always)
+  func isOK(in buffer: Span<UInt8>) -> Bool {
+    has(.result) && QueryFields.parseBoolean(self[.result], in: buffer) == 1
+  }
+}
+
+/// Storage for a copy of a match's captures, indexed by slot and independent of the matcher.
+///
+/// Safety: both allocations have a single owner and an initialised element for every slot.
+@safe
+struct CaptureStorage: ~Copyable {
+  private let groups: UnsafeMutablePointer<CapturedGroup>
+  private let numbers: UnsafeMutablePointer<UInt8>
+
+  init() {
+    unsafe groups = .allocate(capacity: CapturedFields.slotCount)
+    unsafe groups.initialize(repeating: .none, count: CapturedFields.slotCount)
+    unsafe numbers = .allocate(capacity: CapturedFields.slotCount)
+    for i in 0..<CapturedFields.slotCount { unsafe numbers[i] = UInt8(i) }
+  }
+
+  deinit {
+    unsafe groups.deallocate()
+    unsafe numbers.deallocate()
+  }
+
+  /// A view of the stored captures.
+  var captured: CapturedFields { unsafe CapturedFields(groups, numbers) }
+
+  /// Loads one range per step, starting at `found[first]`; if several groups share a slot, the last that participated
+  /// wins.
+  mutating func load(
+    _ steps: ArraySlice<ExtractionPlan.GroupMapping>, of found: borrowing ReusableBuffer<ByteRange>, at first: Int
+  ) {
+    unsafe groups.update(repeating: .none, count: CapturedFields.slotCount)
+    for (i, step) in steps.enumerated() where found[first + i].exists {
+      unsafe groups[Int(step.place.rawValue)] = CapturedGroup(found[first + i])
+    }
+  }
+}
+
+// The memory is reachable only through this noncopyable value, so it can move between threads.
+extension CaptureStorage: @unchecked Sendable {}
+
+/// The encoding of a logged error's placeholder values as one internable string, with a `name=value` line per field.
+///
+///     peer=10.77.0.3:8848⏎
+///     why.name=config_info_gray⏎
+///
+/// Each value comes from a single log line, so it contains no newline.
+package enum LoggedErrorFields {
+  /// The key prefix for fields captured by the reason pattern.
+  package static let reason = "why."
+  /// The key for the record's own message, used when no pattern explains it.
+  package static let text = "text"
+  /// The key for the code location at which the stack trace shows the failure.
+  package static let place = "place"
+  /// A key without a value, present if the failing code is in Nacos or its client.
+  static let inNacos = "inNacos"
+  /// The key for the innermost exception of the stack trace.
+  package static let innermost = "innermost"
+
+  /// Decodes the `name=value` lines into a dictionary.
+  package static func read(_ text: String) -> [String: String] {
+    var fields: [String: String] = [:]
+    for line in text.split(separator: "\n") {
+      guard let separator = line.firstIndex(of: "=") else { continue }
+      fields[String(line[..<separator])] = String(line[line.index(after: separator)...])
+    }
+    return fields
+  }
+}
+
+/// The allowed names of a pattern's capturing groups, each of which fills a part of an `Event`.
+package enum EventField: String, CaseIterable, Sendable {
+  // Services and instances
+  /// Namespace id of the service; "" is `public`.
+  case namespace
+  /// Group of the service.
+  case group
+  /// Name of the service, bare or `group@@name`.
+  case service
+  /// The instance's ephemeral setting; `false` sets `flags.persistent`.
+  case ephemeral
+  /// Cluster of the instance.
+  case cluster
+  /// `ip:port` of the instance.
+  case address
+  /// The IP address of the instance, or of the cluster member in membership events.
+  case ip
+  /// Port that belongs to `ip`.
+  case port
+  /// `ip:port:cluster` of the instance; `null` for metadata of the service.
+  case metadataId
+  /// JSON with the instance or the list of instances.
+  case json
+  /// Instances separated by commas, each beginning with `ip:port`.
+  case instances
+
+  // Clients and keys
+  /// Client id.
+  case client
+  /// The epoch milliseconds in the id of a new connection, used to infer the time zone.
+  case madeAt
+  /// The epoch milliseconds in the id of a possibly older connection, used to infer the time zone once two agree.
+  case knownSince
+  /// A client id, or a datum key `com.alibaba.nacos.naming.iplist.[ephemeral.]<ns>##<group@@name>`.
+  case key
+  /// Datum keys, separated by commas: one event each.
+  case keys
+  /// Datum keys to remove, separated by commas: one event each.
+  case removed
+  /// Datum keys to update, separated by commas: one event each.
+  case updated
+
+  // Nodes
+  /// The address of another node, stored in `Event.peer`.
+  case peer
+  /// The destination server, stored in `Event.peer`.
+  case target
+  /// The raft leader, stored in `Event.peer`; `null` or an empty value turns `raft-leader` into `raft-no-leader`.
+  case leader
+
+  // Texts
+  /// Any text, stored in `Event.name`.
+  case name
+  /// A push subscriber, stored in `Event.name`; also sets `flags.forSubscriber`.
+  case subscriber
+  /// A member state (UP, SUSPICIOUS or DOWN), stored in `Event.name`.
+  case state
+  /// A member list, stored in `Event.name` with its size in `Event.a`.
+  case members
+  /// The previous member list, stored in `Event.other` with its size in `Event.b`.
+  case oldMembers
+  /// A raft group name, stored in `Event.name`.
+  case raftGroup
+  /// A Nacos version, stored in `Event.name`.
+  case version
+
+  // Numbers
+  /// A Distro operation, stored in `Event.a` as 1 for change, 2 for delete, 3 for add, otherwise 0.
+  case operation
+  /// A raft term, stored in `Event.a`.
+  case term
+  /// A service revision, stored in `Event.a` for `client-change` and `client-remove` and ignored otherwise.
+  case revision
+  /// A duration in milliseconds, stored in `Event.a`.
+  case ms
+  /// A count of consecutive errors, stored in `Event.a`.
+  case errors
+  /// An HTTP status, stored in `Event.a`.
+  case status
+  /// The time of the last heartbeat in epoch milliseconds, stored in `Event.a`.
+  case lastBeat
+  /// A total duration in milliseconds, stored in `Event.b`.
+  case totalMs
+  /// The number of instances pushed, stored in `Event.c`.
+  case size
+  /// The number of instances before filtering, stored in `Event.d`.
+  case originalSize
+  /// An operation's result; `true` sets `flags.ok`.
+  case result
+}
+
+extension PatternVocabulary {
+  /// The names that the extractor understands.
+  package static var events: PatternVocabulary {
+    PatternVocabulary(
+      events: EventKind.allCases.filter { ![.none, .zoneSeen, .loggedError].contains($0) }
+        .map(\.rawValue),
+      fields: EventField.allCases.map(\.rawValue), constants: ["a", "b", "c", "d"])
+  }
+}

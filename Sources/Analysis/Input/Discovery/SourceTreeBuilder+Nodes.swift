@@ -1,0 +1,173 @@
+extension SourceTreeBuilder {
+  /// Names the nodes and groups their files by log.
+  mutating func finish() {
+    var ordered = drafts.map { (key: $0.key, draft: $0.value) }
+    ordered.sort {
+      let (a, b) = ($0.draft, $1.draft)
+      if a.isNamed != b.isNamed { return a.isNamed }
+      if a.name != b.name { return a.name < b.name }
+      return root($0.key) < root($1.key)
+    }
+    let clear = disambiguatedNames()
+    var names: Set<String> = []
+    var owners: [FileWriterKey: Path] = [:]
+    for (key, found) in ordered {
+      var draft = found
+      draft.name = clear[key] ?? found.name
+      assignZone(key, &draft)
+      let groups = group(draft, &owners)
+      for group in groups where group.isClientLog {
+        tree.skipped += group.files.map { SkippedFile(node: draft.name, file: $0) }
+      }
+      guard groups.contains(where: { !$0.isClientLog }) else { continue }
+      var name = draft.name
+      var number = 2
+      while !names.insert(name).inserted {
+        name = "\(draft.name)-\(number)"
+        number += 1
+      }
+      tree.nodes.append(
+        SourceTree.Node(
+          name: name, groups: groups, confFiles: draft.confFiles.sorted(), cluster: draft.cluster))
+    }
+    joinCopies()
+    tree.nodes.sort { $0.name < $1.name }
+    var seen: Set<FileWriterKey> = []
+    tree.skipped.sort { $0.file.path < $1.file.path }
+    tree.skipped.removeAll { owners[FileWriterKey($0.file)] != nil && $0.reason != .clientLog }
+    tree.skipped.removeAll { !seen.insert(FileWriterKey($0.file)).inserted }
+    reportUnmatchedLayouts()
+    tree.errors = Set(tree.errors).sorted {
+      $0.source != $1.source ? $0.source < $1.source : "\($0.kind)" < "\($1.kind)"
+    }
+    disambiguateDisplayNames()
+  }
+
+  /// Returns distinct names for unnamed nodes that would collide: `a/logs` and `b/logs` become a and b.
+  ///
+  /// The names come from the nearest directory level at which all paths differ.
+  private func disambiguatedNames() -> [NodeKey: String] {
+    var alike: [String: [(key: NodeKey, path: [Path])]] = [:]
+    for case (.root(let path), let draft) in drafts where !draft.isNamed {
+      alike[draft.name, default: []].append((.root(path), SourceTreeBuilder.ancestors(path)))
+    }
+    var names: [NodeKey: String] = [:]
+    for nodes in alike.values where nodes.count > 1 {
+      let depth = nodes.map(\.path.count).min() ?? 0
+      for level in 1..<max(depth, 1) {
+        let found = nodes.map { $0.path[level].lastComponent.text }
+        guard Set(found).count == nodes.count, !found.contains("") else { continue }
+        for (node, name) in zip(nodes, found) { names[node.key] = name }
+        break
+      }
+    }
+    return names
+  }
+
+  /// A directory and those above it, the nearest first.
+  private static func ancestors(_ path: Path) -> [Path] {
+    var all = [path]
+    while let last = all.last, last.parent != last, last.bytes.contains(UInt8(ascii: "/")) {
+      all.append(last.parent)
+    }
+    return all
+  }
+
+  /// Reports each layout entry that matches no line of its files, a mistake that would otherwise go unnoticed.
+  private mutating func reportUnmatchedLayouts() {
+    guard let layouts else { return }
+    for (index, entry) in layouts.entries.enumerated() where !fitting.contains(index) {
+      guard let files = filesByLayout[index], let first = files.min() else { continue }
+      tree.errors.append(
+        InputError(
+          "\(layouts.name):\(entry.line)",
+          .layoutFitsNothing(file: first.text, others: Set(files).count - 1)))
+    }
+  }
+
+  /// Identifies a file on disk, or one writer's lines within it.
+  struct FileWriterKey: Hashable {
+    private let identity: FileIdentity
+    private let label: ReadOptions.WriterLabel?
+
+    init(_ file: DiscoveredFile) { (identity, label) = (file.identity, file.readOptions.label) }
+  }
+
+  private func root(_ key: NodeKey) -> Path {
+    switch key {
+    case .named(let name): Path(name)
+    case .root(let path): path
+    }
+  }
+
+  /// Groups a node's files by log, dropping repeated files and files that are not logs.
+  private mutating func group(_ draft: NodeDraft, _ owners: inout [FileWriterKey: Path]) -> [SourceTree.FileGroup] {
+    let files = draft.files.sorted { $0.path < $1.path }
+    let groups = Dictionary(grouping: files, by: \.groupKey)
+    var result: [SourceTree.FileGroup] = []
+    for key in groups.keys.sorted() {
+      let all = groups[key] ?? []
+      let isFollowed = known.contains(key)
+      let isKnown =
+        isFollowed
+        || all.contains { [.server, .client, .undecided].contains($0.probe.content) }
+      var kept: [DiscoveredFile] = []
+      for file in all {
+        guard isFollowed || isLog(file, isKnown, draft.explicit) else {
+          if file.probe.content != .empty {
+            tree.skipped.append(SkippedFile(node: draft.name, file: file))
+          }
+          continue
+        }
+        let owned = FileWriterKey(file)
+        if let original = owners[owned] {
+          tree.duplicates.append(DuplicateFile(file, node: draft.name, original: original))
+        } else {
+          owners[owned] = file.path
+          kept.append(file)
+        }
+      }
+      if !kept.isEmpty { result.append(SourceTree.FileGroup(key: key, files: kept)) }
+    }
+    return result
+  }
+
+  private mutating func isLog(
+    _ file: DiscoveredFile, _ isKnown: Bool, _ explicit: Set<Path>
+  ) -> Bool {
+    let isNamedLog = file.isNamedLog
+    switch file.probe.content {
+    case .server, .client: return true
+    case .undecided: return isNamedLog || explicit.contains(file.path)
+    case .empty: return isKnown || isNamedLog || explicit.contains(file.path)
+    case .text: return isKnown
+    case .binary, .noText, .report: return false
+    case .otherCompression, .otherEncoding:
+      if isNamedLog, let reason = file.probe.content.errorKind {
+        tree.errors.append(InputError(file.path.text, reason))
+      }
+      return false
+    }
+  }
+
+  /// Uses full paths for files whose display names collide.
+  private mutating func disambiguateDisplayNames() {
+    var paths: [String: Set<Path>] = [:]
+    forEachFile { paths[$0.shown, default: []].insert($0.path) }
+    forEachFile { file in
+      if file.shown != SpooledInput.displayName, paths[file.shown, default: []].count > 1 {
+        file.shown = file.path.text
+      }
+    }
+  }
+
+  private mutating func forEachFile(_ body: (inout DiscoveredFile) -> Void) {
+    for node in tree.nodes.indices {
+      for group in tree.nodes[node].groups.indices {
+        for file in tree.nodes[node].groups[group].files.indices {
+          body(&tree.nodes[node].groups[group].files[file])
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,151 @@
+/// The content of one log file, tracked across renaming, copying and compression.
+///
+/// The content is identified by its first bytes and the bytes before the read offset.
+struct TailedFile {
+  /// The file number used in chunks and record references, fixed once the reading order is known.
+  var number: Int
+  /// The first bytes, at most `FileProbe.headCount`; grows with the file.
+  private(set) var head: [UInt8]
+  /// The first timestamp, read as UTC; cached because every report needs it for every file.
+  private(set) var firstTimestamp: Int64?
+  /// The bytes before `offset`, at most `markerCount`.
+  var marker: [UInt8] = []
+  /// The offset of the next byte to read, in the decoded content.
+  var offset: Int64 = 0
+  /// The largest uncompressed size seen, of plain files.
+  var size: Int64 = 0
+  /// Whether the file was rotated and read to its end.
+  var isFinished = false
+  /// Whether the file was skipped because it ends before the start time.
+  private(set) var isOlder = false
+  /// The size of the prefix that was skipped because it is older than the start time.
+  private(set) var skippedPrefix: (bytes: Int64, lines: UInt32) = (0, 0)
+  var backingFiles: [BackingFile] = []
+  /// The open reader, while the file is being read.
+  var reader: FileReader?
+  /// Whether a plain version was read to its end, so a compressed version cannot hold more.
+  var plainEnded = false
+  /// Files that failed to read, which are reported once and not reopened.
+  var broken: Set<FileIdentity> = []
+  /// Whether the skipped lines of other writers in this file were already reported.
+  var hasReportedUnread = false
+
+  /// How many bytes before `offset` are stored to verify the read position.
+  static let markerCount = 64
+
+  init(number: Int, head: [UInt8]) {
+    self.number = number
+    self.head = head
+    firstTimestamp = FileProbe(bytes: head[...]).firstTimestamp
+  }
+
+  /// Advances the read offset past `bytes`.
+  ///
+  /// Pass false for `growsHead` if the file has several writers, because `head` then covers only one writer's lines.
+  mutating func advance(_ bytes: UnsafeRawBufferPointer, growsHead: Bool) {
+    if growsHead, offset <= Int64(head.count), head.count < FileProbe.headCount {
+      let known = head.count - Int(offset)
+      if bytes.count > known {
+        unsafe head += bytes[known...].prefix(FileProbe.headCount - head.count)
+        if firstTimestamp == nil { firstTimestamp = FileProbe(bytes: head[...]).firstTimestamp }
+      }
+    }
+    let keep = TailedFile.markerCount
+    unsafe marker = Array((marker + bytes.suffix(keep)).suffix(keep))
+    offset += Int64(bytes.count)
+    size = max(size, offset)
+  }
+
+  /// Marks the file as finished without reading it, because it ends before the start time.
+  mutating func markSkipped(_ carrier: BackingFile) {
+    isOlder = true
+    isFinished = true
+    plainEnded = true
+    reader = nil
+    // The decoded size of an encoded file is never needed.
+    guard !carrier.isEncoded, let descriptor = try? OpenFile(carrier.path) else { return }
+    move(to: carrier.size, in: descriptor)
+  }
+
+  /// The smallest prefix worth skipping, in bytes; shorter ones are faster to read.
+  private static let minSkipBytes: Int64 = 4 << 20
+
+  /// Skips the leading records of a plain file that are older than `begin`, in local log time (ms).
+  /// - Complexity: O(bytes skipped), because lines are counted to keep later line numbers correct
+  mutating func skipRecords(before begin: Int64) {
+    guard offset == 0, let carrier = longest, let descriptor = try? OpenFile(carrier.path)
+    else { return }
+    let block = 1 << 18
+    var (older, newer) = (Int64(0), carrier.size)
+    while newer - older > block {
+      let middle = (older + newer) / 2
+      let lines = (descriptor.bytes(at: middle, count: block / 2) ?? []).split(separator: 0x0A)
+      let record = lines.dropFirst().lazy.compactMap { line -> (stamp: Int64, start: Int)? in
+        if case .server(let stamp) = LogLineKind(line) { (stamp, line.startIndex) } else { nil }
+      }.first
+      if let record, record.stamp < begin {
+        older = middle + Int64(record.start)
+      } else {
+        newer = middle
+      }
+    }
+    guard older >= TailedFile.minSkipBytes, let lines = descriptor.lines(before: older) else {
+      return
+    }
+    skippedPrefix = (older, UInt32(clamping: lines))
+    reader = nil
+    move(to: older, in: descriptor)
+  }
+
+  private mutating func move(to place: Int64, in descriptor: OpenFile) {
+    offset = place
+    marker = descriptor.bytes(before: place, maxCount: TailedFile.markerCount) ?? []
+  }
+
+  /// Whether the plain file begins with `head` and has `marker` before the present offset.
+  func matchesReadPosition(_ descriptor: OpenFile) -> Bool {
+    guard descriptor.bytes(at: 0, count: head.count) == head else { return false }
+    return descriptor.bytes(at: offset - Int64(marker.count), count: marker.count) == marker
+  }
+
+  /// Which file `reader` has open.
+  var readerIdentity: FileIdentity? { reader?.descriptor.identity }
+
+  /// The files on disk from which reading can continue.
+  var sources: [BackingFile] {
+    backingFiles.filter { $0.role == .source && !broken.contains($0.identity) }
+  }
+
+  /// The largest plain source file; ties go to the unrotated name, since that file may grow.
+  var longest: BackingFile? {
+    sources.filter { !$0.isEncoded }
+      .max {
+        $0.size != $1.size
+          ? $0.size < $1.size : $0.file.name.hasSuffix && !$1.file.name.hasSuffix
+      }
+  }
+
+  /// Whether a source file other than `identity` may hold unread bytes.
+  func hasMore(than identity: FileIdentity? = nil) -> Bool {
+    sources.contains { $0.identity != identity && ($0.isEncoded ? !plainEnded : $0.size > offset) }
+  }
+}
+
+/// A file on disk that holds the bytes of a `TailedFile`, as of the last poll.
+struct BackingFile: Sendable {
+  /// Whether reading can continue from this file.
+  enum ContentRole: Sendable {
+    /// The file holds everything read so far, and possibly more.
+    case source
+    /// The file holds only a prefix of the bytes read: an earlier or unfinished copy.
+    case copy
+  }
+
+  var file: DiscoveredFile
+  var role: ContentRole
+
+  var path: Path { file.path }
+  var identity: FileIdentity { file.identity }
+  var size: Int64 { file.size }
+  var isEncoded: Bool { file.isEncoded }
+}

@@ -1,0 +1,210 @@
+/// The definition of a known error: its reporting threshold, cause and remedy.
+///
+/// Read from the `trouble` key of a pattern (see docs/patterns.md).
+package struct ErrorDefinition: Equatable, Sendable {
+  package enum Severity: Int, CaseIterable, Comparable, Sendable {
+    /// Only explains another error, and is never reported by itself.
+    case info
+    case notice, warning, critical
+    package static func < (a: Severity, b: Severity) -> Bool { a.rawValue < b.rawValue }
+  }
+
+  /// A condition that makes an error harmless or resolved, checked against the logs before the error is reported.
+  package enum SuppressionCondition: String, CaseIterable, Sendable {
+    /// This node was starting up or shutting down.
+    case starting
+    /// The error is a consequence of a node that was down, paused or cut off, or of a broken link.
+    case disturbed
+    /// The error is resolved once the application has reconnected to a server.
+    case reconnected
+    /// The error is resolved once the application receives instances of the named service, or the node receives its
+    /// full snapshot.
+    case filled
+    /// The error is resolved once the application registers the named service successfully.
+    case registered
+    /// The error is resolved only when an instance of the named service registers; silence is not enough.
+    case offered
+    /// The error was logged by an application outside its Nacos client, so advice about servers does not apply.
+    case application
+    /// Any program can log this error, and there is no evidence that Nacos did.
+    case unattributed
+    /// The text looks like a generically worded Nacos reply, but another program threw or logged it.
+    case thrown
+  }
+
+  /// A text in English and Chinese.
+  package struct BilingualText: Equatable, Sendable {
+    package var en = ""
+    package var zh = ""
+  }
+
+  struct ErrorTexts: Equatable, Sendable {
+    var title = BilingualText()
+    var cause = BilingualText()
+    var remedy = BilingualText()
+    /// Replaces `remedy` when the logs show a cluster.
+    var clusterRemedy: BilingualText?
+    var lastResort: LastResortRemedy?
+  }
+
+  /// The Nacos versions that log an error although nothing is wrong, and the texts of the notice shown for them.
+  struct SpuriousVersions: Equatable, Sendable {
+    var versions: [String]
+    var words: ErrorTexts
+  }
+
+  package var severity = Severity.notice
+  var words = ErrorTexts()
+  package var title: BilingualText { words.title }
+  package var cause: BilingualText { words.cause }
+  package var remedy: BilingualText { remedy(inCluster: false) }
+  /// The minimum number of occurrences before the error is reported.
+  package var count = 1
+  /// The minimum time in seconds from first to last occurrence before the error is reported.
+  package var seconds = 0
+  /// The name of the captured field that identifies the error's subject; empty if the subject is the node itself.
+  package var about = ""
+  package var suppressionConditions: [SuppressionCondition] = []
+  /// Whether only a restart resolves the error; other errors count as resolved when they are no longer logged.
+  package var needsRestart = false
+  /// Whether the error merely wraps an underlying cause, and is omitted when that cause is reported.
+  package var isWrapper = false
+  /// The ids of the patterns whose errors cause this one and are reported instead of it.
+  package var follows: [String] = []
+  /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
+  package var until: [String] = []
+  var mistaken: SpuriousVersions?
+  /// The first version that no longer logs the error spuriously; empty if unknown or not applicable.
+  package var fixed = ""
+  /// URL of a public issue; "" without one.
+  package var reference = ""
+
+  /// Returns a generic definition for an error line whose pattern has a description but no `trouble` key.
+  ///
+  /// The placeholder `{text}` stands for the record's message.
+  package static func unexplained(_ says: BilingualText) -> ErrorDefinition {
+    // Drop the suffix found in descriptions of patterns that cover a group of messages.
+    let en = says.en.replacing(" (a warning or an error)", with: "")
+    let zh = says.zh.replacing("（告警或错误）", with: "")
+    return logged(because: ErrorWords.unexplained(says: (en, zh)))
+  }
+
+  /// The generic definition for an error that matches no pattern.
+  package static let unknown = logged(because: ErrorWords.unknown)
+
+  private static func logged(because cause: Bilingual) -> ErrorDefinition {
+    var fault = ErrorDefinition()
+    fault.words = ErrorTexts(
+      title: BilingualText(ErrorWords.title(node: "{node}", text: "{text}")),
+      cause: BilingualText(cause), remedy: BilingualText(ErrorHeuristics.Family.other.words))
+    fault.suppressionConditions = [.starting, .disturbed]
+    return fault
+  }
+
+  /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone
+  /// server.
+  func remedy(inCluster: Bool) -> BilingualText {
+    let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
+    guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {
+      return steps
+    }
+    return BilingualText(en: steps.en + " " + last.words.en, zh: steps.zh + last.words.zh)
+  }
+
+  /// Returns this definition, downgraded to a notice if `version` logs the error spuriously.
+  ///
+  /// Pass an empty string if the version is unknown.
+  package func adjusted(forVersion version: String) -> ErrorDefinition {
+    let version = version.hasPrefix("v") ? String(version.dropFirst()) : version
+    guard let mistaken,
+      mistaken.versions.contains(where: { version == $0 || version.hasPrefix($0 + "-") })
+    else { return self }
+    var made = self
+    made.severity = .notice
+    made.words = mistaken.words
+    return made
+  }
+
+  /// The distinct `{placeholder}` names in the texts: captured fields, and `node` for the node that logged the line.
+  package var placeholders: [String] {
+    var names: [String] = []
+    for text in words.texts + (mistaken?.words.texts ?? []) {
+      for name in text.placeholders where !names.contains(name) { names.append(name) }
+    }
+    return names
+  }
+
+  /// Whether any text contains the placeholder `name`; fast enough to call for each record.
+  func hasPlaceholder(_ name: String) -> Bool {
+    let place = Array("\(name)}".utf8)
+    func isIn(_ text: String) -> Bool {
+      let utf8 = text.utf8
+      var at = 0
+      while let brace = ByteSearch.find(UInt8(ascii: "{"), in: utf8.span, from: at) {
+        if ByteSearch.hasPrefix(place, in: utf8.span, from: brace + 1) { return true }
+        at = brace + 1
+      }
+      return false
+    }
+    return (words.texts + (mistaken?.words.texts ?? [])).contains { isIn($0.en) || isIn($0.zh) }
+  }
+}
+
+extension ErrorDefinition.ErrorTexts {
+  fileprivate var texts: [ErrorDefinition.BilingualText] {
+    [title, cause, remedy, clusterRemedy ?? .init(), lastResort?.text ?? .init()]
+  }
+
+  fileprivate mutating func code(through text: inout PatternTableCoder) {
+    text.code(optional: &clusterRemedy, of: ErrorDefinition.BilingualText()) { $1.code(through: &$0) }
+    text.code(optional: &lastResort, of: LastResortRemedy()) { $1.code(through: &$0) }
+    title.code(through: &text)
+    cause.code(through: &text)
+    remedy.code(through: &text)
+  }
+}
+
+extension ErrorDefinition.BilingualText {
+  init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
+  var both: Bilingual { (en, zh) }
+
+  mutating func code(through text: inout PatternTableCoder) {
+    text.code(&en)
+    text.code(&zh)
+  }
+
+  /// The `{placeholder}` names in both languages.
+  var placeholders: [String] {
+    (en + zh).split(separator: "{", omittingEmptySubsequences: false).dropFirst()
+      .map { String($0.prefix { $0 != "}" }) }
+  }
+}
+
+extension ErrorDefinition {
+  /// Encodes or decodes the definition: first its numbers, then one line per text.
+  mutating func code(through text: inout PatternTableCoder) {
+    text.code(&severity)
+    text.code(&count)
+    text.code(&seconds)
+    text.code(&needsRestart)
+    text.code(&isWrapper)
+    text.code(&suppressionConditions, of: .starting) { text, excuse in
+      let all = SuppressionCondition.allCases
+      var place = all.firstIndex(of: excuse) ?? 0
+      text.code(&place)
+      excuse = all.indices.contains(place) ? all[place] : .starting
+    }
+    words.code(through: &text)
+    text.code(&about)
+    text.code(words: &follows)
+    text.code(words: &until)
+    text.code(&fixed)
+    text.code(&reference)
+    var versions = mistaken?.versions ?? []
+    text.code(words: &versions)
+    guard !versions.isEmpty else { return }
+    var mistake = mistaken ?? SpuriousVersions(versions: versions, words: ErrorTexts())
+    mistake.words.code(through: &text)
+    mistaken = mistake
+  }
+}

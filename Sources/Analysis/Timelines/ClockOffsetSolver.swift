@@ -1,0 +1,280 @@
+/// Computes bounds on each node's clock offset from the offset intervals between pairs of nodes.
+///
+/// Each edge is two difference constraints, which shortest paths tighten as far as possible (Floyd–Warshall). If edges
+/// contradict each other, the one with the fewest votes is dropped.
+struct ClockOffsetSolver: Sendable {
+  private let slots: Int
+  /// The upper bound of clock(j) − clock(i) in ms, stored at index `i * slots + j`.
+  private var upperBounds: ContiguousArray<Int64>
+  private(set) var edges: [ClockOffsetVotes.OffsetEdge]
+
+  private static let unknown = Int64.max / 4
+
+  /// - Complexity: O(nodes³), times the number of contradicting edges
+  init(slots: Int, edges: [ClockOffsetVotes.OffsetEdge]) {
+    self.slots = slots
+    self.edges = edges.filter { edge in !edge.isDoubtful || ClockOffsetSolver.agrees(edge, with: edges) }
+    upperBounds = []
+    while !solve() {
+      // Drop the edge with the fewest votes. On a tie drop the last, to keep the edges of the first nodes.
+      var weakest = 0
+      for i in self.edges.indices where self.edges[i].votes <= self.edges[weakest].votes { weakest = i }
+      self.edges.remove(at: weakest)
+    }
+  }
+
+  /// Whether a path of two other edges through a third node confirms this edge.
+  private static func agrees(_ edge: ClockOffsetVotes.OffsetEdge, with edges: [ClockOffsetVotes.OffsetEdge]) -> Bool {
+    edges.contains { one in
+      guard let third = other(end: edge.first, of: one), third != edge.second,
+        let two = edges.first(where: { other(end: third, of: $0) == edge.second })
+      else { return false }
+      let a = bounds(one, from: edge.first)
+      let b = bounds(two, from: third)
+      return a.low + b.low <= edge.high && a.high + b.high >= edge.low
+    }
+  }
+
+  private static func other(end: Int, of edge: ClockOffsetVotes.OffsetEdge) -> Int? {
+    edge.first == end ? edge.second : edge.second == end ? edge.first : nil
+  }
+
+  /// Returns the edge's interval as the other node's clock minus that of `node`.
+  private static func bounds(_ edge: ClockOffsetVotes.OffsetEdge, from node: Int) -> (low: Int64, high: Int64) {
+    edge.first == node ? (edge.low, edge.high) : (-edge.high, -edge.low)
+  }
+
+  private mutating func solve() -> Bool {
+    upperBounds = ContiguousArray(repeating: ClockOffsetSolver.unknown, count: slots * slots)
+    for i in 0..<slots { upperBounds[i * slots + i] = 0 }
+    for edge in edges {
+      upperBounds[edge.first * slots + edge.second] = edge.high
+      upperBounds[edge.second * slots + edge.first] = -edge.low
+    }
+    guard !edges.isEmpty else { return true }
+    for k in 0..<slots {
+      for i in 0..<slots where upperBounds[i * slots + k] < ClockOffsetSolver.unknown {
+        for j in 0..<slots where upperBounds[k * slots + j] < ClockOffsetSolver.unknown {
+          let through = upperBounds[i * slots + k] + upperBounds[k * slots + j]
+          if through < upperBounds[i * slots + j] { upperBounds[i * slots + j] = through }
+        }
+      }
+      // Stop at the first contradiction; otherwise the bounds would double with every node and overflow.
+      for i in 0..<slots where upperBounds[i * slots + i] < 0 { return false }
+    }
+    return true
+  }
+
+  private func connected(_ a: Int, _ b: Int) -> Bool {
+    a != b && upperBounds[a * slots + b] < ClockOffsetSolver.unknown
+  }
+
+  /// Chooses the reference node: the one nearest the median clock in the largest connected group.
+  ///
+  /// Ties go to the lowest id. Returns nil if there are no edges.
+  /// - Complexity: O(nodes²)
+  func reference() -> Int? {
+    var best: [Int] = []
+    for node in 0..<slots {
+      let group = (0..<slots).filter { $0 == node || connected(node, $0) }
+      if group.count > best.count { best = group }
+    }
+    guard best.count > 1 else { return nil }
+    let anchor = best[0]
+    // Twice the midpoint of each node's bounds relative to the first node, to avoid fractions.
+    let offsets = best.map { node in
+      node == anchor ? 0 : upperBounds[anchor * slots + node] - upperBounds[node * slots + anchor]
+    }
+    let ordered = offsets.sorted()
+    let median = ordered[(ordered.count - 1) / 2] + ordered[ordered.count / 2]
+    var chosen = 0
+    for i in offsets.indices
+    where abs(offsets[i] * 2 - median) < abs(offsets[chosen] * 2 - median) { chosen = i }
+    return best[chosen]
+  }
+
+  /// Returns each node's clock bounds relative to `reference`, with nil for nodes that are not connected to it.
+  func bounds(reference: Int) -> ContiguousArray<ClockBound?> {
+    var result = ContiguousArray<ClockBound?>(repeating: nil, count: slots)
+    for node in 0..<slots {
+      if node == reference {
+        result[node] = ClockBound(low: 0, high: 0, applied: 0, pairs: Int32(clamping: votes(node)))
+        continue
+      }
+      guard connected(reference, node) else { continue }
+      let high = upperBounds[reference * slots + node]
+      let low = -upperBounds[node * slots + reference]
+      let direct = edges.first {
+        ($0.first == node && $0.second == reference) || ($0.first == reference && $0.second == node)
+      }
+      result[node] = ClockBound(
+        low: Int32(clamping: low), high: Int32(clamping: high),
+        applied: Int32(clamping: (low + high) / 2),
+        pairs: Int32(clamping: direct?.votes ?? votes(node)))
+    }
+    return result
+  }
+
+  /// Returns the highest vote count among a node's edges.
+  private func votes(_ node: Int) -> Int {
+    var maxVotes = 0
+    for edge in edges where edge.first == node || edge.second == node {
+      maxVotes = max(maxVotes, edge.votes)
+    }
+    return maxVotes
+  }
+}
+
+/// Bounds on a node's clock offset from the reference node, in ms; positive means that the node is ahead.
+package struct ClockBound: Sendable, Equatable {
+  package var low: Int32
+  package var high: Int32
+  /// The correction in use: subtracting it from the node's timestamps gives reference time.
+  package var applied: Int32
+  /// The number of record pairs that support these bounds.
+  package var pairs: Int32
+  package init(low: Int32, high: Int32, applied: Int32, pairs: Int32) {
+    self.low = low
+    self.high = high
+    self.applied = applied
+    self.pairs = pairs
+  }
+}
+
+/// Caches the clock correction of the period in which a source is currently delivering events.
+struct ClockCursor: Sendable {
+  /// The index of the correction period; -1 before the first.
+  var piece = -1
+  /// The exclusive end of the period.
+  var end = Int64.min
+  var applied: Int64 = 0
+  var floor = Int64.min
+
+  /// Converts a timestamp in this period to reference time.
+  @inline(__always)
+  func referenceTime(_ utc: Int64) -> Int64 { max(utc &- applied, floor) }
+}
+
+/// The clock corrections of all nodes over time, in periods of 60 s of uncorrected time.
+///
+/// The conversion is monotonic for each node, even where the correction changes: a timestamp never maps to a time
+/// before the end of the previous period.
+struct ClockCorrections: Sendable {
+  private struct NodeCorrection: Sendable {
+    var bound: ClockBound?
+    var applied: Int64 = 0
+    var floor = Int64.min
+  }
+  private struct CorrectionPeriod: Sendable {
+    var from: Int64
+    var nodes: ContiguousArray<NodeCorrection>
+  }
+
+  private var pieces: ContiguousArray<CorrectionPeriod> = []
+  /// The index of the oldest period still stored.
+  private var firstNumber = 0
+  private let nodeSlots: Int
+  /// The correction given with `--clock`, by node id.
+  private let configured: ContiguousArray<Int32?>
+
+  /// The time before which every timestamp has a correction period.
+  private(set) var closedUntil = Int64.min
+
+  init(configured: ContiguousArray<Int32?>) {
+    self.configured = configured
+    nodeSlots = configured.count
+  }
+
+  /// The index of the newest period, or -1 if there is none.
+  var newest: Int { firstNumber + pieces.count - 1 }
+  var count: Int { pieces.count }
+
+  /// Appends a period that runs from the end of the previous one to `until`.
+  mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
+    let from = closedUntil
+    var piece = CorrectionPeriod(from: from, nodes: [])
+    var differs = pieces.isEmpty
+    for node in 0..<nodeSlots {
+      var part = NodeCorrection()
+      let before = pieces.last?.nodes[node]
+      if let fixed = configured[node] {
+        part.bound = ClockBound(low: fixed, high: fixed, applied: fixed, pairs: 0)
+      } else {
+        part.bound = bounds[node]
+      }
+      // Without record pairs, the last correction stays in use but has no bounds.
+      part.applied = part.bound.map { Int64($0.applied) } ?? before?.applied ?? 0
+      if let before {
+        part.floor = ClockCorrections.floor(after: before, at: from, applied: part.applied)
+        if before.bound != part.bound { differs = true }
+      }
+      piece.nodes.append(part)
+    }
+    if differs { pieces.append(piece) }
+    closedUntil = until
+  }
+
+  /// Returns the lowest corrected time allowed in a period that starts at `from`, so that time never goes backward.
+  private static func floor(after before: NodeCorrection, at from: Int64, applied: Int64) -> Int64 {
+    before.applied == applied ? before.floor : max(before.floor, from - before.applied)
+  }
+
+  mutating func extend(until: Int64) { closedUntil = max(closedUntil, until) }
+
+  /// Applies a node's first known clock bounds to the periods since `from` that have none for that node.
+  mutating func patch(_ node: Int, from: Int64, bound: ClockBound) {
+    guard configured[node] == nil else { return }
+    var isFirst = true
+    for i in pieces.indices {
+      let end = i + 1 < pieces.count ? pieces[i + 1].from : closedUntil
+      guard end > from else { continue }
+      if pieces[i].nodes[node].bound == nil {
+        pieces[i].nodes[node].bound = bound
+        pieces[i].nodes[node].applied = Int64(bound.applied)
+      }
+      if isFirst {
+        pieces[i].nodes[node].floor = from
+        isFirst = false
+      } else {
+        pieces[i].nodes[node].floor = ClockCorrections.floor(
+          after: pieces[i - 1].nodes[node], at: pieces[i].from,
+          applied: pieces[i].nodes[node].applied)
+      }
+    }
+  }
+
+  func bound(_ node: Int, piece: Int) -> ClockBound? {
+    let index = piece - firstNumber
+    guard index >= 0, index < pieces.count, node < nodeSlots else { return nil }
+    return pieces[index].nodes[node].bound
+  }
+
+  /// Moves `cursor` to the period that contains `utc`, which must be before `closedUntil`.
+  mutating func seek(_ cursor: inout ClockCursor, node: Int, utc: Int64) {
+    var index = max(cursor.piece - firstNumber, 0)
+    while index + 1 < pieces.count, pieces[index + 1].from <= utc { index += 1 }
+    guard index < pieces.count else { return }
+    let part = pieces[index].nodes[node]
+    cursor = ClockCursor(
+      piece: index + firstNumber,
+      end: index + 1 < pieces.count ? pieces[index + 1].from : closedUntil,
+      applied: part.applied, floor: part.floor)
+  }
+
+  /// Converts a node's timestamp to reference time, searching all stored periods.
+  func referenceTime(_ node: Int, _ utc: Int64) -> Int64 {
+    var index = pieces.count - 1
+    while index > 0, pieces[index].from > utc { index -= 1 }
+    guard index >= 0 else { return utc }
+    let part = pieces[index].nodes[node]
+    return max(utc &- part.applied, part.floor)
+  }
+
+  /// Drops the periods before the given index, always keeping the newest.
+  mutating func drop(before piece: Int) {
+    let count = min(piece - firstNumber, pieces.count - 1)
+    guard count > 64 else { return }
+    pieces.removeSubrange(0..<count)
+    firstNumber += count
+  }
+}

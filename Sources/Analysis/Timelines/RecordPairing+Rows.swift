@@ -1,0 +1,184 @@
+extension RecordPairing {
+  /// How long a row is retained, in ms.
+  ///
+  /// A send and its receipt may be `reach` apart, and so may its START and END. While every node has plenty of pairs,
+  /// the shorter `shortRetentionMs` applies. A larger clock jump makes pairs scarce, which restores the long retention, so
+  /// the new offset is found with a delay.
+  private var retentionMs: Int64 {
+    state.isBounded && hadEnoughPairs
+      ? max(RecordPairing.shortRetentionMs, 4 * state.recent) : RecordPairing.reach * 2 + 10_000
+  }
+
+  /// Appends a row, and returns its number and that of the previous row with the same key (-1 if there is none).
+  @discardableResult
+  mutating func append(
+    _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, kind: RowKind, type: UInt8
+  ) -> (number: Int, previous: Int) {
+    expire(before: now - retentionMs)
+    let number = rows.end
+    recent = max(recent, rows.first)
+    while recent < number, rows[recent].time < now - state.recent { recent += 1 }
+    let previous = table.set(key, number + 1, dropping: rows.first) - 1
+    // The END or receipt that follows soon will read the previous row too.
+    if previous >= rows.first { rows.fetch(previous) }
+    rows.append(
+      Row(
+        time: now, back: previous < 0 ? 0 : UInt32(clamping: number - previous), peer: peer,
+        node: node, kind: kind, type: type))
+    return (number, previous)
+  }
+
+  /// A cursor over the rows of one key, newest first.
+  struct RowCursor {
+    /// The number of the row returned last.
+    var number = -1
+    private(set) var following: Int
+    private let since: Int64
+    private var left: Int
+
+    init(_ key: UInt64, _ table: KeyTable<Int>, since: Int64) {
+      following = table.find(key) - 1
+      self.since = since
+      left = RecordPairing.maxRows
+    }
+
+    /// Starts at `previous`, the predecessor of a row that was just appended.
+    init(from previous: Int, since: Int64) {
+      following = previous
+      self.since = since
+      left = RecordPairing.maxRows - 1
+    }
+
+    /// Skips the next row, which the caller already has.
+    mutating func skip(_ row: Row) { if !advance(row) { following = -1 } }
+
+    mutating func advance(_ row: Row) -> Bool {
+      guard row.time >= since, left > 0 else { return false }
+      number = following
+      following = row.back == 0 ? -1 : following - Int(row.back)
+      left -= 1
+      return true
+    }
+  }
+
+  /// Returns the cursor's next row, or nil at the end or at a row number below `oldest`.
+  @inline(__always)
+  func next(_ walk: inout RowCursor, since oldest: Int = 0) -> Row? {
+    guard walk.following >= max(rows.first, oldest) else { return nil }
+    let row = rows[walk.following]
+    return walk.advance(row) ? row : nil
+  }
+
+  /// Drops the rows older than `limit`, counting open sends among them as unfinished.
+  private mutating func expire(before limit: Int64) {
+    var number = rows.first
+    while number < rows.end, rows[number].time < limit {
+      if rows[number].kind == .open { countUnfinished(rows[number]) }
+      number += 1
+    }
+    rows.drop(before: number)
+  }
+
+  /// Adds the delays of the sends matched since the last call to the sync matrix.
+  ///
+  /// `applied` is each node's clock correction, by id. `slack` is how far a receipt may lie outside its send, since the
+  /// correction is only the midpoint of the bounds.
+  mutating func countArrivals(applied: ContiguousArray<Int64>, slack: ContiguousArray<Int64>) {
+    for place in arrivals.indices {
+      let arrival = arrivals[place]
+      // Prefetch, because these rows are up to a minute old and are accessed out of order.
+      if place + 8 < arrivals.count {
+        let coming = arrivals[place + 8].row
+        if coming >= rows.first, coming < rows.end { rows.fetch(coming) }
+      }
+      let index = arrival.row
+      guard index >= rows.first, index < rows.end, !rows[index].isCounted else { continue }
+      let from = Int(arrival.from.rawValue)
+      let to = Int(arrival.to.rawValue)
+      let skew = applied[to] - applied[from]
+      let tolerance = slack[to] + slack[from]
+      let delay = Int64(arrival.sinceStart) - skew
+      guard delay >= -tolerance, Int64(arrival.sinceEnd) - skew <= tolerance else { continue }
+      rows[index].isCounted = true
+      matrix.update(arrival.from, arrival.peer) { $0.delays.add(delay) }
+    }
+    arrivals.removeAll(keepingCapacity: true)
+  }
+
+  /// At the end of the input, counts the open sends that began before `limit` as unfinished.
+  mutating func finish(before limit: Int64) {
+    for i in rows.indices where rows[i].kind == .open && rows[i].time < limit {
+      countUnfinished(rows[i])
+      rows[i].kind = .failed
+    }
+  }
+
+  private mutating func countUnfinished(_ send: Row) {
+    matrix.update(send.node, send.peer) { $0.unfinished += 1 }
+  }
+}
+
+/// How long DISTRO sends took to arrive, by sender and receiver: from `[DISTRO-START]` to the receipt (1.x: to the
+/// datum line), on corrected time.
+///
+/// These figures are only displayed; no rule uses them.
+package struct SyncMatrix: Sendable {
+  package struct Row: Sendable {
+    package var from: NodeID
+    /// The receiving node; none if its address has not been identified.
+    package var to: NodeID
+    /// The receiver's address as the sender writes it.
+    package var address: NameID
+    /// Sends that ended with `result: false`.
+    package var failed = 0
+    package var unfinished = 0
+    /// The delays of the sends that arrived.
+    package var delays = DelayHistogram()
+    package var count: Int { delays.count }
+  }
+
+  private var cells: [Row] = []
+  /// Indices into `cells` by sender and receiver.
+  ///
+  /// Every send needs a lookup, and a large cluster has thousands of cells.
+  private var cellIndices: ContiguousArray<IDMap<NameID, Int32>> = []
+
+  init() {}
+
+  private mutating func index(_ from: NodeID, _ address: NameID) -> Int {
+    let sender = Int(from.rawValue)
+    while cellIndices.count <= sender { cellIndices.append(IDMap()) }
+    if let place = cellIndices[sender][address] { return Int(place) }
+    cellIndices[sender][address] = Int32(cells.count)
+    cells.append(Row(from: from, to: .none, address: address))
+    return cells.count - 1
+  }
+
+  mutating func update(_ from: NodeID, _ address: NameID, _ change: (inout Row) -> Void) {
+    change(&cells[index(from, address)])
+  }
+
+  /// The rows, by sender and receiver; several addresses of one receiver are one row.
+  /// - Complexity: O(rows · log rows)
+  package func rows(_ names: NodeAddressMap) -> [Row] {
+    var merged: [Row] = []
+    var places: [[NodeID]: Int] = [:]
+    for cell in cells {
+      var row = cell
+      row.to = names.node(of: cell.address) ?? .none
+      if !row.to.isNone, let i = places[[row.from, row.to]] {
+        merged[i].failed += row.failed
+        merged[i].unfinished += row.unfinished
+        merged[i].delays.merge(row.delays)
+      } else {
+        places[[row.from, row.to]] = merged.count
+        merged.append(row)
+      }
+    }
+    return merged.sorted {
+      ($0.from, $0.to.rawValue, $0.address.rawValue) < (
+        $1.from, $1.to.rawValue, $1.address.rawValue
+      )
+    }
+  }
+}

@@ -1,0 +1,363 @@
+/// Matches related records of two nodes: DISTRO sends with their receipts, and forwarded requests with their copies.
+///
+/// Events arrive in order of uncorrected time. A receipt R on node t for a send from node s with START S and END E
+/// bounds the clocks: `clock(t) − clock(s)` lies in `[R − E, R − S]`. The logs do not say which send a receipt belongs
+/// to, so every possible one is a candidate and `ClockOffsetVotes` decides.
+///
+/// A forwarded request runs within the original request (status 200 only: docs/nacos.md, Responsible node). Failed
+/// sends start and end in the same millisecond and give no bound.
+struct RecordPairing: Sendable {
+  /// A possible match of a send and a receipt, for the sync matrix.
+  struct SyncArrival: Sendable {
+    let row: Int
+    let from: NodeID
+    let to: NodeID
+    let peer: NameID
+    /// The ms from the send's START to the receipt, without clock correction; `sinceEnd` is measured from its END.
+    let sinceStart: Int32
+    let sinceEnd: Int32
+  }
+
+  enum RowKind: UInt8 { case open, sent, failed, receipt, asked, copy }
+
+  struct Row: BitwiseCopyable, Sendable {
+    /// The timestamp of the START, the receipt or the request.
+    var time: Int64
+    /// The duration of the send or request, in ms.
+    var took: Int32 = 0
+    /// The distance to the previous row with the same key, or 0 if there is none.
+    var back: UInt32 = 0
+    var peer: NameID
+    var node: NodeID
+    var kind: RowKind
+    /// The DISTRO action: 1 for change, 2 for delete, 0 if unknown.
+    var type: UInt8
+    /// Whether the send's delay has been added to the sync matrix.
+    var isCounted = false
+
+    /// The time at which the send ended.
+    var end: Int64 { time + Int64(took) }
+  }
+
+  /// How precisely the clocks are known, used to skip searches for pairs that would add nothing.
+  struct ClockPrecision: Sendable {
+    /// Whether every node seen so far has clock bounds.
+    var isBounded = false
+    /// Whether all bounds are narrower than a second, so that requests cannot improve them.
+    var isTight = false
+    /// The maximum age of a matching row under the current clock offsets, in ms.
+    var recent: Int64 = 15_000
+  }
+
+  /// The number of candidates per minute at which a node stops searching older rows.
+  static let enoughInMinute = 512
+  /// How long rows are retained while every node has enough pairs, in ms.
+  ///
+  /// This covers a retried send (3 tries with 3 s timeouts).
+  static let shortRetentionMs: Int64 = 75_000
+  /// The maximum number of rows examined per event, since a frequently synced key has many.
+  static let maxRows = 64
+  static let maxCandidates = 8
+
+  /// The maximum time between the two records of a pair in ms, and so the largest detectable clock offset.
+  static let reach: Int64 = 150_000
+
+  var rows = Queue<12, Row>()
+  /// Maps each key to the number of its newest row plus 1.
+  var table = KeyTable<Int>()
+  var votes: ClockOffsetVotes
+  /// The precision of the latest clock bounds.
+  var state = ClockPrecision()
+  /// The number of candidates in the current minute, by node id.
+  var inMinute: ContiguousArray<Int32>
+  var minute = Int64.min
+  /// Whether every paired node had enough candidates in the previous minute.
+  var hadEnoughPairs = false
+  /// Number of the first row younger than `ClockPrecision.recent`.
+  var recent = 0
+  /// The time of each node's first confirmed pair, by node id.
+  var firstPair: ContiguousArray<Int64?>
+  /// Whether `prove` should be called, because a node without a confirmed pair has new candidates.
+  private(set) var isUnproven = false
+  /// The number of candidates that involve unconfirmed nodes.
+  ///
+  /// They are checked when it reaches `nextProof`.
+  private var unproven = 0
+  private var nextProof = 1
+  /// The number of nodes that have a confirmed pair.
+  private(set) var pairedNodes = 0
+  /// The possible matches of sends and receipts since the sync matrix was last updated.
+  var arrivals: ContiguousArray<SyncArrival> = []
+  var matrix = SyncMatrix()
+  /// The receivers' names, as senders of service keys (1.x) write them.
+  private var servicePeers: ContiguousArray<NameID> = []
+
+  init(slots: Int) {
+    votes = ClockOffsetVotes(slots: slots)
+    inMinute = ContiguousArray(repeating: 0, count: slots)
+    firstPair = ContiguousArray(repeating: nil, count: slots)
+  }
+
+  /// Frees the rows once no more pairs can be found.
+  mutating func forgetRows() {
+    rows = Queue()
+    table = KeyTable()
+    arrivals = []
+  }
+
+  // MARK: sends
+
+  /// Returns the lookup key for a DISTRO line's receiver and its client or service, or nil if it has neither.
+  private static func key(client: ClientID, service: ServiceID, peer: NameID) -> UInt64? {
+    let id: UInt64
+    if !client.isNone {
+      id = UInt64(client.rawValue) << 1
+    } else if !service.isNone {
+      id = UInt64(service.rawValue) << 1 | 1
+    } else {
+      return nil
+    }
+    return UInt64(peer.rawValue) << 33 | id & 0x1_FFFF_FFFF
+  }
+
+  @inline(__always)
+  private static func key(of clue: TimelineClue) -> UInt64? {
+    key(client: clue.client, service: clue.service, peer: clue.peer)
+  }
+
+  /// Prefetches the hash table slot of an upcoming clue; `fetchRow` later prefetches the row that it points to.
+  @inline(__always)
+  mutating func fetchSlot(_ clue: TimelineClue) {
+    guard let key = RecordPairing.key(of: clue) else { return }
+    table.prefetch(key)
+  }
+
+  /// Prefetches the newest row with the clue's key.
+  @inline(__always)
+  func fetchRow(_ clue: TimelineClue) {
+    guard let key = RecordPairing.key(of: clue) else { return }
+    let row = table.find(key) - 1
+    if row >= rows.first, row < rows.end { rows.fetch(row) }
+  }
+
+  mutating func start(_ clue: TimelineClue, on node: NodeID) {
+    guard let key = RecordPairing.key(of: clue) else { return }
+    if clue.client.isNone, !servicePeers.contains(clue.peer) { servicePeers.append(clue.peer) }
+    let type = clue.verb == 1 || clue.verb == 2 ? clue.verb : 0
+    append(key, at: clue.utc, node, clue.peer, kind: .open, type: type)
+  }
+
+  mutating func end(_ clue: TimelineClue, on node: NodeID) {
+    guard let key = RecordPairing.key(of: clue) else { return }
+    let now = clue.utc
+    // Use the earliest open send: the interval is wider, but valid whichever send ended.
+    var found = -1
+    var send = Row(time: 0, peer: clue.peer, node: node, kind: .open, type: 0)
+    let isOK = clue.isOK
+    var walk = RowCursor(key, table, since: now - RecordPairing.reach)
+    while let row = next(&walk, since: found < 0 ? 0 : recent) {
+      guard row.kind == .open, row.node == node else { continue }
+      found = walk.number
+      send = row
+      send.kind = isOK ? .sent : .failed
+      send.took = Int32(clamping: now - row.time)
+      rows[found] = send
+    }
+    guard found >= 0 else { return }
+    guard isOK else {
+      matrix.update(node, clue.peer) { $0.failed += 1 }
+      return
+    }
+    var candidates = 0
+    walk = RowCursor(key, table, since: send.time - RecordPairing.reach)
+    let oldest = hasEnoughPairs(node, now) ? recent : 0
+    while candidates < RecordPairing.maxCandidates {
+      // Do not reload the row just written: a load with a different width than the store stalls the CPU.
+      if walk.following == found { walk.skip(send) }
+      guard let row = next(&walk, since: oldest) else { break }
+      guard row.kind == .receipt, row.node != send.node, RecordPairing.fits(row.type, send.type) else {
+        continue
+      }
+      candidate(found, send, receipt: walk.number, on: row.node, at: row.time, now: now)
+      candidates += 1
+    }
+  }
+
+  mutating func receive(_ clue: TimelineClue, on node: NodeID) {
+    guard let key = RecordPairing.key(of: clue) else { return }
+    receipt(key, at: clue.utc, node, clue.peer, type: min(clue.verb, 1) + (clue.verb == 2 ? 1 : 0))
+  }
+
+  /// Records a 1.x datum line, which is the equivalent of a 2.x receipt.
+  mutating func datum(_ clue: TimelineClue, on node: NodeID, _ names: NodeAddressMap) {
+    for peer in servicePeers where names.learntNode(of: peer) == node {
+      guard let key = RecordPairing.key(client: .none, service: clue.service, peer: peer) else {
+        continue
+      }
+      // One line gives an event for each instance that changed.
+      var walk = RowCursor(key, table, since: clue.utc)
+      if let row = next(&walk), row.kind == .receipt, row.time == clue.utc { continue }
+      receipt(key, at: clue.utc, node, clue.peer, type: 0)
+    }
+  }
+
+  private mutating func receipt(
+    _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, type: UInt8
+  ) {
+    let (number, previous) = append(key, at: now, node, peer, kind: .receipt, type: type)
+    var candidates = 0
+    var walk = RowCursor(from: previous, since: now - RecordPairing.reach)
+    let oldest = hasEnoughPairs(node, now) ? recent : 0
+    while candidates < RecordPairing.maxCandidates, let row = next(&walk, since: oldest) {
+      guard row.kind == .sent, row.node != node, RecordPairing.fits(row.type, type) else { continue }
+      candidate(walk.number, row, receipt: number, on: node, at: now, now: now)
+      candidates += 1
+    }
+  }
+
+  static func fits(_ a: UInt8, _ b: UInt8) -> Bool { a == b || a == 0 || b == 0 }
+
+  /// Records that the send in row `number` may match the receipt that `node` logged at `time`.
+  private mutating func candidate(
+    _ number: Int, _ sent: Row, receipt: Int, on node: NodeID, at time: Int64, now: Int64
+  ) {
+    // Timestamps are truncated to milliseconds, so widen the interval by 1 ms on each side.
+    vote(
+      now: now, receipt: receipt, from: sent.node, to: node, low: time - sent.end - 1,
+      high: time - sent.time + 1)
+    arrivals.append(
+      SyncArrival(
+        row: number, from: sent.node, to: node, peer: sent.peer,
+        sinceStart: Int32(clamping: time - sent.time), sinceEnd: Int32(clamping: time - sent.end)))
+  }
+
+  private func hasEnoughPairs(_ node: NodeID, _ now: Int64) -> Bool {
+    state.isBounded && now / 60_000 == minute
+      && inMinute[Int(node.rawValue)] >= RecordPairing.enoughInMinute
+  }
+
+  private mutating func vote(
+    now: Int64, receipt: Int, from: NodeID, to: NodeID, low: Int64, high: Int64
+  ) {
+    let from = Int(from.rawValue)
+    let to = Int(to.rawValue)
+    guard from < firstPair.count, to < firstPair.count else { return }
+    votes.add(time: now, receipt: receipt, from: from, to: to, low: low, high: high)
+    if now / 60_000 != minute {
+      hadEnoughPairs = now / 60_000 == minute + 1
+      minute = now / 60_000
+      for i in inMinute.indices {
+        if firstPair[i] != nil, inMinute[i] < RecordPairing.enoughInMinute { hadEnoughPairs = false }
+        inMinute[i] = 0
+      }
+    }
+    inMinute[from] += 1
+    inMinute[to] += 1
+    guard firstPair[from] == nil || firstPair[to] == nil else { return }
+    unproven += 1
+    if unproven >= nextProof { isUnproven = true }
+  }
+
+  // MARK: choosing offsets
+
+  /// The number of votes at which a single candidate interval is accepted without further checks.
+  static let decisiveVotes = 16
+
+  /// Returns the best-supported clock offset interval for each pair of nodes.
+  ///
+  /// The most votes win. If several intervals have many votes or all have few, the best balance of matched and
+  /// unmatched records wins. A pair of nodes gets no edge if even that interval leaves too many unmatched. `begins` is
+  /// the start of each node's DISTRO logs, by node id.
+  func edges(begins: ContiguousArray<Int64>, _ names: NodeAddressMap) -> [ClockOffsetVotes.OffsetEdge] {
+    let all = votes.candidates()
+    guard all.contains(where: { RecordPairing.isUnclear($0) }) else { return all.compactMap(\.first) }
+    let ledger = ClockOffsetScorer(self, begins: begins, names)
+    return all.compactMap { peaks in
+      guard RecordPairing.isUnclear(peaks) else { return peaks.first }
+      var best: (edge: ClockOffsetVotes.OffsetEdge, account: ClockOffsetScorer.OffsetScore)?
+      var equals = 0
+      for peak in peaks {
+        let account = ledger.score(peak.first, peak.second, low: peak.low, high: peak.high)
+        guard let held = best else {
+          best = (peak, account)
+          continue
+        }
+        if account.balance > held.account.balance {
+          best = (peak, account)
+          equals = 0
+        } else if account.balance == held.account.balance, peak.votes == held.edge.votes {
+          equals += 1
+        }
+      }
+      guard let best, !best.account.isUnlikely else { return nil }
+      // If candidates tie, accept only an offset near zero.
+      return equals == 0 || best.edge.isNear ? best.edge : nil
+    }
+  }
+
+  private static func isUnclear(_ peaks: [ClockOffsetVotes.OffsetEdge]) -> Bool {
+    peaks.count > 1 || peaks.first?.votes ?? 0 < decisiveVotes
+  }
+
+  /// Checks whether the candidates so far confirm a clock offset for nodes that have none yet.
+  mutating func prove(begins: ContiguousArray<Int64>, _ names: NodeAddressMap, now: Int64) {
+    isUnproven = false
+    // Each check scans the rows, so checks become rarer as candidates accumulate.
+    nextProof = unproven + 1 + unproven / 2
+    // A single vote may be chance. It is used only if nothing better arrives before the hold expires.
+    for edge in edges(begins: begins, names) where edge.votes > 1 {
+      for node in [edge.first, edge.second] where firstPair[node] == nil {
+        firstPair[node] = now
+        pairedNodes += 1
+      }
+    }
+  }
+
+  // MARK: forwarded requests
+
+  /// Pairs a write request that ended with status 200 with its forwarded copy, or a copy with its original.
+  mutating func request(_ event: Event, _ names: NodeAddressMap) {
+    guard !state.isTight, event.status == 200, !event.instance.isNone else { return }
+    let verb: UInt64
+    switch event.kind {
+    case .register: verb = 1
+    case .deregister: verb = 2
+    default: verb = 3
+    }
+    let key = 1 << 63 | verb << 40 | UInt64(event.instance.rawValue)
+    let isCopy = event.flags.contains(.forwarded)
+    let now = event.written.milliseconds
+    // The copy identifies the forwarding node by Request-Source, or else by the remote address.
+    let asker = names.learntNode(of: event.peer) ?? names.learntNode(of: event.name)
+    if isCopy, asker == nil || asker == event.node { return }
+    var made = event
+    made.peer = isCopy && names.learntNode(of: event.peer) == nil ? event.name : event.peer
+    let (number, _) = append(
+      key, at: now, made.node, made.peer, kind: isCopy ? .copy : .asked, type: 0)
+    rows[number].took = Int32(clamping: event.took)
+    var candidates = 0
+    var walk = RowCursor(key, table, since: now - RecordPairing.reach)
+    while candidates < RecordPairing.maxCandidates, let row = next(&walk) {
+      if isCopy, row.kind == .asked, row.node == asker {
+        requestCandidate(asked: walk.number, copy: number, now: now)
+        candidates += 1
+      } else if !isCopy, row.kind == .copy, row.node != event.node,
+        names.learntNode(of: row.peer) == event.node
+      {
+        requestCandidate(asked: number, copy: walk.number, now: now)
+        candidates += 1
+      }
+    }
+  }
+
+  private mutating func requestCandidate(asked: Int, copy: Int, now: Int64) {
+    let ask = rows[asked]
+    let made = rows[copy]
+    // Each request ended somewhere in its logged second, and the copy ran within the original. Durations are truncated
+    // to ms.
+    let gapMs = made.time - ask.time
+    vote(
+      now: now, receipt: copy, from: ask.node, to: made.node, low: gapMs - 1000,
+      high: gapMs + 1000 + Int64(ask.took) - Int64(made.took) + 1)
+  }
+}

@@ -1,0 +1,140 @@
+import Analysis
+
+/// Reads texts in both languages from a file of patterns/rules or patterns/words.
+struct BilingualTextReader {
+  let file: YamlFile
+  /// Shared text fragments, which replace `{name}` in other texts.
+  private var parts: [String: Bilingual] = [:]
+
+  init(_ file: YamlFile, parts: YamlNode?) throws(YamlFileError) {
+    self.file = file
+    for part in parts?.entries ?? [] { self.parts[part.key] = try text(part.value) }
+  }
+
+  /// Returns the value for `key` in an entry; a plain string refers to the same key in the entry with that name.
+  private func value(
+    _ key: String, in entry: YamlNode, of all: YamlNode
+  ) throws(YamlFileError) -> YamlNode {
+    let value = try file.value(key, in: entry)
+    guard let name = value.text else { return value }
+    guard let other = all[name]?[key] else {
+      throw file.failure(("there is no '\(key)' of '\(name)'", "'\(name)' 没有 '\(key)'"), at: value)
+    }
+    return other
+  }
+
+  func text(
+    _ key: String, in entry: YamlNode, of all: YamlNode
+  ) throws(YamlFileError) -> Bilingual {
+    try text(value(key, in: entry, of: all))
+  }
+
+  /// Returns the text for `key` in a section; a plain string refers to the section's entry with that name.
+  func text(_ key: String, in section: YamlNode) throws(YamlFileError) -> Bilingual {
+    let value = try file.value(key, in: section)
+    return try text(value.text.flatMap { section[$0] } ?? value)
+  }
+
+  /// Returns the entry's `advice` list, or an empty list if it has none.
+  func advice(in entry: YamlNode, of all: YamlNode) throws(YamlFileError) -> [Bilingual] {
+    entry["advice"] == nil ? [] : try list(value("advice", in: entry, of: all))
+  }
+
+  func list(_ node: YamlNode) throws(YamlFileError) -> [Bilingual] {
+    try file.items(of: node).map { item throws(YamlFileError) in try text(item) }
+  }
+
+  func text(_ node: YamlNode) throws(YamlFileError) -> Bilingual {
+    try file.check(node, ["en", "zh"])
+    return (try filled(node, .en), try filled(node, .zh))
+  }
+
+  /// Returns one language of a text, with shared fragments and Nacos release numbers substituted.
+  ///
+  /// Other placeholders are filled later, for each finding.
+  private func filled(_ node: YamlNode, _ language: Language) throws(YamlFileError) -> String {
+    guard let text = try file.text(language.rawValue, in: node) else {
+      throw file.missing(language.rawValue, in: node)
+    }
+    var filled = ""
+    for (place, piece) in text.split(separator: "{", omittingEmptySubsequences: false).enumerated()
+    {
+      guard place > 0, let end = piece.firstIndex(of: "}") else {
+        filled += place > 0 ? "{" + piece : String(piece)
+        continue
+      }
+      let name = String(piece[..<end])
+      let after = piece[piece.index(after: end)...]
+      if let part = parts[name] {
+        filled += language.pick(part) + after
+      } else if name.contains(":") {
+        guard let release = Self.release(name, language) else {
+          throw file.failure(("there is no release '{\(name)}'", "没有版本信息 '{\(name)}'"), at: node)
+        }
+        filled += release + after
+      } else {
+        filled += "{" + piece
+      }
+    }
+    return filled
+  }
+
+  /// Resolves a placeholder for a Nacos release, or returns nil if it is unknown.
+  ///
+  /// Examples: `{since:publishedSize}` for a `VersionFact`; `{fixed:writesStay}`, `{last:writesStay}` and
+  /// `{releases:writesStay}` for a `KnownBug`.
+  private static func release(_ name: String, _ language: Language) -> String? {
+    let words = name.split(separator: ":").map(String.init)
+    guard words.count == 2 else { return nil }
+    if words[0] == "since" {
+      return VersionFact.allCases.first { "\($0)" == words[1] }?.since.short
+    }
+    guard let bug = KnownBug.allCases.first(where: { "\($0)" == words[1] }) else { return nil }
+    switch words[0] {
+    case "fixed": return bug.fixed
+    case "last": return bug.last
+    case "releases": return language.pick((bug.english, bug.chinese))
+    default: return nil
+    }
+  }
+}
+
+extension RuleTexts {
+  /// Reads the bilingual texts of one rule from its entry in a file under patterns/rules.
+  ///
+  ///     raft-no-leader:
+  ///       summary: {en: …, zh: …}                   what it finds, for `rules list`
+  ///       parts: {meanwhile: {en: …, zh: …}}        optional: stands for `{meanwhile}` in the texts of this rule
+  ///       says:
+  ///         main: {title: …, text: …, advice: […]}  each variant of the card
+  ///         alone: {title: …, text: …, advice: main}  `main` in place of a value: the same as there
+  ///       false-positives: [{en: …, zh: …}]
+  ///       limits: {leaderless: {en: …, zh: …}}      each limit of the card
+  ///       see: ['https://github.com/…']             optional
+  /// - Throws: `YamlFileError` for the first mistake, with its location.
+  init(_ node: YamlNode, of card: RuleDescriptor, _ file: YamlFile) throws(YamlFileError) {
+    self = .empty
+    try file.check(node, ["summary", "parts", "says", "false-positives", "limits", "see"])
+    let reader = try BilingualTextReader(file, parts: node["parts"])
+    // The variant without a name is called `main`.
+    let keys = card.variants.map { $0.isEmpty ? "main" : $0 }
+    let says = try file.value("says", in: node)
+    try file.check(says, keys)
+    for (variant, key) in zip(card.variants, keys) {
+      let entry = try file.value(key, in: says)
+      try file.check(entry, ["title", "text", "advice"])
+      words[variant] = RuleWords(
+        title: try reader.text("title", in: entry, of: says),
+        text: try reader.text("text", in: entry, of: says),
+        advice: try reader.advice(in: entry, of: says))
+    }
+    summary = try reader.text(file.value("summary", in: node))
+    falsePositives = try reader.list(file.value("false-positives", in: node))
+    if let limits = node["limits"] { try file.check(limits, card.limits.map(\.key)) }
+    for limit in card.limits {
+      let entry = try file.value(limit.key, in: file.value("limits", in: node))
+      limits[limit.key] = try reader.text(entry)
+    }
+    references = (node["see"]?.items ?? []).compactMap(\.text)
+  }
+}

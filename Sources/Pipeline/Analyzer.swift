@@ -1,0 +1,178 @@
+import Analysis
+
+/// Merges events into one timeline and feeds them to the cluster state and the rules.
+///
+/// Batch and live runs share this class and differ only in when they supply events.
+final class Analyzer {
+  var timeline: Timeline
+  let clusterState: ClusterState
+  var detectors: Detectors
+  /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
+  private(set) var traces: [TraceLog] = []
+  /// Selects the traced instances for the visibility history, and caches the result for each name.
+  private var traceFilter = TraceSubjectFilter([])
+  /// The visibility of removed and traced instances on each node over time.
+  private var visibility = VisibilityHistory()
+  /// The number of operation results already added to the visibility history.
+  private var shown = 0
+  /// Receives every event for the `events` command.
+  ///
+  /// When it is set, events bypass the cluster state and the rules.
+  var eventLog: EventLog?
+  private(set) var late = LateRecords()
+  private(set) var firstAt: Instant?
+  private var lastDelivered: Instant?
+  var lastAt: Instant? { lastDelivered?.moved(to: timeline.lastSkipped) }
+  /// The distinct Nacos versions seen in startup banners and user agents.
+  private(set) var versions: [VersionClaim] = []
+  private(set) var events = 0
+
+  struct VersionClaim: Hashable, Sendable {
+    var node: NodeID
+    /// The address of the server that sent the user agent; none for a banner.
+    var sender: NameID
+    var version: NameID
+  }
+
+  init(
+    nodes: [NodeConfiguration], options: TimelineOptions, limits: [(String, String, Int64)] = [],
+    patterns: PatternSet
+  ) {
+    timeline = Timeline(nodes: nodes, options: options)
+    clusterState = ClusterState(nodeCount: nodes.count, nodeNames: timeline.names)
+    detectors = Detectors(nodeCount: nodes.count, limits: limits, patterns: patterns)
+    for node in nodes where !node.members.isEmpty {
+      clusterState.membership.seed(node.id, members: node.members)
+    }
+  }
+
+  /// Returns a node's zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
+  func ahead(_ node: NodeID) -> (zone: Int64, clock: Int64)? {
+    timeline.zones(of: node).last.map {
+      (Int64($0.minutes) * 60_000, Int64(timeline.latestClock(of: node)?.applied ?? 0))
+    }
+  }
+
+  func append(_ events: borrowing EventBatch, source: SourceID, newest: Int64) {
+    timeline.add(events, source: source, newest: newest, names: clusterState.names)
+  }
+
+  /// Delivers up to `budget` ready events to the cluster state and the rules.
+  ///
+  /// The result is independent of the budget and the read order, except for late records and names that are learned
+  /// later. Callers must therefore drain at the same points in every run.
+  func drain(budget: Int = .max) {
+    var budget = budget
+    var event = Event.placeholder
+    while budget > 0, let step = timeline.next(&event) {
+      switch step {
+      case .event:
+        clusterState.prefetch(timeline.upcomingClient, onNode: timeline.upcomingNode)
+        observe(&event)
+        budget &-= 1
+      case .second(let second): advance(to: second)
+      }
+    }
+  }
+
+  /// `inout` only to avoid a copy, as in `ClusterState.observe`.
+  private func observe(_ event: inout Event) {
+    if let eventLog {
+      eventLog.observe(
+        event, clock: timeline.clock(of: event.node),
+        zoneMinutes: Int(timeline.zones(of: event.node).last?.minutes ?? 0), clusterState.names)
+      // Routine events are only displayed and do not affect the analysis.
+      if event.flags.contains(.routine) { return }
+    }
+    events &+= 1
+    // A record that is out of order in its file may be earlier than all others.
+    if firstAt.map({ event.at < $0 && !event.flags.contains(.late) }) ?? true { firstAt = event.at }
+    lastDelivered = (lastDelivered ?? event.at).moved(to: event.at)
+    if event.flags.contains(.late) {
+      late.record(event, now: lastAt ?? event.at)
+      // Timeline-only events are not delivered when they are on time either.
+      if event.kind.isForTimelineOnly, traces.isEmpty { return }
+    }
+    if event.kind == .version, !event.name.isNone {
+      let claim = VersionClaim(node: event.node, sender: event.peer, version: event.name)
+      if !versions.contains(claim) { versions.append(claim) }
+    }
+    if !traces.isEmpty {
+      let zone = Int(timeline.zones(of: event.node).last?.minutes ?? 0)
+      for traceIndex in traces.indices {
+        if let service = traces[traceIndex].observe(event, zoneMinutes: zone, clusterState.names) {
+          visibility.follow(service)
+        }
+      }
+    }
+    guard eventLog == nil else { return }
+    clusterState.observe(&event)
+    detectors.observe(event, clusterState)
+  }
+
+  private func advance(to second: Instant) {
+    guard eventLog == nil else {
+      // The `events` command shows heartbeats as events, so the routine tables are not needed.
+      for index in clusterState.routines.indices {
+        clusterState.routines[index].expire(before: Instant(Int64.max))
+      }
+      return
+    }
+    for node in clusterState.allNodes {
+      clusterState.setClock(node, timeline.clock(of: node))
+      if let zone = timeline.zones(of: node).last {
+        clusterState.setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
+      }
+    }
+    clusterState.nodeNames = timeline.names
+    detectors.advance(to: second, clusterState)
+    updateVisibility(at: second)
+    clusterState.advance(to: second)
+  }
+
+  func trace(_ logs: [TraceLog]) {
+    traces = logs
+    traceFilter = TraceSubjectFilter(logs)
+  }
+
+  /// Updates the visibility history before the cluster state expires the data.
+  private func updateVisibility(at second: Instant) {
+    let operationResults = detectors.operations.results
+    if shown < operationResults.count {
+      visibility.record(operationResults[shown...].lazy.map { ($0.operation, $0.effects) }, at: second, clusterState)
+      shown = operationResults.count
+    }
+    visibility.advance(to: second, clusterState, &traceFilter)
+  }
+
+  /// Returns the visibility history, including the results of operations that are still pending.
+  func visibilityStrips(_ pending: [OperationResult]) -> (strips: [VisibilityHistory.InstanceHistory], leftOut: Int) {
+    var visibilityHistory = visibility
+    let remaining = detectors.operations.results[shown...] + pending
+    visibilityHistory.record(remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
+    var traceFilters = traceFilter
+    return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
+  }
+
+  /// Delivers the remaining events at the end of the input and evaluates everything still pending.
+  func finish() {
+    timeline.finish()
+    drain()
+    if let eventLog {
+      eventLog.finish()
+      return
+    }
+    // Free memory for the final evaluation of the rules.
+    timeline.forgetEvents()
+    for node in clusterState.allNodes { clusterState.setClock(node, timeline.latestClock(of: node)) }
+    clusterState.nodeNames = timeline.names
+    if let last = lastAt { clusterState.advance(to: last) }
+    clusterState.finish()
+    detectors.finish(clusterState)
+    // Free memory for the report.
+    for index in clusterState.routines.indices {
+      let table = clusterState.routines[index]
+      clusterState.routines[index] = HeartbeatTable(source: table.source, node: table.node)
+    }
+  }
+}

@@ -1,0 +1,320 @@
+import Analysis
+import Reports
+
+/// Where a record begins in the files of its stream.
+struct LinePosition: Comparable {
+  var file: UInt16
+  var line: UInt32
+
+  init(_ ref: RecordRef) { (file, line) = (ref.file, ref.line) }
+
+  static func < (a: LinePosition, b: LinePosition) -> Bool { (a.file, a.line) < (b.file, b.line) }
+}
+
+/// A part of a log in which time moves forward.
+///
+/// A log has several segments if its clock was set back, or if files were concatenated with overlaps or in the wrong
+/// order.
+struct LogSegment {
+  let position: LinePosition
+  /// The segment's first timestamp, as written; `last` is its newest.
+  let first: Int64
+  private(set) var last: Int64
+  private(set) var count = 1
+  /// False if the segment may be just a few late records, after which the log returns to its previous time.
+  private(set) var isLasting = true
+  /// The three previous values of `last`, oldest first.
+  private var recent: (Int64, Int64, Int64)
+
+  /// The maximum number of segments; a log with more is not ordered by time at all.
+  private static let maxSegments = 64
+  /// Once there are this many segments, late records no longer start a new one.
+  private static let few = 8
+
+  private init(_ record: Record) {
+    position = LinePosition(record.ref)
+    (first, last) = (record.timestamp, record.timestamp)
+    recent = (first, first, first)
+  }
+
+  var span: ClosedRange<Int64> { first...last }
+
+  /// Whether the segment has a record every few seconds on average.
+  var isSteady: Bool { count >= 10 && last - first <= Int64(count) * 10_000 }
+
+  /// Whether only the last few timestamps are later than the start of `next`, which marks them as outliers.
+  func leaps(over next: LogSegment) -> Bool { count > 3 && recent.0 <= next.first }
+
+  private mutating func add(_ stamp: Int64) {
+    count += 1
+    guard stamp > last else { return }
+    recent = (recent.1, recent.2, last)
+    last = stamp
+  }
+
+  /// Returns the segments of a stream in file order, or an empty list if there are too many.
+  /// - Complexity: O(bytes)
+  static func all(in stream: DiscoveredStream) -> [LogSegment] {
+    // If lines have only a time of day, a backward step does not imply a clock change.
+    guard !stream.files.contains(where: \.readOptions.isUndated) else { return [] }
+    let slack = RecordScanner.maxDisorderMs
+    var all: [LogSegment] = []
+    var pending: LogSegment?
+    RawRecordReader.read(stream) { batch in
+      for record in batch.records where record.timestamp != Record.noTimestamp {
+        if var open = pending, let newest = all.last?.last {
+          let isBack = record.timestamp >= newest - slack
+          guard isBack || record.timestamp < open.last - slack else {
+            pending?.add(record.timestamp)
+            continue
+          }
+          let hasWalked = 2 * (open.last - open.first) >= newest - open.first
+          open.isLasting = open.count > 1 && (hasWalked || !isBack)
+          if open.isLasting || all.count < few { all.append(open) }
+          pending = nil
+        }
+        if all.isEmpty {
+          all = [LogSegment(record)]
+        } else if record.timestamp < all[all.count - 1].last - slack {
+          pending = LogSegment(record)
+        } else {
+          all[all.count - 1].add(record.timestamp)
+        }
+      }
+      return all.count <= maxSegments
+    }
+    if var open = pending {
+      open.isLasting = open.count > 1
+      all.append(open)
+    }
+    return all.count <= maxSegments ? all : []
+  }
+}
+
+/// A jump of a node's clock, caused by an adjustment or by the end of daylight saving time.
+///
+///     written:  … 07:30:58  07:31:00 │ 07:30:23  07:30:25 …
+///     read as:  … 07:30:58  07:31:00 │ 07:31:00  07:31:02 …     as if the clock had gone on
+struct ClockChange: Equatable {
+  /// The range of local times that occurred twice; for a forward jump, only the last timestamp before it.
+  var twice: ClosedRange<Int64>
+  /// The correction added to timestamps after the jump, in ms.
+  var by: Int64
+
+  static let hour: Int64 = 3_600_000
+  /// The largest backward jump, in ms, that counts as a clock adjustment rather than a zone change.
+  static let longest: Int64 = 14 * 60_000
+
+  var endsSummerTime: Bool { by == ClockChange.hour }
+
+  /// A point at which the timestamps of one log jump backward.
+  struct BackwardJump {
+    var log: Int
+    var before: LogSegment
+    var after: LogSegment
+    /// Whether the user pasted these lines, so that their order is arbitrary.
+    var isPasted: Bool
+
+    var span: ClosedRange<Int64> { min(after.first, before.last)...before.last }
+    var length: Int64 { span.upperBound - span.lowerBound }
+
+    /// Whether the jump proves a clock change: the log is written steadily on both sides and continues past its
+    /// previous end.
+    var provesSetting: Bool {
+      !isPasted && before.isSteady && after.isSteady && before.first <= after.first
+        && after.last > before.last + 10_000
+    }
+  }
+
+  /// Returns the clock changes that explain the backward jumps in one node's logs.
+  static func all(of jumps: [BackwardJump]) -> [ClockChange] {
+    var found: [ClockChange] = []
+    for jump in jumps.sorted(by: { $0.length > $1.length })
+    where !jump.before.leaps(over: jump.after)
+      && !found.contains(where: { $0.twice.overlaps(jump.span) })
+    {
+      let (from, to) = (jump.span.lowerBound, jump.span.upperBound)
+      // Summer time ends at night and on the hour.
+      if from / hour == to / hour, jump.length > hour * 3 / 4, (from / hour + 1) % 24 <= 4 {
+        let begin = from - from % hour
+        found.append(ClockChange(twice: begin...begin + hour - 1, by: hour))
+        continue
+      }
+      guard jump.length <= longest, jump.provesSetting else { continue }
+      // Each log shows slightly less than the full jump.
+      let alike = jumps.filter { $0.length <= longest && $0.span.overlaps(jump.span) }
+      let begin = alike.reduce(from) { min($0, $1.span.lowerBound) }
+      let end = alike.reduce(to) { max($0, $1.span.upperBound) }
+      found.append(ClockChange(twice: begin...end, by: end - begin))
+    }
+    return found
+  }
+}
+
+/// Shifts the timestamps of one log as if its node's clock had never been changed.
+struct ClockChangeCorrector {
+  struct CorrectionStep {
+    var setting: ClockChange
+    /// The position of the first record after the clock change, or nil if this log shows no jump.
+    var place: LinePosition?
+    /// If the log shows no jump, ambiguous timestamps below this value are assumed to follow the clock change.
+    var secondBefore = Int64.min
+
+    fileprivate func hasPassed(at record: Record, after last: Int64) -> Bool {
+      if let place { return LinePosition(record.ref) >= place }
+      guard setting.twice.contains(record.timestamp) else {
+        return record.timestamp > setting.twice.upperBound
+      }
+      return record.timestamp < max(secondBefore, last - 1_000)
+    }
+  }
+
+  let steps: [CorrectionStep]
+  private var passed = 0
+  /// The correction currently added to timestamps, in ms.
+  private(set) var shift: Int64 = 0
+  /// The correction currently added to explicit zone offsets, in minutes.
+  private var east: Int16 = 0
+  private var last: Int64 = 0
+  private var lastZone = Record.noZone
+  /// A layout's zone gives the repeated hour its summer offset again, which needs no correction.
+  private var repeatedHour = (zone: Record.noZone, end: Int64.min)
+
+  init(_ steps: [CorrectionStep] = []) { self.steps = steps }
+
+  /// Corrects the timestamps of the log's next batch in place.
+  mutating func correct(_ batch: inout RecordBatch) {
+    guard !steps.isEmpty else { return }
+    for i in batch.records.indices where batch.records[i].timestamp != Record.noTimestamp {
+      while passed < steps.count, steps[passed].hasPassed(at: batch.records[i], after: last) {
+        shift += steps[passed].setting.by
+        if steps[passed].setting.endsSummerTime {
+          east += 60
+          repeatedHour = (lastZone, last + ClockChange.hour)
+        }
+        passed += 1
+      }
+      last = batch.records[i].timestamp
+      batch.records[i].timestamp += shift
+      lastZone = batch.records[i].zoneMinutes
+      guard lastZone != Record.noZone else { continue }
+      let isRepeated = lastZone == repeatedHour.zone && last < repeatedHour.end
+      batch.records[i].zoneMinutes += isRepeated ? east - 60 : east
+    }
+  }
+}
+
+/// Ordering problems that a first full pass over the logs found, and that a second pass corrects.
+struct FirstPassResult {
+  /// Files whose timestamps jump backward.
+  var unorderedFiles: Set<Path> = []
+  /// Forward clock jumps, by node name.
+  var setForward: [String: [ClockChange]] = [:]
+
+  /// The expected maximum difference between the last timestamps of the nodes, in ms.
+  private static let maxEndGapMs: Int64 = 8_000
+
+  init() {}
+
+  /// Collects the ordering problems of a finished pass, or returns nil if there are none.
+  init?(_ sources: [FileSource], _ conclusions: Analyzer, nodeNames: [String]) {
+    unorderedFiles = Set(
+      sources.filter { $0.run.reader.scanner.wentBack }.flatMap(\.stream.files).map(\.path))
+    for silence in conclusions.detectors.nodes.unnoticed {
+      guard let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
+      else { continue }
+      setForward[nodeNames[Int(silence.since.node.rawValue)]] = [setting]
+    }
+    if unorderedFiles.isEmpty, setForward.isEmpty { return nil }
+  }
+
+  /// Detects a forward clock jump: a gap in a node's logs that no peer noticed, with the logs ending that much later
+  /// than all others.
+  private static func setting(
+    _ since: Citation, _ until: Citation, _ sources: [FileSource], _ conclusions: Analyzer
+  ) -> ClockChange? {
+    let (clusterState, timeline) = (conclusions.clusterState, conclusions.timeline)
+    func zone(_ node: NodeID) -> Int64 {
+      Int64(timeline.zones(of: node).last?.minutes ?? 0) * 60_000
+    }
+    let own = sources.filter { $0.run.node == since.node }.compactMap {
+      timeline.newest(of: $0.run.id)
+    }
+    let ends = clusterState.allNodes.filter { $0 != since.node }.compactMap {
+      clusterState.state(of: $0).lastSeen
+    }
+    guard let newest = own.max(), let others = ends.max() else { return nil }
+    let pause = until.written - since.written
+    let lead = newest - zone(since.node) - (since.written - since.at) - others.milliseconds
+    guard lead > maxEndGapMs, abs(lead - pause) <= maxEndGapMs else { return nil }
+    // The citation is of the first record in its second.
+    let last = since.written.milliseconds + zone(since.node) + 1_000
+    return ClockChange(twice: last...last, by: -(pause - 1_000))
+  }
+}
+
+extension NodeConfiguration {
+  /// Adjusts the configured zone changes to timestamps that were shifted as if daylight saving time had not ended.
+  mutating func adjustZoneChanges(_ setting: ClockChange) {
+    guard setting.endsSummerTime else { return }
+    let end = setting.twice.upperBound + 1
+    zoneChanges = zoneChanges.filter { abs($0.raw - end) > ClockChange.hour }.map {
+      $0.raw < end ? $0 : ZoneChange(raw: $0.raw + setting.by, minutes: $0.minutes + 60)
+    }
+  }
+}
+
+/// Reports clock changes.
+extension ReportFacts {
+  /// Returns a node's clock changes, each with its time on the reference clock.
+  private func settings(of node: NodeID) -> [(setting: ClockChange, at: Instant)] {
+    let timeline = analyzer.timeline
+    var ahead = Int64(timeline.zones(of: node).first?.minutes ?? 0) * 60_000
+    ahead += Int64(timeline.latestClock(of: node)?.applied ?? 0)
+    let steps = sources.first { $0.run.node == node }?.run.reader.clock.steps ?? []
+    return steps.map { step in
+      defer { ahead -= step.setting.by }
+      return (step.setting, Instant(step.setting.twice.upperBound + 1 - ahead))
+    }
+  }
+
+  func clockFindings() -> [Finding] {
+    analyzer.clusterState.allNodes.flatMap { node in
+      settings(of: node).filter { !$0.setting.endsSummerTime }.map {
+        LogQualityRules.clock(of: node, wasSetBy: -$0.setting.by, at: $0.at)
+      }
+    }
+  }
+
+  /// Restores the zones that the node really used, since its logs were read as if daylight saving time had not ended.
+  func withWinterTime(_ zones: [Report.Zone], of node: NodeID) -> [Report.Zone] {
+    var zones = zones
+    for (setting, at) in settings(of: node) where setting.endsSummerTime {
+      guard let last = zones.lastIndex(where: { $0.from ?? .min < at.milliseconds }) else {
+        continue
+      }
+      zones.insert(zones[last], at: last + 1)
+      zones[last + 1].from = at.milliseconds
+      for i in zones.indices[(last + 1)...] {
+        zones[i].offset = RFC3339.offset(minutes: (zones[i].minutes ?? 0) - 60)
+      }
+    }
+    return zones
+  }
+
+  /// Downgrades a finding to a possible one if it cites a timestamp that a clock change made ambiguous.
+  func downgradedIfAmbiguous(_ finding: Finding) -> Finding {
+    let isGuessed = finding.evidence.contains { line in
+      let steps = sources.first { $0.run.id == line.ref.source }?.run.reader.clock.steps ?? []
+      guard !steps.isEmpty else { return false }
+      return zip(steps, settings(of: line.node)).contains { step, one in
+        step.place == nil && !step.setting.endsSummerTime && line.at <= one.at
+          && line.at > one.at - step.setting.by
+      }
+    }
+    guard isGuessed else { return finding }
+    var doubted = finding
+    (doubted.verdict, doubted.severity) = (.possible, min(finding.severity, .notice))
+    return doubted
+  }
+}

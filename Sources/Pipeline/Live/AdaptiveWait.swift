@@ -1,0 +1,132 @@
+import Analysis
+
+/// Detects that lines repeatedly arrive late, and computes a longer wait for them.
+///
+/// Typical causes are logs that are copied every half minute, and caching in a network file system.
+struct AdaptiveWait {
+  /// The maximum delay to wait for, in ms.
+  ///
+  /// A longer one points to a clock change or a forgotten log.
+  static let longest: Int64 = 5 * 60_000
+
+  /// The increased wait in ms, or nil if the wait has not been increased.
+  private(set) var wait: Int64?
+  /// The number of late records at the last check; `times` counts the occasions on which it grew.
+  private var count = 0
+  private var times = 0
+  /// When the number of late records last grew, on the caller's clock.
+  private var last = Int64.min / 2
+  /// Late records that arrive within this many ms count as one occasion.
+  private static let occasion: Int64 = 5_000
+
+  /// Checks the late records and returns true if it increased `wait`.
+  mutating func increaseIfNeeded(_ late: LateRecords, wait present: Int64, now: Int64) -> Bool {
+    var (records, latest) = (0, Int64(0))
+    for row in late.byFile.values where row.latest <= AdaptiveWait.longest {
+      records += row.records
+      latest = max(latest, row.latest)
+    }
+    return increaseIfNeeded(records: records, latest: latest, wait: present, now: now)
+  }
+
+  /// Returns true if it increased `wait`, given the number of late records so far and their longest delay in ms.
+  ///
+  /// One occasion may be chance, so the wait increases only on the second.
+  mutating func increaseIfNeeded(records: Int, latest: Int64, wait present: Int64, now: Int64) -> Bool {
+    guard records > count else { return false }
+    count = records
+    if now - last >= AdaptiveWait.occasion { times += 1 }
+    last = now
+    let wanted = present + latest + latest / 4
+    guard times > 1, wanted <= AdaptiveWait.longest + present else { return false }
+    wait = wanted
+    count = 0
+    times = 0
+    return true
+  }
+}
+
+/// Counts by file the records that arrived after the wait had expired.
+///
+/// Such records can add to findings but never reorder the timeline.
+struct LateRecords: Sendable {
+  struct FileKey: Hashable, Sendable {
+    var node: NodeID
+    var source: SourceID
+    var file: UInt16
+  }
+
+  struct FileStatistics: Sendable {
+    var records = 0
+    /// The corrected time of the earliest late record.
+    var first: Instant
+    var last: Instant
+    /// The longest delay relative to the merged timeline, in ms.
+    var latest: Int64 = 0
+  }
+
+  private(set) var byFile: [FileKey: FileStatistics] = [:]
+  private var newest: RecordRef?
+
+  /// Counts a late event that arrived when the timeline had reached `now`; several events of one record count once.
+  mutating func record(_ event: Event, now: Instant) {
+    let key = FileKey(node: event.node, source: event.evidence.source, file: event.evidence.file)
+    var count = byFile[key] ?? FileStatistics(first: event.at, last: event.at)
+    if newest != event.evidence { count.records += 1 }
+    newest = event.evidence
+    count.first = min(count.first, event.at)
+    count.last = max(count.last, event.at)
+    count.latest = max(count.latest, now.milliseconds - event.at.milliseconds)
+    byFile[key] = count
+  }
+}
+
+/// Estimates the current time in growing logs: the newest trusted timestamp plus the time since it arrived.
+///
+/// A machine whose clock is briefly wrong writes future timestamps, and trusting them would make all other records
+/// late. A timestamp far ahead is therefore ignored until a second one confirms it. One ahead of this machine's clock
+/// is ignored as long as the logs have a more plausible time.
+///
+/// All values are in ms, and timestamps are UTC.
+struct LogClock {
+  /// How far a timestamp may be ahead of the expected time and still be trusted without confirmation, in ms.
+  static let maxJumpMs: Int64 = 10 * 60_000
+
+  /// The newest trusted timestamp, and its arrival time on the caller's clock.
+  private var newest: (stamp: Int64, at: Int64)?
+  /// A timestamp far ahead of the expected time that has not been confirmed yet.
+  private var unconfirmed: Int64?
+
+  /// Initialises the clock from the newest timestamp of each existing log.
+  mutating func begin(_ stamps: [Int64], now: Int64, wall: Int64?) {
+    let past = stamps.filter { stamp in wall.map { stamp <= $0 + LogClock.maxJumpMs } ?? true }
+    newest = (past.max() ?? stamps.max()).map { ($0, now) }
+    unconfirmed = nil
+  }
+
+  /// Updates the clock with the newest timestamp of a read.
+  ///
+  /// `wall` is this machine's time, or nil if it is unrelated to the logs.
+  mutating func observe(_ stamp: Int64, now: Int64, wall: Int64?) {
+    guard let expected = time(now: now) else {
+      newest = (stamp, now)
+      return
+    }
+    guard stamp > expected else { return }
+    let isNearWall = wall.map { abs(stamp - $0) <= LogClock.maxJumpMs } ?? false
+    if stamp - expected <= LogClock.maxJumpMs || isNearWall {
+      newest = (stamp, now)
+      return
+    }
+    let isOfTheFuture = wall.map { stamp > $0 && expected <= $0 + LogClock.maxJumpMs } ?? false
+    guard !isOfTheFuture, let other = unconfirmed, abs(stamp - other) <= LogClock.maxJumpMs else {
+      unconfirmed = stamp
+      return
+    }
+    newest = (stamp, now)
+    unconfirmed = nil
+  }
+
+  /// Returns the estimated log time, or nil before the first timestamp.
+  func time(now: Int64) -> Int64? { newest.map { $0.stamp + max(0, now - $0.at) } }
+}

@@ -1,0 +1,213 @@
+package import Analysis
+package import Reports
+
+// Tracks the sources and decides which of them to read.
+extension LiveRun {
+  struct Source {
+    var run: SourceProcessor
+    let node: String
+    /// Whether the source is one writer's share of a file that has several writers.
+    let isDemultiplexed: Bool
+    var lastGrowth: Int64
+    var isFlushed = true
+    /// The newest timestamp read, as written in the log; `Record.noTimestamp` before the first.
+    var newest = Record.noTimestamp
+    /// Whether the source is being read.
+    ///
+    /// An unrecognised source waits until its lines identify it as a Nacos log.
+    var isRead = false
+    /// Whether the log kind is final.
+    ///
+    /// Until then, `probedCount` is the source's size at the last probe.
+    var isDecided: Bool
+    var probedCount: Int64
+    /// The size in bytes at the last poll, for a source that is not being read.
+    var seenCount: Int64 = 0
+    /// The last timestamp in the source's files at startup, as written.
+    ///
+    /// Set only if a time bound is relative to the end of the logs.
+    var end: Int64?
+    /// The time on the caller's clock until which this source is expected to deliver older lines than the others.
+    var catchesUpUntil = Int64.min
+
+    /// Whether the source is skipped because it is an unrecognised writer in a shared file.
+    var isLeftOut: Bool { isDemultiplexed && !isRead }
+  }
+
+  /// Whether a source that is not being read has changed size since the last poll.
+  mutating func hasMoreUnread(_ grown: [SourceID]) -> Bool {
+    var hasMore = false
+    for index in grown.map({ Int($0.rawValue) }) where !sources[index].isRead {
+      let count = follow.byteCount(sources[index].run.id)
+      if count != sources[index].seenCount { hasMore = true }
+      sources[index].seenCount = count
+    }
+    return hasMore
+  }
+
+  /// Opens new streams, records input errors, and returns the sources that have grown.
+  @discardableResult
+  mutating func handle(_ events: [FollowEvent], now: Int64) -> [SourceID] {
+    var grown: [SourceID] = []
+    for event in events {
+      switch event {
+      case .newStream(let id, let node, let stream): open(id, node, stream, now: now)
+      case .grew(let id): grown.append(id)
+      case .trouble(let trouble): troubles.append(trouble)
+      }
+    }
+    return grown
+  }
+
+  mutating func open(_ id: SourceID, _ node: String, _ stream: DiscoveredStream, now: Int64) {
+    let verdict = probe.verdict(on: stream)
+    let number = NodeID(UInt16(nodeNames.firstIndex(of: node) ?? 0))
+    analyzer.clusterState.routines.append(HeartbeatTable(source: id, node: number))
+    sources.append(
+      Source(
+        run: SourceProcessor(
+          id: id, node: number, kind: verdict.kind, plan: patterns, readSize: plan.readSize,
+          redacts: plan.redacts),
+        node: node, isDemultiplexed: stream.isDemultiplexed, lastGrowth: now, isDecided: verdict.isFinal,
+        probedCount: follow.byteCount(id)))
+    if !hasCaughtUp, plan.asksForEnd {
+      sources[sources.count - 1].end = stream.files.compactMap { $0.lastTimestamp() }.max()
+    }
+    let isKnown = verdict.kind != .unknown || verdict.isFinal && !stream.isDemultiplexed
+    if isKnown, !number.isNone { start(sources.count - 1) }
+  }
+
+  mutating func start(_ index: Int) {
+    let run = sources[index].run
+    sources[index].isRead = true
+    analyzer.timeline.addSource(run.id, node: run.node, log: run.kind)
+  }
+
+  /// Probes the log kind of each undecided source again whenever its size has doubled, and at the end.
+  ///
+  /// - Returns: True if a changed log kind or a new node requires a restart of the analysis.
+  mutating func decide(_ grown: [SourceID], isLast: Bool) -> Bool {
+    for index in grown.map({ Int($0.rawValue) }) where !sources[index].isDecided {
+      let count = follow.byteCount(sources[index].run.id)
+      guard isLast || count / 2 >= sources[index].probedCount else { continue }
+      let verdict = probe.verdict(on: follow.stream(sources[index].run.id))
+      sources[index].probedCount = count
+      sources[index].isDecided = verdict.isFinal || isLast
+      let old = sources[index].run
+      if verdict.kind != old.kind {
+        guard !sources[index].isRead, !old.node.isNone else { return true }
+        sources[index].run = SourceProcessor(
+          id: old.id, node: old.node, kind: verdict.kind, plan: patterns, readSize: plan.readSize,
+          redacts: plan.redacts)
+        start(index)
+      } else if sources[index].isDecided, !sources[index].isLeftOut, !sources[index].isRead,
+        !old.node.isNone
+      {
+        // Read it only so that its bytes are counted.
+        start(index)
+      }
+    }
+    return sources.contains { $0.run.node.isNone && (!$0.isDemultiplexed || $0.run.kind != .unknown) }
+  }
+}
+
+// Intermediate and final results.
+extension LiveRun {
+  /// Reads the remaining input, finishes the analysis and returns the final report.
+  package mutating func finish(now: Int64) -> Report {
+    _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
+    analyzer.timeline.hold(at: nil)
+    for index in sources.indices where sources[index].isRead {
+      sources[index].run.reader.finish(into: chunk)
+      deliver(index)
+      analyzer.timeline.end(sources[index].run.id)
+    }
+    analyzer.finish()
+    troubles += follow.unrecognised
+    let report = report(isLast: true)
+    // Nothing was written after the checkpoint, so the final report is also the checkpoint's report.
+    if checkpoint != nil { checkpointReport = report }
+    checkpoint = nil
+    return report
+  }
+
+  /// A hash that changes when a finding appears, disappears, worsens or is resolved; much cheaper than a report.
+  /// - Complexity: O(recent operations + findings unrelated to an operation)
+  package var findingsHash: Int {
+    let detectors = analyzer.detectors
+    let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
+    return rejected
+      &+ detectors.standing(at: analyzer.lastAt ?? Instant(0))
+      .reduce(detectors.operations.fingerprint(analyzer.clusterState)) { $0 &+ $1.fingerprint }
+  }
+
+  /// Whether the checkpoint has been reached, or none was set.
+  package var isPastCheckpoint: Bool { checkpoint == nil }
+
+  /// Whether a source path refers to a different file or directory than at the last poll.
+  package var hasOtherSources: Bool { follow.haveSourcesChanged }
+
+  /// Builds a report of the current state.
+  /// - Complexity: O(operations and findings so far)
+  package func report(isLast: Bool = false) -> Report {
+    let readBack = follow.readBack
+    var leftOut: [SkippedFile] = []
+    for source in sources where source.isLeftOut {
+      leftOut += readBack.files(of: source.run.id)
+        .map { SkippedFile(node: source.node, file: $0, reason: .noLog) }
+    }
+    let facts = ReportFacts(
+      plan: plan, nodeNames: nodeNames, patterns: patterns,
+      sources: sources.filter { !$0.isLeftOut }
+        .map { ReportFacts.Source($0.run, files: readBack.files(of: $0.run.id)) },
+      troubles: troubles, skipped: follow.skipped + follow.older + leftOut,
+      duplicates: follow.duplicates,
+      analyzer: analyzer, countsSkipped: isLast)
+    return facts.report(CitedTexts(readBack: readBack, kept: textCache))
+  }
+
+  /// The number of records that arrived after the wait had expired.
+  ///
+  /// While it is 0, a batch run gives the same findings.
+  package var lateCount: Int { analyzer.timeline.lateCount }
+
+  package var judgedCount: Int { analyzer.events }
+
+  /// The time (UTC, ms) up to which all records have been analysed.
+  package var reached: Int64 { analyzer.timeline.reached }
+
+  /// The number of bytes to read again after a restart, which takes about a second.
+  private static let bytesAtRestart = 800e6
+
+  /// Returns each node's local time in ms from which a restart must read, given that findings up to `position` were
+  /// reported.
+  ///
+  /// The lookback is `longest` ms. It is shortened for fast-growing logs, but never below the time for which an
+  /// operation is watched.
+  package func begins(before position: Int64, atMost longest: Int64) -> [String: Int64] {
+    guard let firstAt = analyzer.firstAt, let last = analyzer.lastAt else { return [:] }
+    var aheads: [String: Int64] = [:]
+    for node in analyzer.clusterState.allNodes {
+      aheads[nodeNames[Int(node.rawValue)]] = analyzer.ahead(node).map { $0.zone + $0.clock }
+    }
+    // The bytes read cover the time since this run's start position; only small logs are read in full.
+    let began = aheads.compactMap { name, ahead in begins?[name].map { $0 - ahead } }.min()
+    let span = last.milliseconds - max(firstAt.milliseconds, began ?? .min)
+    let bytes = sources.reduce(1) { $0 + $1.run.bytes }
+    let affordable = min(Double(longest), LiveRun.bytesAtRestart / Double(bytes) * Double(span))
+    let from =
+      min(position, last.milliseconds)
+      - max(Int64(affordable), OperationStore.window + ClusterState.beatMemory)
+    return aheads.mapValues { from + $0 }
+  }
+
+  package var directories: Set<Path> { follow.directories }
+
+  /// The file descriptor to poll for standard input, or nil if no more input is expected from it.
+  package var descriptor: Int32? {
+    plan.sources.contains { $0.path == "-" } ? input.descriptor : nil
+  }
+
+  /// Whether standard input is the only source and has ended.
+  package var isOver: Bool { input.isAtEnd && plan.sources.allSatisfy { $0.path == "-" } }
+}

@@ -1,0 +1,357 @@
+package import Analysis
+package import Reports
+
+/// Analyses growing logs.
+///
+/// It ends with the same findings as `BatchRun` unless a record arrives after the wait has expired. The caller controls
+/// time: it calls `poll` with a monotonic clock reading when the logs may have changed, and `report` when it needs a
+/// result.
+package struct LiveRun: ~Copyable {
+  /// The idle time in ms after which a log's last newline-terminated record counts as complete.
+  ///
+  /// Appenders write a record and its stack trace at once, and a partial write completes within milliseconds.
+  package static let quietMs: Int64 = 250
+
+  var plan: RunOptions
+  let patterns: ExtractionPlan
+  let input: SpooledInput
+  var follow: LogFollower
+  var probe: LogKindProbe
+  var sources: [Source] = []
+  /// The read buffer that all sources share.
+  let chunk = ScannedChunk()
+  /// Events of the current chunk.
+  ///
+  /// Reused to avoid allocations.
+  private let slice = BatchRun.ExtractedChunk()
+  var analyzer: Analyzer
+  /// Node names indexed by node id; index 0 is unused.
+  package private(set) var nodeNames: [String]
+  /// The nodes whose configuration files were known when the timeline was created.
+  private var configured: Set<String> = []
+  var troubles: [InputError] = []
+  private var wait: Int64 { analyzer.timeline.wait }
+  private var clock = LogClock()
+  /// Indices of the sources that the last poll did not read to the end.
+  private var unread: Set<Int> = []
+  /// Whether the content that existed at startup has been read.
+  package private(set) var hasCaughtUp = false
+  /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
+  var checkpoint: Int64?
+  /// The checkpoint report.
+  ///
+  /// It is set when the analysis reaches `mark`, or at the latest when new data arrives after the initial content.
+  package var checkpointReport: Report?
+  private var lateness = AdaptiveWait()
+  /// The local time in ms from which each node's logs are read, or nil to read everything.
+  package let begins: [String: Int64]?
+  let textCache = CitedTexts.TextCache()
+
+  /// Discovers the sources; the first `poll` reads their existing content.
+  ///
+  /// `begins` holds the start times of an earlier run whose findings should be reproduced; nil uses `plan.lookback`.
+  /// `input` and `nodes` are carried over when the analysis restarts.
+  package init(
+    _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil, begins: [String: Int64]? = nil,
+    input: SpooledInput? = nil, nodes: [String] = []
+  ) {
+    self.plan = plan
+    self.patterns = patterns.skippingDigests(where: \.isForTimelineOnly)
+    let input = input ?? SpooledInput(plan.input)
+    self.input = input
+    follow = LogFollower(plan.sources, layouts: plan.layouts, zones: plan.zones, input: input)
+    // In a local: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
+    var probe = LogKindProbe(patterns.patterns)
+    let events = follow.poll()
+    var begins = begins ?? plan.resumed
+    if begins == nil, let lookback = plan.lookback {
+      begins = follow.ends.mapValues { $0 - lookback }
+    }
+    if let begins { follow.skipFilesOlder(than: begins, withinFiles: plan.resumed != nil) }
+    self.begins = begins
+    // A demultiplexed source is not a node itself; each of its writers is.
+    var names = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
+    for case .newStream(_, let node, let stream) in events
+    where !stream.isDemultiplexed || probe.verdict(on: stream).kind != .unknown {
+      names.insert(node)
+    }
+    let confFiles = follow.confFiles
+    let setup = TimelineSetup(plan, nodes: names.sorted().map { ($0, confFiles[$0] ?? []) })
+    var options = setup.options
+    // Access logs may appear later, so use their longer wait.
+    options.expectsAccess = true
+    nodeNames = setup.nodeNames
+    configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
+    self.probe = probe
+    analyzer = Analyzer(
+      nodes: setup.nodes, options: options, limits: plan.limits, patterns: patterns.patterns)
+    handle(events, now: 0)
+    self.checkpoint = mark
+    analyzer.timeline.hold(at: mark)
+  }
+
+  // MARK: reading
+
+  struct PollTime {
+    var now: Int64
+    var wall: Int64?
+  }
+
+  /// Reads new data and analyses the events that are ready.
+  /// - Parameters:
+  ///   - now: A monotonic clock reading in ms.
+  ///   - wall: This machine's time in ms since the epoch, or nil if it is unrelated to the logs.
+  ///   - written: The modified files, if nothing else changed since the last poll; nil checks everything.
+  ///   - isPressed: Returns true to pause reading. `hasMore` is then true, and the next poll continues.
+  /// - Returns: Whether any data arrived.
+  package mutating func poll(
+    now: Int64, wall: Int64? = nil, written: Set<Path>? = nil,
+    isPressed: () -> Bool = { false }
+  ) -> Bool {
+    poll(PollTime(now: now, wall: wall), written: written, isLast: false, isPressed: isPressed)
+  }
+
+  /// Whether data remains for the next poll even if no log grows.
+  package var hasMore: Bool { !unread.isEmpty }
+
+  /// Polls the sources, and restarts the analysis if that is needed and allowed.
+  ///
+  /// The poll that follows a restart may not restart again, even if the sources changed in between.
+  mutating func poll(
+    _ moment: PollTime, written: Set<Path>? = nil, isLast: Bool, mayRestart mayBeginAnew: Bool = true,
+    isPressed: () -> Bool
+  ) -> Bool {
+    let now = moment.now
+    if let grown = written.flatMap({ pollWrittenFiles($0) }) {
+      return read(grown, moment, isPressed)
+    }
+    let events = follow.poll(isLast: isLast)
+    let comesLate = hasNewLogWithOldLines(events)
+    let grown = handle(events, now: now)
+    let isOtherwise = decide(grown, isLast: isLast)
+    let isConfigured = follow.confFiles.contains { node, files in
+      !files.isEmpty && !configured.contains(node)
+    }
+    if mayBeginAnew, isOtherwise || isConfigured || follow.hasSplitStream || comesLate {
+      restart()
+      _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
+      return true
+    }
+    let hasMoreUnread = hasMoreUnread(grown)
+    let work = grown.map { Int($0.rawValue) }
+      .filter { sources[$0].isRead && !sources[$0].run.node.isNone }
+    let hasRead = read(work, moment, isPressed)
+    if mayBeginAnew, !isLast, lateness.increaseIfNeeded(analyzer.late, wait: wait, now: now) {
+      plan.wait = lateness.wait
+      restart()
+      _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
+    }
+    return hasRead || hasMoreUnread
+  }
+
+  /// Restarts the analysis, because a timeline's nodes, member lists and wait are fixed at its creation.
+  private mutating func restart() {
+    let (marked, lateness) = (checkpointReport, lateness)
+    self = LiveRun(
+      plan, patterns, mark: checkpoint, begins: begins, input: input,
+      nodes: sources.filter { !$0.isDemultiplexed }.map(\.node))
+    self.checkpointReport = marked
+    self.lateness = lateness
+  }
+
+  /// The wait in ms after it was increased because of late lines, or nil if it is unchanged.
+  package var raisedWait: Int64? { lateness.wait }
+
+  /// Whether a newly discovered log has lines older than the time already analysed.
+  private func hasNewLogWithOldLines(_ events: [FollowEvent]) -> Bool {
+    guard hasCaughtUp else { return false }
+    return events.contains { event in
+      guard case .newStream(_, let node, let stream) = event, !stream.isDemultiplexed,
+        let raw = stream.files.compactMap(\.firstTimestamp).min(),
+        let number = nodeNames.firstIndex(of: node),
+        let ahead = analyzer.ahead(NodeID(UInt16(number)))
+      else { return false }
+      return raw - ahead.zone < analyzer.timeline.reached
+    }
+  }
+
+  /// Polls only the `written` files and returns the indices of the sources that grew, or nil if a full poll is needed.
+  private mutating func pollWrittenFiles(_ written: Set<Path>) -> [Int]? {
+    guard let events = follow.poll(written: written) else { return nil }
+    var grown: [Int] = []
+    for case .grew(let id) in events {
+      let index = Int(id.rawValue)
+      // The full poll that runs every few minutes may still correct the log kind.
+      guard sources[index].isRead, !sources[index].run.node.isNone else { return nil }
+      grown.append(index)
+    }
+    return grown
+  }
+
+  /// Reads the grown sources, analyses the ready events, and returns whether there was anything to read.
+  private mutating func read(_ grown: [Int], _ moment: PollTime, _ isPressed: () -> Bool) -> Bool {
+    unread.formUnion(grown)
+    let hasWork = !unread.isEmpty
+    if hasCaughtUp, hasWork { saveCheckpoint() }
+    readAll(moment, isPressed)
+    completeIdleRecords(moment)
+    if unread.isEmpty, !hasCaughtUp {
+      hasCaughtUp = true
+      clock.begin(
+        sources.indices.map { utc($0) }.filter { $0 != Int64.min }, now: moment.now,
+        wall: moment.wall)
+    }
+    if hasCaughtUp, plan.asksForEnd { settleBounds(clock.time(now: moment.now)) }
+    flushEvents(until: limit(now: moment.now))
+    return hasWork
+  }
+
+  /// Converts bounds relative to the end of the logs into absolute times, using the end at startup.
+  private mutating func settleBounds(_ time: Int64?) {
+    let ends = sources.compactMap { source in
+      source.end.flatMap { end in analyzer.ahead(source.run.node).map { end - $0.zone } }
+    }
+    guard let end = ends.max() ?? time else { return }
+    plan.since = plan.since?.settled(end)
+    plan.until = plan.until?.settled(end)
+  }
+
+  /// Reads every grown source to its current end, the most lagging one first, to keep few events buffered.
+  private mutating func readAll(_ moment: PollTime, _ isPressed: () -> Bool) {
+    while let index = unread.min(by: { (newestTimestamp($0), $0) < (newestTimestamp($1), $1) }), !isPressed() {
+      let source = sources[index]
+      unsafe source.run.reader.read(into: chunk) { (free) -> ReadResult in
+        unsafe follow.read(source.run.id, into: free)
+      }
+      if case .end = chunk.outcome {
+        unread.remove(index)
+        // The file has been idle long enough for its last record to be complete.
+        if let wall = moment.wall, let last = follow.lastWrite(source.run.id),
+          wall - last >= LiveRun.quietMs
+        {
+          complete(index, moment)
+        }
+        continue
+      }
+      let (count, newest) = (source.run.bytes, source.newest)
+      deliver(index)
+      // The bytes of an incomplete record are not counted yet.
+      sources[index].isFlushed = false
+      // Newlines that replace the lines of other writers do not count as growth.
+      guard source.run.bytes > count else { continue }
+      recordGrowth(index, from: newest, moment)
+      // Sources that are still being read may have older records.
+      if let earliest = unread.map({ utc($0) }).min() {
+        let limit = min(earliest, heldBack, maxWatermark(moment))
+        flushEvents(until: limit == Int64.min ? nil : limit - wait)
+      }
+    }
+  }
+
+  /// How long a source that is catching up may pause, in ms.
+  private static let pause: Int64 = 2_000
+
+  /// Records that a source grew, and detects whether it is still catching up.
+  ///
+  /// Several writers may replay old lines into one file or pipe in turn. A writer whose timestamps advance much faster
+  /// than real time is still replaying.
+  private mutating func recordGrowth(_ index: Int, from newest: Int64, _ moment: PollTime) {
+    let now = moment.now
+    let source = sources[index]
+    updateClock(index, from: newest, moment)
+    sources[index].lastGrowth = now
+    guard source.isDemultiplexed, source.newest > newest else { return }
+    if newest == Record.noTimestamp || source.newest - newest > 1_000 + 2 * (now - source.lastGrowth) {
+      sources[index].catchesUpUntil = now + LiveRun.pause
+    }
+  }
+
+  /// Updates the log clock if the source's newest timestamp has advanced.
+  private mutating func updateClock(_ index: Int, from newest: Int64, _ moment: PollTime) {
+    let stamp = utc(index)
+    guard hasCaughtUp, sources[index].newest > newest, stamp != Int64.min else { return }
+    clock.observe(stamp, now: moment.now, wall: moment.wall)
+  }
+
+  /// The upper bound of the watermark, so that a fast clock cannot make other records late.
+  private func maxWatermark(_ moment: PollTime) -> Int64 {
+    let time = hasCaughtUp ? clock.time(now: moment.now) : moment.wall
+    return time.map { $0 + LogClock.maxJumpMs } ?? Int64.max
+  }
+
+  private func newestTimestamp(_ index: Int) -> Int64 { sources[index].newest }
+
+  mutating func deliver(_ index: Int) {
+    let run = sources[index].run
+    run.extractEvents(
+      chunk, names: analyzer.clusterState.names, routine: &analyzer.clusterState.routines[index],
+      into: &slice.events)
+    // Only server logs enter the merged timeline; other logs are just counted.
+    guard run.kind.isServerLog else { return }
+    analyzer.append(slice.events, source: run.id, newest: run.newest)
+    if let newest = analyzer.timeline.newest(of: run.id) { sources[index].newest = newest }
+  }
+
+  private mutating func completeIdleRecords(_ moment: PollTime) {
+    for index in sources.indices
+    where !sources[index].isFlushed && moment.now - sources[index].lastGrowth >= LiveRun.quietMs {
+      complete(index, moment)
+    }
+  }
+
+  private mutating func complete(_ index: Int, _ moment: PollTime) {
+    let newest = sources[index].newest
+    sources[index].isFlushed = true
+    sources[index].run.reader.flush(into: chunk)
+    deliver(index)
+    updateClock(index, from: newest, moment)
+  }
+
+  // MARK: watermark
+
+  /// Returns a source's newest timestamp in UTC, corrected if its node's clock is fast; `Int64.min` if unknown.
+  private func utc(_ index: Int) -> Int64 {
+    let newest = sources[index].newest
+    guard newest != Record.noTimestamp, let ahead = analyzer.ahead(sources[index].run.node) else {
+      return Int64.min
+    }
+    return newest - ahead.zone - max(0, ahead.clock)
+  }
+
+  /// The earliest UTC time reached by any source whose last record is still incomplete.
+  ///
+  /// That record may be hours newer, but not older.
+  private var heldBack: Int64 {
+    sources.indices.reduce(.max) {
+      let waits = !sources[$1].isFlushed && sources[$1].run.kind.isServerLog && !unread.contains($1)
+      return waits ? min($0, utc($1)) : $0
+    }
+  }
+
+  /// Returns the time before which all records are assumed to have arrived: the current log time minus the wait.
+  private func limit(now: Int64) -> Int64? {
+    guard var limit = clock.time(now: now) else { return nil }
+    for index in sources.indices where now < sources[index].catchesUpUntil || unread.contains(index)
+    {
+      limit = min(limit, utc(index))
+    }
+    let heldBack = heldBack
+    return min(limit, heldBack) == Int64.min ? nil : min(limit - wait, heldBack)
+  }
+
+  mutating func flushEvents(until limit: Int64?) {
+    if let limit { analyzer.timeline.advance(liveLimit: limit) }
+    analyzer.drain()
+    if let checkpoint, analyzer.timeline.reached >= checkpoint {
+      saveCheckpoint()
+      analyzer.drain()
+    }
+  }
+
+  private mutating func saveCheckpoint() {
+    guard checkpoint != nil else { return }
+    checkpoint = nil
+    analyzer.timeline.hold(at: nil)
+    checkpointReport = report()
+  }
+}

@@ -1,0 +1,251 @@
+package import Analysis
+import Reports
+import Synchronization
+
+/// The second stage of processing a source, which turns scanned records into events.
+///
+/// The caller supplies the bytes, so batch and live runs share this code. This is a class because an array cannot hold
+/// noncopyable values. Only one thread uses it.
+final class SourceProcessor {
+  let id: SourceID
+  let node: NodeID
+  /// The stage that frames and scans records.
+  ///
+  /// Do not access it while another thread may be reading.
+  let reader: SourceReader
+  /// The log kind; for standard input it is determined from the first records.
+  private(set) var kind: LogKind
+  private let plan: ExtractionPlan
+  private(set) var isOver = false
+  private(set) var tally = ExtractionCounts()
+  private(set) var shapes: UnmatchedLineCounter
+  private(set) var troubles: [InputError] = []
+  /// The number of uncompressed bytes processed.
+  private(set) var bytes: Int64 = 0
+  /// The number of bytes read from the source's files on disk.
+  private(set) var fromDisk: Int64 = 0
+  /// Bytes of the records that no pattern matched.
+  private(set) var unmatchedBytes: Int64 = 0
+  /// The newest timestamp in the last chunk, as written; `Record.noTimestamp` if there was none.
+  private(set) var newest = Record.noTimestamp
+  /// Tracks which pattern produced each event, for the `events` command.
+  var watcher: EventPatternTracker?
+  var extractor: EventExtractor
+  private(set) var mixedNodes = MixedNodesCheck()
+  private(set) var timestamps = TimestampCheck()
+
+  /// Creates both processing stages of a source; `isAsked` marks a short input that the user named or pasted.
+  init(
+    id: SourceID, node: NodeID, kind: LogKind, plan: ExtractionPlan, readSize: Int, redacts: Bool,
+    isAsked: Bool = false
+  ) {
+    self.id = id
+    self.node = node
+    self.kind = kind
+    self.plan = plan
+    shapes = UnmatchedLineCounter(redacts: redacts)
+    reader = SourceReader(id: id, kind: kind, plan: plan, readSize: readSize, isAsked: isAsked)
+    extractor = EventExtractor(plan: plan, kind: kind, node: node)
+  }
+
+  var coverage: ReadStatistics { reader.coverage }
+
+  /// Replaces the contents of `events` with the events of a scanned chunk, in file order.
+  ///
+  /// All sources share one event batch so that it stays in the CPU cache.
+  func extractEvents(
+    _ scanned: ScannedChunk, names: SymbolTable, routine: inout HeartbeatTable,
+    into events: inout EventBatch
+  ) {
+    events.removeAll()
+    bytes = scanned.bytes
+    fromDisk = scanned.fromDisk
+    if case .failed(let trouble) = scanned.outcome { troubles.append(trouble) }
+    if scanned.kind != kind {
+      kind = scanned.kind
+      extractor = EventExtractor(plan: plan, kind: kind, node: node)
+    }
+    extractor.extract(
+      scanned.batch, &scanned.found, names: names, routine: &routine, into: &events,
+      tally: &tally)
+    if scanned.isLast, !isOver {
+      isOver = true
+      extractor.finish(into: &events, tally: &tally)
+    }
+    countUnmatched(in: scanned.batch)
+    mixedNodes.observe(scanned.batch, of: kind)
+    timestamps.observe(scanned.batch)
+    if let watcher {
+      var all = events.all
+      watcher.watch(scanned.batch, scanned.found, kind, names: names, events: &all)
+      events = EventBatch(all)
+    }
+    newest = tally.newestInBatch
+  }
+
+  private func countUnmatched(in batch: borrowing RecordBatch) {
+    let text = batch.buffer.span
+    for index in tally.unmatchedInBatch {
+      let record = batch.records[Int(index)]
+      unmatchedBytes += Int64(record.ref.length)
+      shapes.add(
+        kind: kind,
+        line: text.extracting(Int(record.message.start)..<Int(record.message.end)),
+        ref: record.ref)
+    }
+  }
+}
+
+/// The first stage of processing a source, which splits bytes into records and matches them against patterns.
+///
+/// It shares no state, so it can run ahead of `SourceProcessor` on another thread, one thread at a time. This is a class
+/// because an array cannot hold noncopyable values.
+final class SourceReader: @unchecked Sendable {
+  /// The log kind; for standard input it is determined from the first records.
+  private(set) var kind: LogKind
+  private let plan: ExtractionPlan
+  private var isDecided: Bool
+  private var isOver = false
+  private var framer: RecordFramer
+  var scanner: RecordScanner
+  var clock = ClockChangeCorrector()
+  /// The second in which the last batch ended, and the number of records in batches entirely within that second.
+  private var crowd = (second: Int64.min, records: 0)
+  /// The records beyond `maxRecordsPerSecond`, which are counted but not analysed.
+  private(set) var crowdedOut = (records: 0, bytes: Int64(0))
+
+  /// The maximum number of records analysed per second of log time.
+  ///
+  /// It bounds memory, since records are buffered until their second is over. The busiest real logs reach a tenth of
+  /// it.
+  static let maxRecordsPerSecond = 500_000
+
+  init(id: SourceID, kind: LogKind, plan: ExtractionPlan, readSize: Int, isAsked: Bool) {
+    self.kind = kind
+    self.plan = plan
+    isDecided = kind != .unknown
+    framer = RecordFramer(source: id, readSize: readSize)
+    scanner = RecordScanner(plan: plan, kind: kind, signsOfLife: true, isAsked: isAsked)
+  }
+
+  var coverage: ReadStatistics { framer.coverage }
+
+  /// The maximum number of reads per chunk while no record is complete.
+  ///
+  /// A record may be as long as `RecordFramer.longest`.
+  private static let maxReads = 32
+
+  /// Gets bytes from `read`, and stores their records and pattern matches in the chunk.
+  func read(into scanned: ScannedChunk, _ read: (UnsafeMutableRawBufferPointer) -> ReadResult) {
+    framer.borrow(&scanned.batch)
+    scanned.outcome = unsafe framer.readRecords(read)
+    for _ in 1..<SourceReader.maxReads {
+      guard case .chunk = scanned.outcome, framer.batch.records.isEmpty else { break }
+      let next = unsafe framer.readRecords(read)
+      // Keep the outcome of the earlier read, which returned data.
+      if case .end = next { break }
+      scanned.outcome = next
+    }
+    scanRecords(scanned)
+  }
+
+  /// Completes the pending last record after the source has been idle for a while.
+  func flush(into scanned: ScannedChunk) {
+    framer.borrow(&scanned.batch)
+    framer.flushPending()
+    scanned.outcome = .end
+    scanRecords(scanned)
+  }
+
+  /// Completes all pending records at the end of the source.
+  func finish(into scanned: ScannedChunk) {
+    framer.borrow(&scanned.batch)
+    framer.finish()
+    isOver = true
+    scanned.outcome = .end
+    scanRecords(scanned)
+  }
+
+  private func scanRecords(_ scanned: ScannedChunk) {
+    if !isDecided, !framer.batch.records.isEmpty { decide() }
+    framer.giveBack(&scanned.batch)
+    clock.correct(&scanned.batch)
+    limit(&scanned.batch)
+    scanner.scan(scanned.batch, into: &scanned.found)
+    scanned.kind = kind
+    scanned.isLast = isOver
+    scanned.newest = framer.coverage.total.lastTimestamp
+    if scanned.newest != Record.noTimestamp { scanned.newest += clock.shift }
+    scanned.bytes = framer.coverage.total.bytes
+  }
+
+  /// Empties a batch that lies entirely within a second whose record limit is exceeded.
+  private func limit(_ batch: inout RecordBatch) {
+    guard let first = batch.records.first?.timestamp, let last = batch.records.last?.timestamp,
+      last != Record.noTimestamp
+    else { return }
+    let isSame = first / 1_000 == crowd.second && last / 1_000 == crowd.second
+    crowd = (last / 1_000, isSame ? crowd.records + batch.records.count : 0)
+    guard crowd.records > SourceReader.maxRecordsPerSecond else { return }
+    crowdedOut.records += batch.records.count
+    crowdedOut.bytes += batch.records.reduce(0) { $0 + Int64($1.ref.length) }
+    batch.records.removeAll(keepingCapacity: true)
+  }
+
+  private func decide() {
+    isDecided = true
+    var vote = LogKindDetector(fileName: "", isAsked: scanner.isAsked)
+    var matcher = PatternMatcher(plan.patterns)
+    vote.observe(framer.batch, matcher: &matcher)
+    kind = vote.decision ?? vote.conclusion
+    scanner = RecordScanner(plan: plan, kind: kind, signsOfLife: true, isAsked: scanner.isAsked)
+  }
+}
+
+extension RecordFramer {
+  /// Reads once and splits the new bytes into records.
+  mutating func readRecords(_ read: (UnsafeMutableRawBufferPointer) -> ReadResult) -> ReadResult {
+    var result = ReadResult.end
+    _ = unsafe fill { (free) -> Int in
+      result = unsafe read(free)
+      return if case .chunk(let chunk) = result { chunk.count } else { 0 }
+    }
+    if case .chunk(let chunk) = result { cut(chunk) }
+    return result
+  }
+}
+
+extension RecordRereader: EvidenceLoader {
+  package func texts(_ refs: [RecordRef]) -> [[UInt8]?] { read(refs) }
+  package func file(_ ref: RecordRef) -> String { displayName(ref) ?? "" }
+}
+
+/// Reads cited records back from growing logs, even after rotation.
+///
+/// The texts are cached for the next report, because files get deleted, and because a wrapped or compressed file must
+/// be read from the start to quote one record.
+struct CitedTexts: EvidenceLoader {
+  final class TextCache: Sendable {
+    fileprivate let held = Mutex<(texts: [RecordRef: [UInt8]], bytes: Int)>(([:], 0))
+  }
+
+  /// The cache limits: twice the size of a long report, beyond which most entries are no longer cited.
+  private static let cacheLimit = (records: 200_000, bytes: 128 << 20)
+
+  let readBack: RecordRereader
+  let kept: TextCache
+
+  func texts(_ refs: [RecordRef]) -> [[UInt8]?] {
+    kept.held.withLock { held in
+      if held.texts.count > Self.cacheLimit.records || held.bytes > Self.cacheLimit.bytes { held = ([:], 0) }
+      let missing = refs.filter { held.texts[$0] == nil }
+      for (ref, text) in zip(missing, readBack.read(missing)) {
+        held.texts[ref] = text
+        held.bytes += text?.count ?? 0
+      }
+      return refs.map { held.texts[$0] }
+    }
+  }
+
+  func file(_ ref: RecordRef) -> String { readBack.file(ref) }
+}

@@ -1,0 +1,352 @@
+import Analysis
+import Reports
+
+/// Collects a run's nodes, coverage, input problems and analysis results into a final or intermediate report.
+struct ReportFacts {
+  let plan: RunOptions
+  let nodeNames: [String]
+  let patterns: ExtractionPlan
+  let sources: [Source]
+  let troubles: [InputError]
+  /// Files that were discovered but not read.
+  let skipped: [SkippedFile]
+  /// Files that were skipped because they duplicate another file.
+  let duplicates: [DuplicateFile]
+  let analyzer: Analyzer
+  /// Whether skipped files are read to count their lines.
+  ///
+  /// Live reports are built every few seconds and show only file sizes.
+  let countsSkipped: Bool
+
+  /// A source and the files it was read from.
+  struct Source {
+    let run: SourceProcessor
+    let files: [DiscoveredFile]
+    /// True for a server log, or for an application log if there are no server logs.
+    ///
+    /// Other sources are listed as skipped.
+    let isLog: Bool
+
+    init(_ run: SourceProcessor, files: [DiscoveredFile], readsClients: Bool = false) {
+      self.run = run
+      self.files = files
+      isLog = run.kind.isServerLog || readsClients && run.kind == .client
+    }
+  }
+
+  func report(_ texts: some EvidenceLoader) -> Report {
+    var base = Report()
+    base.tool.version = plan.version
+    base.tool.pcre2 = Pattern.version
+    base.tool.patterns = plan.patternsHash
+    base.arguments = plan.typed
+    base.sources = plan.sourceLocations.sorted {
+      ($0.location, $0.node ?? "") < ($1.location, $1.node ?? "")
+    }
+    base.filters = plan.filters
+    if let first = analyzer.firstAt, let last = analyzer.lastAt {
+      let dated = SyntheticTime.holds(last.milliseconds) ? analyzer.clusterState.lastDated : nil
+      base.span = Report.Interval(first, dated ?? last)
+    }
+    base.nodes = analyzer.clusterState.allNodes.map(node)
+    base.sync = sync()
+    let unmatched = UnmatchedLines(sources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
+    base.unmatched = unmatched.rows
+    base.harmless = lines { $0.isHarmless }
+    if base.isExcerpt {
+      // List lines that produce events before routine lines.
+      base.meanings = [true, false].flatMap { isEvent in
+        lines { ($0.event != nil) == isEvent }.sorted { $0.count > $1.count }
+      }
+    }
+    let skipped = skippedFiles()
+    base.skipped = skipped.map(\.row)
+    base.coverage = totals(base.skipped)
+    base.late = late()
+    base.ownOutputs = self.skipped.filter { $0.reason == .ownOutput }.map(\.file.shown).sorted()
+    base.unreadNodes = unreadNodes()
+    base.older = older()
+    let rejected = RejectedInput(sources, isExcerpt: base.isExcerpt)
+    base.inputProblems = inputProblems(skipped.flatMap(\.troubles), isExcerpt: base.isExcerpt)
+    base.inputProblems += rejected.troubles
+    base.inputProblems += unrecognisedFileProblems(base.skipped)
+    base.inputProblems.sort { ($0.source, $0.message.en) < ($1.source, $1.message.en) }
+    base.notEvaluable = notEvaluable()
+    base.actualLogRange = otherTime()
+    var reportBuilder = ReportBuilder(clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
+    reportBuilder.faults = lines { $0.declaredError != nil }
+    reportBuilder.examples = unmatched.examples
+    reportBuilder.since = instant(plan.since)
+    reportBuilder.until = instant(plan.until)
+    reportBuilder.listsAllCauses = plan.listsAllCauses
+    reportBuilder.only = plan.only
+    reportBuilder.skip = plan.skip
+    let now = analyzer.lastAt ?? Instant(0)
+    let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
+    var operationResults = analyzer.detectors.operations.results
+    if !pending.isEmpty { operationResults += pending }
+    if rejected.allowsComparingNodes {
+      (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(pending)
+    } else {
+      operationResults = []
+    }
+    var standing =
+      analyzer.detectors.standing(at: now).map(downgradedIfAmbiguous) + evidenceFindings() + clockFindings()
+    if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
+    var report = reportBuilder.build(operationResults: operationResults, standing: standing, texts: texts)
+    if !rejected.allowsComparingNodes {
+      (report.nodeProblems, report.unresolvedIssues, report.sync, report.shutdown) = ([], [], [], nil)
+    }
+    return report
+  }
+
+  /// Resolves a bound to an instant, using the end of the logs and the first node's zone.
+  func instant(_ bound: RunOptions.TimeBound?) -> Instant? {
+    switch bound {
+    case .none, .timeOfDay: nil
+    case .instant(let instant): instant
+    case .local(let ms):
+      Instant(
+        ms - Int64(analyzer.timeline.zones(of: NodeID(1)).first?.minutes ?? plan.machineZone)
+          * 60_000)
+    case .beforeEnd(let ms): (analyzer.lastAt ?? Instant(0)) - ms
+    }
+  }
+
+  private func evidenceFindings() -> [Finding] {
+    guard let first = analyzer.firstAt, let last = analyzer.lastAt else { return [] }
+    let nodes = servers.map { node -> LogQualityRules.NodeLogSummary in
+      var cut: [LogKind: (records: Int64, bytes: Int64)] = [:]
+      for source in sources(of: node) where source.run.coverage.total.cutRecords > 0 {
+        let (total, before) = (source.run.coverage.total, cut[source.run.kind] ?? (0, 0))
+        cut[source.run.kind] = (before.records + total.cutRecords, before.bytes + total.cutBytes)
+      }
+      return (
+        node, analyzer.timeline.latestClock(of: node), analyzer.timeline.zones(of: node),
+        logKinds(of: node), cut
+      )
+    }
+    return LogQualityRules.findings(nodes, began: first, ended: last)
+  }
+
+  /// The nodes that are Nacos servers rather than applications.
+  private var servers: [NodeID] {
+    analyzer.clusterState.allNodes.filter { !logKinds(of: $0).contains(.client) }
+  }
+
+  private func sources(of node: NodeID) -> [Source] {
+    sources.filter { $0.run.node == node && $0.run.coverage.total.records > 0 }
+  }
+
+  /// Returns the kinds of a node's logs; empty files are classified by name.
+  private func logKinds(of node: NodeID) -> Set<LogKind> {
+    let empty = sources.filter { $0.run.node == node && $0.run.coverage.total.records == 0 }
+      .flatMap(\.files).map { LogKindDetector.kind(named: $0.path.lastComponent.text) }
+    return Set(sources(of: node).map(\.run.kind) + empty.filter(\.isServerLog))
+  }
+
+  // MARK: nodes
+
+  private func node(_ id: NodeID) -> Report.Node {
+    var made = Report.Node()
+    made.id = nodeNames[Int(id.rawValue)]
+    made.addresses = analyzer.timeline.names.addresses(of: id)
+    let banners = banners(of: id)
+    made.version = banners.last.map { ($0, "banner") } ?? versionToOthers(id)
+    made.formerVersions = Array(banners.dropLast())
+    made.zone = analyzer.timeline.zones(of: id).map {
+      Report.Zone(
+        offset: RFC3339.offset(minutes: Int($0.minutes)), basis: $0.basis.rawValue,
+        from: $0.from?.milliseconds)
+    }
+    made.zone = withWinterTime(made.zone, of: id)
+    let reference = analyzer.timeline.reference
+    if let bound = analyzer.timeline.latestClock(of: id), !reference.isNone {
+      made.clock = Report.ClockOffset(
+        reference: nodeNames[Int(reference.rawValue)], lowMs: Int(bound.low),
+        highMs: Int(bound.high), pairs: Int(bound.pairs), appliedMs: Int(bound.applied))
+    }
+    made.logs = logs(id)
+    return made
+  }
+
+  private func banners(of id: NodeID) -> [String] {
+    analyzer.versions.filter { $0.node == id && $0.sender.isNone }
+      .map { analyzer.clusterState.names.text($0.version) }
+  }
+
+  /// Returns the version in the user agent of a node's latest requests to other nodes.
+  private func versionToOthers(_ id: NodeID) -> (value: String, basis: String)? {
+    let names = analyzer.clusterState.names
+    for claim in analyzer.versions.reversed() where !claim.sender.isNone {
+      guard analyzer.timeline.names.node(of: claim.sender) == id else { continue }
+      let version = names.text(claim.version)
+      return (version, "user-agent Nacos-Server:\(version)")
+    }
+    return nil
+  }
+
+  private func logs(_ id: NodeID) -> [Report.LogCoverage] {
+    var made: [LogKind: Report.LogCoverage] = [:]
+    for source in sources where source.run.node == id && source.isLog {
+      let run = source.run
+      var log = made[run.kind] ?? Report.LogCoverage()
+      let coverage = run.coverage
+      log.log = run.kind.name
+      log.files += source.files.count
+      log.bytes += coverage.total.bytes
+      log.records += Int64(run.tally.records)
+      log.matched += Int64(run.tally.matched)
+      log.known += Int64(run.tally.known)
+      log.unmatched += Int64(run.tally.unmatched + run.tally.unread)
+      log.lossy = run.kind == .namingPush || run.kind == .namingEvent
+      let zone = Int64(analyzer.timeline.zones(of: id).first?.minutes ?? 0) * 60_000
+      if coverage.total.firstTimestamp != Record.noTimestamp {
+        log.span.from = min(log.span.from ?? Int64.max, coverage.total.firstTimestamp - zone)
+        log.span.to = max(log.span.to ?? Int64.min, coverage.total.lastTimestamp - zone)
+      }
+      made[run.kind] = log
+    }
+    let now = analyzer.lastAt ?? Instant(0)
+    for kind in made.keys {
+      let gaps = analyzer.detectors.gaps.gaps(of: id, kind, at: now)
+      made[kind]?.gaps = gaps.map { Report.Interval($0.from, $0.until) }
+    }
+    return made.values.sorted { $0.log < $1.log }
+  }
+
+  // MARK: other sections
+
+  private func sync() -> [Report.SyncStatistics] {
+    analyzer.timeline.syncMatrix.map { row in
+      var made = Report.SyncStatistics()
+      made.from = nodeNames[Int(row.from.rawValue)]
+      made.to =
+        row.to.isNone
+        ? analyzer.clusterState.names.text(row.address) : nodeNames[Int(row.to.rawValue)]
+      made.count = row.count
+      made.p50Ms = Int(row.delays.percentile(50))
+      made.p95Ms = Int(row.delays.percentile(95))
+      made.p99Ms = Int(row.delays.percentile(99))
+      made.maxMs = Int(row.delays.longest)
+      made.failed = row.failed
+      made.unfinished = row.unfinished
+      return made
+    }
+  }
+
+  /// Returns the number of matched lines for each pattern that satisfies `isWanted`.
+  private func lines(_ isWanted: (PatternDefinition) -> Bool) -> [Report.PatternSummary] {
+    let counts = Dictionary(sources.flatMap { Array($0.run.extractor.byPattern) }) { $0 + $1 }
+    let wanted = counts.map { (patterns.patterns[$0], $1) }.filter { isWanted($0.0) }
+    return wanted.sorted { $0.0.id < $1.0.id }.map {
+      ($0.id, $1, Report.Text(en: $0.english, zh: $0.chinese))
+    }
+  }
+
+  private func unreadNodes() -> [Report.UnreadNode] {
+    troubles.compactMap { trouble in
+      guard case .wholeNode(let name, let reason) = trouble.kind else { return nil }
+      let words = InputError(trouble.source, reason).words
+      return Report.UnreadNode(node: name, reason: Report.Text(words))
+    }
+    .sorted { $0.node < $1.node }
+  }
+
+  /// The minimum number of unknown records for a log to be reported as not understood.
+  private static let minUnknownRecords = 10
+
+  private func inputProblems(_ others: [InputError], isExcerpt: Bool) -> [Report.InputProblem] {
+    var all = troubles + others + sources.flatMap(\.run.troubles)
+    // A few lines from grep count as a paste, and the answer already says that they are too few.
+    if isExcerpt { all.removeAll { $0.kind == .selection } }
+    var made = all.map { Report.InputProblem($0.source, Report.Text($0.words)) }
+    for source in sources {
+      let (run, file) = (source.run, source.files.first?.shown ?? "")
+      let total = run.coverage.total
+      if total.cutRecords > 0 {
+        made.append(.init(file, .cut, ["records": total.cutRecords, "bytes": total.cutBytes]))
+      }
+      let crowd = run.reader.crowdedOut.records
+      if crowd > 0 {
+        made.append(.init(file, .crowded, ["records": crowd, "most": SourceReader.maxRecordsPerSecond]))
+      }
+      let unknown = Int(run.tally.unmatched + run.tally.unread)
+      if run.kind.isServerLog, unknown >= ReportFacts.minUnknownRecords, 2 * unknown > run.tally.records,
+        !run.timestamps.isMostlyUnread
+      {
+        made.append(
+          .init(file, .notUnderstood, ["unknown": unknown, "records": run.tally.records]))
+      }
+    }
+    return made
+  }
+
+  /// Returns the rules that cannot be evaluated because a log is missing, each with the setting that enables the log.
+  private func notEvaluable() -> [Report.UnevaluatedRule] {
+    var made: [Report.UnevaluatedRule] = []
+    for id in servers {
+      let state = analyzer.clusterState.state(of: id)
+      let name = nodeNames[Int(id.rawValue)]
+      let files = sources.filter { $0.run.node == id }.flatMap(\.files)
+      if files.contains(where: \.readOptions.isUndated) {
+        made.append(.init(.clockSkew, name, .noDate, .wholeLines))
+      }
+      if !logKinds(of: id).contains(.access) {
+        made.append(.init(.heartbeatAfterOffline, name, .noAccessLog, .accessLog))
+      }
+      if state.hasV2Core, !state.hasPushes {
+        made.append(.init(.syncMissing, name, .noPushes, .pushLog))
+      }
+    }
+    return made
+  }
+}
+
+/// Checks whether the logs have any line in the requested time range.
+extension ReportFacts {
+  /// The corrected time range of one file, and the offset in ms of its written timestamps from corrected time.
+  private typealias FileTimeRange = (file: DiscoveredFile, first: Int64, last: Int64, ahead: Int64)
+
+  /// Returns the time range of the logs if none has a line in the requested range, otherwise nil.
+  /// - Complexity: O(files); a file that spans the whole range is read up to its first line in the range
+  func otherTime() -> Report.LogTimeRange? {
+    guard plan.since != nil || plan.until != nil, countsSkipped else { return nil }
+    let spans = spans()
+    guard let first = spans.map(\.first).min(), let last = spans.map(\.last).max() else {
+      return nil
+    }
+    let since = instant(plan.since)?.milliseconds ?? .min
+    let until = instant(plan.until)?.milliseconds ?? .max
+    if since <= until {
+      let asked = since...until
+      if spans.contains(where: { asked.contains($0.first) || asked.contains($0.last) }) {
+        return nil
+      }
+      for span in spans where span.first < since && span.last > until {
+        let stamps = since + span.ahead...until + span.ahead
+        if span.file.isStandardInput || RawRecordReader.hasRecord(stamps, in: span.file) { return nil }
+      }
+    }
+    let zone = analyzer.timeline.zones(of: NodeID(1)).first
+    let minutes = Int(zone?.minutes ?? plan.machineZone)
+    let isKnown = zone.map { $0.basis != .assumed } ?? false
+    return Report.LogTimeRange(
+      from: first, to: last, zoneMinutes: isKnown ? minutes : nil, offset: Int64(minutes) * 60_000)
+  }
+
+  private func spans() -> [FileTimeRange] {
+    sources.filter(\.isLog).flatMap { source -> [FileTimeRange] in
+      let node = source.run.node
+      let zone = Int64(analyzer.timeline.zones(of: node).first?.minutes ?? plan.machineZone)
+      let clock = Int64(analyzer.timeline.latestClock(of: node)?.applied ?? 0)
+      let ahead = zone * 60_000 + clock
+      return source.run.coverage.files.filter { $0.counts.firstTimestamp != Record.noTimestamp }.map {
+        (
+          source.files[Int($0.file)], $0.counts.firstTimestamp - ahead, $0.counts.lastTimestamp - ahead,
+          ahead
+        )
+      }
+    }
+  }
+}

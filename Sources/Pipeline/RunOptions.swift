@@ -1,0 +1,203 @@
+package import Analysis
+import Explaining
+package import Reports
+
+/// The settings of a run, derived from the command-line options before any log is read.
+package struct RunOptions: Sendable {
+  package var sources: [SourceArgument] = []
+  /// Zones by node name, in minutes east of UTC; "" is every node.
+  package var zones: [String: Int16] = [:]
+  /// Offset changes (daylight saving time) of the configured zones, by node name and in time order.
+  package var zoneChanges: [String: [ZoneChange]] = [:]
+  /// Clocks by node name: ms ahead of the reference.
+  package var clocks: [String: Int32] = [:]
+  /// This machine's zone in minutes east of UTC, used if a node's zone cannot be inferred.
+  package var machineZone: Int16 = 0
+  /// How long to wait for late records, in ms; nil uses the default.
+  package var wait: Int64?
+  /// Findings that ended before this time are not reported.
+  package var since: TimeBound?
+  /// Findings that began after this time are not reported.
+  package var until: TimeBound?
+  /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
+  package var leavesOutOlder = false
+  /// How long before the newest line `follow` begins to read, in ms; nil reads all.
+  package var lookback: Int64?
+  /// The local time in ms from which to read each node's logs, as saved by an earlier `follow`; overrides `lookback`.
+  package var resumed: [String: Int64]?
+  /// Whether a JSON report is written, which lists the causes that were ruled out.
+  package var listsAllCauses = true
+  /// The ids of the rules to evaluate; empty means all.
+  package var only: Set<String> = []
+  package var skip: Set<String> = []
+  package var limits: [(rule: String, key: String, value: Int64)] = []
+  /// Custom line formats for some files; nil detects the format from the content.
+  package var layouts: LayoutFile?
+  /// Where standard input is read from and where it is spooled.
+  package var input = SpooledInput.SpoolOptions()
+  /// Whether secrets are redacted in the output.
+  package var redacts = true
+  /// The number of threads: one runs the analysis, and the others read ahead.
+  package var threads = 1
+  /// The size of one read in bytes.
+  package var readSize = 128 * 1024
+  /// The command-line arguments that reproduce the result: the sources and the options that affect it.
+  package var typed: [String] = []
+  /// The locations of the sources, so that they can be reopened from another directory.
+  package var sourceLocations: [Report.Source] = []
+  /// Options that leave something out of the report, as typed.
+  package var filters: [Report.Filter] = []
+  /// SHA-256 of the pattern files in use, hex.
+  package var patternsHash = ""
+  package var version = ""
+
+  package init() {}
+
+  /// Returns the normaliser that unpacks archives and converts other formats to plain logs, for batch input.
+  func normalizer(_ patterns: ExtractionPlan) -> InputNormalizer { InputNormalizer(input, PatternLineRecognizer(patterns)) }
+
+  /// Discovers the files of all sources except standard input, without analysing them.
+  package func discovery(_ patterns: ExtractionPlan) -> SourceDiscovery {
+    SourceDiscovery(
+      sources.filter { $0.path != "-" }, layouts: layouts, zones: zones, normalizer: normalizer(patterns))
+  }
+
+  /// A time given to `--since` or `--until`.
+  package enum TimeBound: Sendable {
+    case instant(Instant)
+    /// A local time as written in the logs, in ms since the epoch as if it were UTC.
+    case local(Int64)
+    /// A number of ms before the last record.
+    case beforeEnd(Int64)
+    /// A time without a date, in ms after midnight; `settleTimes` converts it to `local`.
+    case timeOfDay(Int64)
+  }
+}
+
+extension RunOptions {
+  /// Adds a date to bounds that have only a time of day: the last day on which that time lies within the logs.
+  ///
+  /// An end time resolves to its first occurrence after the start time.
+  /// - Returns: False if no file has a date.
+  /// - Complexity: O(files found), only where there is such a time
+  package mutating func settleTimes(_ patterns: ExtractionPlan) -> Bool {
+    guard [since, until].contains(where: { if case .timeOfDay = $0 { true } else { false } }) else {
+      return true
+    }
+    let files = discovery(patterns).nodes.flatMap(\.streams).flatMap(\.files)
+    guard let first = files.compactMap(\.firstTimestamp).min(),
+      let last = files.compactMap({ $0.lastTimestamp() }).max()
+    else { return false }
+    if case .timeOfDay(let time) = since { since = .local(RunOptions.within(first, last, time)) }
+    if case .timeOfDay(let time) = until {
+      if case .local(let since) = since {
+        let end = since - since % CivilCalendar.day + time
+        until = .local(end > since ? end : end + CivilCalendar.day)
+      } else {
+        until = .local(RunOptions.within(first, last, time))
+      }
+    }
+    return true
+  }
+
+  /// Returns the last occurrence of a time of day between `first` and `last`, or else that time on the day of `last`.
+  private static func within(_ first: Int64, _ last: Int64, _ time: Int64) -> Int64 {
+    let onLast = last - last % CivilCalendar.day + time
+    let latest = onLast <= last ? onLast : onLast - CivilCalendar.day
+    return latest >= first ? latest : onLast
+  }
+}
+
+extension RunOptions {
+  /// Returns up to 64 KiB of the oldest log lines, from which `--mask addresses` derives its key.
+  ///
+  /// Every command gets the same lines, even after the logs have grown.
+  package func oldestLines(_ patterns: ExtractionPlan) -> [UInt8] {
+    let maxBytes = 64 * 1024
+    let input = SpooledInput(input)
+    let found = SourceDiscovery(
+      sources, layouts: layouts, zones: zones, input: input, normalizer: normalizer(patterns))
+    func begin(_ stream: DiscoveredStream) -> Int64 { stream.files.first?.firstTimestamp ?? .max }
+    var lines: [UInt8] = []
+    for stream in found.nodes.flatMap(\.streams).sorted(by: { begin($0) < begin($1) })
+    where lines.count < maxBytes {
+      RawRecordReader.read(stream, input: input) { batch in
+        for record in batch.records {
+          lines += batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
+        }
+        return lines.count < maxBytes
+      }
+    }
+    return Array(lines.prefix(maxBytes))
+  }
+
+  var window: TimeWindow { TimeWindow(since: since, until: until) }
+
+  /// Whether either time bound is relative to the end of the logs.
+  var asksForEnd: Bool {
+    [since, until].contains { if case .beforeEnd = $0 { true } else { false } }
+  }
+}
+
+extension RunOptions.TimeBound {
+  /// Converts a relative bound to an absolute one, given the end of the logs (UTC, ms).
+  func settled(_ end: Int64) -> RunOptions.TimeBound {
+    if case .beforeEnd(let length) = self { .instant(Instant(end - length)) } else { self }
+  }
+}
+
+/// The timeline's initial configuration: node ids, configured zones and clocks, and the members in `cluster.conf`.
+struct TimelineSetup {
+  /// Node names indexed by node id; index 0 is unused.
+  var nodeNames: [String] = [""]
+  var nodes: [NodeConfiguration] = []
+  var options = TimelineOptions()
+
+  init(_ plan: RunOptions, _ discovery: SourceDiscovery) {
+    self.init(plan, nodes: discovery.nodes.map { ($0.name, $0.confFiles) })
+    for (index, node) in discovery.nodes.enumerated() {
+      nodes[index].likelyZone = node.zone
+      let stamps = node.streams.flatMap(\.files).compactMap(\.firstTimestamp)
+      let changes =
+        plan.zoneChanges[node.name] ?? (plan.zones[node.name] == nil ? plan.zoneChanges[""] : nil)
+      guard let first = stamps.min(), let changes else { continue }
+      if let now = changes.last(where: { $0.raw <= first }) {
+        nodes[index].zoneMinutes = now.minutes
+      }
+      nodes[index].zoneChanges = changes.filter { $0.raw > first }
+    }
+  }
+
+  init(_ plan: RunOptions, nodes found: [(name: String, confFiles: [Path])]) {
+    for (index, node) in found.enumerated() {
+      nodeNames.append(node.name)
+      nodes.append(
+        NodeConfiguration(
+          id: NodeID(UInt16(index + 1)), name: node.name,
+          zoneMinutes: plan.zones[node.name] ?? plan.zones[""],
+          clockMilliseconds: plan.clocks[node.name],
+          members: TimelineSetup.members(node.confFiles)))
+    }
+    options.wait = plan.wait
+    options.machineZoneMinutes = plan.machineZone
+  }
+
+  /// Parses the members in `cluster.conf`: one `ip[:port]` per line, where `#` starts a comment and `?` starts options.
+  ///
+  /// A file with an invalid address is ignored, and the node is then identified from the other nodes' lists.
+  static func members(_ files: [Path]) -> [String] {
+    for file in files where file.lastComponent.text == "cluster.conf" {
+      guard let bytes = SmallFile.bytes(of: file) else { continue }
+      let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+      let members = lines.compactMap { line -> String? in
+        var text = line.prefix { $0 != "#" && $0 != "?" && $0 != " " }
+        while text.last == "\r" { text.removeLast() }
+        guard !text.isEmpty else { return nil }
+        return text.contains(":") ? String(text) : "\(text):8848"
+      }
+      guard members.allSatisfy({ MemberList.urlHost($0) != nil }) else { continue }
+      if !members.isEmpty { return members.sorted() }
+    }
+    return []
+  }
+}

@@ -1,0 +1,300 @@
+import Analysis
+import Reports
+
+/// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group or a client id.
+package struct TraceSubject: Sendable {
+  package let text: String
+  let moment: TimeQuery?
+  let word: TraceWord
+  private let address: TraceAddress?
+  /// Whether case-insensitive substring matches are accepted.
+  let isPart: Bool
+
+  /// A minute or second in the logs' local time, written as `[yyyy-MM-dd ]H:MM[:SS]`.
+  ///
+  /// Without a date it matches on every day.
+  struct TimeQuery: Sendable {
+    var date: String?
+    var seconds: Range<Int>
+
+    private static let form = LineExpression(
+      known: #"[ T]*(?:(\d{4}-\d\d-\d\d)[ T]+)?(\d\d?):(\d\d)(?::(\d\d))?[ T]*$"#)
+
+    init?(_ text: String) {
+      let bytes = Array(text.utf8)[...]
+      guard let groups = TimeQuery.form.match(bytes) else { return nil }
+      let parts = groups.map { $0.map { String(decoding: bytes[$0], as: UTF8.self) } }
+      let numbers = parts[2...].compactMap { $0.flatMap { Int($0) } }
+      guard numbers[0] < 24, numbers.dropFirst().allSatisfy({ $0 < 60 }) else { return nil }
+      date = parts[1]
+      let start = (numbers[0] * 60 + numbers[1]) * 60 + (numbers.count > 2 ? numbers[2] : 0)
+      seconds = start..<start + (numbers.count > 2 ? 1 : 60)
+    }
+
+    /// Whether this minute or second contains a local time, given in ms since the epoch as if it were UTC.
+    func holds(_ local: Int64) -> Bool {
+      guard seconds.contains(Int((local / 1_000) % 86_400)) else { return false }
+      return date.map { RFC3339.text(local).prefix(10) == $0 } ?? true
+    }
+  }
+
+  /// Parses a search term, or returns nil if `text` is empty.
+  package init?(_ text: String) {
+    guard !text.isEmpty else { return nil }
+    self.init(text, isPart: false)
+  }
+
+  private init(_ text: String, isPart: Bool) {
+    self.text = text
+    self.isPart = isPart
+    moment = TimeQuery(text)
+    word = TraceWord(text, isPart: isPart)
+    address = TraceAddress(text)
+  }
+
+  /// The same subject with substring matching, used if no name matches exactly.
+  var asPart: TraceSubject { TraceSubject(text, isPart: true) }
+
+  /// Whether a record's text or timestamp matches the subject.
+  func isIn(_ record: Record, _ buffer: UnsafeRawBufferPointer) -> Bool {
+    if let moment { return record.timestamp != Record.noTimestamp && moment.holds(record.timestamp) }
+    let bytes = unsafe UnsafeRawBufferPointer(
+      rebasing: buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
+    return unsafe word.isIn(bytes) || address?.isIn(bytes) == true
+  }
+
+  /// Whether an operation concerns the subject; always false if the subject is a time.
+  func matches(_ operation: Report.Operation) -> Bool {
+    guard moment == nil else { return false }
+    let subject = operation.subject
+    let names = [
+      subject.ip, subject.client, subject.service, subject.group, subject.namespace,
+      operation.by?.address,
+    ]
+    if names.contains(text) { return true }
+    if isPart { return names.contains { $0.map { word.isIn($0) } ?? false } }
+    let pairs = [
+      subject.ip.flatMap { ip in subject.port.map { "\(ip):\($0)" } },
+      subject.group.flatMap { group in subject.service.map { "\(group)@@\($0)" } },
+    ]
+    return pairs.contains(text)
+  }
+}
+
+/// A search term that is matched either as a whole word or as a substring.
+///
+///     10.0.1.21    whole word: in 10.0.1.21:8080 and 1795390171055_10.0.1.21_38766, not in 10.0.1.210
+///     orders       whole word: in DEFAULT_GROUP%40%40orders, not in orders-v2
+///     helloserv    substring:  in providers:com.example.HelloService::, in any case
+struct TraceWord: Sendable {
+  private let bytes: [UInt8]
+  /// The characters that join two words into one name, such as `.` and `-`.
+  private let joints: [UInt8]
+  /// Whether case-insensitive substring matches are accepted.
+  ///
+  /// A match never splits a number.
+  private let isPart: Bool
+
+  /// Creates a search term from `text`, which must not be empty.
+  init(_ text: String, isPart: Bool = false) {
+    self.isPart = isPart
+    bytes = Array((isPart ? text.lowercased() : text).utf8)
+    let isAddress =
+      text.allSatisfy { $0.isHexDigit || $0 == "." || $0 == ":" }
+      && (text.contains(".") || text.contains(":"))
+    joints = Array((isAddress ? "." : ".-_").utf8)
+  }
+
+  func isIn(_ text: String) -> Bool {
+    unsafe Array(text.utf8).withUnsafeBytes { unsafe isIn($0) }
+  }
+
+  /// Whether the word occurs in `text`.
+  /// - Complexity: O(`text.count`)
+  func isIn(_ text: UnsafeRawBufferPointer) -> Bool { unsafe first(in: text, from: 0) != nil }
+
+  /// Returns the index of the first match at or after `start`, or nil.
+  /// - Complexity: O(`text.count`)
+  func first(in text: UnsafeRawBufferPointer, from start: Int) -> Int? {
+    guard let base = text.baseAddress, let first = bytes.first else { return nil }
+    let last = text.count - bytes.count
+    if isPart {
+      guard start <= last else { return nil }
+      return (start...last).first { unsafe isPart(of: text, at: $0) }
+    }
+    var at = unsafe ByteSearch.far(first, in: base, from: start, to: text.count)
+    while at <= last {
+      if unsafe text[at..<at + bytes.count].elementsEqual(bytes), unsafe isWholeWord(text, at) {
+        return at
+      }
+      at = unsafe ByteSearch.far(first, in: base, from: at + 1, to: text.count)
+    }
+    return nil
+  }
+
+  private func isPart(of text: UnsafeRawBufferPointer, at start: Int) -> Bool {
+    for i in bytes.indices {
+      let byte = unsafe text[start + i]
+      guard byte == bytes[i] || byte &- 0x41 < 26 && byte | 0x20 == bytes[i] else { return false }
+    }
+    func isDigit(_ i: Int) -> Bool { unsafe text.indices.contains(i) && text[i].isDigit }
+    let end = start + bytes.count
+    return !(isDigit(start - 1) && isDigit(start)) && !(isDigit(end - 1) && isDigit(end))
+  }
+
+  private func isWholeWord(_ text: UnsafeRawBufferPointer, _ at: Int) -> Bool {
+    let end = at + bytes.count
+    func isPart(_ i: Int) -> Bool {
+      unsafe text.indices.contains(i) && (text[i].isDigit || text[i].isLetter)
+    }
+    func isJoint(_ i: Int) -> Bool { unsafe text.indices.contains(i) && joints.contains(text[i]) }
+    // A percent escape counts as a word boundary.
+    let isEscape = unsafe at >= 3 && text[at - 3] == UInt8(ascii: "%")
+    return (isEscape || !isPart(at - 1) && !(isJoint(at - 1) && isPart(at - 2)))
+      && !isPart(end) && !(isJoint(end) && isPart(end + 1))
+  }
+}
+
+/// Matches an `ip:port` whose parts are logged separately: `port=8080&…&ip=10.0.1.21`, `"ip":"10.0.1.21","port":8080`.
+struct TraceAddress: Sendable {
+  private let ip: TraceWord
+  private let port: LineExpression
+
+  /// The maximum distance between the IP and the port, in bytes, since one line may list many instances.
+  private static let near = 160
+
+  /// Parses `ip:port`, or returns nil for any other text.
+  init?(_ text: String) {
+    guard let colon = text.lastIndex(of: ":"), text[..<colon].contains(where: { !$0.isNumber })
+    else { return nil }
+    let port = text[text.index(after: colon)...]
+    guard !port.isEmpty, port.utf8.allSatisfy(\.isDigit) else { return nil }
+    ip = TraceWord(String(text[..<colon]))
+    // The separators between key and number may be percent-encoded: %22 and %3A.
+    self.port = LineExpression(known: #"(?s).*?port(?:%..|[=:" ])*+\#(port)(?!\d)"#)
+  }
+
+  /// Whether a line contains the IP with the port nearby.
+  /// - Complexity: O(`text.count`)
+  func isIn(_ text: UnsafeRawBufferPointer) -> Bool {
+    var start = 0
+    while let at = unsafe ip.first(in: text, from: start) {
+      let from = max(0, at - TraceAddress.near)
+      let near = unsafe Array(text[from..<min(text.count, at + TraceAddress.near)])
+      if port.match(near[...]) != nil { return true }
+      start = at + 1
+    }
+    return false
+  }
+}
+
+/// Decides which events concern a traced subject.
+///
+/// The same few names recur in many events, so results are cached by id.
+struct TraceMatcher: Sendable {
+  let subject: TraceSubject
+  private var services = MatchCache()
+  private var addresses = MatchCache()
+  private var clients = MatchCache()
+  private var hosts = MatchCache()
+  private var texts = MatchCache()
+
+  init(_ subject: TraceSubject) { self.subject = subject }
+
+  /// Whether an event from the merged timeline concerns the subject.
+  ///
+  /// The event's `written` is in UTC, while a time subject is in the node's local time.
+  mutating func matches(_ event: Event, zoneMinutes: Int, _ names: SymbolTable) -> Bool {
+    if let moment = subject.moment {
+      return moment.holds(event.written.milliseconds + Int64(zoneMinutes) * 60_000)
+    }
+    let service = event.instance.isNone ? event.service : names.service(event.instance)
+    if !service.isNone, isAbout(service, names) { return true }
+    if !event.instance.isNone, isAbout(names.address(event.instance), names) { return true }
+    if !event.client.isNone {
+      if isAbout(event.client, names) { return true }
+      if event.instance.isNone, isFromTracedHost(event.client, names) { return true }
+    }
+    for name in [event.peer, event.name, event.other] where !name.isNone {
+      if isAbout(name, names) { return true }
+    }
+    return false
+  }
+
+  private mutating func isAbout(_ id: ServiceID, _ names: SymbolTable) -> Bool {
+    if let known = services[id.rawValue] { return known }
+    let (group, name) = (names.group(id), names.serviceName(id))
+    let texts = [name, group, "\(group)@@\(name)", names.namespace(id)]
+    return services.store(
+      subject.isPart
+        ? texts.contains { subject.word.isIn($0) } : texts.contains(subject.text), of: id.rawValue)
+  }
+
+  private mutating func isAbout(_ id: AddressID, _ names: SymbolTable) -> Bool {
+    addresses[id.rawValue]
+      ?? addresses.store(
+        names.text(id) == subject.text || names.text(names.ip(id)) == subject.text
+          || subject.isPart && subject.word.isIn(names.text(id)), of: id.rawValue)
+  }
+
+  private mutating func isAbout(_ id: ClientID, _ names: SymbolTable) -> Bool {
+    clients[id.rawValue]
+      ?? clients.store(
+        names.text(id) == subject.text || subject.word.isIn(names.text(id)), of: id.rawValue)
+  }
+
+  private mutating func isAbout(_ id: NameID, _ names: SymbolTable) -> Bool {
+    texts[id.rawValue] ?? texts.store(subject.word.isIn(names.text(id)), of: id.rawValue)
+  }
+
+  /// Whether the client is a connection from the host of the traced ip:port.
+  private mutating func isFromTracedHost(_ id: ClientID, _ names: SymbolTable) -> Bool {
+    hosts[id.rawValue]
+      ?? hosts.store(
+        names.isConnection(id) && subject.text.hasPrefix(names.text(names.ip(id)) + ":"),
+        of: id.rawValue)
+  }
+
+  /// Whether the given service, instance or client matches the subject.
+  mutating func matches(
+    _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: SymbolTable
+  ) -> Bool {
+    if isAbout(service, names) { return true }
+    if !instance.isNone { return isAbout(names.address(instance), names) }
+    let address = names.address(client)
+    return isAbout(client, names) || isFromTracedHost(client, names)
+      || !address.isNone && isAbout(address, names)
+  }
+}
+
+/// Selects the traced instances and clients for the visibility history, with one matcher per trace.
+struct TraceSubjectFilter: TraceFilter {
+  private var matchers: [TraceMatcher]
+
+  init(_ traces: [TraceLog]) { matchers = traces.map(\.matcher) }
+
+  mutating func first(
+    _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: SymbolTable
+  ) -> Int? {
+    for index in matchers.indices
+    where matchers[index].matches(service, instance, client, names) { return index }
+    return nil
+  }
+}
+
+/// A cache of match results, indexed by dense id.
+private struct MatchCache: Sendable {
+  /// The result for each id: 0 for unknown, 1 for no match, 2 for a match.
+  private var known: [UInt8] = []
+
+  subscript(_ id: UInt32) -> Bool? {
+    id < known.count && known[Int(id)] != 0 ? known[Int(id)] == 2 : nil
+  }
+
+  mutating func store(_ verdict: Bool, of id: UInt32) -> Bool {
+    let missing = Int(id) + 1 - known.count
+    if missing > 0 { known += repeatElement(0, count: max(missing, known.count)) }
+    known[Int(id)] = verdict ? 2 : 1
+    return verdict
+  }
+}

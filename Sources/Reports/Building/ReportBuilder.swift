@@ -1,0 +1,235 @@
+package import Analysis
+
+/// Builds a `Report` from analysis results: ids become names, facts become sentences, citations become evidence.
+package struct ReportBuilder {
+  let clusterState: ClusterState
+  let nodeNames: [String]
+  var report: Report
+  var evidence = EvidenceList()
+  /// The start of the time range to report (`--since`); nil is unbounded.
+  package var since: Instant?
+  package var until: Instant?
+  package var only: Set<String> = []
+  package var skip: Set<String> = []
+  /// An example record for each unmatched line shape that has one, by index in `unmatched`.
+  package var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
+  /// Error line counts by pattern; a pattern is listed as harmless if all its lines are suppressed.
+  package var faults: [Report.PatternSummary] = []
+  /// The maximum length of the lists of findings, operations and cited records.
+  package var maxListLength = 100_000
+  /// Whether to list candidate causes even if none is possible; only the JSON report shows those.
+  package var listsAllCauses = true
+  /// The per-node visibility of removed or offline instances; `stripsLeftOut` counts the omitted instances.
+  package var strips: [VisibilityHistory.InstanceHistory] = []
+  package var stripsLeftOut = 0
+  /// Cache of converted cause lists; most operations have equal lists, which then share memory.
+  private var causes: [[CandidateCause]: [Report.Cause]] = [:]
+  /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
+  private var reasons: [CandidateCause: Report.Text] = [:]
+
+  /// Creates a builder for the given cluster state.
+  ///
+  /// - Parameters:
+  ///   - clusterState: the cluster state at the end of the merged timeline.
+  ///   - nodeNames: the names by node number; index 0 is unused.
+  ///   - base: the parts that the pipeline has filled: tool, nodes, coverage, input problems, sync, unmatched shapes.
+  package init(clusterState: ClusterState, nodeNames: [String], base: Report) {
+    self.clusterState = clusterState
+    self.nodeNames = nodeNames
+    report = base
+  }
+
+  func node(_ id: NodeID) -> String? {
+    id.isNone || Int(id.rawValue) >= nodeNames.count ? nil : nodeNames[Int(id.rawValue)]
+  }
+
+  func nodes(_ ids: [NodeID]) -> [String] {
+    Set(ids).sorted().compactMap(node)
+  }
+
+  /// Builds the report from operation results and the findings that belong to no operation.
+  package mutating func build(
+    operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
+  ) -> Report {
+    let settled = LoggedErrorRules.settled(
+      standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings), clusterState)
+    let standing = settled.findings
+    report.harmless = (report.harmless + faults.filter { settled.excused.contains($0.pattern) })
+      .sorted { $0.pattern < $1.pattern }
+    var findings: [Finding] = []
+    var listed: [Int] = []
+    let requests = LastRequestAudit(operationResults, clusterState)
+    let open = UnresolvedIssues.of(requests, standing, clusterState)
+    for operationResult in operationResults where isInSpan(operationResult) {
+      findings += requests.findings(of: operationResult).filter(isWanted)
+    }
+    findings += standing.lazy.filter(isWanted)
+    truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
+    let disturbances = nodeProblems(standing, findings)
+    let cited = Set(findings.compactMap { $0.opener?.ref })
+    for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
+      if isListed(operationResult.operation, cited) {
+        listed.append(place)
+      } else {
+        report.uncited[operationResult.operation.kind.rawValue, default: 0] += 1
+      }
+    }
+    truncate(&listed, "operations") {
+      (operationResults[$0].operation.span?.from ?? .distantPast)
+        < (operationResults[$1].operation.span?.from ?? .distantPast)
+    }
+    evidence.maxCount = maxListLength
+    for one in disturbances { evidence.cite(one.evidence) }
+    for one in open { evidence.cite(one.evidence) }
+    cite(listed, operationResults, findings)
+    let strips = inSpan(strips)
+    for one in strips {
+      for step in one.steps.values.joined() { evidence.cite(step.evidence) }
+    }
+    for (_, example) in examples.sorted(by: { $0.key < $1.key }) {
+      evidence.addExample(example.ref, of: example.node)
+    }
+    report.evidence = evidence.assignNumbers(texts, nodeNames: nodeNames)
+    for (place, example) in examples { report.unmatched[place].example = evidence.id(example.ref) }
+    recordTruncation(maxListLength + evidence.leftOut, "evidence")
+    let reportFindings = numbered(findings)
+    report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
+    report.operations = operations(listed, operationResults, disturbances)
+    report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
+    // An instance that was removed is not missing on the nodes that applied the removal.
+    let removed = report.unresolvedIssues.filter(\.isLag).map(\.subject)
+    for index in report.nodeProblems.indices {
+      report.nodeProblems[index].missingInstances.removeAll { removed.contains(where: $0.subject.isSame) }
+    }
+    report.timelines = timelines(strips, operationResults, disturbances)
+    if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
+    report.shutdown = clusterState.shutdown?.milliseconds
+    report.gaveUpStarting = clusterState.gaveUpStarting
+    report.starting = clusterState.allNodes.compactMap { node in
+      clusterState.state(of: node).unfinishedStart.map { (nodeNames[Int(node.rawValue)], $0.milliseconds) }
+    }
+    for node in clusterState.allNodes {
+      report.lastStarts[nodeNames[Int(node.rawValue)]] =
+        clusterState.state(of: node).hasLastStartWorked
+    }
+    report.setFindings(reportFindings)
+    return report
+  }
+
+  /// Truncates a list to the `maxListLength` elements that sort first, preserving their original order.
+  private mutating func truncate<Element>(
+    _ list: inout [Element], _ name: String, by isBefore: (Element, Element) -> Bool
+  ) {
+    guard list.count > maxListLength else { return }
+    recordTruncation(list.count, name)
+    let first = list.indices.sorted { isBefore(list[$0], list[$1]) }.prefix(maxListLength)
+    list = first.sorted().map { list[$0] }
+  }
+
+  private mutating func recordTruncation(_ count: Int, _ name: String) {
+    if count > maxListLength { report.omittedCounts[name] = count - maxListLength }
+  }
+
+  /// True if the period overlaps the requested time range.
+  func isInSpan(_ began: Instant, _ ended: Instant) -> Bool {
+    ended >= since ?? .distantPast && began <= until ?? .distantFuture
+  }
+
+  private func isInSpan(_ operationResult: OperationResult) -> Bool {
+    operationResult.operation.span.map { isInSpan($0.from, $0.to) } ?? false
+  }
+
+  private func isWanted(_ finding: Finding) -> Bool {
+    let rule = finding.rule.rawValue
+    return (only.isEmpty || only.contains(rule)) && !skip.contains(rule)
+      && isInSpan(finding.began, finding.ended)
+  }
+
+  /// True for an offline, online, delete, deregister, write or weight update, and for any cited operation.
+  private func isListed(_ operation: Operation, _ cited: Set<RecordRef>) -> Bool {
+    switch operation.kind {
+    case .offline, .online, .delete, .deregister, .write, .update: true
+    default: cited.contains(operation.opener.evidence)
+    }
+  }
+
+  /// Converts the operations at the given indices, sorted by request time and then by id.
+  private mutating func operations(_ listed: [Int], _ all: [OperationResult], _ problems: [NodeProblem])
+    -> [Report.Operation]
+  {
+    let keyed = listed.map { place in
+      let one = all[place].operation
+      let id = id(of: one, subject(Finding.Subject(one)))
+      return (began: (one.requested ?? one.executed)?.from ?? Instant(0), id: id, place: place)
+    }
+    return keyed.sorted(by: <).map { operation(all[$0.place], id: $0.id, problems) }
+  }
+
+  /// Registers the evidence of findings and operations.
+  ///
+  /// The first record of each is registered first, so that it survives if the list is truncated.
+  private mutating func cite(_ listed: [Int], _ operationResults: [OperationResult], _ findings: [Finding]) {
+    for finding in findings {
+      if let first = finding.opener ?? finding.evidence.first { evidence.cite(first) }
+    }
+    for place in listed { evidence.cite(Citation(operationResults[place].operation.opener)) }
+    for finding in findings {
+      evidence.cite(finding.evidence)
+      for cause in finding.alternatives { evidence.cite(cause.evidence) }
+    }
+    for place in listed {
+      let operationResult = operationResults[place]
+      evidence.cite(operationResult.operation.evidence)
+      for effect in operationResult.effects {
+        evidence.cite(effect.evidence)
+        evidence.cite(effect.back?.evidence ?? [])
+      }
+      for cause in operationResult.differential { evidence.cite(cause.evidence) }
+      for candidate in operationResult.operation.candidates { evidence.cite(candidate.evidence) }
+    }
+  }
+
+  mutating func convertCauses(_ list: [CandidateCause]) -> [Report.Cause] {
+    guard listsAllCauses || list.contains(where: { $0.verdict >= .possible }) else { return [] }
+    if let known = causes[list] { return known }
+    let made = list.map { cause in
+      var bare = cause
+      bare.evidence = []
+      let because = reasons[bare] ?? explanation(cause)
+      reasons[bare] = because
+      return Report.Cause(
+        cause: cause.name.rawValue, verdict: cause.verdict, because: because,
+        evidence: evidence.ids(cause.evidence))
+    }
+    causes[list] = made
+    return made
+  }
+
+  // MARK: ids
+
+  /// A stable id: the prefix followed by a hash of the identifying parts.
+  func id(_ prefix: String, _ parts: [String]) -> String {
+    let text = Array(parts.joined(separator: "\u{1F}").utf8)
+    return prefix + String(SHA256.hexadecimal(text.span).prefix(16))
+  }
+
+  func identity(_ citation: Citation?) -> [String] {
+    guard let citation else { return [] }
+    return [
+      node(citation.node) ?? "", citation.log.name, String(citation.written.milliseconds),
+      String(citation.digest, radix: 16), String(citation.ordinal),
+    ]
+  }
+
+  private mutating func numbered(_ findings: [Finding]) -> [Report.Finding] {
+    var seen: [String: Int] = [:]
+    return findings.map { finding in
+      var made = self.finding(finding)
+      // Two findings of one rule from one record about different nodes.
+      let count = seen[made.id, default: 0]
+      seen[made.id] = count + 1
+      if count > 0 { made.id += "-\(count + 1)" }
+      return made
+    }
+  }
+}

@@ -1,0 +1,149 @@
+internal import Analysis
+
+/// Renders a chart as text; bars are ASCII, so that they align in any chat, font or terminal.
+struct TextChartRenderer {
+  private let picture: TimelineChart
+  /// The line width in columns; `margin` is the width before the bars, and `cells` that of the bars.
+  private let width: Int
+  private let margin: Int
+  private let cells: Int
+
+  /// Renders the chart's lines, with symbols that make colours optional.
+  ///
+  /// At full size, a chart uses 96 of the 100 columns that fit everywhere.
+  /// - Complexity: O(strips × cells)
+  static func lines(_ picture: TimelineChart, width: Int = 100) -> [RichText] {
+    let names = (picture.nodes + picture.rows.flatMap(\.strips)).map(\.title.plainText)
+    let longest = names.map { TextColumns.width(Escaping.visible($0)) }.max() ?? 0
+    let margin = width >= 96 ? 22 : min(22, longest + 4)
+    let cells = min(74, width - margin)
+    return TextChartRenderer(picture: picture, width: min(width, 100), margin: margin, cells: cells).lines
+  }
+
+  private var lines: [RichText] {
+    var lines = [RichText(own: axis)]
+    for strip in picture.nodes { lines.append(line(strip, indent: 0)) }
+    if !picture.nodesLeftOut.isEmpty { lines.append(picture.nodesLeftOut) }
+    for row in picture.rows {
+      let more = row.alike > 0 ? " (+\(row.alike))" : ""
+      let availableWidth = margin + cells - more.utf8.count
+      let title = Escaping.visible([row.address, row.service].joined(separator: " "))
+      lines.append("\(fitting(title, availableWidth))\(RichText(own: more))")
+      for strip in row.strips { lines.append(line(strip, indent: 2)) }
+    }
+    if picture.leftOut > 0 { lines.append(RichText(own: "+\(picture.leftOut)")) }
+    return lines + legend
+  }
+
+  private var legend: [RichText] {
+    let words = picture.words
+    let strips = picture.rows.flatMap(\.strips)
+    var shades: [TimelineChart.BarStyle] = picture.rows.isEmpty ? [] : [.shown, .wrong, .hidden]
+    if strips.contains(where: { self.symbols(of: $0).contains(TimelineChart.BarStyle.unknown.rawValue) }) {
+      shades.append(.unknown)
+    }
+    if picture.nodes.contains(where: { !$0.bars.isEmpty }) { shades.append(.disturbed) }
+    let key = shades.map { RichText(own: $0.rawValue + " ") + words($0) }
+    let lines = key.packed("   ", width: width)
+    guard strips.contains(where: { !$0.marks.isEmpty }) else { return lines }
+    let signs = TimelineChart.MarkerSymbol.allCases.map { RichText(own: $0.rawValue + " ") + words($0) }
+    let all = signs.joined(separator: words.comma) + words.closingColon
+    return lines + [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
+  }
+
+  private var axis: String {
+    var line = ""
+    for tick in picture.ticks {
+      let column = margin + columnIndex(tick.at)
+      let label = tick.label.plainText
+      guard column >= line.count + (line.isEmpty ? 0 : 1), column + label.count <= width else {
+        continue
+      }
+      line += String(repeating: " ", count: column - line.count) + label
+    }
+    return line
+  }
+
+  /// The chart column that contains a time.
+  private func columnIndex(_ at: Int64) -> Int {
+    let whole = max(1, picture.to - picture.from)
+    return min(cells - 1, max(0, Int((at - picture.from) * Int64(cells) / whole)))
+  }
+
+  private func line(_ strip: TimelineChart.NodeTrack, indent: Int) -> RichText {
+    let name = fitting(Escaping.visible(strip.title.plainText), margin - indent - 1)
+    let blanks = margin - indent - TextColumns.width(name)
+    var signs = strip.bars.isEmpty ? Array(repeating: ".", count: cells) : self.symbols(of: strip)
+    for mark in strip.marks {
+      var at = columnIndex(mark.at)
+      // Put nearly simultaneous markers side by side.
+      while at + 1 < cells, "v^x".contains(signs[at]) { at += 1 }
+      signs[at] = mark.sign.rawValue
+    }
+    var phrase =
+      RichText(own: String(repeating: " ", count: indent)) + "\(name)"
+      + RichText(own: String(repeating: " ", count: blanks))
+    var start = 0
+    // Letters in a node's track are labels, not markers.
+    let tones = signs.map { indent == 0 && $0 != "." ? .warning : tone($0) }
+    for end in 1...cells where end == cells || tones[end] != tones[start] {
+      phrase += .toned(RichText(own: signs[start..<end].joined()), tones[start])
+      start = end
+    }
+    return phrase
+  }
+
+  private func symbols(of strip: TimelineChart.NodeTrack) -> [String] {
+    let whole = picture.to - picture.from
+    var signs = (0..<cells).map { cell in
+      let from = picture.from + whole * Int64(cell) / Int64(cells)
+      let to = max(from + 1, picture.from + whole * Int64(cell + 1) / Int64(cells))
+      return TextChartRenderer.shade(from, to, strip.bars).rawValue
+    }
+    for bar in strip.bars where bar.shade == .disturbed {
+      let label = " \(bar.label.plainText) "
+      let start = columnIndex(bar.from)
+      let availableWidth = columnIndex(bar.to) - start + 1
+      guard label.utf8.allSatisfy({ $0 < 0x7F }), label.count > 2, label.count + 2 <= availableWidth else {
+        continue
+      }
+      for (offset, letter) in label.enumerated() { signs[start + 1 + offset] = String(letter) }
+    }
+    return signs
+  }
+
+  /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
+  static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar]) -> TimelineChart.BarStyle {
+    var best = TimelineChart.BarStyle.hidden
+    var bestWeight: Int64 = 0
+    let first = bars.partitioningIndex { $0.to > from }
+    for bar in bars[first...] {
+      guard bar.from < to else { break }
+      let part = min(to, bar.to) - max(from, bar.from)
+      let weight = bar.shade == .wrong || bar.shade == .disturbed ? part * 3 : part
+      if weight > bestWeight {
+        bestWeight = weight
+        best = bar.shade
+      }
+    }
+    return best
+  }
+
+  private func tone(_ sign: String) -> SemanticColor? {
+    switch sign {
+    case "=": .shown
+    case "!", "x": .trouble
+    case ".", "?": .faint
+    case "v", "^": nil
+    default: .warning
+    }
+  }
+
+  /// Truncates the text to the given number of columns.
+  private func fitting(_ text: String, _ availableWidth: Int) -> String {
+    var text = text
+    guard TextColumns.width(text) > availableWidth else { return text }
+    while TextColumns.width(text) > availableWidth - 1 { text.removeLast() }
+    return text + "~"
+  }
+}

@@ -1,0 +1,152 @@
+/// A format-independent chart of instance visibility: one track per instance and node, with node problems on top.
+///
+///     node3                 ....# cut off ########........
+///     10.0.4.1:8080 cut-0
+///       node1               ..=======v....................
+///       node3               ..=======!!!!!!!!!!!..........
+package struct TimelineChart: Sendable, Equatable {
+  /// The state that a bar shows; the raw value is its symbol in text charts.
+  package enum BarStyle: String, Sendable {
+    case shown = "="
+    /// The instance was listed although it had been removed or taken offline.
+    case wrong = "!"
+    case hidden = "."
+    case unknown = "?"
+    /// The node itself was cut off, paused or down.
+    case disturbed = "#"
+  }
+
+  /// The kind of operation that a marker shows; the raw value is its symbol in text charts.
+  package enum MarkerSymbol: String, Sendable, CaseIterable {
+    case takenAway = "v"
+    case broughtBack = "^"
+    case failed = "x"
+  }
+
+  package struct Bar: Sendable, Equatable {
+    /// The bar's start, in ms since the epoch; always before `to`.
+    package var from: Int64
+    package var to: Int64
+    package var shade: BarStyle
+    /// The name of the node problem, if the bar shows one.
+    package var label = RichText()
+    /// The bar's tooltip: its state and time range.
+    package var tooltip: RichText
+  }
+
+  package struct OperationMarker: Sendable, Equatable {
+    package var at: Int64
+    package var sign: MarkerSymbol
+    package var tooltip: RichText
+  }
+
+  /// One horizontal track of the chart, for one node or several that look the same.
+  package struct NodeTrack: Sendable, Equatable {
+    package var name: RichText
+    /// The bars in time order: contiguous for an instance, and only the problem periods for a node.
+    package var bars: [Bar]
+    package var marks: [OperationMarker] = []
+    /// The number of other nodes merged into this track.
+    package var others = 0
+    /// The track's name, followed by the number of other merged nodes.
+    var title: RichText { others > 0 ? "\(name) +\(others)" : name }
+  }
+
+  /// The tracks of one instance.
+  package struct InstanceRow: Sendable, Equatable {
+    /// The instance's `ip:port`.
+    package var address: String
+    package var service: String
+    package var strips: [NodeTrack]
+    /// The number of similar instances merged into this row.
+    package var alike = 0
+  }
+
+  package struct AxisTick: Sendable, Equatable {
+    package var at: Int64
+    package var label: RichText
+  }
+
+  /// The start of the time axis, in ms since the epoch.
+  package var from: Int64
+  package var to: Int64
+  package var ticks: [AxisTick]
+  package var nodes: [NodeTrack]
+  /// The instances, the most important first.
+  package var rows: [InstanceRow]
+  /// Translates the legend.
+  var words: Localizer
+  /// The number of instances that are not drawn.
+  package var leftOut: Int
+  /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
+  package var nodesLeftOut = RichText()
+}
+
+/// Selects the instances and nodes to draw, putting the most important first and merging similar ones.
+struct ChartSelection {
+  /// An instance's timeline with the values by which it is ranked.
+  struct RankedTimeline {
+    var timeline: Report.Timeline
+    /// How long the instance was listed after its removal or offline, summed over nodes, in ms.
+    var wrong: Int64
+    /// True if the instance is still wrongly listed at the end of the chart.
+    var isOpen: Bool
+    /// When the instance was first removed or taken offline.
+    var since: Int64
+    /// The number of similar instances merged into this one.
+    var alike = 0
+  }
+
+  private(set) var shown: [RankedTimeline]
+  /// The number of instances that are neither drawn nor merged into a drawn one.
+  private(set) var leftOut = 0
+
+  init(_ all: [RankedTimeline], maxCount most: Int) {
+    shown = all.sorted { one, other in
+      if one.isOpen != other.isOpen { return one.isOpen }
+      if (one.wrong > 0) != (other.wrong > 0) { return one.wrong > 0 }
+      return one.since < other.since
+    }
+    guard shown.count > most else { return }
+    let folded = shown.grouped(by: ChartSelection.kind).map { alike in
+      var first = alike[0]
+      first.alike = alike.count - 1
+      return first
+    }
+    leftOut = folded.dropFirst(most).reduce(0) { $0 + 1 + $1.alike }
+    shown = Array(folded.prefix(most))
+  }
+
+  /// The key for merging similar instances: their service and the sequence of states on each node.
+  private static func kind(_ one: RankedTimeline) -> String {
+    let rows = one.timeline.nodes.map { row in row.listed.map(\.state.word).joined(separator: ",") }
+    let subject = one.timeline.subject
+    return [
+      subject.namespace ?? "", subject.group ?? "", subject.service ?? "",
+      one.isOpen ? "open" : one.wrong > 0 ? "wrong" : "", rows.joined(separator: ";"),
+    ].joined(separator: "\u{1F}")
+  }
+
+  /// Merges tracks that have the same states at nearly the same times, except those with an operation marker.
+  static func folded(_ strips: [TimelineChart.NodeTrack], in time: ClosedRange<Int64>) -> [TimelineChart.NodeTrack] {
+    strips.enumerated().grouped { place, strip in
+      strip.marks.isEmpty ? fingerprint(strip, in: time) : "\(place)"
+    }.map { alike in
+      var first = alike[0].element
+      first.others = alike.count - 1
+      return first
+    }
+  }
+
+  /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
+  private static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>) -> String {
+    let step = max(1_000, (time.upperBound - time.lowerBound) / 40)
+    let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
+      "\(TextChartRenderer.shade($0, $0 + step, strip.bars))"
+    }
+    let faults = strip.bars.filter { $0.shade == .wrong || $0.shade == .disturbed }.map { bar in
+      "\(bar.label.plainText) \((bar.from + step / 2) / step) \((bar.to + step / 2) / step)"
+    }
+    return (parts + faults).joined(separator: " ")
+  }
+}

@@ -1,0 +1,328 @@
+// Made by `swift run generate-patterns` of patterns/words/disturbances.yml. Do not edit.
+// swift-format-ignore-file
+
+extension Wording.ProblemTexts {
+  static var cutOff: Self {
+    Self(
+title: Report.Text(("{nodes} was cut off from {others}", "{nodes} 与 {others} 的网络中断")),
+text: Report.Text(("{nodes} kept running, but for {time} it and the other nodes could not reach each other.", "{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。")),
+many: Report.Text(("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断")),
+manyAdvice: Report.Text(("Find out why their network failed.", "请查明这些节点网络中断的原因。")),
+advice: [
+Report.Text(("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。")),])
+  }
+  static var inboundBlocked: Self {
+    Self(
+title: Report.Text(("{others} could not reach {nodes}", "{others} 无法访问 {nodes}")),
+text: Report.Text(("For {time} requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "{time} 内其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。")),
+many: Report.Text(("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断")),
+manyAdvice: Report.Text(("Find out why their network failed.", "请查明这些节点网络中断的原因。")),
+advice: [
+Report.Text(("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。")),])
+  }
+  static var unreached: Self {
+    Self(
+title: Report.Text(("{teller} could not reach {peer}", "{teller} 无法访问 {peer}")),
+text: Report.Text(("For {time} requests from {teller} to {peer} failed or timed out: the link was broken or slow, or {peer} was paused.", "{time} 内 {teller} 到 {peer} 的请求失败或超时：网络中断或缓慢，或 {peer} 停顿。")),
+many: Report.Text(("{count} pairs of nodes could not reach each other", "{count} 对节点之间的网络不通")),
+manyAdvice: Report.Text(("Check the network between them, and whether they were overloaded.", "请检查这些节点之间的网络，以及它们是否过载。")),
+advice: [
+Report.Text(("Check the network between {teller} and {peer}, and whether {peer} was overloaded.", "请检查 {teller} 与 {peer} 之间的网络，以及 {peer} 是否过载。")),])
+  }
+  static var link: Self {
+    Self(
+title: Report.Text(("{nodes} could not reach each other", "{nodes} 之间的网络不通")),
+text: Report.Text(("For {time} requests between {nodes} failed or timed out. Both nodes kept running.", "{time} 内 {nodes} 之间的请求失败或超时，两个节点都在运行。")),
+many: Report.Text(("{count} pairs of nodes could not reach each other", "{count} 对节点之间的网络不通")),
+manyAdvice: Report.Text(("Check the network between them, and whether they were overloaded.", "请检查这些节点之间的网络，以及它们是否过载。")),
+advice: [
+Report.Text(("Check the network between {nodes}.", "请检查 {nodes} 之间的网络。")),])
+  }
+  static var allLinks: Self {
+    Self(
+title: Report.Text(("All nodes lost each other at once", "所有节点同时互相失联")),
+text: Report.Text(("For {time} no node reached any other, and all kept running.", "{time} 内各节点互相不可达，但都在运行。")),
+advice: [
+Report.Text(("Check what changed on all of them: the version, the server identity, the configuration or the firewall.", "请检查所有节点共同的变更：版本、服务端身份、配置或防火墙。")),])
+  }
+  static var identity: Self {
+    Self(
+title: Report.Text(("The nodes refuse each other since all run 3.x", "全部升级到 3.x 后，各节点互相拒绝")),
+text: Report.Text(("Once all members run 3.x, they check the server identity of each other. Right after this check began, all requests between the nodes failed, for {time}.", "所有成员都是 3.x 后，节点之间会校验服务端身份。校验一开始，节点之间的请求即全部失败，持续 {time}。")),
+advice: [
+Report.Text(("Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.", "请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。")),])
+  }
+  static var slow: Self {
+    Self(
+title: Report.Text(("{nodes} was slow", "{nodes} 响应缓慢")),
+text: Report.Text(("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。")),
+many: Report.Text(("{count} nodes were slow", "{count} 个节点响应缓慢")),
+manyAdvice: Report.Text(("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。")),
+advice: [
+Report.Text(("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。")),])
+  }
+  static var slowAndFelt: Self {
+    Self(
+title: Report.Text(("{nodes} was slow: requests waited up to {longest} for it", "{nodes} 响应缓慢：请求最长等待 {longest}")),
+text: Report.Text(("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。")),
+many: Report.Text(("{count} nodes were slow", "{count} 个节点响应缓慢")),
+manyAdvice: Report.Text(("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。")),
+advice: [
+Report.Text(("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。")),])
+  }
+  static var logHole: Self {
+    Self(
+title: Report.Text(("{nodes} did not write all its logs", "{nodes} 的日志没有写全")),
+text: Report.Text(("{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 的一个持续写入的日志有 {time} 没有内容，而该节点仍在工作：磁盘已满，或有文件丢失。它的其他日志也可能缺少这段时间的内容。")),
+many: Report.Text(("{count} nodes did not write all their logs", "{count} 个节点的日志没有写全")),
+manyAdvice: Report.Text(("Check the free space on their log disks (df -h).", "请检查这些节点日志所在磁盘的剩余空间（df -h）。")),
+advice: [
+Report.Text(("Check the free space on the log disk of {nodes} (df -h).", "请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。")),])
+  }
+  static var misconfigured: Self {
+    Self(
+title: Report.Text(("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误")),
+text: Report.Text(("For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.", "{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更永远无法到达。")),
+many: Report.Text(("{count} nodes did not match the cluster: their addresses or cluster.conf are wrong", "{count} 个节点与集群配置不符：地址或 cluster.conf 有误")),
+manyAdvice: Report.Text(("Write the same members into cluster.conf on all nodes, and make each node use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让每个节点使用其中的地址。")),
+advice: [
+Report.Text(("Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。")),])
+  }
+  static var portUnanswered: Self {
+    Self(
+title: Report.Text(("Port {port} of {peer} did not answer {teller}", "{peer} 的 {port} 端口没有应答 {teller}")),
+text: Report.Text(("For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.", "{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法到达该节点。是否仅此端口不通，要看该节点自己的日志。")),
+many: Report.Text(("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通")),
+manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。")),
+advice: [
+Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。")),])
+  }
+  static var dataPortClosed: Self {
+    Self(
+title: Report.Text(("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通")),
+text: Report.Text(("For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other's registrations.", "{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。")),
+many: Report.Text(("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通")),
+manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。")),
+advice: [
+Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。")),])
+  }
+  static var portClosed: Self {
+    Self(
+title: Report.Text(("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通")),
+text: Report.Text(("For {time} {nodes} followed no raft group, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 未跟随任何 raft 组，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。")),
+many: Report.Text(("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通")),
+manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。")),
+advice: [
+Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。")),])
+  }
+  static var paused: Self {
+    Self(
+title: Report.Text(("{nodes} was paused", "{nodes} 暂时无响应")),
+text: Report.Text(("{nodes} wrote no logs for {time} and then continued without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内没有写日志，之后未重启即恢复：JVM 停顿（GC）、容器或主机暂停。")),
+many: Report.Text(("{count} nodes were paused", "{count} 个节点暂时无响应")),
+manyAdvice: Report.Text(("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。")),
+advice: [
+Report.Text(("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。")),])
+  }
+  static var stillDown: Self {
+    Self(
+title: Report.Text(("{nodes} is down", "{nodes} 已停止")),
+text: Report.Text(("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。")),
+many: Report.Text(("{count} nodes are down", "{count} 个节点已停止")),
+manyAdvice: Report.Text(("Start them.", "请启动这些节点。")),
+advice: [
+Report.Text(("Start {nodes}.", "请启动 {nodes}。")),])
+  }
+  static var restarted: Self {
+    Self(
+title: Report.Text(("{nodes} was restarted", "{nodes} 重启")),
+text: Report.Text(("{nodes} was shut down normally and was up again {time} later.", "{nodes} 正常关闭，{time} 后重新启动完成。")),
+many: Report.Text(("{count} nodes were restarted", "{count} 个节点重启")),
+advice: [])
+  }
+  static var cameUp: Self {
+    Self(
+title: Report.Text(("{nodes} came up after it had failed to start", "{nodes} 在启动失败后成功启动")),
+text: Report.Text(("An earlier start of {nodes} failed. This one worked.", "{nodes} 此前有启动失败，这一次启动成功。")),
+many: Report.Text(("{count} nodes came up after starts that failed", "{count} 个节点在启动失败后成功启动")),
+advice: [])
+  }
+  static var startedAgain: Self {
+    Self(
+title: Report.Text(("{nodes} was started again", "{nodes} 再次启动")),
+text: Report.Text(("{nodes} was started again. Its logs do not say when or why it had stopped.", "{nodes} 再次启动。日志没有说明此前何时、为何终止。")),
+many: Report.Text(("{count} nodes were started again", "{count} 个节点再次启动")),
+advice: [])
+  }
+  static var down: Self {
+    Self(
+title: Report.Text(("{nodes} was down", "{nodes} 宕机")),
+text: Report.Text(("{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.", "{nodes} 没有关闭日志就终止（被杀死或崩溃），{time} 后重新启动完成。")),
+many: Report.Text(("{count} nodes were down", "{count} 个节点宕机")),
+manyAdvice: Report.Text(("Find out why they died.", "请查明它们终止的原因。")),
+advice: [
+Report.Text(("Find out why {nodes} died.", "请查明 {nodes} 终止的原因。")),])
+  }
+  static var apiGone: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}: {node} no longer has this API ({status}), so nothing was done.", "{subject} 在{nodes}上仍在线：{node} 已没有该接口（{status}），操作没有执行。")),
+advice: [
+Report.Text(("Try again with the v3 API.", "请使用 v3 接口重新执行。")),])
+  }
+  static var failed: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}: the request to {node} to take it offline or remove it failed ({status}).", "{subject} 在{nodes}上仍在线：经 {node} 的操作失败（{status}）。")),
+advice: [
+Report.Text(("Try again.", "请重新执行该操作。")),])
+  }
+  static var apiGoneAndUnknown: Self {
+    Self(
+text: Report.Text(("{subject} may still be online: {node} no longer has the API that was called ({status}).", "{subject} 可能仍在线：{node} 已没有所调用的接口（{status}）。")),
+advice: [
+Report.Text(("Try again with the v3 API.", "请使用 v3 接口重新执行。")),])
+  }
+  static var failedAndUnknown: Self {
+    Self(
+text: Report.Text(("{subject} may still be online: the request to {node} failed ({status}), and the logs do not show its state.", "{subject} 可能仍在线：发往 {node} 的请求失败（{status}），日志无法说明其当前状态。")),
+advice: [
+Report.Text(("Check it in the console, and try again if it is online.", "请在控制台确认；若仍在线，请重试。")),])
+  }
+  static var unknown: Self {
+    Self(
+text: Report.Text(("{subject} may still be online on {nodes}: it was online after the request to {node}, and later lines do not show its state.", "{subject} 在{nodes}上可能仍在线：经 {node} 操作后它曾在线，之后的日志无法说明其状态。")),
+advice: [
+Report.Text(("Check it in the console of {nodes}.", "请在{nodes}的控制台确认。")),])
+  }
+  static var click: Self {
+    Self(
+text: Report.Text(("A click in the console of {node} failed ({status}). The log does not name the instance.", "{node} 控制台上的一次操作失败（{status}），日志没有指明实例。")),
+advice: [
+Report.Text(("Ask the user at {who} whether the change was applied.", "请向 {who} 上的操作者确认变更是否已生效。")),])
+  }
+  static var clickOnService: Self {
+    Self(
+text: Report.Text(("A click on an instance of {service} failed in the console of {node} ({status}). The log does not name the instance.", "{node} 控制台上对 {service} 某个实例的操作失败（{status}），日志没有指明实例。")),
+advice: [
+Report.Text(("Ask the user at {who} whether the change was applied.", "请向 {who} 上的操作者确认变更是否已生效。")),])
+  }
+  static var clickOnOne: Self {
+    Self(
+text: Report.Text(("A click in the console of {node} failed ({status}). It was probably meant for {candidates}, which is still online.", "{node} 控制台上的一次操作失败（{status}），目标很可能是 {candidates}，该实例仍在线。")),
+advice: [
+Report.Text(("If it should be offline, try again.", "若它应当下线，请重试。")),])
+  }
+  static var clickOnOneOf: Self {
+    Self(
+text: Report.Text(("A click in the console of {node} failed ({status}). It was meant for one of {candidates}. They are still online.", "{node} 控制台上的一次操作失败（{status}），目标是 {candidates} 之一，这些实例仍在线。")),
+advice: [
+Report.Text(("If one of them should be offline, try again.", "若其中某个应当下线，请重试。")),])
+  }
+  static var offlineWithoutEffect: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}: the offline request to {node} had no effect.", "{subject} 在{nodes}上仍在线：经 {node} 的下线没有生效。")),
+advice: [
+Report.Text(("Take it offline again.", "请再次下线。")),])
+  }
+  static var removalWithoutEffect: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}: {node} returned 200 for the removal, but removed nothing.", "{subject} 在{nodes}上仍在线：经 {node} 的删除返回 200，但没有生效。")),
+advice: [
+Report.Text(("Take it offline in the console, or stop its client.", "请在控制台将其下线，或停掉它的客户端。")),])
+  }
+  static var offlineNotApplied: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}, which {nodes|has|have} not applied the offline.", "{subject} 在 {nodes} 上仍在线：下线尚未在那里生效。")),
+advice: [
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var removalNotApplied: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}, which {nodes|has|have} not applied its removal.", "{subject} 在 {nodes} 上仍在线：注销尚未在那里生效。")),
+advice: [
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var changeNotSeen: Self {
+    Self(
+text: Report.Text(("{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.", "{subject} 在 {nodes} 上可能仍在线：经 {node} 的请求已成功，但 {nodes} 的日志中没有该变更。")),
+advice: [
+Report.Text(("Check it in the console of {nodes} before you stop it.", "停止它之前，请在 {nodes} 的控制台确认。")),])
+  }
+  static var clickNotApplied: Self {
+    Self(
+text: Report.Text(("An instance of {service} is still online on {nodes}, which {nodes|has|have} not applied its offline. The log does not name the instance.", "{service} 的一个实例在 {nodes} 上仍在线：下线尚未在那里生效。日志没有指明实例。")),
+advice: [
+Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
+  }
+  static var clickNotSeen: Self {
+    Self(
+text: Report.Text(("An instance of {service} was taken offline through {node}, but the logs of {nodes} do not show the change.", "{service} 的一个实例经 {node} 下线，但 {nodes} 的日志中没有该变更。")),
+advice: [
+Report.Text(("Check it in the console of {nodes} before you stop it.", "停止它之前，请在 {nodes} 的控制台确认。")),])
+  }
+  static var updated: Self {
+    Self(
+text: Report.Text(("{subject} was offline and is online again on {nodes}: {who} changed another field, such as its weight, and left out enabled, which defaults to true.", "{subject} 原已下线，在{nodes}上重新上线：{who} 修改了它的其他属性（如权重），请求没有带 enabled，其默认值为 true。")),
+advice: [
+Report.Text(("If it must not get traffic, take it offline again.", "若它不应接收流量，请再次下线。")),])
+  }
+  static var otherKind: Self {
+    Self(
+text: Report.Text(("{subject} is still registered on {nodes}: the removal through {node} did not match it. One is ephemeral, the other is persistent.", "{subject} 在{nodes}上仍处于注册状态：经 {node} 的注销请求针对临时实例，而它是持久实例，或相反。")),
+advice: [
+Report.Text(("If it no longer runs, remove it with the same ephemeral=true or false that it registered with.", "若它已不再运行，请使用与注册时相同的 ephemeral 参数重新注销。")),])
+  }
+  static var deregistrationUndone: Self {
+    Self(
+text: Report.Text(("{subject} deregistered through {node} but is online again on {nodes}: a node that had missed the change brought it back.", "{subject} 经 {node} 注销后在{nodes}上重新上线：未收到注销的节点把它带了回来。")),
+advice: [
+Report.Text(("If it is still there when the nodes agree again, deregister it again.", "各节点恢复一致后，若它仍在，请再次注销。")),])
+  }
+  static var undone: Self {
+    Self(
+text: Report.Text(("{subject} was taken offline or removed through {node} but is online again on {nodes}. Nobody put it online.", "{subject} 经 {node} 下线或注销后在{nodes}上重新上线，但无人执行过上线。")),
+advice: [
+Report.Text(("Take it offline again.", "请再次下线。")),])
+  }
+  static var deletedAndBack: Self {
+    Self(
+text: Report.Text(("{subject} was deleted through {node} but is online again on {nodes}: its client still runs and registered it again.", "{subject} 经 {node} 删除后在{nodes}上重新上线：其客户端仍在运行，并重新注册了它。")),
+advice: [
+Report.Text(("Take it offline instead of deleting it, or stop its client.", "请改用下线而不是删除，或停掉它的客户端。")),])
+  }
+  static var registeredAgain: Self {
+    Self(
+text: Report.Text(("{subject} was taken offline through {node} but is online again on {nodes}: its client registered it again, and the offline state was lost.", "{subject} 经 {node} 下线后在{nodes}上重新上线：其客户端重新注册，下线状态已丢失。")),
+advice: [
+Report.Text(("If it must not get traffic, take it offline again.", "若它不应接收流量，请再次下线。")),])
+  }
+  static var takenOffline: Self {
+    Self(
+text: Report.Text(("{service} has no instance online: {hidden} {hidden|is|are} registered but offline.", "{service} 没有在线实例：已注册的 {hidden} 个实例都处于下线状态。")),
+advice: [
+Report.Text(("Put at least one of its instances online.", "请至少将一个实例上线。")),])
+  }
+  static var deregistered: Self {
+    Self(
+text: Report.Text(("{service} has no instances left: its clients deregistered.", "{service} 已没有实例：其客户端已注销。")),
+advice: [
+Report.Text(("If it should run, start it.", "若它应当运行，请启动其实例。")),])
+  }
+  static var lost: Self {
+    Self(
+text: Report.Text(("{service} has no instances left: its clients sent no heartbeats or lost their connections.", "{service} 已没有实例：其客户端停止发送心跳或断开了连接。")),
+advice: [
+Report.Text(("If it should run, start it.", "若它应当运行，请启动其实例。")),])
+  }
+  static var moved: Self {
+    Self(
+text: Report.Text(("{service} has no instances left in the namespace {from}: it is now registered in the namespace {to}.", "{service} 在命名空间 {from} 中已没有实例：现在注册在命名空间 {to} 中。")),
+advice: [
+Report.Text(("If any client still asks in {from}, it finds no instance: give it the same namespace as the service.", "若仍有客户端在 {from} 中查询，它会找不到实例：请让它与该服务使用相同的命名空间。")),])
+  }
+  static var vanished: Self {
+    Self(
+text: Report.Text(("{service} has no instances left. The logs do not say why the last one left.", "{service} 已没有实例，日志没有说明最后一个实例离开的原因。")),
+advice: [
+Report.Text(("If it should run, start it.", "若它应当运行，请启动其实例。")),])
+  }
+}

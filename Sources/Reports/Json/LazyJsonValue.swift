@@ -1,0 +1,182 @@
+/// A lazily parsed JSON value; parts that are skipped allocate nothing.
+///
+///     {"findings": [ … ], "evidence": { … }}
+///                  └ a ┘              └ only its end is looked for: strings and brackets
+///                  piece
+///
+/// Skipped parts are only checked for a proper end, while `value` validates everything it reads. A truncated document
+/// is rejected.
+package struct LazyJsonValue: Sendable {
+  private let bytes: [UInt8]
+  private let range: Range<Int>
+
+  /// Wraps bytes that contain exactly one JSON value.
+  /// - Complexity: O(n)
+  /// - Throws: `JsonError` with the offset at which the document is truncated or has trailing data.
+  package init(_ bytes: [UInt8]) throws(JsonError) {
+    let start = LazyJsonValue.skipWhitespace(bytes.span, 0)
+    let end = try LazyJsonValue.end(bytes.span, start)
+    let rest = LazyJsonValue.skipWhitespace(bytes.span, end)
+    guard rest == bytes.count else {
+      throw LazyJsonValue.error(rest, "more than one document")
+    }
+    self.init(bytes, start..<end)
+  }
+
+  private init(_ bytes: [UInt8], _ range: Range<Int>) {
+    self.bytes = bytes
+    self.range = range
+  }
+
+  /// Parses the value completely.
+  /// - Complexity: O(its bytes)
+  package func value() throws(JsonError) -> JsonValue {
+    try JsonValue(reading: Array(bytes[range]))
+  }
+
+  /// The text of a string; nil for anything else.
+  /// - Complexity: O(its bytes)
+  package var string: String? {
+    guard range.count > 1, bytes[range.lowerBound] == LazyJsonValue.quote else { return nil }
+    let text = bytes[range.lowerBound + 1..<range.upperBound - 1]
+    if !text.contains(LazyJsonValue.backslash) { return String(decoding: text, as: UTF8.self) }
+    return (try? value())?.string
+  }
+
+  /// The object's values for `keys`, in that order, with nil for missing keys.
+  ///
+  /// Keys are compared as raw bytes, without decoding escapes.
+  /// - Complexity: O(its bytes)
+  /// - Throws: `JsonError` if the value is not an object.
+  package func members(_ keys: [StaticString]) throws(JsonError) -> [LazyJsonValue?] {
+    var found = [LazyJsonValue?](repeating: nil, count: keys.count)
+    let span = bytes.span
+    try walk("an object", open: 0x7B, close: 0x7D) { (start: Int) throws(JsonError) in
+      guard span[start] == LazyJsonValue.quote else { throw LazyJsonValue.error(start, "a key is missing") }
+      let endOfKey = try LazyJsonValue.end(span, start)
+      let colon = LazyJsonValue.skipWhitespace(span, endOfKey)
+      guard colon < span.count, span[colon] == 0x3A else {
+        throw LazyJsonValue.error(colon, "':' is missing")
+      }
+      let value = LazyJsonValue.skipWhitespace(span, colon + 1)
+      let end = try LazyJsonValue.end(span, value)
+      let position = keys.firstIndex { LazyJsonValue.matchesKey(span, start + 1..<endOfKey - 1, $0) }
+      if let position, found[position] == nil { found[position] = LazyJsonValue(bytes, value..<end) }
+      return end
+    }
+    return found
+  }
+
+  /// The elements of an array.
+  /// - Complexity: O(its bytes)
+  /// - Throws: `JsonError` if the value is not an array.
+  package func elements() throws(JsonError) -> [LazyJsonValue] {
+    var found: [LazyJsonValue] = []
+    let span = bytes.span
+    try walk("an array", open: 0x5B, close: 0x5D) { (start: Int) throws(JsonError) in
+      let end = try LazyJsonValue.end(span, start)
+      found.append(LazyJsonValue(bytes, start..<end))
+      return end
+    }
+    return found
+  }
+
+  /// Iterates over an object or array; `part` receives each element's start offset and returns its end offset.
+  private func walk(
+    _ what: String, open: UInt8, close: UInt8, _ part: (Int) throws(JsonError) -> Int
+  ) throws(JsonError) {
+    let span = bytes.span
+    guard span[range.lowerBound] == open else {
+      throw LazyJsonValue.error(range.lowerBound, "\(what) was expected")
+    }
+    let last = range.upperBound - 1
+    var position = LazyJsonValue.skipWhitespace(span, range.lowerBound + 1)
+    while position < last {
+      position = LazyJsonValue.skipWhitespace(span, try part(position))
+      if position == last { break }
+      guard position < last, span[position] == 0x2C else {
+        throw LazyJsonValue.error(position, "',' is missing")
+      }
+      position = LazyJsonValue.skipWhitespace(span, position + 1)
+    }
+    guard position == last, span[last] == close else {
+      throw LazyJsonValue.error(position, "\(what) does not end as it began")
+    }
+  }
+}
+
+// Skipping to the end of a value, which is all the processing that most bytes get.
+extension LazyJsonValue {
+  private static let quote: UInt8 = 0x22
+  private static let backslash: UInt8 = 0x5C
+
+  private static func error(_ offset: Int, _ reason: String) -> JsonError {
+    JsonError(reason: "\(reason) at byte \(offset)")
+  }
+
+  /// The offset of the first non-whitespace byte at or after `start`.
+  private static func skipWhitespace(_ bytes: borrowing Span<UInt8>, _ start: Int) -> Int {
+    var position = start
+    while position < bytes.count, bytes[position] <= 0x20 { position += 1 }
+    return position
+  }
+
+  /// True if the bytes in the range equal the key.
+  private static func matchesKey(
+    _ bytes: borrowing Span<UInt8>, _ range: Range<Int>, _ key: StaticString
+  ) -> Bool {
+    guard key.utf8CodeUnitCount == range.count else { return false }
+    let text = unsafe UnsafeBufferPointer(start: key.utf8Start, count: key.utf8CodeUnitCount)
+    for position in 0..<range.count where unsafe bytes[range.lowerBound + position] != text[position] {
+      return false
+    }
+    return true
+  }
+
+  /// The offset just after the string that begins at `start`.
+  private static func endOfString(
+    _ bytes: borrowing Span<UInt8>, _ start: Int
+  ) throws(JsonError) -> Int {
+    var position = start + 1
+    while position < bytes.count {
+      let byte = bytes[position]
+      if byte == quote { return position + 1 }
+      position += byte == backslash ? 2 : 1
+    }
+    throw error(bytes.count, "the document ends inside a text")
+  }
+
+  /// The offset just after the value that begins at `start`.
+  private static func end(_ bytes: borrowing Span<UInt8>, _ start: Int) throws(JsonError) -> Int {
+    var position = start
+    var depth = 0
+    while position < bytes.count {
+      switch bytes[position] {
+      case quote:
+        position = try endOfString(bytes, position)
+        if depth == 0 { return position }
+      case 0x7B, 0x5B:
+        depth += 1
+        position += 1
+      case 0x7D, 0x5D:
+        // This bracket closes the container around a number or literal.
+        if depth == 0 { return try endOfLiteral(position, start) }
+        depth -= 1
+        position += 1
+        if depth == 0 { return position }
+      case 0x2C, 0...0x20:
+        if depth == 0 { return try endOfLiteral(position, start) }
+        position += 1
+      default: position += 1
+      }
+    }
+    if depth == 0, position > start { return position }
+    throw error(bytes.count, "the document ends early")
+  }
+
+  /// Returns `end` after checking that the number or literal is not empty.
+  private static func endOfLiteral(_ end: Int, _ start: Int) throws(JsonError) -> Int {
+    guard end > start else { throw error(start, "a value is missing") }
+    return end
+  }
+}

@@ -1,0 +1,301 @@
+internal import Analysis
+
+/// Decodes the parts of a JSON report that `verify` and `diff` need.
+///
+/// Members missing from older releases are left empty, and those added by newer ones are ignored.
+package enum ReportDecoder {
+  /// The reason why the input is not a valid report.
+  package enum Failure: Error, Sendable, Equatable {
+    /// The input is not JSON; the message gives the location and reason.
+    case noJSON(String)
+    /// The document declares another schema, or none (nil).
+    case otherSchema(String?)
+  }
+
+  /// Decodes a JSON report.
+  /// - Complexity: O(bytes)
+  package static func report(_ bytes: [UInt8]) throws(Failure) -> Report {
+    let document = try parsed { () throws(JsonError) in try JsonValue(reading: bytes) }
+    let schema = document["schema"]?.string
+    guard schema == JSONReport.schema else { throw .otherSchema(schema) }
+    return report(document)
+  }
+
+  private static func parsed<Value>(_ read: () throws(JsonError) -> Value) throws(Failure) -> Value
+  {
+    do { return try read() } catch { throw .noJSON(error.description) }
+  }
+
+  private static func report(_ document: JsonValue) -> Report {
+    var report = Report()
+    report.tool.version = document["tool"]?["version"]?.string ?? ""
+    report.tool.patterns = document["tool"]?["patterns"]?.string ?? ""
+    report.cluster = document["cluster"]?.string
+    report.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
+    report.span = document["span"].interval
+    report.shutdown = document["shutdown"].time
+    report.nodes = document["nodes"].list.map(node)
+    report.findings = document["findings"].list.map(finding)
+    report.nodeProblems = document["disturbances"].list.map(nodeProblem)
+    report.unresolvedIssues = document["open"].list.map(unresolvedIssue)
+    report.known = document["known"].list.map(known)
+    report.inputProblems = document["troubles"].list.map {
+      Report.InputProblem($0.string(at: "source"), $0["says"].text)
+    }
+    report.unreadNodes = document["unreadNodes"].list.map {
+      Report.UnreadNode(node: $0.string(at: "node"), reason: $0["reason"].text)
+    }
+    report.sources = document["sources"].list.compactMap(source)
+    report.evidence = Report.Citations(
+      (document["evidence"]?.members ?? []).map { evidence($0.key, $0.value) })
+    return report
+  }
+
+  private static func node(_ value: JsonValue) -> Report.Node {
+    var node = Report.Node()
+    node.id = value.string(at: "id")
+    node.zone = value["zone"].list.map {
+      Report.Zone(
+        offset: $0.string(at: "offset"), basis: $0.string(at: "basis"), from: $0["from"].time)
+    }
+    node.logs = value["logs"].list.map { value in
+      var log = Report.LogCoverage()
+      log.log = value.string(at: "log")
+      return log
+    }
+    return node
+  }
+
+  private static func known(_ value: JsonValue) -> Report.KnownIssue {
+    var known = Report.KnownIssue(
+      rule: value.string(at: "rule"), about: value["about"]?.string,
+      until: value["until"]?.string, because: value.string(at: "because"))
+    known.isExpired = value["over"]?.bool ?? false
+    known.matches = value["matches"].strings
+    return known
+  }
+
+  private static func source(_ value: JsonValue) -> Report.Source? {
+    value["location"]?.string.map { Report.Source(node: value["node"]?.string, location: $0) }
+  }
+
+  private static func finding(_ value: JsonValue) -> Report.Finding {
+    Report.Finding(
+      id: value.string(at: "id"), rule: value.string(at: "rule"),
+      severity: Report.Severity(rawValue: value.string(at: "severity")) ?? .info,
+      verdict: value.verdict, subject: value["subject"].subject, nodes: value["nodes"].roles,
+      interval: value["interval"].interval, healed: value["healed"]?.bool,
+      title: value["title"].text, text: value["text"].text, advice: value["advice"].texts,
+      evidence: value["evidence"].strings)
+  }
+
+  private static func nodeProblem(_ value: JsonValue) -> Report.NodeProblem {
+    Report.NodeProblem(
+      id: value.string(at: "id"), kind: value.string(at: "kind"), nodes: value["nodes"].strings,
+      interval: value["interval"].interval, isOver: value["over"]?.bool ?? false,
+      verdict: value.verdict, title: value["title"].text, text: value["text"].text,
+      advice: value["advice"].texts, evidence: value["evidence"].strings,
+      findings: value["findings"].strings)
+  }
+
+  private static func unresolvedIssue(_ value: JsonValue) -> Report.UnresolvedIssue {
+    Report.UnresolvedIssue(
+      kind: value.string(at: "kind"), reason: value.string(at: "reason"),
+      isCertain: value["certain"]?.bool ?? false, subject: value["subject"].subject,
+      nodes: value["nodes"].strings, since: value["since"].time,
+      operation: value["operation"]?.string, cause: value["cause"]?.string,
+      text: value["text"].text,
+      advice: value["advice"].texts, command: value["command"]?.string,
+      evidence: value["evidence"].strings)
+  }
+
+  private static func evidence(_ id: String, _ value: JsonValue) -> Report.Evidence {
+    Report.Evidence(
+      id: id, node: value.string(at: "node"), file: value.string(at: "file"),
+      member: value["member"]?.string, line: Int(value["line"]?.integer ?? 0),
+      offset: value["offset"]?.integer ?? 0, length: value["length"]?.integer ?? 0,
+      sha256: value.string(at: "sha256"), at: value["at"].time,
+      written: value.string(at: "written"), text: value.string(at: "text"))
+  }
+}
+
+// Partial decoding for the summary of many clusters.
+extension ReportDecoder {
+  /// Decodes only the parts of a report that the summary of many clusters needs.
+  ///
+  /// Operations, timelines, evidence and the texts of findings are skipped. Findings that cannot be tasks keep only id,
+  /// rule and severity.
+  /// - Complexity: O(bytes), with few allocations
+  package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
+    let keys: [StaticString] = [
+      "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
+      "unreadNodes", "sources", "findings", "shutdown",
+    ]
+    let pieces = try parsed { () throws(JsonError) in try LazyJsonValue(bytes).members(keys) }
+    let schema = pieces[0]?.string
+    guard schema == JSONReport.schema else { throw .otherSchema(schema) }
+    var members: [JsonValue.Member] = []
+    for case (let key, let piece?) in zip(keys.map(\.description), pieces) {
+      let value = try parsed { () throws(JsonError) in try outline(key, piece) }
+      members.append(JsonValue.Member(key: key, value: value))
+    }
+    return report(.object(members))
+  }
+
+  /// Decodes the parts of one top-level member that the summary of many clusters needs.
+  private static func outline(_ key: String, _ piece: LazyJsonValue) throws(JsonError) -> JsonValue {
+    let keys: [StaticString]
+    switch key {
+    case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null
+    case "nodes": keys = ["id", "zone", "logs"]
+    case "disturbances":
+      keys = ["id", "kind", "nodes", "interval", "over", "verdict", "title", "advice", "findings"]
+    case "open":
+      keys = [
+        "kind", "reason", "certain", "subject", "since", "cause", "text", "advice", "command",
+      ]
+    case "findings": keys = ["id", "rule", "severity"]
+    default: return try piece.value()
+    }
+    let more: [StaticString] = [
+      "verdict", "subject", "nodes", "interval", "healed", "title", "advice",
+    ]
+    var values: [JsonValue] = []
+    for element in try piece.elements() {
+      let needsDetails = key == "findings" ? try mayBeTask(element) : false
+      values.append(try outline(element, needsDetails ? keys + more : keys))
+    }
+    return .array(values)
+  }
+
+  private static func mayBeTask(_ finding: LazyJsonValue) throws(JsonError) -> Bool {
+    let grade = try finding.members(["severity", "rule"]).map { $0?.string }
+    return grade[0] == "warning" || grade[0] == "critical" || grade[1] == "logged-error"
+  }
+
+  /// Decodes only the given members of an object.
+  private static func outline(
+    _ piece: LazyJsonValue, _ keys: [StaticString]
+  ) throws(JsonError) -> JsonValue {
+    var members: [JsonValue.Member] = []
+    for (key, member) in zip(keys, try piece.members(keys)) {
+      guard let member else { continue }
+      let text = member.string
+      let value = if let text { JsonValue.string(text) } else { try member.value() }
+      members.append(JsonValue.Member(key: key.description, value: value))
+    }
+    return .object(members)
+  }
+}
+
+extension JsonValue {
+  /// The string value of a member, or empty if it is missing.
+  fileprivate func string(at key: String) -> String { self[key]?.string ?? "" }
+
+  fileprivate var verdict: Report.Verdict {
+    Report.Verdict(rawValue: string(at: "verdict")) ?? .possible
+  }
+}
+
+// Lenient accessors: a missing or wrongly typed value gives an empty result.
+extension JsonValue? {
+  fileprivate var list: [JsonValue] { self?.elements ?? [] }
+  fileprivate var strings: [String] { list.compactMap(\.string) }
+  fileprivate var text: Report.Text {
+    Report.Text(en: self?["en"]?.string ?? "", zh: self?["zh"]?.string ?? "")
+  }
+  fileprivate var texts: [Report.Text] {
+    let (en, zh) = ((self?["en"]).strings, (self?["zh"]).strings)
+    return (0..<max(en.count, zh.count)).map { place in
+      Report.Text(
+        en: en.indices.contains(place) ? en[place] : "",
+        zh: zh.indices.contains(place) ? zh[place] : "")
+    }
+  }
+  fileprivate var interval: Report.Interval {
+    Report.Interval(from: (self?["from"]).time, to: (self?["to"]).time)
+  }
+
+  fileprivate var roles: Report.NodeRoles {
+    Report.NodeRoles(
+      operated: self?["operated"]?.string, executed: self?["executed"]?.string,
+      owner: self?["owner"]?.string, from: self?["from"]?.string, to: self?["to"]?.string,
+      affected: (self?["affected"]).strings)
+  }
+
+  fileprivate var subject: Report.Subject {
+    Report.Subject(
+      namespace: self?["namespace"]?.string, group: self?["group"]?.string,
+      service: self?["service"]?.string, cluster: self?["cluster"]?.string, ip: self?["ip"]?.string,
+      port: self?["port"]?.integer.map { Int($0) }, ephemeral: self?["ephemeral"]?.bool,
+      client: self?["client"]?.string)
+  }
+
+  /// Parses a time such as `2026-11-22T23:12:18.000Z` to ms since the epoch; nil for anything else.
+  fileprivate var time: Int64? {
+    guard let text = self?.string else { return nil }
+    let numbers = text.split { !$0.isNumber }.map { Int($0) ?? -1 }
+    guard numbers.count == 7, 1...9_999 ~= numbers[0], 0...999 ~= numbers[6] else { return nil }
+    return CivilCalendar.milliseconds(
+      year: numbers[0], month: numbers[1], day: numbers[2], hour: numbers[3], minute: numbers[4],
+      second: numbers[5]
+    ).map { $0 + Int64(numbers[6]) }
+  }
+}
+
+/// Splits a byte stream into JSON reports.
+///
+/// A report is one line, or runs from a line `{` to a line `}` as `--format json` writes it. A truncated report ends
+/// where the next begins, so it does not corrupt the others.
+package struct ReportStreamSplitter: Sendable {
+  /// The bytes of the current, incomplete report.
+  private var document: [UInt8] = []
+  /// The offset of the current line in `document`.
+  private var line = 0
+  /// True while inside a multi-line report.
+  private var isOpen = false
+
+  package init() {}
+
+  /// Calls `body` for each report that these bytes complete.
+  /// - Complexity: O(`bytes.count`)
+  package mutating func push(_ bytes: ArraySlice<UInt8>, _ body: ([UInt8]) -> Void) {
+    var rest = bytes
+    while let end = rest.firstIndex(of: 0x0A) {
+      document += rest[..<end]
+      endLine(body)
+      rest = rest[(end + 1)...]
+    }
+    document += rest
+  }
+
+  /// Passes the last report, which may be truncated, to `body`.
+  package mutating func finish(_ body: ([UInt8]) -> Void) {
+    endLine(body)
+    if !document.isEmpty { body(document) }
+    self = ReportStreamSplitter()
+  }
+
+  private mutating func endLine(_ body: ([UInt8]) -> Void) {
+    if document.count > line, document.last == 0x0D { document.removeLast() }
+    let text = document[line...]
+    if isOpen {
+      if text.elementsEqual([0x7D]) { return complete(document.count, body) }
+      if text.elementsEqual([0x7B]) { complete(line, body) }
+    } else if !text.elementsEqual([0x7B]) {
+      return complete(document.count, body)
+    }
+    if document.isEmpty { document = [0x7B] }
+    isOpen = true
+    document.append(0x0A)
+    line = document.count
+  }
+
+  /// Passes the first `count` buffered bytes to `body` unless they are blank, and clears the buffer.
+  private mutating func complete(_ count: Int, _ body: ([UInt8]) -> Void) {
+    if document[..<count].contains(where: { $0 > 0x20 }) { body(Array(document[..<count])) }
+    document.removeAll(keepingCapacity: true)
+    line = 0
+    isOpen = false
+  }
+}

@@ -1,0 +1,70 @@
+package import Analysis
+
+/// Looks up and fills message templates in one language.
+struct Localizer: Sendable, Equatable {
+  let language: Language
+
+  /// The message as plain text, with its placeholders unfilled.
+  func text(_ entry: some WordingTopic) -> String { language.pick(entry.text) }
+
+  /// The message with its placeholders filled.
+  func callAsFunction(_ entry: some WordingTopic, _ places: [String: RichText] = [:]) -> RichText {
+    callAsFunction(entry.text, places)
+  }
+
+  /// The translation of an identifier, or the identifier itself if it has none.
+  func callAsFunction<Topic: WordingTopic & RawRepresentable<String>>(
+    _ topic: Topic.Type, _ identifier: String
+  ) -> RichText {
+    Topic(rawValue: identifier).map { callAsFunction($0) } ?? "\(identifier)"
+  }
+
+  /// Fills the placeholders of a trusted bilingual template.
+  func callAsFunction(_ text: Report.Text, _ places: [String: RichText]) -> RichText {
+    MessageTemplate.fill(language.pick(text), places, spelled: \.plainText).reduce(into: RichText()) {
+      phrase, piece in
+      switch piece {
+      case .words(let words): phrase += Localizer.phrase(words)
+      case .value(let value): phrase += value
+      }
+    }
+  }
+
+  /// The filled message in both languages, as plain text.
+  static func both(_ entry: some WordingTopic, _ places: [String: RichText]) -> Report.Text {
+    let (en, zh) = (Localizer(language: .en)(entry, places), Localizer(language: .zh)(entry, places))
+    return Report.Text(en: en.plainText, zh: zh.plainText)
+  }
+
+  /// Converts trusted text to rich text, with the parts between backticks as code.
+  private static func phrase(_ words: String) -> RichText {
+    let parts = words.split(separator: "`", omittingEmptySubsequences: false)
+    return parts.enumerated().reduce(into: RichText()) { phrase, part in
+      let text = String(part.element)
+      phrase += part.offset % 2 == 0 ? RichText(own: text) : .code(text)
+    }
+  }
+
+  /// The separator between parts of a sentence.
+  var comma: RichText { language == .zh ? "，" : ", " }
+  /// The separator between two independent clauses.
+  var semicolon: RichText { language == .zh ? "，" : "; " }
+  /// The separator between list items.
+  var listComma: RichText { language == .zh ? "、" : ", " }
+  /// The separator between a label and its value.
+  var colon: RichText { language == .zh ? "：" : ": " }
+  /// A colon without a trailing space.
+  var closingColon: RichText { language == .zh ? "：" : ":" }
+  /// The full stop that ends a sentence.
+  var stop: RichText { language == .zh ? "。" : "." }
+  /// The separator between sentences.
+  var gap: RichText { language == .zh ? "" : " " }
+}
+
+extension Language {
+  /// The text in this language, falling back to the other language if it is empty.
+  package func pick(_ text: Report.Text) -> String {
+    let (own, other) = self == .en ? (text.en, text.zh) : (text.zh, text.en)
+    return own.isEmpty ? other : own
+  }
+}

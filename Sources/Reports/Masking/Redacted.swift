@@ -1,0 +1,169 @@
+package import Analysis
+
+/// The user's output options, shared by all writers of a run.
+package struct RenderOptions: Sendable {
+  /// The output language (`--lang`).
+  package var language = Language.en
+  /// Whether secrets are redacted; false only with `--no-redact`.
+  package var redacts = true
+  /// The mask for `--mask addresses`, or nil to show real addresses.
+  package var mask: AddressMask?
+  /// Whether terminal outputs may use colour; the caller has looked at the terminal and `NO_COLOR`.
+  package var colors = false
+  /// Whether to wrap text for a terminal; otherwise each paragraph is one line.
+  package var wraps = false
+  /// The line width in terminal columns for the short answer, charts and wrapped text.
+  package var width = TextColumns.lineWidth
+  /// The local time of writing to show on an auto-refreshing page; nil for a static page.
+  package var refreshedAt: String?
+
+  /// Creates the defaults: English, redacted, unmasked and without colour.
+  package init() {}
+}
+
+/// A value whose texts have been redacted and masked.
+///
+/// Writers accept only this type, so that none can forget redaction.
+package struct Redacted<Value: Redactable & Sendable>: Sendable {
+  /// The value, redacted and masked.
+  package let value: Value
+  /// The options with which the value was redacted.
+  package let options: RenderOptions
+
+  /// Redacts, then masks; `secrets` are those of the record that the value describes.
+  package init(_ value: Value, _ options: RenderOptions, of secrets: RecordSecrets? = nil) {
+    // Cache short strings, since names and states repeat in every operation.
+    var known: [String: String] = [:]
+    self.value = value.mappingTexts { text in
+      guard text.utf8.count < 160 else { return options.clean(text, secrets) }
+      if let clean = known[text] { return clean }
+      let clean = options.clean(text, secrets)
+      known[text] = clean
+      return clean
+    }
+    self.options = options
+  }
+
+  private init(clean value: Value, _ options: RenderOptions) {
+    self.value = value
+    self.options = options
+  }
+
+  /// Extracts a member of the value without redacting it again.
+  package func part<Part>(_ path: KeyPath<Value, Part>) -> Redacted<Part> {
+    Redacted<Part>(clean: value[keyPath: path], options)
+  }
+}
+
+extension ResolvedEvent: Redactable {
+  package mutating func mapTexts(_ change: (String) -> String) { self = mappingTexts(change) }
+}
+
+extension RenderOptions {
+  /// Redacts and then masks a text; `secrets` are those found in its source record.
+  package func clean(_ text: String, _ secrets: RecordSecrets? = nil) -> String {
+    let redacted = !redacts ? text : secrets.map { $0.apply(text) } ?? Redaction.apply(text)
+    return mask?.apply(redacted) ?? redacted
+  }
+}
+
+/// Replaces each IPv4 or IPv6 address with a pseudonym such as `ip-2k7m0qd`, for `--mask addresses`.
+///
+/// The pseudonym is the encrypted address, so it is unique and reversible. Spellings of one address share a pseudonym:
+/// `::ffff:10.0.0.1` and `10.0.0.1`, `2001:DB8::1` and `2001:db8:0::1`. Ports, loopback and unspecified addresses
+/// identify no host and are kept.
+package struct AddressMask: Sendable {
+  private var key: [UInt8]
+
+  /// Creates a mask with a random key, so that pseudonyms differ in every run.
+  package init() { key = (0..<SHA256.byteCount).map { _ in UInt8.random(in: 0...255) } }
+
+  /// Creates a mask whose key is derived from the first lines of the logs.
+  ///
+  /// The same logs give the same pseudonyms, and nobody without them can find an address by brute force. A few lines
+  /// could be guessed from masked output, so short input gets a random key.
+  /// - Complexity: O(lines)
+  package init(logs lines: [UInt8]) {
+    self.init()
+    if lines.count >= AddressMask.minKeyBytes { key = SHA256.hash(lines.span) }
+  }
+
+  /// The minimum input size from which a key is derived: about fifty lines.
+  private static let minKeyBytes = 8 * 1024
+
+  /// Replaces every address in the text with its pseudonym.
+  /// - Complexity: O(length of the text)
+  package func apply(_ text: String) -> String {
+    let bytes = [UInt8](text.utf8)
+    let found = AddressScanner.addresses(in: bytes)
+    guard !found.isEmpty else { return text }
+    var result: [UInt8] = []
+    var next = 0
+    for item in found {
+      result += bytes[next..<item.range.lowerBound]
+      result += name(of: item.address).utf8
+      next = item.range.upperBound
+    }
+    result += bytes[next...]
+    return String(decoding: result, as: UTF8.self)
+  }
+
+  /// Replaces every pseudonym with its address, so that users can query what masked output shows.
+  package func reveal(_ text: String) -> String {
+    let parts = text.split(separator: AddressMask.pseudonymPrefix, omittingEmptySubsequences: false)
+    return parts.dropFirst().reduce(String(parts[0])) { before, part in
+      let word = part.prefix { $0.isASCII && ($0.isLetter || $0.isNumber) }
+      let rest = part[word.endIndex...]
+      let startsWord = before.last.map { !$0.isLetter && !$0.isNumber } ?? true
+      guard startsWord, rest.first != "-", let address = address(named: word) else {
+        return before + AddressMask.pseudonymPrefix + part
+      }
+      return before + address.text + rest
+    }
+  }
+}
+
+extension AddressMask {
+  private static let pseudonymPrefix = "ip-"
+  /// The number of base-32 digits in an IPv4 and an IPv6 pseudonym.
+  private static let (shortName, longName) = (7, 26)
+
+  private func name(of address: AddressScanner.Address) -> String {
+    let code =
+      address.dotted.map { encrypt(UInt128($0), halfBits: 16) }
+      ?? encrypt(address.number, halfBits: 64)
+    let length = address.dotted == nil ? AddressMask.longName : AddressMask.shortName
+    return AddressMask.pseudonymPrefix + String(code, radix: 32, width: length)
+  }
+
+  private func address(named word: Substring) -> AddressScanner.Address? {
+    guard let code = UInt128(word, radix: 32) else { return nil }
+    switch word.utf8.count {
+    case AddressMask.shortName where code >> 32 == 0:
+      return AddressScanner.Address(dotted: UInt32(encrypt(code, halfBits: 16, backwards: true)))
+    case AddressMask.longName:
+      return AddressScanner.Address(number: encrypt(code, halfBits: 64, backwards: true))
+    default: return nil
+    }
+  }
+
+  /// Applies a keyed permutation to a number of `2 * halfBits` bits.
+  ///
+  /// This is a Feistel network: each round changes one half by a keyed hash of the other. Six rounds are as good as a
+  /// random permutation even if many pairs are known (Patarin, "Security of Random Feistel Schemes with 5 or More
+  /// Rounds"). Running them backwards decrypts.
+  private func encrypt(_ number: UInt128, halfBits: Int, backwards: Bool = false) -> UInt128 {
+    let half = (UInt128(1) << halfBits) - 1
+    var (left, right) = (number >> halfBits, number & half)
+    let rounds: [UInt8] = [0, 1, 2, 3, 4, 5]
+    for round in backwards ? rounds.reversed() : rounds {
+      var message = key + [round, UInt8(halfBits)]
+      for shift in stride(from: 0, to: halfBits, by: 8) {
+        message.append(UInt8(truncatingIfNeeded: right >> shift))
+      }
+      let hash = SHA256.hash(message.span).prefix(8).reduce(UInt128(0)) { $0 << 8 | UInt128($1) }
+      (left, right) = (right, left ^ hash & half)
+    }
+    return right << halfBits | left
+  }
+}

@@ -1,0 +1,233 @@
+internal import Analysis
+
+/// Builds the chart of instance visibility over time.
+extension ReportSections {
+  /// The maximum number of instances in a chart.
+  static let maxChartRows = 12
+  /// The maximum number of nodes with a track each; above it, similar nodes share a track.
+  private static let maxSeparateNodes = 5
+  /// The time before a cluster shutdown that charts omit, in ms, because clients are often stopped first.
+  private static let shutdownMarginMs: Int64 = 15_000
+
+  /// The chart section; empty if there was no removal, offline or node problem.
+  func chart() -> [DocumentBlock] {
+    guard let picture = chart(of: report.timelines) else { return [] }
+    return section(.picture, [.picture(picture)])
+  }
+
+  /// The short answer's chart: the instance of the first task, or else the first wrongly listed instance.
+  ///
+  /// Nil if no instance was wrongly listed, unless the report is narrowed to one subject.
+  func worstInstanceChart() -> TimelineChart? {
+    let subjects = tasks.map { $0.asFinding(of: report).subject }
+    let ofTask = subjects.lazy.compactMap { subject in
+      report.timelines.first { $0.subject.isSame(as: subject) }
+    }.first
+    // With one node there is nothing to compare, unless an instance is still wrong.
+    let isOfInterest =
+      report.nodes.count > 1 || narrowedTo != nil || ofTask != nil
+    guard isOfInterest, let time = time(of: report.timelines) else { return nil }
+    let worst = ChartSelection(report.timelines.map { ranked($0, in: time) }, maxCount: .max).shown.first {
+      $0.wrong > 0 || narrowedTo != nil
+    }
+    guard let timeline = ofTask ?? worst?.timeline, var picture = chart(of: [timeline]) else {
+      return nil
+    }
+    picture.nodes.removeAll(where: \.bars.isEmpty)
+    // The answer above the chart already names these nodes.
+    if picture.nodes.count > ShortAnswerBuilder.maxNames { picture.nodes = [] }
+    (picture.leftOut, picture.nodesLeftOut) = (0, RichText())
+    return picture
+  }
+
+  /// The chart of these instances, or nil if there is nothing to draw.
+  func chart(of timelines: [Report.Timeline]) -> TimelineChart? {
+    guard !timelines.isEmpty || !report.nodeProblems.isEmpty,
+      let time = time(of: timelines), time.upperBound > time.lowerBound
+    else { return nil }
+    let drawn = ChartSelection(timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
+    let nodes = nodes(in: time)
+    return TimelineChart(
+      from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time), nodes: nodes.shown,
+      rows: drawn.shown.map { row($0.timeline, alike: $0.alike, in: time) }, words: words,
+      leftOut: drawn.leftOut + (report.omittedCounts["timelines"] ?? 0),
+      nodesLeftOut: nodes.leftOut > 0
+        ? words(WordingPicture.nodesNotDrawn, ["count": "\(nodes.leftOut)"]) : RichText())
+  }
+
+  // MARK: time range
+
+  /// The end of the logs, or the last moment before the cluster was shut down.
+  var lastMoment: Int64? {
+    report.span.to.map { min($0, report.shutdown.map { $0 - ReportSections.shutdownMarginMs } ?? $0) }
+  }
+
+  /// The chart's time range: from the first to the last change plus a margin, limited to the logs.
+  private func time(of timelines: [Report.Timeline]) -> ClosedRange<Int64>? {
+    guard let begin = report.span.from, let last = lastMoment, begin < report.span.to ?? begin
+    else { return nil }
+    let end = max(begin + 1, last)
+    var moments = timelines.flatMap { $0.nodes.flatMap { $0.periods.compactMap(\.from) } }
+    moments += report.nodeProblems.flatMap { [$0.interval.from, $0.interval.to] }.compactMap { $0 }
+    moments = moments.filter { $0 >= begin && $0 <= end }
+    guard var first = moments.min(), var until = moments.max() else { return begin...end }
+    let isOpen = timelines.contains { timeline in
+      timeline.nodes.contains { wronglyListedPeriods($0, timeline.removalPeriods).contains { $0.to == .max } }
+    }
+    if isOpen { until = end }
+    let margin = max(10_000, (until - first) / 15)
+    first = max(begin, first - margin)
+    until = min(end, until + margin)
+    return first...max(first + 1, until)
+  }
+
+  // MARK: ranking
+
+  private func ranked(_ timeline: Report.Timeline, in time: ClosedRange<Int64>) -> ChartSelection.RankedTimeline {
+    let wrong = timeline.nodes.flatMap { self.wronglyListedPeriods($0, timeline.removalPeriods) }
+    return ChartSelection.RankedTimeline(
+      timeline: timeline,
+      wrong: wrong.reduce(0) { $0 + max(0, min($1.to, time.upperBound) - $1.from) },
+      isOpen: wrong.contains { $0.to >= time.upperBound },
+      since: timeline.removalPeriods.compactMap(\.from).min() ?? .max)
+  }
+
+  /// The periods in which a node listed the instance although it had been removed or taken offline.
+  func wronglyListedPeriods(_ row: Report.Timeline.NodeHistory, _ away: [Report.Interval]) -> [(from: Int64, to: Int64)] {
+    row.periods.filter { $0.state == .shown }.flatMap { stretch in
+      away.compactMap { interval in
+        let from = max(stretch.from ?? .min, interval.from ?? .min)
+        let to = min(stretch.to ?? .max, interval.to ?? .max)
+        return to > from && to - max(from, 0) > Report.Timeline.usualDelayMs ? (from, to) : nil
+      }
+    }
+  }
+
+  // MARK: tracks
+
+  /// The tracks that show node problems, and the number of omitted nodes.
+  ///
+  /// A small cluster shows every node. A large one shows nodes with problems by start time, merges similar ones, and
+  /// keeps the longest problems if there are still too many.
+  private func nodes(in time: ClosedRange<Int64>) -> (shown: [TimelineChart.NodeTrack], leftOut: Int) {
+    let all = report.nodes.map { node in
+      TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, in: time))
+    }
+    if all.count <= ReportSections.maxSeparateNodes { return (all, 0) }
+    let strips = ChartSelection.folded(all.filter { !$0.bars.isEmpty }, in: time)
+    func length(_ place: Int) -> Int64 { strips[place].bars.reduce(0) { $0 + $1.to - $1.from } }
+    let longest = strips.indices.sorted { (length($1), $0) < (length($0), $1) }
+    let shown = longest.prefix(ReportSections.maxChartRows).sorted { a, b in
+      (strips[a].bars.first?.from ?? 0, a) < (strips[b].bars.first?.from ?? 0, b)
+    }
+    let left = longest.dropFirst(ReportSections.maxChartRows)
+    return (shown.map { strips[$0] }, left.reduce(0) { $0 + 1 + strips[$1].others })
+  }
+
+  private func problemBars(_ node: String, in time: ClosedRange<Int64>) -> [TimelineChart.Bar] {
+    var bars: [TimelineChart.Bar] = []
+    for one in report.nodeProblems where one.nodes.contains(node) {
+      let from = max(one.interval.from ?? .min, time.lowerBound, bars.last?.to ?? .min)
+      let to = min(one.interval.to ?? .max, time.upperBound)
+      guard to > from else { continue }
+      let kind = NodeProblem.Kind(rawValue: one.kind)
+      let label = kind.map { words($0) } ?? words(TimelineChart.BarStyle.disturbed)
+      bars.append(
+        TimelineChart.Bar(
+          from: from, to: to, shade: .disturbed, label: label,
+          tooltip: "\(label)\(words.comma)\(interval(one.interval))"))
+    }
+    return bars
+  }
+
+  private func row(
+    _ timeline: Report.Timeline, alike: Int, in time: ClosedRange<Int64>
+  ) -> TimelineChart.InstanceRow {
+    let done = report.operations.indices.filter {
+      report.operations[$0].subject.ip == timeline.subject.ip
+        || !report.operations[$0].candidates.isEmpty
+    }.map { report.operations[$0] }
+    var strips = timeline.nodes.map { row in
+      TimelineChart.NodeTrack(
+        name: "\(row.node)", bars: bars(row, timeline.removalPeriods, in: time),
+        marks: marks(done, of: timeline.subject, on: row.node, in: time))
+    }
+    if strips.count > ReportSections.maxSeparateNodes { strips = ChartSelection.folded(strips, in: time) }
+    return TimelineChart.InstanceRow(
+      address: timeline.subject.address ?? "?", service: timeline.subject.service ?? "",
+      strips: strips, alike: alike)
+  }
+
+  private func bars(
+    _ row: Report.Timeline.NodeHistory, _ away: [Report.Interval], in time: ClosedRange<Int64>
+  ) -> [TimelineChart.Bar] {
+    let wrong = wronglyListedPeriods(row, away)
+    var bars: [TimelineChart.Bar] = []
+    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Report.Text?) {
+      let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
+      guard to > from else { return }
+      var begin = from
+      if let last = bars.last, last.shade == shade, last.to == from {
+        begin = bars.removeLast().from
+      }
+      let why = reason.map { " (\(localized($0)))" as RichText } ?? RichText()
+      let span: RichText = "\(clock.second(begin)) – \(clock.second(to))"
+      bars.append(
+        TimelineChart.Bar(
+          from: begin, to: to, shade: shade, tooltip: words(shade) + why + words.comma + span))
+    }
+    for stretch in row.periods {
+      var from = stretch.from ?? .min
+      let to = stretch.to ?? .max
+      switch stretch.state {
+      case .gone, .offline: add(from, to, .hidden, nil)
+      case .unknown: add(from, to, .unknown, stretch.reason)
+      case .shown:
+        for part in wrong where part.from < to && part.to > from {
+          add(from, part.from, .shown, nil)
+          add(max(part.from, from), part.to, .wrong, nil)
+          from = part.to
+        }
+        add(from, to, .shown, nil)
+      }
+    }
+    return bars
+  }
+
+  /// Chart markers for the operations on the subject that this node received.
+  private func marks(
+    _ operations: [Report.Operation], of subject: Report.Subject, on node: String,
+    in time: ClosedRange<Int64>
+  ) -> [TimelineChart.OperationMarker] {
+    operations.compactMap { operation in
+      let asked = operation.requestedAt ?? operation.executedAt
+      let (kind, about, _) = operation.guess
+      guard let asked, asked.node == node, about.isSame(as: subject),
+        let from = asked.interval.from ?? asked.interval.to
+      else { return nil }
+      let at = (from + (asked.interval.to ?? from)) / 2
+      let hides = ["offline", "delete", "deregister"].contains(kind)
+      guard hides || kind == "online", time.contains(at) else { return nil }
+      let hasFailed = operation.status ?? 200 >= 400
+      return TimelineChart.OperationMarker(
+        at: at, sign: hasFailed ? .failed : hides ? .takenAway : .broughtBack,
+        tooltip: "\(clock.second(at)) \(describe(operation))")
+    }
+  }
+}
+
+extension Report.Operation {
+  /// The operation's kind and subject, or the best candidate if the request body was not logged.
+  var guess: (kind: String, subject: Report.Subject, verdict: Report.Verdict) {
+    guard kind == "write", let best = candidates.first else { return (kind, subject, identified) }
+    return (best.kind, best.subject, best.verdict)
+  }
+}
+
+extension Report.Subject {
+  /// True if both subjects denote the same instance; an unknown port matches any port.
+  func isSame(as other: Report.Subject) -> Bool {
+    serviceOnly == other.serviceOnly && ip == other.ip
+      && (port == other.port || port == nil || other.port == nil)
+  }
+}

@@ -1,0 +1,134 @@
+internal import Analysis
+
+/// Formatting helpers for all sections: subjects, times, links and measurements.
+extension ReportSections {
+  /// A link to a cited line, or just its id if the report lacks the line.
+  func link(_ id: String) -> RichText {
+    report.evidence[id] == nil ? "\(id)" : RichText(.evidence(id))
+  }
+
+  /// Links to at most `limit` cited lines, followed by the number of remaining ones.
+  func links(_ ids: [String], limit: Int = 8) -> RichText {
+    abbreviatedList(ids.map { link($0) }, limit, separator: " ")
+  }
+
+  /// The text in the output language, marked as untrusted because it contains names from logs.
+  func localized(_ text: Report.Text) -> RichText { "\(words.language.pick(text))" }
+
+  /// The severity's name in its colour.
+  func chip(_ severity: Report.Severity) -> RichText { .toned(words(severity), SemanticColor(severity)) }
+
+  /// Appends a full stop unless the text is empty or already ends a sentence.
+  func asSentence(_ phrase: RichText) -> RichText {
+    phrase.isEmpty || phrase.isSentence ? phrase : phrase + words.stop
+  }
+
+  /// Joins names with commas.
+  func list(_ names: [String]) -> RichText {
+    names.map { "\($0)" }.joined(separator: words.listComma)
+  }
+
+  /// Joins names, each formatted as code.
+  func codes(_ names: [String], separator: RichText? = nil) -> RichText {
+    names.map { .code($0) }.joined(separator: separator ?? words.comma)
+  }
+
+  /// The subject's display name, or `?` if it is unknown.
+  func subject(_ subject: Report.Subject) -> RichText { name(subject) ?? "?" }
+
+  /// The subject's display name, such as `10.0.1.21:8080` (`orders`); default namespace and group are omitted.
+  func name(_ subject: Report.Subject) -> RichText? {
+    var parts: [String] = []
+    if let address = subject.address { parts.append(address) }
+    if let client = subject.client, subject.address != client { parts.append(client) }
+    if let service = subject.service { parts.append(service) }
+    if let group = subject.group, group != "DEFAULT_GROUP" { parts.append(group) }
+    if let space = subject.namespace, !space.isEmpty, space != "public" { parts.append(space) }
+    if let cluster = subject.cluster, cluster != "DEFAULT" { parts.append(cluster) }
+    guard let first = parts.first else { return nil }
+    let rest = codes(Array(parts.dropFirst()))
+    return rest.isEmpty ? .code(first) : "\(RichText.code(first)) (\(rest))"
+  }
+
+  /// Formats a time in the nodes' zone, or `–` if it is unknown.
+  func moment(_ at: Int64?) -> RichText { at.map(clock.moment) ?? "–" }
+
+  /// Formats an interval in the nodes' zone.
+  func interval(_ interval: Report.Interval) -> RichText {
+    switch (interval.from, interval.to) {
+    case (let from?, let to?): clock.range(from, to)
+    case (let from?, nil): words(WordingNote.opened, ["time": moment(from)])
+    case (nil, let to?): words(WordingNote.closed, ["time": moment(to)])
+    case (nil, nil): "–"
+    }
+  }
+
+  /// Formats named measurements, with millisecond values as durations.
+  func measured(_ measured: [String: Int64]) -> RichText {
+    measured.sorted { $0.key < $1.key }.map { key, value in
+      let isTime = key.hasSuffix("Ms")
+      return words(
+        WordingNote.measuredNote,
+        [
+          "name": WordingMeasure(rawValue: key).map { words($0) } ?? "\(key)",
+          "value": RichText(own: isTime ? Wording.duration(value) : String(value)),
+        ])
+    }.joined(separator: words.comma)
+  }
+}
+
+// Descriptions of operations and their effects.
+extension ReportSections {
+  /// Describes an operation and the nodes involved.
+  ///
+  /// Example: "Offline of `10.0.1.21:8080` (`orders`), received by node2, executed by node1, through the console".
+  func describe(_ operation: Report.Operation) -> RichText {
+    let asked = operation.requestedAt?.node
+    let executed = operation.executedAt?.node
+    let entry: WordingNote =
+      switch (asked, executed) {
+      case (let asked?, let executed?) where asked != executed: .operationBoth
+      case (_?, nil): .operationAsked
+      case (_, _?): .operationExecuted
+      case (nil, nil): .operationUnplaced
+      }
+    var text = words(
+      entry,
+      [
+        "kind": kind(operation.kind),
+        "what": name(operation.subject) ?? words(WordingNote.someInstance),
+        "asked": "\(asked ?? "")", "executed": "\(executed ?? "")",
+      ])
+    if let via = operation.via {
+      text += words.comma + words(WordingNote.via, ["way": words(Operation.RequestChannel.self, via)])
+    }
+    if let weight = weight(of: operation) { text += words.colon + weight }
+    return text.capitalized
+  }
+
+  /// Describes a weight change as "weight 1.0 → 0.1"; nil if the operation set no weight.
+  func weight(of operation: Report.Operation) -> RichText? {
+    operation.weight.map { weight in
+      let to = RichText(own: "\(weight.to)")
+      guard let from = weight.from else { return words(WordingNote.weightSet, ["to": to]) }
+      return words(WordingNote.weightChanged, ["from": RichText(own: "\(from)"), "to": to])
+    }
+  }
+
+  /// The translated name of an operation kind, or the identifier if it has none.
+  func kind(_ kind: String) -> RichText { words(Operation.Kind.self, kind) }
+
+  /// The effect's delay, such as "within 0.6 s" or "after 1.0 … 1.6 s", or its time if the delay is unknown.
+  func duration(_ effect: Report.NodeEffect) -> RichText {
+    guard let delay = effect.delayMs else {
+      return effect.interval.map { interval($0) } ?? RichText()
+    }
+    let high = Wording.signedSeconds(max(0, delay.high)).dropFirst()
+    guard delay.low > 0 else {
+      return words(WordingNote.within, ["seconds": RichText(own: String(high))])
+    }
+    let low = Wording.signedSeconds(delay.low).dropFirst()
+    let seconds = low == high ? String(low) : "\(low) … \(high)"
+    return words(WordingNote.after, ["seconds": RichText(own: seconds)])
+  }
+}

@@ -1,0 +1,96 @@
+internal import Analysis
+
+/// The parts of the answer for application logs that are longer than an excerpt.
+extension ShortAnswerBuilder {
+  /// Sentences on whether each application's latest start succeeded; empty if no start was logged.
+  func lastStarts() -> [RichText] {
+    guard report.isApplicationHistory else { return [] }
+    // A critical error at the end of a log may come from a start that failed before logging its first line.
+    let criticalErrors = standaloneFindings.filter { $0.isOngoing && $0.severity == .critical }
+    let failing = report.nodes.filter { node in
+      let end = node.logs.compactMap(\.span.to).max() ?? 0
+      return criticalErrors.contains {
+        $0.nodes.affected == [node.id] && end - ($0.interval.to ?? end) < 10_000
+      }
+    }.map(\.id)
+    let failed = report.lastStarts.filter { !$1 }.keys.sorted()
+    let worked = report.lastStarts.filter { $1 && !failing.contains($0) }.keys.sorted()
+    let parts = [(failed, WordingAnswer.lastStartOpen), (worked, .lastStartWorked)]
+    let sentences = parts.filter { !$0.0.isEmpty }.map { names, says in
+      let isAll = names.count == report.nodes.count && names.count > 1 && failed.isEmpty
+      return words(
+        says, ["names": isAll ? words(WordingAnswer.everyApplication) : sections.abbreviatedList(names, 2)])
+    }
+    return sentences.isEmpty ? [] : [sentences.joined(separator: words.gap)]
+  }
+
+  /// Connection failures that begin within this many ms of each other may share a cause.
+  private static let maxGapMs: Int64 = 120_000
+
+  /// A hint at a common cause if several servers became unreachable at once; otherwise empty.
+  func commonCause() -> [RichText] {
+    guard report.isApplicationHistory else { return [] }
+    let lost = sections.tasks.map { $0.asFinding(of: report) }.filter {
+      $0.lost != nil && !$0.isOld
+    }
+    let isShared = lost.contains { one in
+      lost.contains {
+        $0.lost != one.lost
+          && abs(($0.interval.from ?? 0) - (one.interval.from ?? 0)) <= Self.maxGapMs
+      }
+    }
+    return isShared ? [words(WordingAnswer.commonCause)] : []
+  }
+
+  /// A sentence with the error's count and the location of its last line.
+  func proof(of error: Report.Finding) -> [RichText] {
+    guard report.isApplicationHistory, error.isLoggedError,
+      let last = error.evidence.map(Report.Evidence.number).max(),
+      let line = sections.records([Report.Evidence.id(last)]).first, let time = time(line.at)
+    else { return [] }
+    let count = error.measured["count"] ?? 1
+    let places: [String: RichText] = [
+      "count": "\(count)", "time": time, "place": .code("\(line.file):\(line.line)"),
+    ]
+    return [words(count > 1 ? WordingAnswer.lastLine : .onlyLine, places)]
+  }
+
+  /// One entry for similar application errors that have ended, described by the latest.
+  ///
+  /// Most come from the application's own code, and recent ones matter most.
+  func entry(ofApplications errors: [Report.Finding]) -> Entry {
+    let alike = errors.sorted { $0.interval.to ?? 0 > $1.interval.to ?? 0 }
+    let all = interval(of: alike)
+    let isAboutNacos = ["Nacos", "instance", "9848"].contains { alike[0].title.en.contains($0) }
+    let isSevere = isAboutNacos || alike.contains { $0.severity == .critical }
+    let isTask = sections.tasks.contains { $0.group == alike[0].kind }
+    // Without a later start, only silence suggests that the error has ended.
+    let advice = alike[0].advice.prefix(
+      isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
+    return Entry(
+      at: all.from ?? 0, time: clock.span(all, isOver: true),
+      lines: [title(of: alike) + pauses(in: errors)]
+        + advice.map { sections.asSentence(sections.localized($0)) },
+      weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,
+      // Rank Nacos errors above other errors of the same day.
+      rank: (all.to ?? 0) + (isAboutNacos ? CivilCalendar.day : 0), evidence: alike[0].evidence)
+  }
+
+  /// True for a minor application error that has ended and that no pattern explains.
+  func isOwnError(_ one: Report.Finding) -> Bool {
+    report.isApplicationHistory && one.isLoggedError && one.severity == .notice && !one.isOngoing
+      && one.variant == LoggedError.unknown && one.reason.isEmpty
+  }
+
+  /// An entry for the latest unexplained application error, which users notice first, with a count of earlier ones.
+  func lastOwnError() -> Entry? {
+    let all = standaloneFindings.filter(isOwnError)
+    guard let last = all.max(by: { $0.interval.to ?? 0 < $1.interval.to ?? 0 }) else { return nil }
+    var entry = entry(ofApplications: [last])
+    if all.count > 1 {
+      entry.lines[0] +=
+        words.gap + words(WordingAnswer.earlierErrors, ["count": "\(all.count - 1)"])
+    }
+    return entry
+  }
+}

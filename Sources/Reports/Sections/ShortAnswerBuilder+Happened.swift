@@ -1,0 +1,254 @@
+internal import Analysis
+
+/// The "what happened" part of the answer: node problems, instance faults and user operations.
+extension ShortAnswerBuilder {
+  /// The entries about past events, in time order.
+  func happened() -> [Entry] {
+    let lagged = laggedOperations()
+    let reported = faults(besides: lagged.operations)
+    let context = explaining(besides: reported.operations)
+    let all =
+      entries(report.nodeProblems.filter(\.isOver)) + lagged.entries + reported.entries
+      + context.entries
+      + ordinary(besides: reported.operations.union(context.operations))
+      + [stillEmpty(), lastOwnError()].compactMap(\.self)
+    return all.sorted { $0.at < $1.at }
+  }
+
+  /// The answer entries for past or ongoing node problems.
+  ///
+  /// A rolling restart, a repeated problem of one node, and a problem of many nodes are each one entry.
+  func entries(_ disturbances: [Report.NodeProblem]) -> [Entry] {
+    NodeProblemGroup.of(disturbances).map { group in
+      let areOver = group.first.isOver
+      let consequences = sections.kinds(
+        of: group.all.flatMap { sections.consequences(of: $0) }
+          .filter { $0.severity >= .warning && $0.isAboutInstance && !repeatsLag($0) })
+      let advice = areOver ? RichText() : advice(sections.advice(group))
+      var lines = [sections.asSentence(describe(group)) + advice]
+      // Ongoing problems all report the same missing instances.
+      for line in group.all.flatMap({ sections.lacking($0) }) where !lines.contains(line) {
+        lines.append(line)
+      }
+      lines += consequences.prefix(ShortAnswerBuilder.maxNames).map { title($0.first, $0.count) }
+      // The operator of a single server already knows about its restarts.
+      let isRoutine = report.nodes.count == 1 && group.first.kind == "down" && lines.count == 1
+      return Entry(
+        at: group.first.interval.from ?? 0, time: clock.span(group.interval, isOver: areOver),
+        lines: lines, gist: sections.asSentence(describe(group)),
+        weight: !areOver ? .fault : isRoutine ? .context : .outage,
+        evidence: group.first.evidence)
+    }
+  }
+
+  /// The title of a group of node problems, with the nodes or times if there are several.
+  private func describe(_ group: NodeProblemGroup) -> RichText {
+    let title = sections.title(group)
+    if group.isFolded {
+      return group.names.count == 1 ? title : title + words.colon + sections.abbreviatedNames(of: group)
+    }
+    guard group.all.count > 1 else { return title }
+    // Restarts of a single node are not a rolling restart.
+    let isRow = group.first.isRestart && group.names.count > 1
+    let times = group.all.map { one in
+      let time = clock.span(one.interval, isOver: one.isOver)
+      return isRow ? "\(sections.list(one.nodes)) \(time)" : time
+    }
+    return (isRow ? words(WordingAnswer.restarts) : title) + words.colon
+      + times.joined(separator: words.comma)
+  }
+
+  /// The entries for the operations in `longestLags`, and the indices of those operations.
+  private func laggedOperations() -> (entries: [Entry], operations: Set<Int>) {
+    let entries = longestLags.enumerated().compactMap { order, index in
+      var entry = entry(report.operations[index], order == 0 ? .outage : .fault)
+      // It names its cause, so it can stand in for the entry of that node problem.
+      if order == 0 { entry?.rank = 1 }
+      return entry
+    }
+    return (entries, Set(longestLags))
+  }
+
+  /// True if the sentence about the finding's operation already says the same.
+  private func repeatsLag(_ finding: Report.Finding) -> Bool {
+    [Rule.syncDelay, .syncMissing, .splitView].contains(Rule(rawValue: finding.rule))
+      && sections.index.operation(of: finding).map(longestLags.contains) == true
+  }
+
+  /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
+  private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
+    var operations = described
+    let over = standaloneFindings.filter { $0.severity >= .warning && !$0.isOngoing && !repeatsLag($0) }
+    let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
+    let entries = over.grouped(by: \.kind).map { alike in
+      let first = alike[0]
+      // Node and application faults get a duration and advice for the next time.
+      if !first.isAboutInstance, first.healed == true {
+        if report.isApplicationHistory { return entry(ofApplications: alike) }
+        // In long logs other events matter more than this advice, so give it its own line, which is dropped first.
+        let hasAdviceLine = first.isLoggedError && !report.isExcerpt
+        let all = interval(of: alike)
+        let isKnown = hasAdviceLine && isResolvedByRestart(alike) || advised.contains(first.advice.first?.en)
+        let advice = isRecent(all) && !isKnown ? first.advice : []
+        let adviceLines = advice.prefix(1).map { sections.asSentence(sections.localized($0)) }
+        let said = title(of: alike) + (hasAdviceLine ? pauses(in: alike) : RichText())
+        return Entry(
+          at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
+          lines: hasAdviceLine ? [said] + adviceLines : [said + self.advice(advice)] + why(first),
+          weight: first.severity == .critical && isRecent(all) ? .outage : .fault,
+          evidence: first.evidence)
+      }
+      var lines = [title(of: alike) + outcome(alike)]
+      var at = first.interval.from
+      if let place = sections.index.operation(of: first), operations.insert(place).inserted,
+        let says = sentence(report.operations[place])
+      {
+        lines.insert(says, at: 0)
+        at = report.operations[place].began ?? at
+      }
+      let time = lines.count > 1 ? time(at) : time(of: alike)
+      return Entry(at: at ?? 0, time: time, lines: lines, evidence: first.evidence)
+    }
+    return (entries, operations)
+  }
+
+  /// A note that the errors were intermittent within their time range; empty if they were continuous.
+  func pauses(in errors: [Report.Finding]) -> RichText {
+    let all = interval(of: errors)
+    guard let from = all.from, let to = all.to, to - from > 60_000,
+      errors.contains(where: { $0.measured["episodes"] != nil })
+    else { return RichText() }
+    let count = errors.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
+    return words.gap + words(WordingAnswer.cameAndWent, ["count": "\(count)"])
+  }
+
+  /// An entry for services that are still empty but are not tasks, the most recently emptied first.
+  private func stillEmpty() -> Entry? {
+    func since(_ one: Report.Finding) -> Int64 {
+      (one.interval.to ?? 0) - (one.measured["emptyMs"] ?? 0)
+    }
+    let all = standaloneFindings.filter(\.isStillEmpty).sorted { since($0) > since($1) }
+    guard let last = all.first, let first = all.last else { return nil }
+    let names = all.compactMap { sections.name($0.subject) }
+    let some = sections.abbreviatedList(names, 2 * ShortAnswerBuilder.maxNames, separator: words.listComma)
+    return Entry(
+      at: since(first), time: span(Report.Interval(from: since(first), to: since(last))),
+      lines: [words(WordingAnswer.stillEmpty, ["names": some, "count": "\(all.count)"])],
+      weight: isRecent(Report.Interval(to: since(last))) ? .outage : .context,
+      evidence: last.evidence)
+  }
+
+  /// A sentence on whether empty services got instances again; empty for other findings.
+  private func outcome(_ alike: [Report.Finding]) -> RichText {
+    guard alike[0].isEmptyService else { return RichText() }
+    let count: RichText = "\(alike.count)"
+    guard alike.allSatisfy({ $0.healed == true }) else {
+      return words.gap + words(WordingAnswer.mayBeBack, ["count": count])
+    }
+    return time(interval(of: alike).to).map {
+      words.gap + words(WordingAnswer.cameBack, ["count": count, "time": $0])
+    } ?? RichText()
+  }
+
+  /// The interval that covers all the findings.
+  func interval(of alike: [Report.Finding]) -> Report.Interval {
+    Report.Interval(
+      from: alike.compactMap(\.interval.from).min(), to: alike.compactMap(\.interval.to).max())
+  }
+
+  /// The findings' time range, or only the first start time if any is ongoing.
+  private func time(of alike: [Report.Finding]) -> RichText? {
+    alike.contains(where: \.isOngoing) ? time(alike[0].interval.from) : span(interval(of: alike))
+  }
+
+  private func span(_ interval: Report.Interval) -> RichText? {
+    time(interval.from).map { _ in clock.span(interval, isOver: true) }
+  }
+
+  /// True if the node was restarted after these errors, so that they need no advice.
+  private func isResolvedByRestart(_ errors: [Report.Finding]) -> Bool {
+    errors.allSatisfy { error in
+      report.nodeProblems.contains {
+        $0.kind == "down" && $0.isOver && $0.nodes == error.nodes.affected
+          && error.interval.to ?? .max < $0.interval.to ?? .min
+      }
+    }
+  }
+
+  /// Entries for the first few operations on instances that have unresolved issues.
+  private func explaining(besides reported: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
+    let ids = Set(report.unresolvedIssues.compactMap(\.operation))
+    let subjects = Set(report.unresolvedIssues.filter { $0.operation != nil }.map(\.subject))
+    guard !ids.isEmpty else { return ([], []) }
+    let places = report.operations.indices.filter { place in
+      let one = report.operations[place]
+      return !reported.contains(place) && !one.isUnnamedFailure
+        && (ids.contains(one.id) || subjects.contains(one.subject))
+    }
+    let entries = places.prefix(2 * ShortAnswerBuilder.maxNames).compactMap {
+      entry(report.operations[$0], .context)
+    }
+    return (entries, Set(places))
+  }
+
+  /// Entries for successful operations and for notices; many operations are summarised as counts.
+  private func ordinary(besides operations: Set<Int>) -> [Entry] {
+    // Mention errors that a Nacos version logs by mistake only if there is nothing else to report.
+    let isQuiet =
+      report.operations.isEmpty && report.nodeProblems.isEmpty
+      && !standaloneFindings.contains { $0.severity > .notice }
+    let notices = standaloneFindings.filter {
+      $0.severity == .notice && !isOwnError($0) && !$0.isStillEmpty && !$0.isAboutLogs
+        && !$0.isUnsettledError
+        && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isApplicationHistory
+          || $0.isOngoing && !$0.reason.isEmpty)
+    }
+    // A user who pastes a few lines wants their meaning, even if they are harmless.
+    let isAsked = report.isExcerpt
+    let remarks = report.findings.filter {
+      isAsked && $0.severity == .info && !$0.isAboutLogs && !$0.isEmptyService
+    }
+    // Do not drop these entries if they are the whole answer.
+    let weight: Entry.Importance = isAsked && isQuiet && sections.tasks.isEmpty ? .fault : .ordinary
+    // Users notice frequent errors in the log, and unhealthy instances in the console.
+    func isPlain(_ one: Report.Finding) -> Bool {
+      !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
+    }
+    let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
+    let reported = ordered.grouped(by: \.kind).prefix(ShortAnswerBuilder.maxNames).map { alike in
+      let (first, isSeen) = (alike[0], isPlain(alike[0]))
+      // Applications log many minor errors of their own.
+      let isWeighty = isSeen && !report.hasOnlyApplications
+      let advice = advice(isAsked || isWeighty && first.isOngoing ? first.advice : [])
+      return Entry(
+        at: first.interval.from ?? 0,
+        time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
+        lines: [
+          title(of: alike) + outcome(alike) + (isSeen ? pauses(in: alike) : RichText()) + advice
+        ] + why(first),
+        weight: isWeighty ? .fault : weight, evidence: first.evidence)
+    }
+    // Failed requests whose instance is unknown.
+    let open = Set(report.unresolvedIssues.compactMap(\.operation))
+    let unnamed = report.operations.filter { $0.isUnnamedFailure && !open.contains($0.id) }
+      .prefix(ShortAnswerBuilder.maxNames)
+    let others = reported + unnamed.compactMap { entry($0, .context) }
+    let all = report.operations
+    let asked = all.indices.filter { !operations.contains($0) && all[$0].isAsked }
+    guard asked.count > ShortAnswerBuilder.maxListedOperations else {
+      return others + asked.compactMap { entry(all[$0], .ordinary) }
+    }
+    let counts = asked.grouped { all[$0].kind }.map { alike in
+      "\(sections.kind(all[alike[0]].kind)) \(alike.count)" as RichText
+    }
+    let says = words(WordingAnswer.operations, ["counts": counts.joined(separator: words.comma)])
+    let span = Report.Interval(from: all[asked[0]].began, to: all[asked[asked.count - 1]].began)
+    return others + [
+      Entry(
+        at: span.from ?? 0, time: clock.span(span, isOver: true), lines: [says], weight: .ordinary)
+    ]
+  }
+
+  /// The maximum number of ordinary operations listed individually.
+  private static let maxListedOperations = 4
+}

@@ -1,0 +1,116 @@
+internal import Analysis
+
+// The sentence about one operation: what was asked, and what each node did.
+extension ShortAnswerBuilder {
+  func entry(_ operation: Report.Operation, _ weight: Entry.Importance) -> Entry? {
+    guard let says = sentence(operation) else { return nil }
+    let at = operation.began
+    return Entry(
+      at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
+  }
+
+  /// A sentence about an operation and its result, or nil if its kind has no message or its instance is unknown.
+  ///
+  /// Example: "`10.0.1.21:8080` (`orders`) was taken offline through node3; all nodes followed within 3 s."
+  func sentence(_ operation: Report.Operation) -> RichText? {
+    let node = operation.requestedAt?.node ?? operation.executedAt?.node
+    if operation.isUnnamedFailure {
+      var places: [String: RichText] = [
+        "node": "\(node ?? "?")", "status": "\(operation.status ?? 0)",
+      ]
+      // The console page that was open identifies the service.
+      let services = Set(operation.candidates.map(\.subject.serviceOnly))
+      guard services.count == 1, let service = services.first, service.service != nil else {
+        return words(WordingAnswer.unnamedFailure, places)
+      }
+      places["service"] = sections.subject(service)
+      return words(WordingAnswer.unnamedFailureOf, places)
+    }
+    let isUnnamed = operation.kind == "write"
+    guard
+      let entry = isUnnamed && operation.hasLag
+        ? .oneOffline : WordingDone(rawValue: operation.kind),
+      let what = sections.name(operation.subject.short)
+    else { return nil }
+    // A forwarded request shows neither its original sender nor the node that received it.
+    let isCopy =
+      operation.requestedAt == nil && operation.executedAt != nil && operation.isByRequest
+    let says = words(
+      isCopy && entry == .delete ? .removed : entry,
+      ["what": what, "node": isCopy ? words(WordingAnswer.anotherNode) : "\(node ?? "?")"])
+    return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
+  }
+
+  /// A clause that says whether the operation succeeded, and on which nodes.
+  private func result(of operation: Report.Operation) -> RichText {
+    let done = operation.effects.filter { $0.state == "applied" }
+    if let status = operation.status, status >= 400 {
+      let places: [String: RichText] = [
+        "status": "\(status)", "nodes": sections.list(done.map(\.node)),
+      ]
+      return words(done.isEmpty ? WordingAnswer.failed : .failedAndDone, places)
+    }
+    if operation.hasLag { return resultByNode(of: operation) }
+    guard !done.isEmpty else { return RichText() }
+    let isEverywhere = operation.effects.allSatisfy { ["applied", "unchanged"].contains($0.state) }
+    // The logs of a single node do not show what the other nodes did.
+    guard isEverywhere, operation.effects.count > 1 else {
+      return resultByNode(of: operation)
+    }
+    let longest = done.map { $0.delayMs?.high ?? .max }.max() ?? .max
+    guard longest < 60_000 else { return words(WordingAnswer.followed) }
+    return words(WordingAnswer.followedWithin, ["seconds": "\(max(1, (longest + 999) / 1_000))"])
+  }
+
+  /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
+  private func resultByNode(of operation: Report.Operation) -> RichText {
+    func clause(_ wording: WordingAnswer, _ effects: [Report.NodeEffect]) -> RichText {
+      let nodes = sections.abbreviatedList(effects.map(\.node), ShortAnswerBuilder.maxNames)
+      let longest = effects.compactMap(\.lag?.milliseconds).max() ?? 0
+      let time = Wording.roundedDuration(longest)
+      return effects.isEmpty ? RichText() : words(wording, ["nodes": nodes, "time": "\(time)"])
+    }
+    let lagging = operation.effects.filter { $0.lag?.isCertain == true }
+    let others = operation.effects.filter { $0.lag?.isCertain != true }
+    let lags = lagging.grouped { "\($0.lag?.isOver == true) \($0.lag?.cause ?? "")" }.map { alike in
+      let listed = clause(alike[0].lag?.isOver == true ? .keptListing : .stillListing, alike)
+      guard let cause = report.nodeProblems.first(where: { $0.id == alike[0].lag?.cause }) else {
+        return listed
+      }
+      var title = cause.title
+      // A node's name keeps its capital letter in the middle of a sentence.
+      if !report.nodes.contains(where: { title.en.hasPrefix($0.id) }) {
+        title.en = title.en.prefix(1).lowercased() + title.en.dropFirst()
+      }
+      return words(WordingAnswer.because, ["what": listed, "cause": sections.localized(title)])
+    }
+    let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
+    let unknown = others.filter { $0.state == "not-evaluable" && servers.contains($0.node) }
+    var clauses = [clause(.someFollowed, others.filter { $0.state == "applied" })] + lags
+    clauses.append(clause(.notApplied, others.filter { $0.state == "not-applied" }))
+    clauses.append(clause(.notLogged, unknown))
+    return clauses.joined(separator: words.semicolon)
+  }
+}
+
+extension Report.Operation {
+  /// True for a failed write request whose instance no log line names.
+  var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
+
+  /// True if a node kept listing the instance for longer than usual, or may have.
+  var hasLag: Bool { effects.contains { $0.lag != nil } }
+
+  /// True for an offline, online, delete or deregister request that was not rejected.
+  var isAsked: Bool {
+    ["offline", "online", "delete", "deregister"].contains(kind) && status ?? 200 < 400
+  }
+
+  /// True if the operation came from an HTTP request.
+  fileprivate var isByRequest: Bool { via != "grpc" && kind != "expire" }
+
+  /// When the operation was executed or, if that is unknown, requested.
+  var began: Int64? {
+    let moment = executedAt ?? requestedAt
+    return moment?.interval.from ?? moment?.interval.to
+  }
+}

@@ -1,0 +1,164 @@
+import Analysis
+
+/// Renders the short answer as a few lines of plain text and a chart, for a terminal or chat.
+package enum ShortAnswerText {
+  /// The maximum number of lines above the chart; a command counts as one.
+  static let maxLines = 14
+  /// The minimum terminal width at which times get their own column.
+  static let narrow = 100
+  /// The maximum width of the time column when times have no date.
+  private static let widestTime = 21
+
+  /// Renders the short answer and its chart, ending with a newline.
+  package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
+    let sections = ReportSections(Redacted(report, options))
+    let picture = sections.worstInstanceChart().map { TextWriter(options).text([.picture($0)]) }
+    return text(sections, options) + (picture.map { "\n" + $0 } ?? "")
+  }
+
+  /// Renders only the verdict, without a newline.
+  package static func verdict(_ report: Report, _ options: RenderOptions) -> String {
+    TextWriter(options).line(ShortAnswer(ReportSections(Redacted(report, options))).verdict.headline)
+  }
+
+  /// Renders the short answer without the chart.
+  static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
+    let answer = ShortAnswer(sections)
+    let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
+    let head = head(answer, writer)
+    var lines: [String] = []
+    for limits in DisplayLimits.all(for: answer) {
+      lines = head + answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
+      if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
+      if lines.count <= maxLines { break }
+    }
+    return lines.map { $0 + "\n" }.joined()
+  }
+
+  /// Limits on how much of the answer is shown.
+  private struct DisplayLimits {
+    /// The maximum number of lines per entry.
+    var lines = 4
+    var minWeight = ShortAnswer.Entry.Importance.ordinary
+    var hasGaps = true
+    var hasClosing = true
+    /// Whether times with a date have a column of their own.
+    var hasWideColumn = true
+    var advisesMinor = true
+    /// The maximum number of commands per entry; an entry with more refers to the full report instead.
+    var commands = 12
+    /// The maximum number of entries per heading (12 by default); 0 also hides the heading.
+    var entries: [WordingAnswer: Int] = [:]
+    /// The number of tasks per heading that include advice; later ones only state the problem.
+    var advised: [WordingAnswer: Int] = [:]
+
+    /// The limits to try, from most to least detailed.
+    ///
+    /// Consequences are dropped before their causes, past events before commands, and tasks last.
+    static func all(for answer: ShortAnswer) -> [DisplayLimits] {
+      var candidates = [DisplayLimits()]
+      func cut(_ change: (inout DisplayLimits) -> Void) {
+        candidates.append(candidates[candidates.count - 1])
+        change(&candidates[candidates.count - 1])
+      }
+      func shorten(_ title: WordingAnswer, to minCount: Int) {
+        let count = answer.parts.first { $0.title == title }?.entries.count ?? 0
+        for fewer in stride(from: min(count, 12) - 1, through: minCount, by: -1) {
+          cut { $0.entries[title] = fewer }
+        }
+      }
+      cut { $0.lines = 3 }
+      cut { $0.minWeight = .context }
+      cut { $0.hasGaps = false }
+      cut { $0.hasWideColumn = false }
+      cut { $0.advisesMinor = false }
+      cut { $0.lines = 2 }
+      cut { $0.minWeight = .fault }
+      let longest = answer.parts.flatMap(\.entries).map(\.commands.count).max() ?? 0
+      // Space freed by dropping commands goes back to past events.
+      for commands in [3] + [1, 0].filter({ $0 < longest }) {
+        cut { ($0.commands, $0.lines, $0.hasClosing, $0.entries) = (commands, 2, true, [:]) }
+        cut { $0.lines = 1 }
+        shorten(.happened, to: 1)
+        cut { $0.hasClosing = false }
+        cut { ($0.hasClosing, $0.entries[.happened]) = (true, 0) }
+        cut { $0.hasClosing = false }
+      }
+      let barest = candidates[candidates.count - 1].commands
+      let hasToDo = answer.parts.contains { $0.title == .leftToDo }
+      for fewer in hasToDo ? [2, 1, 0] : [2, 1] { cut { $0.advised[.toCheck] = fewer } }
+      shorten(.toCheck, to: 1)
+      guard hasToDo else {
+        // An answer names at least one task, if need be without its advice.
+        cut { ($0.advised[.toCheck], $0.entries[.toCheck]) = (0, nil) }
+        shorten(.toCheck, to: 1)
+        return candidates
+      }
+      // If no item to check fits anyway, give the space to the commands.
+      for commands in [3, barest] { cut { ($0.commands, $0.entries[.toCheck]) = (commands, 0) } }
+      for fewer in [2, 1] { cut { $0.advised[.leftToDo] = fewer } }
+      shorten(.leftToDo, to: 1)
+      return candidates
+    }
+  }
+
+  /// The opening lines: the verdict and log summary (on one line if they fit), then notes on missing input.
+  private static func head(_ answer: ShortAnswer, _ writer: TextWriter) -> [String] {
+    let sign: RichText = [.over, .well].contains(answer.verdict.state) ? "✓ " : "● "
+    let verdict = RichText.toned(sign + .strong(answer.verdict.headline), answer.verdict.tone)
+    let both = writer.line(verdict + "  " + .toned(answer.header, .faint))
+    let header = answer.header.pieces.split(separator: .own(" · "))
+      .map { $0.map { RichText($0) }.joined(separator: "") }.packed(" · ", width: writer.width)
+    let fits = TextColumns.width(both) <= writer.width
+    return
+      (fits
+      ? [both] : ([verdict] + header.map { .toned($0, .faint) }).flatMap { writer.wrapped($0) })
+      + answer.scope.flatMap { writer.wrapped($0) }
+  }
+
+  private static func lines(
+    _ part: ShortAnswer.AnswerSection, _ words: Localizer, _ writer: TextWriter, _ limits: DisplayLimits
+  ) -> [String] {
+    let entries = part.entries.filter { $0.weight >= limits.minWeight }
+    let shown = entries.indices.sorted {
+      (entries[$1].weight, entries[$1].rank, $0) < (entries[$0].weight, entries[$0].rank, $1)
+    }
+    .prefix(limits.entries[part.title] ?? 12).sorted().map { entries[$0] }
+    guard !shown.isEmpty else {
+      let omitted = words(WordingAnswer.moreToCheck, ["count": "\(entries.count)"])
+      return part.title == .toCheck ? writer.wrapped(omitted) : []
+    }
+    let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning][part.title]
+    var lines = (limits.hasGaps ? [""] : []) + [writer.line(.toned(.strong(words(part.title)), tone))]
+    let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
+    let widest = times.map { TextColumns.width($0) }.max() ?? 0
+    // Times with two dates would leave little space for the text.
+    let hasColumn =
+      writer.width >= narrow && widest <= (limits.hasWideColumn ? writer.width / 3 : widestTime)
+    let column = hasColumn ? widest : 0
+    let indent = hasColumn ? 2 + column : 4
+    for (place, (entry, time)) in zip(shown, times).enumerated() {
+      var says = Array(entry.lines.prefix(limits.lines))
+      if place >= limits.advised[part.title] ?? .max || entry.isMinor && !limits.advisesMinor,
+        let gist = entry.gist
+      {
+        says[0] = gist + words.gap + words(WordingAnswer.seeReport)
+      } else if place == 0 || limits.lines > 1 {
+        says += entry.proof
+      }
+      let showsCommands = entry.commands.count <= limits.commands
+      if !showsCommands {
+        says[0] += words.gap + words(WordingVerdict.commands, ["count": "\(entry.commands.count)"])
+      }
+      lines += writer.wrapped(says[0], prefix: "  " + TextColumns.padded(time, column), indent: indent)
+      lines += says.dropFirst().flatMap { writer.wrapped($0, prefix: TextColumns.padded("", indent)) }
+      // Let the terminal wrap commands, so that they can be pasted.
+      if showsCommands { lines += entry.commands.map { "  " + writer.line(.toned("\($0)", .notice)) } }
+    }
+    let omitted = part.entries.count - shown.count
+    if omitted > 0 {
+      lines.append("  " + writer.line(words(WordingAnswer.more, ["count": "\(omitted)"])))
+    }
+    return lines
+  }
+}

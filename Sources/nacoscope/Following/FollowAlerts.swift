@@ -1,0 +1,131 @@
+import Alerts
+import Analysis
+import Arguments
+import Glibc
+import Reports
+
+/// Sends each change that `follow` prints to the `--alert` receivers.
+///
+/// With `--state`, undelivered alerts are saved in a separate file for the next run. Only `finish` blocks.
+final class FollowAlerts {
+  private let dispatcher: AlertDispatcher
+  private let processEnvironment: ProcessEnvironment
+  private var file: StateFile?
+  private var isOpen = false
+
+  /// How long shutdown waits for pending deliveries, in ms.
+  private static let shutdownTimeoutMs: Int64 = 5_000
+
+  /// Sets up the `--alert` receivers; nil if there are none.
+  /// - Throws: `UsageError` for an invalid receiver, without quoting its address.
+  init?(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
+    guard !options.alerts.isEmpty else { return nil }
+    let receivers = try FollowAlerts.receivers(options, processEnvironment)
+    self.processEnvironment = processEnvironment
+    let language = processEnvironment.language
+    dispatcher = AlertDispatcher(receivers) { processEnvironment.printMessage(language.pick($0)) }
+    file = options.stateDirectory.map { StateFile("nacoscope.alerts", in: $0, processEnvironment) }
+  }
+
+  /// Reloads the receivers' configuration files.
+  /// - Throws: `UsageError` if one is invalid, in which case no receiver changes.
+  func reload(_ options: Options) throws(UsageError) {
+    guard dispatcher.change(try FollowAlerts.receivers(options, processEnvironment)) else {
+      throw UsageError(RunWords.restartForAlertmanager)
+    }
+  }
+
+  private static func receivers(
+    _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) throws(UsageError) -> [AlertReceiver] {
+    let receivers = try options.alerts.map { word throws(UsageError) in
+      try receiver(word, options, processEnvironment)
+    }
+    if receivers.contains(where: \.needsCurl), !FollowAlerts.hasCurl(processEnvironment) {
+      throw UsageError(RunWords.noCurl)
+    }
+    return receivers
+  }
+
+  private static func receiver(
+    _ word: String, _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) throws(UsageError) -> AlertReceiver {
+    let (language, cluster) = (processEnvironment.language, options.cluster?.name)
+    guard word.hasPrefix("@") else {
+      do throws(WebhookURL.InvalidURLError) {
+        return try AlertReceiver(word, language: language, cluster: cluster)
+      } catch {
+        throw UsageError(
+          processEnvironment.exists(word)
+            ? RunWords.alertIsFile(reason: error.reason) : RunWords.noReceiver(reason: error.reason)
+        )
+      }
+    }
+    let path = String(word.dropFirst())
+    return try SettingsFile.read(path, of: "--alert") { text throws(YamlFileError) in
+      try AlertReceiver(file: path, text, language: language, cluster: cluster)
+    }
+  }
+
+  private static func hasCurl(_ processEnvironment: ProcessEnvironment) -> Bool {
+    (processEnvironment.environment("PATH") ?? "/bin:/usr/bin").split(separator: ":").contains {
+      unsafe access("\($0)/curl", X_OK) == 0
+    }
+  }
+
+  func enqueue(
+    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
+    _ rendering: OutputRenderer
+  ) {
+    open()
+    dispatcher.enqueue(
+      rendering.alert(finding, change, evidence, withLine: dispatcher.needsJSONLines),
+      now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+  }
+
+  /// Passes the latest report, without known issues, to the alert dispatcher.
+  func update(_ report: Report) {
+    dispatcher.reconcile(report.withoutKnown, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+  }
+
+  /// Sends the alerts that are due and checks the deliveries in progress.
+  func poll() {
+    open()
+    dispatcher.poll(now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+    savePending()
+  }
+
+  /// How long the caller may sleep before alerts need attention, in ms.
+  func sleepMs(atMost longest: Int64) -> Int64 {
+    min(longest, dispatcher.idleTimeMs(now: MonotonicClock.milliseconds) ?? longest)
+  }
+
+  /// Saves pending alerts, which must happen before their findings are saved as reported.
+  func savePending() {
+    guard file != nil, dispatcher.isChanged else { return }
+    dispatcher.isChanged = false
+    file?.write(dispatcher.sections)
+  }
+
+  /// Tries for a few seconds to deliver the pending alerts before shutdown.
+  func finish() {
+    open()
+    let end = MonotonicClock.milliseconds + FollowAlerts.shutdownTimeoutMs
+    repeat {
+      dispatcher.poll(now: MonotonicClock.milliseconds, wall: WallClock.milliseconds, isLast: true)
+      if dispatcher.isIdle { break }
+      Sleep.milliseconds(20)
+    } while MonotonicClock.milliseconds < end
+    dispatcher.close(now: MonotonicClock.milliseconds, isKept: file.map { $0.lastError == nil } ?? false)
+    savePending()
+  }
+
+  /// Restores the previous run's pending alerts on first use, when the state directory is already locked.
+  private func open() {
+    guard !isOpen else { return }
+    isOpen = true
+    file?.read(or: RunWords.alertsLost) {
+      sections throws(CheckpointError) in try dispatcher.restore(sections)
+    }
+  }
+}

@@ -1,0 +1,307 @@
+import Analysis
+import Arguments
+import Glibc
+
+/// The arguments, environment variables, standard streams and signals of the process.
+///
+/// They are accessed through closures so that tests can replace them.
+struct ProcessEnvironment: Sendable {
+  /// The command-line arguments, without the program name.
+  var words: [String]
+  /// The language of messages and reports.
+  let language: Language
+  var environment: @Sendable (String) -> String?
+  var exists: @Sendable (String) -> Bool = { _ in false }
+  /// The working directory; nil if it cannot be determined.
+  var directory: String?
+  /// The time the run began, in seconds since the epoch.
+  var now: Int64 = 0
+  /// Minutes by which this machine's zone is east of UTC now.
+  var machineZoneMinutes: Int16 = 0
+  var cores = 1
+  var outIsTerminal = false
+  var errIsTerminal = false
+  /// Writes to stdout; false once nobody reads it any more.
+  var out: @Sendable ([UInt8]) -> Bool
+  /// Writes to stdout only if it is ready, so that a stalled reader cannot block `follow`.
+  var offer: @Sendable ([UInt8]) -> WriteResult
+  /// Writes raw bytes to stderr; text that quotes input must go through `printError` or `printMessage`.
+  private let err: @Sendable ([UInt8]) -> Void
+  /// Returns the termination signal received since `endGracefully` was called, or 0.
+  var signal: @Sendable () -> Int32 = { 0 }
+  /// Makes SIGINT and SIGTERM set `signal` instead of ending the process.
+  var endGracefully: @Sendable () -> Void = {}
+
+  /// Whether secrets are removed from stderr messages; false once `--no-redact` has been parsed.
+  var redacts = true
+
+  /// Checks, without writing, whether the reader of stdout has gone.
+  var isOutClosed: @Sendable () -> Bool = { false }
+
+  /// Sends further output through the pager if stdout is a terminal.
+  var startPaging: @Sendable () -> Void = {}
+  /// Flushes stdout and waits for the pager to exit.
+  var endPaging: @Sendable () -> Void = {}
+  /// Whether input is piped into stdin; may block while waiting for the first bytes.
+  var hasInput: @Sendable () -> Bool = { false }
+  /// Columns of the terminal on stdout; nil where there is none, or it has no size.
+  var terminalWidth: Int?
+
+  /// The width of text on stdout: `COLUMNS`, else that of the terminal; nil where neither is known.
+  var width: Int? {
+    let given = environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+    return (given ?? terminalWidth).map { max($0, 40) }
+  }
+
+  /// Whether file access is restricted to the sources, because the arguments come from an MCP client.
+  var isConfined = false
+
+  /// The location of temporary files.
+  var spoolLocation: SpooledInput.SpoolOptions {
+    var place = SpooledInput.SpoolOptions()
+    if let directory = environment("TMPDIR"), !directory.isEmpty { place.directories = [directory] }
+    return place
+  }
+
+  /// The result of a non-blocking write to stdout.
+  enum WriteResult: Sendable {
+    case delivered
+    /// The reader has not consumed the earlier output yet.
+    case later
+    /// The reader has closed stdout.
+    case closed
+  }
+
+  /// Makes SIGHUP request a reload (see `reloads`) instead of ending the process.
+  var reloadOnHangup: @Sendable () -> Void = {}
+  /// Whether SIGHUP arrived since the last call.
+  var reloads: @Sendable () -> Bool = { false }
+
+  init(
+    words: [String], environment: @escaping @Sendable (String) -> String?,
+    out: @escaping @Sendable ([UInt8]) -> Bool, err: @escaping @Sendable ([UInt8]) -> Void
+  ) {
+    self.words = words
+    language = Language(words, environment)
+    self.environment = environment
+    self.out = out
+    offer = { out($0) ? .delivered : .closed }
+    self.err = err
+  }
+
+  /// Makes a path absolute; `-` and remote addresses are returned unchanged.
+  func absolutePath(_ path: String) -> String {
+    if RemoteSource.isAddress(path) { return path }
+    let path = Path(path).normalized.text
+    guard let directory, !path.hasPrefix("/"), path != "-" else { return path }
+    if path.isEmpty || path == "." { return directory }
+    return directory == "/" ? "/\(path)" : "\(directory)/\(path)"
+  }
+
+  /// Writes text to stdout; false once nobody reads it any more.
+  @discardableResult
+  func printOutput(_ text: String) -> Bool { out(Array(text.utf8)) }
+
+  /// Writes an error to stderr, whatever `-q` says.
+  func printError(_ message: Bilingual) { printMessage(RunWords.error(message: message)) }
+
+  /// Writes a message to stderr in the user's language.
+  func printMessage(_ message: Bilingual) { printMessage(language.pick(message)) }
+
+  /// Writes a message to stderr, with secrets redacted and control characters escaped.
+  func printMessage(_ message: String) {
+    let redacted = redacts ? Redaction.apply(message) : message
+    err(Array("\(ProcessEnvironment.escapeForTerminal(redacted))\n".utf8))
+  }
+
+  /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.
+  ///
+  /// Source: "Hyperlinks in terminal emulators" (OSC 8).
+  func announce(_ file: OutputFile, isLinked: Bool) {
+    guard errIsTerminal, !file.isSpecial, let bytes = file.size else { return }
+    var name = ProcessEnvironment.escapeForTerminal(file.path)
+    if isLinked {
+      let address = file.target.utf8.map { byte in
+        byte.isKeyCharacter || byte == UInt8(ascii: "/")
+          ? String(UnicodeScalar(byte)) : "%" + String(0x100 + Int(byte), radix: 16).dropFirst()
+      }
+      name = "\u{1B}]8;;file://\(address.joined())\u{1B}\\\(name)\u{1B}]8;;\u{1B}\\"
+    }
+    let size = ProgressLine.size(bytes)
+    err(Array(language.pick(RunWords.wrote(name: name, size: size)).utf8))
+  }
+
+  /// Overwrites the progress line on stderr; nil clears it.
+  func progress(_ text: String?) { err(Array("\r\(text ?? "")\u{1B}[K".utf8)) }
+
+  /// Escapes characters that could control a terminal or hide text as `\u{…}`.
+  ///
+  /// These are control characters except line feeds, bidirectional controls and zero-width characters.
+  static func escapeForTerminal(_ text: String) -> String {
+    var result = ""
+    for scalar in text.unicodeScalars {
+      switch scalar.value {
+      case 0x0A: result.unicodeScalars.append(scalar)
+      case 0...0x1F, 0x7F...0x9F, 0x200B...0x200F, 0x2028...0x202E, 0x2060...0x2069, 0xFEFF:
+        result += "\\u{\(String(scalar.value, radix: 16))}"
+      default: result.unicodeScalars.append(scalar)
+      }
+    }
+    return result
+  }
+
+  /// The directory of the time zone database.
+  var zoneDirectory: String { environment("TZDIR") ?? ZoneArgument.directory }
+
+  /// Sets up signal handling and the heap, and returns the environment of the real process.
+  ///
+  /// SIGPIPE is ignored from here on: a closed pipe shows as a failed write. SIGINT and SIGTERM end the
+  /// process at once with 130 and 143, until `endGracefully` is called. All threads share one heap (1 MiB less of 64 at 3 GB).
+  static func process() -> ProcessEnvironment {
+    Glibc.signal(SIGPIPE, SIG_IGN)
+    CrashHandler.install()
+    ProcessMemory.share()
+    ProcessMemory.widen(megabytes: 24)
+    PackedBytes.drawSecrets()
+    SignalHandling.install()
+    var now = time(nil)
+    var local = unsafe tm()
+    _ = unsafe localtime_r(&now, &local)
+    var processEnvironment = ProcessEnvironment(
+      words: Array(ProcessArguments.all.dropFirst()),
+      environment: { name in unsafe getenv(name).map { unsafe String(cString: $0) } },
+      out: { bytes in Pager.write(bytes) },
+      err: { bytes in _ = try? SystemCalls.write(STDERR_FILENO, bytes) })
+    processEnvironment.exists = { path in unsafe access(path, F_OK) == 0 }
+    processEnvironment.directory = currentDirectory
+    processEnvironment.now = Int64(now)
+    processEnvironment.machineZoneMinutes = Int16(unsafe local.tm_gmtoff / 60)
+    processEnvironment.cores = cores
+    processEnvironment.outIsTerminal = isatty(STDOUT_FILENO) == 1
+    processEnvironment.errIsTerminal = isatty(STDERR_FILENO) == 1
+    processEnvironment.signal = { SignalHandling.signal }
+    processEnvironment.endGracefully = { SignalHandling.endGracefully() }
+    hideAddresses()
+    processEnvironment.offer = { bytes in StandardOutput.offer(bytes) }
+    processEnvironment.isOutClosed = { StandardOutput.isClosed }
+    processEnvironment.reloadOnHangup = { SignalHandling.reloadOnHangup() }
+    processEnvironment.reloads = { SignalHandling.consumeReloadRequest() }
+    processEnvironment.hasInput = { isPipedInto }
+    if let screen = Pager.screen {
+      processEnvironment.terminalWidth = screen.columns
+      if let command = Pager.command(processEnvironment.environment) {
+        processEnvironment.startPaging = { Pager.hold(for: command, on: screen) }
+        processEnvironment.endPaging = { Pager.finish() }
+      }
+    }
+    return processEnvironment
+  }
+
+  /// How long to wait for the first piped input, as in `kubectl logs … | nacoscope`, in ms.
+  private static let inputTimeoutMs: Int32 = 5_000
+
+  /// Whether stdin is a file or pipe with data.
+  ///
+  /// An open but empty pipe may just be inherited from the parent process.
+  private static var isPipedInto: Bool {
+    var status = stat()
+    guard unsafe fstat(STDIN_FILENO, &status) == 0 else { return false }
+    if status.st_mode & S_IFMT == S_IFREG { return status.st_size > 0 }
+    guard status.st_mode & S_IFMT == S_IFIFO else { return false }
+    var entry = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
+    return unsafe poll(&entry, 1, inputTimeoutMs) > 0 && Int32(entry.revents) & POLLIN != 0
+  }
+
+  /// Hides everything after the host of URL arguments from the process list, since webhook URLs contain credentials.
+  private static func hideAddresses() {
+    for i in 1..<max(1, Int(CommandLine.argc)) {
+      guard let word = unsafe CommandLine.unsafeArgv[i] else { continue }
+      let text = unsafe String(cString: word)
+      guard let separator = text.firstRange(of: "://"),
+        text.hasPrefix("http") || text.hasPrefix("--alert=")
+      else { continue }
+      let host = text[separator.upperBound...].prefix { !"/?#@".contains($0) }
+      for place in text[..<host.endIndex].utf8.count..<text.utf8.count {
+        unsafe word[place] = CChar(UInt8(ascii: "*"))
+      }
+    }
+  }
+
+  private static var currentDirectory: String? {
+    guard let path = unsafe getcwd(nil, 0) else { return nil }
+    defer { unsafe free(path) }
+    return unsafe String(cString: path)
+  }
+
+  /// The number of cores that the process may use, respecting containers and `taskset`; 1 if unknown.
+  private static var cores: Int {
+    guard let status = SmallFile.bytes(of: Path("/proc/self/status")) else { return 1 }
+    return allowedCores(String(decoding: status, as: UTF8.self))
+  }
+
+  /// Counts the cores in the comma-separated hexadecimal mask `Cpus_allowed`; at least 1.
+  ///
+  /// Source: proc_pid_status(5).
+  static func allowedCores(_ status: String) -> Int {
+    let line = status.split(separator: "\n").first { $0.hasPrefix("Cpus_allowed:") }
+    let digits = (line ?? "").drop { $0 != "\t" }.compactMap(\.hexDigitValue)
+    return max(1, digits.reduce(0) { $0 + $1.nonzeroBitCount })
+  }
+}
+
+func exitProcess(_ status: ExitStatus) -> Never {
+  Pager.finish()
+  exit(status.rawValue)
+}
+
+/// A clock that never goes backwards.
+enum MonotonicClock {
+  static var milliseconds: Int64 { read(CLOCK_MONOTONIC) }
+
+  /// Reads a clock with clock_gettime(2), in ms.
+  fileprivate static func read(_ clock: clockid_t) -> Int64 {
+    var now = timespec()
+    unsafe clock_gettime(clock, &now)
+    return Int64(now.tv_sec) * 1_000 + Int64(now.tv_nsec) / 1_000_000
+  }
+}
+
+enum WallClock {
+  /// The current time in ms since the epoch, which jumps if the system clock is set.
+  static var milliseconds: Int64 { MonotonicClock.read(CLOCK_REALTIME) }
+
+  /// Now, to the second, with its zone: `2026-11-23 07:12:45 +0800`.
+  static var time: String {
+    var now = Glibc.time(nil)
+    var local = unsafe tm()
+    guard unsafe localtime_r(&now, &local) != nil else { return "" }
+    var text = [CChar](repeating: 0, count: 40)
+    let count = unsafe strftime(&text, text.count, "%Y-%m-%d %H:%M:%S %z", &local)
+    return String(decoding: text[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
+  }
+}
+
+/// Reads a YAML settings file given in an option.
+enum SettingsFile {
+  /// The size limit in bytes; no real settings file is this large.
+  private static let maxBytes = 4 * 1024 * 1024
+
+  /// Reads the file, detects its encoding and parses the text with `make`.
+  /// - Throws: `UsageError` if the file is unreadable, or with the location of its first error.
+  static func read<Value>(
+    _ path: String, of option: String, _ make: (String) throws(YamlFileError) -> Value
+  ) throws(UsageError) -> Value {
+    func unreadable(_ number: Int32) -> UsageError {
+      let reason = RunWords.unreadable(path: path, reason: SystemCalls.message(number))
+      return UsageError(RunWords.at(place: option, reason: reason))
+    }
+    let bytes: [UInt8]
+    do throws(SystemError) { bytes = try SystemCalls.head(of: Path(path), maxBytes) } catch {
+      throw unreadable(error.number)
+    }
+    if bytes.count == maxBytes { throw unreadable(EFBIG) }
+    do throws(YamlFileError) { return try make(SmallFile.text(bytes)) } catch {
+      throw UsageError(error.message)
+    }
+  }
+}

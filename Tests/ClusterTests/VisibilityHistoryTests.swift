@@ -1,0 +1,101 @@
+import Analysis
+import Scenarios
+import Testing
+
+@Suite("The visibility history of removed instances on each node")
+struct VisibilityHistoryTests {
+  private static let a = "10.0.1.21:8080"
+  private static let b = "10.0.1.22:8080"
+
+  private struct EmptyTraceFilter: TraceFilter {
+    mutating func first(
+      _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: SymbolTable
+    ) -> Int? { nil }
+  }
+
+  /// One instance on three nodes, shown since second 1.6.
+  private func scene() -> Scenario {
+    var scene = Scenario()
+    for node in 1...3 {
+      scene.change(node, "orders", Self.a + "#true", at: 1)
+      scene.push(node, "orders", 1, of: 1, at: 1.6)
+    }
+    return scene
+  }
+
+  /// Each instance's history as one string per node, such as "gone, shown 1, gone 20".
+  private func histories(_ scene: Scenario, to end: Double = 60) -> [String: [String]] {
+    var history = VisibilityHistory()
+    let clusterState = scene.play(to: end) { second, clusterState in
+      // As in a real run, operations are recorded when their windows end.
+      let all = clusterState.operations.all.filter {
+        $0.span.map { second - $0.to >= 598_000 && second - $0.to < 599_000 } ?? false
+      }
+      history.record(all.map { ($0, clusterState.effects(of: $0)) }, at: second, clusterState)
+    }
+    let remaining = clusterState.operations.all.filter { $0.span.map { clusterState.now - $0.to < 598_000 } ?? true }
+    history.record(remaining.map { ($0, clusterState.effects(of: $0)) }, at: nil, clusterState)
+    var nothing = EmptyTraceFilter()
+    var result: [String: [String]] = [:]
+    for one in history.finish(clusterState, &nothing) {
+      result[clusterState.names.text(one.subject.address)] = clusterState.allNodes.map { node in
+        (one.steps[node] ?? []).map { step in
+          step.at.map { "\(step.state) \(Int(Scenario.seconds($0)))" } ?? "\(step.state)"
+        }.joined(separator: ", ")
+      }
+    }
+    return result
+  }
+
+  @Test("An instance that was never removed has no history")
+  func untouched() { #expect(histories(scene()).isEmpty) }
+
+  @Test("An instance stays listed on a node that misses its deletion")
+  func missedDeletion() {
+    var scene = scene()
+    scene.delete(1, "orders", Self.a, by: .curl("10.0.9.9"), at: 20)
+    for node in 1...2 {
+      scene.remove(node, "orders", Self.a + "#true", at: 20)
+      scene.push(node, "orders", 0, of: 0, at: 20.6)
+    }
+    #expect(
+      histories(scene) == [
+        Self.a: ["gone, shown 1, gone 20", "gone, shown 1, gone 20", "gone, shown 1"]
+      ]
+    )
+  }
+
+  @Test("A much later operation continues the history of the same instance")
+  func later() {
+    var scene = scene()
+    for (at, isBack) in [(20.0, true), (1_500.0, false)] {
+      scene.delete(1, "orders", Self.a, by: .curl("10.0.9.9"), at: at)
+      for node in 1...3 {
+        scene.remove(node, "orders", Self.a + "#true", at: at)
+        scene.push(node, "orders", 0, of: 0, at: at + 0.6)
+        guard isBack else { continue }
+        scene.change(node, "orders", Self.a + "#true", at: at + 60)
+        scene.push(node, "orders", 1, of: 1, at: at + 60.6)
+      }
+    }
+    let all = "gone, shown 1, gone 20, shown 80, gone 1500"
+    #expect(histories(scene, to: 2_400) == [Self.a: [all, all, all]])
+  }
+
+  @Test("Instances beyond the limit are counted as omitted")
+  func many() {
+    var history = VisibilityHistory()
+    var scene = Scenario()
+    for index in 0..<VisibilityHistory.maxCount + 5 {
+      let address = "10.0.\(index / 200).\(index % 200 + 1):8080"
+      scene.change(1, "orders", address + "#true", at: 1)
+      scene.delete(1, "orders", address, by: .curl("10.0.9.9"), at: 20 + Double(index) / 100)
+    }
+    let clusterState = scene.play(to: 40)
+    let all = clusterState.operations.all.map { ($0, clusterState.effects(of: $0)) }
+    history.record(all, at: nil, clusterState)
+    var nothing = EmptyTraceFilter()
+    #expect(history.finish(clusterState, &nothing).count == VisibilityHistory.maxCount)
+    #expect(history.leftOut == 5)
+  }
+}

@@ -1,0 +1,49 @@
+import Analysis
+import Foundation
+import Reports
+import Testing
+
+@Suite("Fixture reports match their golden files")
+struct GoldenTests {
+  @Test("JSON and Markdown reports match", arguments: Fixture.all)
+  func golden(_ fixture: Fixture) throws {
+    let expected = fixture.directory.appendingPathComponent("expected")
+    try Golden.expect(
+      JSONReport.render(fixture.report), is: expected.appendingPathComponent("report.json"))
+    try Golden.expect(
+      MarkdownReport.render(fixture.report), is: expected.appendingPathComponent("report.md"))
+  }
+
+  @Test(
+    "rendering fewer causes does not change the human-readable reports",
+    arguments: ["rolling-deploy", "healthy-2.3.2"])
+  func brief(name: String) {
+    let fixture = Fixture(name)
+    let brief = Analysis(listsAllCauses: false).report([fixture.directory])
+    #expect(ShortAnswerText.render(brief) == ShortAnswerText.render(fixture.report))
+    #expect(MarkdownReport.render(brief) == MarkdownReport.render(fixture.report))
+    #expect(HTMLReport.render(brief) == HTMLReport.render(fixture.report))
+    let causes = [brief, fixture.report].map { $0.operations.flatMap(\.differential).count }
+    #expect(causes[0] < causes[1])
+  }
+
+  @Test("the Chinese report matches")
+  func chinese() throws {
+    let fixture = Fixture("offline-one-node-behind")
+    var options = RenderOptions()
+    options.language = .zh
+    try Golden.expect(
+      MarkdownReport.render(fixture.report, options),
+      is: fixture.directory.appendingPathComponent("expected/report.zh.md"))
+  }
+
+  @Test("reports contain no machine-specific paths", arguments: Fixture.all)
+  func independent(_ fixture: Fixture) {
+    let json = JSONReport.render(fixture.report)
+    #expect(!json.contains(Fixture.package.path))
+    #expect(!MarkdownReport.render(fixture.report).contains(Fixture.package.path))
+    for evidence in fixture.report.evidence.all {
+      #expect(evidence.file.hasPrefix("\(evidence.node)/"))
+    }
+  }
+}

@@ -1,0 +1,139 @@
+import Foundation
+import Testing
+
+@Suite("The manual matches the program")
+struct ManualTests {
+  /// The pages for users, which exist in both languages.
+  private static let guide = [
+    "README", "docs/collecting", "docs/answer", "docs/following", "docs/reports", "docs/installing",
+  ]
+  private static let pages =
+    guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] }
+    + ["docs/events.md", "docs/layouts.md", "docs/many-clusters.md", "docs/assistants.md"]
+
+  private static func text(_ page: String) throws -> String {
+    try String(contentsOf: Fixture.package.appendingPathComponent(page), encoding: .utf8)
+  }
+
+  /// The contents of a page's fenced code blocks in the language `kind`.
+  private static func blocks(_ kind: String, of page: String) throws -> [String] {
+    try text(page).components(separatedBy: "```\(kind)\n").dropFirst().compactMap {
+      $0.components(separatedBy: "```").first
+    }
+  }
+
+  /// Creates a directory in which the manual's commands can run, with logs, reports and stubs of other programs.
+  private func withExampleFiles(_ body: (URL) throws -> Void) throws {
+    try ScratchDirectory.with { place in
+      let files = FileManager.default
+      func folder(_ name: String) throws -> URL {
+        let url = place.appendingPathComponent(name)
+        try files.createDirectory(at: url, withIntermediateDirectories: true)
+        return url
+      }
+      let fixture = Fixture("offline-one-node-behind")
+      for name in ["incident", "incident-today", "backup/incident"] {
+        for node in fixture.nodes {
+          try files.createSymbolicLink(
+            at: try folder(name).appendingPathComponent(node),
+            withDestinationURL: fixture.directory.appendingPathComponent(node))
+        }
+      }
+      for (name, node) in zip(["a", "b", "c"], fixture.nodes) {
+        try files.createSymbolicLink(
+          at: try folder("logs").appendingPathComponent(name),
+          withDestinationURL: fixture.directory.appendingPathComponent(node))
+      }
+      try files.createSymbolicLink(
+        at: place.appendingPathComponent("fixtures"),
+        withDestinationURL: fixture.directory.deletingLastPathComponent())
+      for name in ["var/lib/nacoscope", "var/lib/node_exporter", "reports"] { _ = try folder(name) }
+      for name in ["before.json", "after.json", "report.json", "reports/shop.json"] {
+        let made = try ToolRunner.run([
+          "-q", "--fail-on", "never", "-o", place.appendingPathComponent(name).path,
+          place.appendingPathComponent("incident").path,
+        ])
+        #expect(made.status == 0, "\(made.err)")
+      }
+      try ManualTests.blocks("yaml", of: "docs/layouts.md").first?.write(
+        to: place.appendingPathComponent("layouts.yml"), atomically: true, encoding: .utf8)
+      let archive = "exec tar cz -C '\(place.path)/incident/node1/' ."
+      let programs = [
+        "nacoscope": """
+        [ "$1" = follow ] && exec '\(ToolRunner.path)' "$@" --until-idle 1
+        exec '\(ToolRunner.path)' "$@"
+        """,
+        "kubectl": "[ \"$1\" = get ] && exec echo pod/nacos-0; " + archive, "ssh": archive,
+        "docker": archive, "jq": "cat >/dev/null", "page-somebody": ":",
+      ]
+      for (name, script) in programs {
+        let program = try folder("bin").appendingPathComponent(name)
+        try "#!/bin/sh\n\(script)\n".write(to: program, atomically: true, encoding: .utf8)
+        try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program.path)
+      }
+      try body(place)
+    }
+  }
+
+  /// The commands on a page, except those that would send alerts or need a cluster file.
+  private func commands(of page: String) throws -> [String] {
+    let begins = /^    (?:(?:kubectl|ls) .*\| *(?:xargs .*)?)?nacoscope (?!compared)/
+    return try ManualTests.text(page).split(separator: "\n")
+      .filter { $0.firstMatch(of: begins) != nil && !$0.contains("--alert") }
+      .map { $0.trimmingCharacters(in: .whitespaces) }
+      .filter { !$0.contains("--cluster") }
+  }
+
+  @Test("a Chinese page has the commands of the English one", arguments: guide)
+  func translated(page: String) throws {
+    func bare(_ page: String) throws -> [String] {
+      try commands(of: page).map { $0.replacing(/\s--lang zh|\s+#.*/, with: "") }
+    }
+    #expect(try bare(page + ".md") == bare(page + ".zh-CN.md"))
+  }
+
+  @Test("every link to another page leads to a file", arguments: pages)
+  func links(page: String) throws {
+    let folder = Fixture.package.appendingPathComponent(page).deletingLastPathComponent()
+    for link in try ManualTests.text(page).matches(of: /\]\(([^):#]+)[)#]/) {
+      let file = folder.appendingPathComponent(String(link.1))
+      #expect(FileManager.default.fileExists(atPath: file.path), "\(link.1)")
+    }
+  }
+
+  @Test(
+    "every command on a page works",
+    arguments: pages.filter { !$0.contains(".zh-CN") && !$0.contains("installing") })
+  func commands(page: String) throws {
+    let commands = try commands(of: page)
+    #expect(!commands.isEmpty)
+    try withExampleFiles { place in
+      for command in commands {
+        let here = ["incident", "logs", "backup", "var"].reduce(command) { command, name in
+          command.replacing("/\(name)", with: "\(place.path)/\(name)")
+            .replacing("\(place.path)/backup\(place.path)/", with: "\(place.path)/backup/")
+        }
+        let answer = try ToolRunner.run(
+          "/usr/bin/env",
+          [
+            "PATH=\(place.path)/bin:/usr/bin:/bin", "/bin/bash", "-c",
+            "set -o pipefail; cd '\(place.path)'; \(here)",
+          ])
+        // 1: there are findings. 2: the logs have another layout than the one of the page.
+        #expect(
+          answer.status <= (command.contains("--layout") ? 2 : 1),
+          "\(command): \(answer.status)\n\(answer.err)")
+      }
+    }
+  }
+
+  @Test(
+    "sample answers match the program's output",
+    arguments: [("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline")])
+  func sample(page: String, fixture: String) throws {
+    for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {
+      let said = try ToolRunner.run([Fixture(fixture).directory.path, "--brief", "--lang", language]).out
+      #expect(try ManualTests.blocks("text", of: page + ending) == [said])
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import Testing
+
+@testable import Reports
+
+@Suite("Lazy JSON parsing")
+struct LazyJsonValueTests {
+  private let text = #"""
+     { "a" : [1, {"b": "]}\"\\"}, [], "c,d"], "e": {"f": null}, "g":-1.5e3 ,"h":"x\u0041", "": {} }
+    """#
+
+  @Test("lazy parsing gives the same values as full parsing")
+  func whole() throws {
+    let whole = try JsonValue(reading: text)
+    let piece = try LazyJsonValue([UInt8](text.utf8))
+    let keys: [StaticString] = ["g", "a", "missing", "h", "e", ""]
+    for (key, member) in zip(keys, try piece.members(keys)) {
+      #expect(try member?.value() == whole[key.description], "\(key)")
+    }
+    let elements = try #require(try piece.members(["a"])[0]).elements()
+    #expect(try elements.map { try $0.value() } == whole["a"]?.elements)
+    #expect(elements[3].string == "c,d" && elements[0].string == nil)
+    #expect(try piece.members(["h"])[0]?.string == "xA")
+  }
+
+  @Test("a truncated document or trailing data is an error")
+  func cut() throws {
+    let bytes = [UInt8](text.utf8)
+    let end = try #require(bytes.lastIndex(of: UInt8(ascii: "}")))
+    for count in 0...end {
+      #expect(throws: JsonError.self, "\(count)") { try LazyJsonValue(Array(bytes[..<count])) }
+    }
+    for more in ["x", "{}", "]"] {
+      #expect(throws: JsonError.self, "\(more)") { try LazyJsonValue(bytes + Array(more.utf8)) }
+    }
+  }
+
+  @Test(
+    "reading members or elements of a malformed container is an error",
+    arguments: ["[1}", "{\"a\" 1}", "{1: 2}", "{\"a\": }", "[1 2]", "7", "{\"a\": 1]"])
+  func broken(_ text: String) throws {
+    #expect(throws: JsonError.self) {
+      let piece = try LazyJsonValue([UInt8](text.utf8))
+      if text.hasPrefix("[") { _ = try piece.elements() } else { _ = try piece.members(["a"]) }
+    }
+  }
+}
