@@ -114,6 +114,7 @@ let package = Package(
       path: "Tests/Scenarios", swiftSettings: settings),
     .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
 
+    tests("ArchitectureTests", []),
     tests("BytesTests", ["Analysis"]),
     tests("PcreTests", ["Analysis"]),
     tests("SecretsTests", ["Analysis"]),

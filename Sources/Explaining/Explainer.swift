@@ -78,7 +78,7 @@ package struct Explainer: ~Copyable {
 
   /// Passes a cleaned line, which may have been split into several, to the framer.
   private mutating func feedLine(_ line: PastedLine, _ number: Int, _ body: (Explanation) -> Void) {
-    let log = LogKindDetector.kind(named: line.file)
+    let log = LogKind.of(fileName: line.file)
     let parts = line.text.split(separator: 0x0A, omittingEmptySubsequences: false)
     for (index, part) in parts.enumerated() {
       // Each line that was split off may have its own prefix and suffix to remove.

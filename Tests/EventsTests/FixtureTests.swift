@@ -12,7 +12,7 @@ struct FixtureTests {
     var result: [(String, LogKind)] = []
     while let path = walker?.nextObject() as? String {
       guard path.hasSuffix(".log") || path.hasSuffix(".out") else { continue }
-      let kind = path.contains("/client-") ? .client : LogKindDetector.kind(named: path)
+      let kind = path.contains("/client-") ? .client : LogKind.of(fileName: path)
       result.append((path, kind))
     }
     return result.sorted { $0.0 < $1.0 }
@@ -97,6 +97,6 @@ struct FixtureTests {
       ("plugin-control-connection.log", .pluginControlConnection), ("remote.log", .remote),
       ("naming.log", .unknown), ("config-dump.log", .config), ("x", .unknown),
     ]
-    for (name, kind) in cases { #expect(LogKindDetector.kind(named: name) == kind, "\(name)") }
+    for (name, kind) in cases { #expect(LogKind.of(fileName: name) == kind, "\(name)") }
   }
 }

@@ -336,3 +336,12 @@ extension ByteSearch {
     }
   }
 }
+
+extension ArraySlice<UInt8> {
+  /// Parses `digits` decimal digits at offset `from`.
+  func number(_ from: Int, _ digits: Int) -> Int {
+    dropFirst(from).prefix(digits).reduce(0) { $0 * 10 + Int($1 & 15) }
+  }
+
+  package func holds(_ text: StaticString) -> Bool { ByteSearch.find(text, in: span) != nil }
+}

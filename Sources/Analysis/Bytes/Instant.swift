@@ -165,3 +165,16 @@ extension Instant {
     return isPlace && self > .distantPast ? self : Swift.max(self, next)
   }
 }
+
+/// A change of a zone's UTC offset, such as the start or end of daylight saving time.
+package struct ZoneChange: Sendable, Hashable {
+  /// The first local time that certainly has the new offset, in ms since the epoch as if it were UTC.
+  package var raw: Int64
+  /// The new offset in minutes east of UTC.
+  package var minutes: Int16
+
+  package init(raw: Int64, minutes: Int16) {
+    self.raw = raw
+    self.minutes = minutes
+  }
+}

@@ -223,7 +223,7 @@ struct ClassifiedNode {
   }
 
   private static func label(of log: ClassifiedLog, named name: String) -> String {
-    let known = LogKindDetector.kind(named: name + ".log")
+    let known = LogKind.of(fileName: name + ".log")
     // These log kinds cover many files with different names.
     if [.config, .sideModules, .startOut].contains(known) || name == "stdin" { return "" }
     let marks: Set<Character> = ["-", "_", ".", " "]
@@ -241,7 +241,7 @@ struct ClassifiedNode {
     guard known == .unknown else { return "" }
     let end = name.indices.last {
       marks.contains(name[$0])
-        && LogKindDetector.kind(named: name[$0...].dropFirst() + ".log") != .unknown
+        && LogKind.of(fileName: name[$0...].dropFirst() + ".log") != .unknown
     }
     // For a file with no standard log name, the whole name is the label.
     return end.map { trimmed(name[..<$0]) }
@@ -259,7 +259,7 @@ struct ClassifiedLog {
   private static let sampleRecords = 8
 
   /// Whether the log has a standard Nacos file name.
-  var isNamed: Bool { LogKindDetector.kind(named: stream.name + ".log") != .unknown }
+  var isNamed: Bool { LogKind.of(fileName: stream.name + ".log") != .unknown }
 
   /// The range from the log's first timestamp to its last, as written; nil if it has none.
   /// - Complexity: O(files); O(bytes) for compressed files

@@ -155,7 +155,7 @@ extension ReportFacts {
   /// Whether a file has a Nacos log name, not counting the JVM's GC log (`nacos_gc.log.0`).
   private static func isNamedAsNacosLog(_ shown: String) -> Bool {
     let name = shown.split(separator: "/").last.map(String.init) ?? shown
-    return !name.hasPrefix("nacos_gc") && LogKindDetector.kind(named: name) != .unknown
+    return !name.hasPrefix("nacos_gc") && LogKind.of(fileName: name) != .unknown
   }
 
   func late() -> [Report.LateRecordSummary] {

@@ -141,7 +141,7 @@ struct ReportFacts {
   /// Returns the kinds of a node's logs; empty files are classified by name.
   private func logKinds(of node: NodeID) -> Set<LogKind> {
     let empty = sources.filter { $0.run.node == node && $0.run.coverage.total.records == 0 }
-      .flatMap(\.files).map { LogKindDetector.kind(named: $0.path.lastComponent.text) }
+      .flatMap(\.files).map { LogKind.of(fileName: $0.path.lastComponent.text) }
     return Set(sources(of: node).map(\.run.kind) + empty.filter(\.isServerLog))
   }
 

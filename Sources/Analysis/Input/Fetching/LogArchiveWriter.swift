@@ -71,7 +71,7 @@ package final class LogArchiveWriter {
     case .text, .undecided, .empty:
       if isRead || directories.last == "logs" { return true }
       return file.isNamedLog
-        && (directories.contains("logs") || LogKindDetector.kind(named: file.shown) != .unknown)
+        && (directories.contains("logs") || LogKind.of(fileName: file.shown) != .unknown)
     default: return false
     }
   }

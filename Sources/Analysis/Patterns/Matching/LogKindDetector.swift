@@ -48,7 +48,7 @@ package struct LogKindDetector: Sendable {
 
   /// Starts detection for a source whose first file is `fileName`; leading directories are ignored.
   package init(fileName: String, isAsked: Bool = false) {
-    provisional = LogKindDetector.kind(named: fileName)
+    provisional = LogKind.of(fileName: fileName)
     self.isAsked = isAsked
   }
 
@@ -261,29 +261,6 @@ package struct LogKindDetector: Sendable {
   }
 }
 
-extension LogKindDetector {
-  /// File name prefixes that differ from the log kind's name, such as those used by Tomcat and the start scripts.
-  private static let fileNameAliases: [(name: String, kind: LogKind)] = [
-    ("access_log", .access), ("localhost_access_log", .access), ("start.out", .startOut),
-    ("startup.log", .startOut), ("config-", .config), ("tps-control", .pluginControl),
-    ("istio-main", .sideModules), ("k8s-sync-main", .sideModules), ("cmdb-main", .sideModules),
-    ("nacos-address", .sideModules), ("nacos_gc", .jvm), ("nacos-client", .client),
-    ("nacos-sdk", .client),
-  ]
-
-  /// Returns the log kind that a file name indicates, or `unknown`.
-  ///
-  /// Examples: `naming-server.log`, `naming-server.log.2026-11-23.0`, `access_log.2026-11-23.log`.
-  package static func kind(named fileName: String) -> LogKind {
-    let base = fileName.split(separator: "/").last.map(String.init) ?? fileName
-    for other in fileNameAliases where base.hasPrefix(other.name) { return other.kind }
-    return LogKind.allCases.filter { kind in
-      let nextByte = base.utf8.dropFirst(kind.name.utf8.count).first
-      return kind.isServerLog && base.hasPrefix(kind.name)
-        && nextByte.map { $0.isDigit || "._".utf8.contains($0) } ?? true
-    }.max { $0.name.utf8.count < $1.name.utf8.count } ?? .unknown
-  }
-}
 
 extension Record {
   /// The range of the columns before the message, such as timestamp, level and logger.
