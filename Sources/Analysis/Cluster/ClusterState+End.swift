@@ -1,16 +1,16 @@
 // The state of the cluster at the end of the logs.
 extension ClusterState {
-  /// Nodes that shut down within this belong to one shutdown of the cluster, in ms.
+  /// Nodes that shut down within this many ms of each other belong to one shutdown of the cluster.
   private static let oneShutdown: Int64 = 30_000
   /// Departures of clients this long before a cluster shutdown are ignored, in ms.
   ///
   /// Clients are often stopped before their servers.
   private static let clientsLeave: Int64 = 15_000
 
-  /// `NodeState.lastStop`, without a copy of the state.
+  /// The first line of a node's final shutdown, read without copying its `NodeState`; nil while it runs.
   package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
 
-  /// `NodeState.standalone`, without a copy of the state.
+  /// The line that shows that a node runs standalone, if any, read without copying its `NodeState`.
   func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
 
   /// Whether no node that was read belongs to a cluster.
@@ -25,7 +25,7 @@ extension ClusterState {
     return members > 1 || members == 1 && membership.maxMemberCount > 1
   }
 
-  /// `NodeState.restarts`, without a copy of the state.
+  /// One log line for each restart of a node, read without copying its `NodeState`.
   func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
 
   /// True if `node` tried and failed to start after its last shutdown.
@@ -33,7 +33,7 @@ extension ClusterState {
     lastStop(of: node).map { nodes[Int(node.rawValue)].processStart > $0.at } ?? false
   }
 
-  /// When the whole cluster was shut down; nil if a node kept running or tried to restart.
+  /// The time at which the whole cluster was shut down; nil if a node kept running or tried to restart.
   package var shutdown: Instant? {
     let stops = allNodes.compactMap { failedToStart($0) ? nil : lastStop(of: $0)?.at }
     guard stops.count == nodeCount, let last = stops.max() else { return nil }
@@ -67,7 +67,7 @@ extension ClusterState {
       || !nodes.contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
   }
 
-  /// The replays up to `moment` of the nodes that ran then.
+  /// Replays a service up to `moment` on each node that was running at that time.
   private func running(_ service: ServiceID, at moment: Instant) -> [ServiceReplay] {
     replays(service, until: moment).filter { isRunning($0.node, at: moment) }
   }

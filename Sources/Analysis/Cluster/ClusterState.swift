@@ -33,7 +33,7 @@ package final class ClusterState {
   private(set) var servicesByClient: [ServicesByClient]
   /// Recent HTTP registrations.
   package private(set) var posts = RecentRegistrations()
-  /// Instances whose last request registered them.
+  /// The instances for which the most recent request was a registration.
   private(set) var registered = IDSet<InstanceID>()
   private var nextSweep = Instant.distantPast
   /// Number of calls to `advance`, used to spread heartbeat expiry over several seconds.
@@ -53,7 +53,8 @@ package final class ClusterState {
   var namedLately: Set<ServiceID> = []
   /// An index of services by name, ignoring namespace and group.
   var servicesByName = ServicesByName()
-  /// When each 1.x instance left a node's list, keyed by instance and node; the distant future while it is listed.
+  /// The time at which each 1.x instance left a node's list, keyed by instance and node; the distant future while it is
+  /// listed.
   var listedUntil: [UInt64: Instant] = [:]
   /// Instances that were registered as persistent, and not as ephemeral since.
   var persistent: Set<InstanceID> = []
@@ -66,7 +67,7 @@ package final class ClusterState {
   /// The instances that applications registered, according to their own logs.
   package private(set) var registering: Set<InstanceID> = []
   private static let maxRegistering = 100_000
-  /// When to check unidentified writes next.
+  /// The time of the next attempt to identify write requests whose body was not logged.
   var nextResolve = Instant.distantPast
 
   package init(nodeCount: Int, nodeNames: NodeAddressMap, names: SymbolTable = SymbolTable()) {
@@ -108,7 +109,7 @@ package final class ClusterState {
     servicesByClient[Int(node.rawValue)].contains(client, service)
   }
 
-  /// When the first record of `log` was written: `NodeState.begin`, without a copy of the state.
+  /// The time at which the first record of `log` was written: `NodeState.begin`, without a copy of the state.
   package func begin(of log: LogKind, on node: NodeID) -> Instant {
     nodes[Int(node.rawValue)].begin(of: log)
   }
@@ -268,7 +269,8 @@ package final class ClusterState {
     UInt64(client.rawValue) << 32 | UInt64(service.rawValue)
   }
 
-  /// When a gRPC client last registered a service that it already published, according to the node with its connection.
+  /// The time at which a gRPC client last registered a service that it already published, according to the node with
+  /// its connection.
   ///
   /// The port may have changed (`AbstractClient.addServiceInstance` keeps one instance per service), so the instance is
   /// then unknown.

@@ -1,6 +1,6 @@
 /// Recent events that rules look back at, grouped by kind and sorted oldest first.
 package struct RecentEvents: Sendable {
-  /// A logged server action on an instance, a client or a raft group.
+  /// Something that a node logged about an instance, a client or a raft group, such as an expiry or a pre-vote.
   package struct ServerAction: Sendable {
     package var service: ServiceID
     package var instance: InstanceID
@@ -64,7 +64,7 @@ package struct RecentEvents: Sendable {
     package let size: UInt32
 
     package var citation: Citation { record.citation }
-    /// When processing began.
+    /// The time at which processing began.
     ///
     /// It finished within the second that starts at `ended`.
     package var began: Instant { record.at - Int64(took) }
@@ -122,7 +122,7 @@ package struct RecentEvents: Sendable {
   package private(set) var reads = Queue<9, ConsolePageRead>()
   /// Position in `reads` of each service's newest entry.
   private var newestRead: [ServiceID: Int] = [:]
-  /// When a gRPC client last published a service that it published already, by client and service.
+  /// The time at which a gRPC client last published a service that it published already, by client and service.
   package var republished: [UInt64: Instant] = [:]
   /// Pushed lists whose size may not be explained by registrations and removals alone.
   package var unexplainedLists = Queue<9, ListUpdate>()
@@ -286,7 +286,8 @@ struct ServicesByClient: Sendable {
   }
 }
 
-/// Groups the rows that are due to be folded by service view, using a counting sort.
+/// Groups queued observations ("rows") by `ServiceView` with a counting sort, so that each view's base state is updated
+/// once.
 struct RowsByView: Sendable {
   struct RowPosition: Sendable {
     var number: Int
@@ -298,7 +299,7 @@ struct RowsByView: Sendable {
     var group: Int32
   }
 
-  /// The index of a view and the range of its rows.
+  /// The index of a service view and the range of its observations.
   private struct ViewRowRange: Sendable {
     var viewIndex: Int32
     var count: Int32
@@ -308,7 +309,7 @@ struct RowsByView: Sendable {
 
   private var found: ContiguousArray<GroupedRow> = []
   private var all: ContiguousArray<ViewRowRange> = []
-  /// Each view's group index plus 1, or 0 if it has no group.
+  /// Each service view's group index, stored plus 1 so that 0 can mean that it has no group.
   private var groupOf: ContiguousArray<Int32> = []
   private var rows: ContiguousArray<RowPosition> = []
 
@@ -322,19 +323,19 @@ struct RowsByView: Sendable {
     }
   }
 
-  /// Number of views that have rows.
+  /// Number of service views that have observations.
   var groups: Int { all.count }
 
   /// The index of a group's view.
   func viewIndex(_ group: Int) -> Int { Int(all[group].viewIndex) }
 
-  /// The index range of a group's rows.
+  /// The index range of one group's observations.
   func range(_ group: Int) -> Range<Int> { Int(all[group].begin)..<Int(all[group].end) }
 
-  /// The row at `index` in sorted order.
+  /// The queue position and time of the observation at `index` in sorted order.
   subscript(_ index: Int) -> RowPosition { rows[index] }
 
-  /// Adds a row for the view with the given index.
+  /// Adds an observation for the service view with the given index.
   mutating func append(_ number: Int, at: Instant, of place: Int) {
     if groupOf[place] == 0 {
       all.append(ViewRowRange(viewIndex: Int32(place), count: 0, begin: 0, end: 0))
@@ -345,7 +346,7 @@ struct RowsByView: Sendable {
     found.append(GroupedRow(row: RowPosition(number: number, at: at), group: group))
   }
 
-  /// Groups the rows by view and sorts each group stably by time.
+  /// Groups the observations by service view and sorts each group stably by time.
   mutating func order() {
     var end: Int32 = 0
     for group in 0..<all.count {

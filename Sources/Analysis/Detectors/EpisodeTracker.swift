@@ -44,7 +44,9 @@ extension LogEpisode? {
   }
 }
 
-/// Tracks a rule's episodes, with at most one open per key and rule-specific data in `note`.
+/// Groups a rule's log records into episodes, with rule-specific data in `note`.
+///
+/// A `Key` says what an episode is about, such as a node or a client. Each key has at most one open episode.
 ///
 /// Methods that take a minimum count discard shorter episodes when closing them.
 struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {

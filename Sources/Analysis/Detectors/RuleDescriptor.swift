@@ -21,7 +21,7 @@ package struct RuleDescriptor: Sendable {
   package enum CausalRole: Sendable {
     /// The finding can explain why a change was late, lost or undone.
     case reason
-    /// The finding can be caused by another one.
+    /// The finding can be a consequence of another finding.
     case outcome
     case other
   }

@@ -1,11 +1,11 @@
 /// The starts of an application, as logged by Spring Boot.
 struct ApplicationStarts: Sendable {
-  /// When each start began.
+  /// The time at which each start began.
   var began: [Instant] = []
-  /// When each successful start finished.
+  /// The time at which each successful start finished.
   var succeeded: [Instant] = []
 
-  /// When the last start finished, if it succeeded and its lines have timestamps.
+  /// The time at which the last start finished, if it succeeded and its lines have timestamps.
   var lastUp: Instant? {
     succeeded.last.flatMap {
       !isUnderWay(at: .distantFuture) && !SyntheticTime.isOrder($0.milliseconds) ? $0 : nil

@@ -6,13 +6,13 @@ package struct Connectivity: Sendable {
   package struct Outage: Sendable {
     package let first: Citation
     fileprivate var last: Instant
-    /// When a log line showed that the outage was over.
+    /// The time at which a log line showed that the outage was over.
     fileprivate var recovered: Instant?
     fileprivate var failures = 0
     /// Failures at which the affected node itself was still writing logs.
     fileprivate var failuresWhileActive = 0
 
-    /// When the outage ended, or nil if it continues at `moment`.
+    /// The time at which the outage ended, or nil if it continues at `moment`.
     package func end(asOf moment: Instant) -> Instant? {
       let end = recovered ?? (moment - last > Connectivity.maxGapMs ? last : nil)
       return end.flatMap { $0 <= moment ? $0 : nil }

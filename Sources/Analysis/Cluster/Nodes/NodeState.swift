@@ -10,7 +10,7 @@ package struct NodeState: Sendable {
   /// HTTP requests of API version 3, or `/v3/console`, were seen.
   package private(set) var hasV3 = false
   private var upgraded: Instant?
-  /// When the node logged its first 1.x datum.
+  /// The time at which the node logged its first 1.x datum.
   private var datumSince: Instant?
   /// True if the node was upgraded from 1.x within its logs but has not yet logged `Upgrade to 2.0.X`.
   ///
@@ -26,9 +26,9 @@ package struct NodeState: Sendable {
   package private(set) var restarts: [Citation] = []
   /// The latest line of a start that has neither succeeded nor failed yet.
   package private(set) var starting: Citation?
-  /// When the node last logged that it was still starting.
+  /// The time at which the node last logged that it was still starting.
   private var lastStillStarting = Instant.distantPast
-  /// When the node resumed logging after its last silence longer than `longestStart`.
+  /// The time at which the node resumed logging after its last silence longer than `longestStart`.
   private var writesSince = Instant.distantPast
   package private(set) var stopping: [Citation] = []
   /// The shutdown lines that end a failed start.
@@ -41,11 +41,11 @@ package struct NodeState: Sendable {
   ///
   /// The timers of such a process may keep logging for days.
   private var lingers = false
-  /// When the node's latest process started, according to its logs.
+  /// The time at which the node's latest process started, according to its logs.
   package private(set) var processStart = Instant.distantPast
   /// Time of the first line of the latest process.
   private var firstOfProcess = Instant.distantFuture
-  /// When the node last logged its version, which each process does once.
+  /// The time at which the node last logged its version, which each process does once.
   private var versionLoggedAt = Instant.distantFuture
   package private(set) var firstSeen: Instant?
   package private(set) var lastSeen: Instant?
@@ -75,7 +75,7 @@ package struct NodeState: Sendable {
     /// Number of seconds that have at least one record.
     var seconds: Int64 = 0
   }
-  /// When a client that may have been a subscriber last left this node.
+  /// The time at which a client that may have been a subscriber last left this node.
   private(set) var lastDisconnect = Instant.distantPast
   private(set) var launches = ApplicationStarts()
   /// True if the node's access log was read.
@@ -84,7 +84,7 @@ package struct NodeState: Sendable {
   /// True if push lines give the published instance count as well as the delivered one (2.1.1 and later).
   package private(set) var pushesSizes = false
 
-  /// Connections made to this node itself: `connect` without a sync before it.
+  /// The clients connected directly to this node, recognised by a `connect` line with no sync from a peer before it.
   private var native = IDSet<ClientID>()
   private var synced = IDSet<ClientID>()
 
@@ -160,7 +160,7 @@ package struct NodeState: Sendable {
       && !stopping.contains { $0.at >= moment && $0.at <= up }
   }
 
-  /// When the last start began, if nacos.log or the console shows that start but not its end.
+  /// The time at which the last start began, if nacos.log or the console shows that start but not its end.
   package var unfinishedStart: Instant? {
     // A node that serves requests is up. A nacos.log that ends long before the other logs was truncated.
     let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
@@ -172,7 +172,8 @@ package struct NodeState: Sendable {
     return firstOfProcess
   }
 
-  /// When the process that was starting at `moment` aborted its start; nil if the node still has a running process.
+  /// The time at which the process that was starting at `moment` aborted its start; nil if the node still has a running
+  /// process.
   func gaveUp(after moment: Instant) -> Instant? {
     guard let lastStop, firstOfProcess <= moment else { return nil }
     return failedStartStops.map(\.at).filter { $0 >= max(moment, lastStop.at) }.min()

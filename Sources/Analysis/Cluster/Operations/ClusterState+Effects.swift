@@ -29,7 +29,8 @@ extension ClusterState {
     }
   }
 
-  /// End of the operation's observation window: the next operation on the same instance, or the time limit.
+  /// The time until which an operation's effects are tracked: the next operation on the same instance, or the time
+  /// limit.
   package func windowEnd(_ operation: Operation) -> Instant {
     let limit = (operation.span?.to ?? now) + OperationStore.window
     return min(operation.closedAt ?? limit, limit)
@@ -295,7 +296,7 @@ package struct OperationEffect: Sendable {
     case left
     /// Lists rebuilt after the operation still show the old state.
     case stillShown = "still-shown"
-    /// No line of the node shows the change, though its log goes on.
+    /// No line of the node shows the change, although the node kept writing that log.
     case silent
     /// The next operation on the instance came before this one's effect was seen.
     case overtaken

@@ -107,7 +107,7 @@ extension ClusterState {
 package struct RecentRegistrations: Sendable {
   package struct HTTPRegistration: Sendable {
     package var instance: InstanceID
-    /// When processing began, on the reference clock.
+    /// The time at which processing began, on the reference clock.
     ///
     /// It finished within the second that starts at `ended`.
     package var began: Instant
@@ -124,7 +124,7 @@ package struct RecentRegistrations: Sendable {
   private var byInstance: [InstanceID: [Int]] = [:]
   private var dropped = 0
 
-  /// Registrations kept now.
+  /// Number of registrations currently stored.
   var count: Int { rows.count }
 
   mutating func append(_ event: Event) {
@@ -170,7 +170,7 @@ extension ClusterState {
     let after: [VisibilityTransition]
     /// Whether the instance was listed before the operation; nil if unknown.
     let shownBefore: Bool?
-    /// When the operation's window ends.
+    /// The time until which the operation's effects are tracked.
     let end: Instant
 
     var node: NodeID { replay.node }
@@ -238,8 +238,9 @@ extension ClusterState {
     return effect
   }
 
-  /// The effect of an offline without a transition on 1.x, where a log that continues silently proves that nothing
-  /// changed.
+  /// The effect of an offline for which a 1.x node logged no change.
+  ///
+  /// If the node kept writing its log, that proves that nothing changed.
   private func stayedByDatum(_ observed: NodeEvidence) -> OperationEffect {
     guard nodes[Int(observed.node.rawValue)].end(of: .namingServer) >= observed.due else {
       return OperationEffect(observed.node, .notEvaluable, .noLog)

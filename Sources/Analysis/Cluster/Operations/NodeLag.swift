@@ -2,7 +2,7 @@
 ///
 /// Tasks, findings, the sentence about the operation and the chart all read this value.
 package struct NodeLag: Sendable {
-  /// When the node stopped listing the instance; nil if it still did when the operation was judged.
+  /// The time at which the node stopped listing the instance; nil if it still did when the operation was judged.
   package var until: Instant?
   /// False if the only evidence is a log line that did not come.
   package var isCertain: Bool
@@ -46,7 +46,7 @@ extension ClusterState {
     }
   }
 
-  /// When the node stopped listing the instance for any reason, or listing it became right again.
+  /// The time at which the node stopped listing the instance for any reason, or listing it became right again.
   private func listingEnd(
     of operation: Operation, _ span: Operation.ProcessingPeriod, _ replay: ServiceReplay
   ) -> Instant? {

@@ -57,9 +57,9 @@ package struct Operation: Sendable {
   var suspects: [ServiceID]?
   /// Per-node effects inferred from the service's lists alone, for a request whose body was not logged.
   package internal(set) var listed: [OperationEffect] = []
-  /// When the next operation on the same instance ended this one's observation window; nil while it is open.
+  /// The time at which the next operation on the same instance superseded this one; nil until then.
   package var closedAt: Instant?
-  /// The kind of the operation that ended the observation window.
+  /// The kind of the operation that superseded this one.
   package var closedBy: Kind?
 
   package struct WriteCandidate: Sendable {
@@ -161,7 +161,8 @@ package struct ServiceObservation: Sendable {
   package var isFromBefore = false
   package var client: ClientID = .none
   package var instance: InstanceID = .none
-  /// Published and delivered instances of a push; `published` is -1 where the version does not write it.
+  /// Number of instances registered (`published`, -1 if the Nacos version does not log it) and sent to the subscriber
+  /// (`delivered`) in a push.
   package var published: Int32 = 0
   package var delivered: Int32 = 0
   package var event: Citation
@@ -228,7 +229,7 @@ package struct VisibilityTransition: BitwiseCopyable, Sendable {
   /// The client, or on 1.x the instance.
   package var client: ClientID
   package var instance: InstanceID
-  /// Earliest and latest moment, on the reference clock, the node's clock uncertainty not included.
+  /// Earliest and latest time of the change on the reference clock, excluding the node's clock uncertainty.
   package var from: Instant
   package var to: Instant
   package var basis: EvidenceKind
@@ -244,7 +245,7 @@ package struct VisibilityTransition: BitwiseCopyable, Sendable {
   package var byDisconnect = false
   /// True if the instance vanished only because the node restarted.
   package var byRestart = false
-  /// When the change was logged, which is earlier than the list that shows it.
+  /// The time at which the change was logged, which is earlier than the list that shows it.
   package var changedAt: Instant
 
   /// The lines that prove the transition.

@@ -257,7 +257,7 @@ package final class OperationStore {
     updateWindows(id)
   }
 
-  /// Updates the observation windows of all operations on the same instance, so that each ends the previous one.
+  /// Marks each operation on the same instance as superseded by the next, which ends the tracking of its effects.
   ///
   /// This also works for an operation that was identified late.
   private func updateWindows(_ id: Int) {

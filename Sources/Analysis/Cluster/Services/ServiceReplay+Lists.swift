@@ -290,7 +290,7 @@ extension ServiceReplay {
       || state.clients.keys.contains { operation.isAbout($0, names) }
   }
 
-  /// When a possible target of `operation` registered, if no list has been rebuilt since; otherwise nil.
+  /// The time at which a possible target of `operation` registered, if no list has been rebuilt since; otherwise nil.
   package func unlisted(_ operation: Operation, _ names: SymbolTable) -> Instant? {
     state.added.filter { operation.isAbout($0.key, names) }.map(\.value.at).max()
   }

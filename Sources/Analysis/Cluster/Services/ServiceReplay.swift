@@ -46,7 +46,7 @@ package struct ServiceReplay: Sendable {
     /// The period in which the operation was processed.
     let from: Instant
     let to: Instant
-    /// When the next operation on the same instance ended this one's observation window.
+    /// The time at which the next operation on the same instance superseded this one.
     let closedAt: Instant
     var done = false
 

@@ -26,7 +26,7 @@ package struct ServiceView: Sendable {
     /// Sizes of the last pushed list; -2 before the first.
     package var published: Int32 = -2
     package var delivered: Int32 = -2
-    /// When the last pushed list was rebuilt.
+    /// The time at which the last pushed list was rebuilt.
     var listedAt = Instant.distantPast
     /// Number of instances in the last pushed list that no log line accounts for.
     var unloggedCount: Int32 = 0
@@ -88,7 +88,7 @@ extension ServiceViews {
     /// The raw value of `ObservationFlags`, plus 128 once the row is folded.
     var marks: UInt8
     let view: UInt32
-    /// Distance to the previous row of the same view; 0 for the first.
+    /// Distance in the queue to the previous observation of the same service view; 0 for the first.
     let back: UInt32
     /// A client id, an instance id or the published instance count, depending on `kind`.
     let subject: UInt32
@@ -96,7 +96,7 @@ extension ServiceViews {
     /// Delay from the change to its log record, in ms.
     private let lag: Int32
 
-    /// When its record was written, on the reference clock.
+    /// The time at which its record was written, on the reference clock.
     var cited: Instant { record.at }
     var at: Instant { cited - Int64(lag) }
     var isFolded: Bool { marks & 128 != 0 }
@@ -138,7 +138,7 @@ extension ServiceViews {
 
   /// A summary of a view's latest observations, available without a replay.
   struct ViewSummary: BitwiseCopyable, Sendable {
-    /// Position of the view's newest row plus 1, or 0 if it has none.
+    /// Queue position of the view's newest observation, stored plus 1 so that 0 can mean that it has none.
     var row = 0
     /// Sizes of the last pushed list; -1 before the first list or if the Nacos version does not log the size.
     var published: Int32 = -1

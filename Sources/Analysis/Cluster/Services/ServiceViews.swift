@@ -9,7 +9,7 @@
 /// The views are split into ten partitions with one queue each. One partition is folded per second, because folding all
 /// at once would stall processing for several milliseconds.
 package struct ServiceViews: Sendable {
-  /// How far beyond the fold limit rows are scanned for lists that were pushed late, in ms.
+  /// How far beyond the fold limit the queued observations are scanned for lists that were pushed late, in ms.
   private static let latePushMarginMs: Int64 = 5_000
 
   /// Longest gap between the lists that a node rebuilds for one change, in ms.
@@ -21,7 +21,7 @@ package struct ServiceViews: Sendable {
   private static let parts = 10
   /// One queue of observations per partition; a view uses its index modulo `parts`.
   private var rows = ContiguousArray(repeating: Queue<9, PackedObservation>(), count: parts)
-  /// When each partition was last folded.
+  /// The time at which each partition was last folded.
   private var foldedAt = ContiguousArray(repeating: Instant.distantPast, count: parts)
   /// A summary of each view's latest observations.
   private var newest: ContiguousArray<ViewSummary> = []
@@ -102,7 +102,8 @@ package struct ServiceViews: Sendable {
     return false
   }
 
-  /// True if a push delivers fewer instances than the view's last list although nothing was added or removed.
+  /// True if a push sends the subscriber fewer instances than the view's last list although nothing was added or
+  /// removed.
   func isShorter(_ event: Event, than view: Int) -> Bool {
     let last = newest[view]
     return event.publishedSize >= 0 && !last.hasChanged && last.published == event.publishedSize
@@ -117,7 +118,7 @@ package struct ServiceViews: Sendable {
     return max(0, last.delivered) + last.growth <= 0
   }
 
-  /// The one-based position of a view's newest row.
+  /// The one-based queue position of a service view's newest observation; 0 if it has none.
   func newestRow(_ view: Int) -> Int { newest[view].row }
 
   /// Size of the last list pushed of a view; -1 before the first.
@@ -182,7 +183,7 @@ package struct ServiceViews: Sendable {
   /// Interval between two folds of the same view, in ms.
   private static let round = Int64(parts) * 1000
 
-  /// When the least recently folded partition was folded.
+  /// The time at which the least recently folded partition was folded.
   var foldedAtLeast: Instant { foldedAt.min() ?? .distantPast }
 
   private mutating func fold(part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable) {

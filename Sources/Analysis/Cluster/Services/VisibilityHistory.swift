@@ -22,7 +22,7 @@ package struct VisibilityHistory: Sendable {
 
   /// The start of a period with one visibility state on one node.
   package struct VisibilityChange: Sendable {
-    /// When the state began; nil if before the logs begin.
+    /// The time at which the state began; nil if before the logs begin.
     package var at: Instant?
     package var state: State
     /// The lines that show the state; empty if it is only assumed.

@@ -31,7 +31,7 @@ struct VisibilityHistoryBuilder {
 
   private struct InstanceEvidence {
     var before: [ServiceMember: ServiceView.Visibility] = [:]
-    /// When the earliest of the initial members was registered; nil if not logged.
+    /// The time at which the earliest of the initial members was registered; nil if not logged.
     var since: Instant?
     /// Number of instances on the same host, from logged addresses or simultaneous connections.
     var rivals = 1
@@ -202,7 +202,8 @@ struct VisibilityHistoryBuilder {
   /// The old one is closed once the new one exists.
   private static let overlap: Int64 = 5_000
 
-  /// Counts the simultaneous connections from the instance's host.
+  /// Counts the connections from the instance's host that were open at the same time, to estimate how many instances
+  /// run there.
   private mutating func countRivals(of index: Int) {
     var held = histories[index].before
     let changes = histories[index].changes
@@ -315,7 +316,7 @@ package struct ClientVisibilityMap: Sendable {
     }
   }
 
-  /// When a client was registered, to the second; nil if it is absent or the time was not logged.
+  /// The time at which a client was registered, to the second; nil if it is absent or the time was not logged.
   func since(_ client: ClientID) -> Instant? { map[client]?.since }
 
   /// Adds a client; false when it is held already.

@@ -47,7 +47,7 @@ package struct LoggedError: Sendable {
   package var isInCluster = false
   /// The peer address in the line or its reason; empty if there is none.
   var peer = ""
-  /// A key that distinguishes errors without an error definition; empty for all others.
+  /// A signature that tells apart errors that no pattern defines; empty for all others.
   var shape = ""
   /// True if the error counts as a fault only when it repeats.
   var mustPersist = false
@@ -128,7 +128,8 @@ package struct LoggedError: Sendable {
     return !faults.isEmpty && faults.allSatisfy { $0?.suppressionConditions.contains(.reconnected) == true }
   }
 
-  /// A key for the dependency that the application cannot reach, shared by all errors about it; nil for other errors.
+  /// An identifier of the dependency that the application cannot reach, equal in all errors about it; nil for other
+  /// errors.
   package var lost: String? {
     isNacosConnectionError ? "nacos" : (reason?.until.first ?? definition.until.first)
   }

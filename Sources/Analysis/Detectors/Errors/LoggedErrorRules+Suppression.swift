@@ -143,7 +143,7 @@ extension LoggedErrorRules {
     return error
   }
 
-  /// The key by which errors are merged into one finding.
+  /// The properties that errors must have in common to be merged into one finding.
   ///
   /// Different patterns with the same title share a key.
   private struct MergeKey: Hashable {

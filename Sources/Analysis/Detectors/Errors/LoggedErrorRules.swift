@@ -49,9 +49,9 @@ package struct LoggedErrorRules: Detector {
   private var elected: [[Int]: Instant] = [:]
   /// The application logs that record starts.
   private var withStarts: Set<SourceID> = []
-  /// When each log of an application was last written.
+  /// The time at which each log of an application was last written.
   private var written: [NodeID: [SourceID: Instant]] = [:]
-  /// When an application last registered each service.
+  /// The time at which an application last registered each service.
   private var offered: [String: Instant] = [:]
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?

@@ -51,7 +51,7 @@ struct ExpiryRules: Detector {
   /// count.
   private var pruneThreshold = 1_024
 
-  /// When a removal was last reported, by instance and node.
+  /// The time at which a removal was last reported, by instance and node.
   private var lastReported: [InstanceOnNode: Instant] = [:]
   /// The last deregistration request of each instance, successful or not.
   ///

@@ -39,7 +39,7 @@ struct GhostRules: Detector {
     var registration: Citation
     /// The last heartbeat seen.
     var beat: Citation?
-    /// When a server last marked the instance unhealthy or removed it.
+    /// The time at which a node last marked the instance unhealthy or removed it.
     var noticed: Instant?
     var ghost: GhostInstance?
   }
@@ -99,7 +99,7 @@ struct GhostRules: Detector {
   /// Whether another instance can be watched.
   var hasCapacity: Bool { watches.count < GhostRules.maxCount }
 
-  /// Records that a server marked the instance unhealthy or removed it.
+  /// Records that a node marked the instance unhealthy or removed it.
   private mutating func notice(_ event: Event) {
     guard let at = watchIndex[event.instance] else { return }
     watches[at].noticed = max(watches[at].noticed ?? event.at, event.at)

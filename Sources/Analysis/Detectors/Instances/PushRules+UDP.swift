@@ -15,7 +15,7 @@ extension PushRules {
     }
     private var hosts = EpisodeTracker<PushTarget, SubscriberHost>()
     private var answers: [PushTarget: Instant] = [:]
-    /// When Nacos last rejected an answer from each port as late.
+    /// The time at which Nacos last rejected an answer from each port as late.
     ///
     /// It also does so if the answer comes from another address, as with NAT, and then logs a delivered push as failed.
     private var latePorts: [UInt16: Instant] = [:]

@@ -182,7 +182,7 @@ struct EmptyListRules: Detector {
   private static let maxCount = 4_096
 
   private struct EmptyPush: Sendable {
-    /// When the list was rebuilt.
+    /// The time at which the list was rebuilt.
     var at: Instant
     var service: ServiceID
     var citation: Citation

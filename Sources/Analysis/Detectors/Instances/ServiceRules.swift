@@ -12,7 +12,7 @@ struct ServiceRules: Detector {
   ///
   /// Crashed containers are restarted after up to 5 min.
   var maxGapMs: Int64 = 360_000
-  /// Departures from one host within this time count as simultaneous, in ms.
+  /// Instances of one host that leave within this many ms count as leaving together.
   var atOnce: Int64 = 2_000
 
   /// Maximum number of empty or possibly empty services to track.
@@ -100,7 +100,7 @@ extension ServiceRules {
       /// renamed.
       var isRenamed = false
     }
-    /// When each service's list became empty, pending confirmation.
+    /// The time at which each service's list became empty, pending confirmation.
     ///
     /// Most get an instance again at once.
     private var suspects: [ServiceID: Instant] = [:]
@@ -255,7 +255,7 @@ extension ServiceRules {
   ///
   /// The instances of one service share a finding.
   struct FlappingTracker: Sendable {
-    /// The key of a departure: the instance or, for a gRPC client, its service and IP address.
+    /// A number that identifies what left: the instance or, for a gRPC client, its service and IP address.
     private static func key(_ leaving: RecentEvents.InstanceDeparture) -> UInt64 {
       guard leaving.instance.isNone else { return UInt64(leaving.instance.rawValue) }
       return 1 << 63 | UInt64(leaving.service.rawValue) << 32 | UInt64(leaving.host.rawValue)
@@ -394,11 +394,11 @@ extension ServiceRules {
     }
   }
 
-  /// Detects instances of one host that leave simultaneously without a logged reason.
+  /// Detects instances of one host that leave within seconds of each other without a logged reason.
   struct HostLossTracker: Sendable {
     /// Pending departures, grouped by host and node.
     private var groups: [[RecentEvents.InstanceDeparture]] = []
-    /// When each host was last reported, to avoid a duplicate from every node.
+    /// The time at which each host was last reported, to avoid a duplicate from every node.
     private var lastReported: [NameID: Instant] = [:]
     private(set) var done: [Finding] = []
 

@@ -307,7 +307,7 @@ package struct NodeProblemFinder {
     if found[index].reporter != one.reporter { found[index].reporter = .none }
   }
 
-  /// Classifies a group of simultaneous member losses as node problems.
+  /// Classifies a group of member losses that overlap in time as node problems.
   private func problems(of group: [Finding], _ clusterState: ClusterState) -> [NodeProblem] {
     let pairs = Set(group.map(\.pair))
     let common = pairs.dropFirst().reduce(pairs.first ?? []) { $0.intersection($1) }

@@ -36,9 +36,10 @@ package struct NodeRules: Detector {
     var silent: SilenceOnset?
     /// True if a log that would show a network partition begins only after a silence.
     var hasLaterPartitionLog = false
-    /// When the node's access log begins, if one has been read.
+    /// The time at which the node's access log begins, if one has been read.
     var requestsSince = Instant.distantPast
-    /// When a peer first failed to reach the node or dropped it from its member list, since the node's last record.
+    /// The time at which a peer first failed to reach the node or dropped it from its member list, since the node's
+    /// last record.
     var missed: Instant?
 
     /// Fast path that records an ordinary event; returns false for the node's first event or one that ends a silence.

@@ -35,7 +35,7 @@ struct SlowNodeRules: Detector {
   private static let flush: Int64 = 12_000
 
   private struct TimerRun: Sendable {
-    /// When the task was due.
+    /// The time at which the task was due.
     var due: Instant
     var line: Citation
     var lateBy: Int64
@@ -57,7 +57,7 @@ struct SlowNodeRules: Detector {
     var isAlone: Bool
   }
   private struct TimerHistory: Sendable {
-    /// When each timer task last ended, by its logged name.
+    /// The time at which each timer task last ended, by its logged name.
     var ended: [NameID: Instant] = [:]
     var runs: [TimerRun] = []
     var slow: SlowPeriod?

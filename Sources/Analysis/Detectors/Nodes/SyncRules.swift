@@ -175,7 +175,7 @@ struct ClientCopyRules: Detector {
   /// The dropped clients that their owner still holds, and when it released each of the others.
   private var held: [ClientID: DroppedClientCopy] = [:]
   private var released: [ClientID: Instant] = [:]
-  /// When each node last logged a sync attempt, successful or not.
+  /// The time at which each node last logged a sync attempt, successful or not.
   private var sent: ContiguousArray<Instant> = []
 
   mutating func prepare(nodeCount: Int) {

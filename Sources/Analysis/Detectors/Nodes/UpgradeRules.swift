@@ -38,7 +38,7 @@ struct UpgradeRules: Detector {
   private var lines: [Citation] = []
   private var isMixed: Bool { releases.count > 1 }
   private var isOwn = false
-  /// When the cluster began to run mixed versions.
+  /// The time at which the cluster began to run mixed versions.
   private var since: Instant?
   private var compared = Instant.distantPast
   /// True if a version was logged since the last comparison.

@@ -110,7 +110,7 @@ package struct LastRequestAudit {
       && clusterState.allNodes.allSatisfy { clusterState.state(of: $0).processStart > operation.span?.to ?? end }
   }
 
-  /// When a later request superseded an operation, or nil.
+  /// The time at which a later request superseded an operation, or nil.
   ///
   /// It must target the same instance or, if the operation missed, the same address.
   private func replacement(of operation: Operation, _ rule: Rule) -> Instant? {
@@ -280,7 +280,7 @@ package struct LastRequestAudit {
     return (wasDone ? .neverArrived : .withoutEffect, nil)
   }
 
-  /// Drops reappearances that an equal number of simultaneous writes explains.
+  /// Drops the issues for reappeared instances if as many write requests at that time may have put them online.
   ///
   /// With fewer writes, all are kept as uncertain, since the unexplained one cannot be identified.
   private mutating func explainReturns() {

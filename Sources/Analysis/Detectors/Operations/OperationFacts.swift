@@ -5,7 +5,7 @@ struct OperationFacts {
   /// The replay of the operation's service on each node.
   let replays: [ServiceReplay]
   var effects: [OperationEffect]
-  /// End of the operation's observation window.
+  /// The time until which the operation's effects are tracked.
   var end: Instant
   /// Beats of the instance that began after the operation ended, oldest first.
   var beats: [HeartbeatCollector.ObservedHeartbeat] = []
@@ -15,18 +15,18 @@ struct OperationFacts {
   var compensation: (beat: HeartbeatCollector.ObservedHeartbeat, post: RecentRegistrations.HTTPRegistration)?
   /// The `Remove expired metadata` lines for this instance within the window.
   var forgotten: [RecentEvents.ServerAction] = []
-  /// Removals by a server within the window, because no heartbeat came.
+  /// Removals of the instance for missing heartbeats while the operation's effects were tracked.
   var expiries: [RecentEvents.ServerAction] = []
-  /// Changes of the member list within ± 30 s.
+  /// Changes of the member list within 30 s of the operation.
   var memberChanges: [Membership.MemberListChange] = []
   /// True if any request that brought the instance back would be visible in the logs.
   ///
   /// Every access log (for gRPC, the log of the node with the connection) must cover the time until the return, with no
   /// unidentified write before it.
   var requestsAreKnown = true
-  /// Effects on which the instance came back within the window.
+  /// The operation's effects on those nodes that listed the instance again.
   var returned: [OperationEffect] { effects.filter { $0.back != nil } }
-  /// When the instance first reappeared, if it did.
+  /// The time at which the instance first reappeared, if it did.
   var firstReturn: Instant? { effects.compactMap { $0.back?.changedAt }.min() }
   /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
@@ -195,7 +195,7 @@ struct OperationFacts {
     }
   }
 
-  /// Ends a removal's observation window when the provider deliberately registers again, which is not a reappearance.
+  /// Stops tracking a removal's effects once the provider deliberately registers again, which is not a reappearance.
   private mutating func endAtOwnRegistration(_ clusterState: ClusterState) {
     var limit = end
     if operation.via == .grpc {
@@ -256,7 +256,7 @@ struct HeartbeatCollector: Sendable {
   /// One heartbeat, on the reference clock.
   struct ObservedHeartbeat: Sendable {
     var node: NodeID
-    /// Earliest begin and latest end.
+    /// The earliest time at which the heartbeat request began, and the latest at which it ended.
     var from: Instant
     var to: Instant
     /// True if the response size indicates "unknown instance".

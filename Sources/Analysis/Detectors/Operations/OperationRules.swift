@@ -1,4 +1,5 @@
-/// Evaluates each operation after its observation window: its effects, their causes and the resulting findings.
+/// Evaluates each operation once the time for tracking it has passed: its effects, their causes and the resulting
+/// findings.
 ///
 /// The result is a pure function of the operation and the cluster state, so a live run can ask at any time and ends up
 /// with the batch result.
