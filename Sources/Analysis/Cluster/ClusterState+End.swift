@@ -211,7 +211,8 @@ extension ClusterState {
     }.min { $0.rawValue < $1.rawValue }
   }
 
-  /// A counter that increases with every observation of the service.
+  /// A counter that increases with every logged change or push of the service, so that callers can skip unchanged
+  /// services.
   package func changes(of service: ServiceID) -> Int {
     (viewsOfService[service] ?? []).reduce(0) { $0 &+ views.newestRow(Int($1)) }
   }

@@ -17,7 +17,7 @@ extension ClusterState {
     return Int(viewIndex[key])
   }
 
-  /// Whether a line of `node` said that `client` publishes anything.
+  /// True if `node` has logged that `client` registered an instance of any service.
   package func hasPublished(_ client: ClientID, on node: NodeID) -> Bool {
     !servicesByClient[Int(node.rawValue)].isNew(client)
   }
@@ -35,7 +35,7 @@ extension ClusterState {
       .sorted { $0.node < $1.node }
   }
 
-  /// Each node's lists of a service with an unexplained size change from `since` on.
+  /// The instance lists of a service, on all nodes, whose size changed for no known reason at or after `since`.
   /// - Complexity: O(observations kept of that service)
   func unexplained(_ service: ServiceID, since: Instant) -> [ServiceReplay.UnexplainedListChange] {
     let open = operations.switches(of: service)

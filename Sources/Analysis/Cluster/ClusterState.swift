@@ -28,7 +28,7 @@ package final class ClusterState {
   private(set) var views = ServiceViews()
   /// Index in `views`, by service id × (nodes + 1) + node id; -1 when there is none.
   private(set) var viewIndex: [Int32] = []
-  /// Views by service, for all nodes.
+  /// For each service, the indices in `views` of every node's view of it.
   private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
   private(set) var servicesByClient: [ServicesByClient]
   /// Recent HTTP registrations.

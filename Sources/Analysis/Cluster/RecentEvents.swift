@@ -90,7 +90,7 @@ package struct RecentEvents: Sendable {
     let path: NameID
   }
 
-  /// `client … is invalid, get new client from …`: a copy installed from a peer.
+  /// Client copies that a node took over from a peer, logged as `client … is invalid, get new client from …`.
   package var installed: [ServerAction] = []
   /// Lines with `remove instance from non-exist client`.
   package var unknownRemovals: [ServerAction] = []

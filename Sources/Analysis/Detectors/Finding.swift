@@ -3,7 +3,7 @@ package struct Finding: Sendable {
   package var rule: Rule
   package var severity: Severity
   package var verdict: Certainty
-  /// Start and end on the reference clock.
+  /// Start and end of the problem on the reference clock.
   package var began: Instant
   package var ended: Instant
   /// Whether the problem is over; nil if unknown or not applicable.

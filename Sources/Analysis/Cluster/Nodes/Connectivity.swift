@@ -2,7 +2,7 @@
 ///
 /// A node that misses a change logs nothing about it. These periods turn that silence into evidence.
 package struct Connectivity: Sendable {
-  /// A run of failures with no long gap between them.
+  /// A series of failed raft pre-votes or member reports for one node, with no long gap between them.
   package struct Outage: Sendable {
     package let first: Citation
     fileprivate var last: Instant
@@ -65,7 +65,7 @@ package struct Connectivity: Sendable {
     if isActive { outages[index].failuresWhileActive += 1 }
   }
 
-  /// The period without a leader of the metadata group that `node` was in at `moment`, as known at `now`.
+  /// The period around `moment` in which `node` had no leader for the instance metadata raft group, as known at `now`.
   package func raftOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
     leaderless[node]?.last {
       $0.first.at - Self.electionTimeoutMs <= moment && $0.first.at <= now

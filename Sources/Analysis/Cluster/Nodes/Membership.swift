@@ -2,7 +2,7 @@
 ///
 /// Read from `healthy server list changed` lines (`DistroMapper`) and, before the first of them, from `cluster.conf`.
 package struct Membership: Sendable {
-  /// One change of a node's list.
+  /// One change of a node's list of cluster members.
   package struct MemberListChange: Sendable {
     package var at: Instant
     package var node: NodeID
@@ -38,7 +38,7 @@ package struct Membership: Sendable {
     configuredHosts.formUnion(members.map { $0.prefix { $0 != ":" } })
   }
 
-  /// Whether `address` is certainly no member.
+  /// True if `address` certainly does not belong to a cluster member.
   ///
   /// A host name may stand for any address, so only IPv4 addresses are compared.
   func excludes(_ address: String) -> Bool {
@@ -65,7 +65,7 @@ package struct Membership: Sendable {
     if let first = changes.first, first.at < limit { changes.removeAll { $0.at < limit } }
   }
 
-  /// The list `node` works with, sorted; empty when not known.
+  /// The cluster members that `node` currently knows, sorted; empty if unknown.
   package func list(of node: NodeID) -> [String] { lists[Int(node.rawValue)] }
 
   /// The largest size of any node's member list, now or in a retained change.
@@ -78,7 +78,7 @@ package struct Membership: Sendable {
     changes.filter { $0.at >= from && $0.at <= to }
   }
 
-  /// The address of the owner of `tag` as `node` sees it, nil when its list is not known.
+  /// Address of the member that `node` considers responsible for `tag`, a service name or `ip:port`; nil if unknown.
   package func owner(of tag: String, seenBy node: NodeID) -> String? {
     Membership.owner(of: tag, among: lists[Int(node.rawValue)])
   }

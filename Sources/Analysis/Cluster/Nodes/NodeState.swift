@@ -81,7 +81,8 @@ package struct NodeState: Sendable {
   /// True if the node's access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
-  /// True if push lines give the published instance count as well as the delivered one (2.1.1 and later).
+  /// True if push lines give the number of registered instances as well as the number sent to the subscriber (2.1.1 and
+  /// later).
   package private(set) var pushesSizes = false
 
   /// The clients connected directly to this node, recognised by a `connect` line with no sync from a peer before it.

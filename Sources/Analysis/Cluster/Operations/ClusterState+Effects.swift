@@ -134,7 +134,7 @@ extension ClusterState {
     return state.end(of: .namingPush) >= moment
   }
 
-  /// Whether times of the two nodes can be compared: the clocks of both are bounded.
+  /// True if timestamps of the two nodes can be compared, because the range of each one's clock skew is known.
   func isOrdered(_ one: NodeID, _ other: NodeID) -> Bool {
     one == other || clock(one) != nil && clock(other) != nil
   }
@@ -321,7 +321,7 @@ package struct OperationEffect: Sendable {
   package var basis: VisibilityTransition.EvidenceKind?
   package var reason: Reason?
   package var evidence: [Citation] = []
-  /// The transition by which the instance was listed again within the operation's window.
+  /// The transition by which the instance was listed again while the operation's effects were tracked.
   @Boxed package var back: VisibilityTransition?
   /// The transition that hid or removed the reappeared instance; nil if it stayed listed.
   @Boxed package var backEnded: VisibilityTransition?

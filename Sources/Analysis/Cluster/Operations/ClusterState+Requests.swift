@@ -217,7 +217,7 @@ extension ClusterState {
   /// The effect of an offline whose instance left before the change was seen.
   private func left(_ observed: NodeEvidence, _ gone: VisibilityTransition) -> OperationEffect {
     let lists = observed.replay.lists(of: observed.operation)
-    // Seen in a list that was due, on 1.x by the time alone.
+    // The old state counts as seen once a list should have shown the change; on 1.x the elapsed time is enough.
     let known =
       observed.replay.isV1 ? observed.operation.span.map { $0.to + OperationPushes.due } : lists.due?.at
     // A new subscriber gets a list at once. So the recipient of the list without the instance subscribed earlier and

@@ -37,7 +37,8 @@ extension ClusterState {
     }
   }
 
-  /// Completes writes known only by client address with the instance that a line has since named at that address.
+  /// Fills in the instance of writes for which only the client's IP address was known, once a line names an instance
+  /// there.
   private func nameWrites() {
     guard !namedLately.isEmpty else { return }
     for id in operations.unnamed where namedLately.contains(operations[id].service) {
@@ -310,7 +311,7 @@ extension ClusterState {
     }
   }
 
-  /// The address that a failed request was forwarded to without an answer; nil where none was.
+  /// Address of the peer that did not answer when a failed request was forwarded to it; nil if there is none.
   private func lostTarget(of span: Operation.ProcessingPeriod) -> String? {
     recent.lostForwards.first {
       $0.node == span.node && $0.at >= span.from && $0.at <= span.to

@@ -75,7 +75,7 @@ package final class OperationStore {
     return earliest
   }
 
-  /// The time up to which a service's observations may be folded into the base state.
+  /// The time up to which a service's observations may be merged into its `ServiceView.base` and discarded.
   ///
   /// An operation needs those of the `ServiceView.retentionMs` before it.
   func foldLimit(_ service: ServiceID, at moment: Instant) -> Instant {

@@ -49,9 +49,10 @@ extension ServiceReplay {
     }
   }
 
-  /// Marks the target of a due offline as unknown, since a list may lack it instead of `newcomer`.
+  /// Marks the visibility of a pending offline's target as unknown, since the instance missing from a list may be that
+  /// target rather than `newcomer`.
   ///
-  /// Returns false if there is none.
+  /// Returns false if there is no such offline.
   private mutating func doubtDueOffline(
     besides newcomer: ClientID, _ list: ServiceObservation, _ names: SymbolTable
   ) -> Bool {

@@ -153,13 +153,13 @@ package struct ServiceReplay: Sendable {
   /// True if no line of this node names a publisher of the service.
   var namesNoPublisher: Bool { transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty }
 
-  /// The node holds an instance that is not known to be offline.
+  /// True if the node holds an instance that is not known to be offline.
   var offersAny: Bool {
     state.clients.count(of: .hidden) < state.clients.count
       || state.instances.values.contains { $0 != .hidden }
   }
 
-  /// The node keeps this service as 1.x data.
+  /// True if the node stores this service as 1.x data.
   var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
 
   /// Sorts changes by time, then by logged client id.

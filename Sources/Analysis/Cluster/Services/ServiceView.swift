@@ -33,7 +33,7 @@ package struct ServiceView: Sendable {
     /// Clients added or removed since the list was last rebuilt, with the observation that said so.
     var added = IDMap<ClientID, PendingChange>()
     var removed = IDMap<ClientID, PendingChange>()
-    /// Lower bound for the times of the entries in `added` and `removed`.
+    /// A time no later than any entry in `added` and `removed`, used to skip the search for stale entries.
     var pendingSince = Instant.distantFuture
     /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
     package var remembered: Set<NameID> = []
@@ -48,7 +48,7 @@ package struct ServiceView: Sendable {
 
   package enum Visibility: BitwiseCopyable, Sendable { case shown, hidden, unknown }
 
-  /// Folds the observations that `body` applies into the base.
+  /// Merges the observations that `body` replays into the base state, so that they can be discarded.
   mutating func fold(
     _ replay: inout ServiceReplay, _ operations: [ServiceReplay.OpenOperation], _ body: (inout ServiceReplay) -> Void
   ) {
@@ -85,7 +85,8 @@ extension ServiceViews {
   struct PackedObservation: BitwiseCopyable, Sendable {
     let record: PackedCitation
     let kind: ServiceObservation.Kind
-    /// The raw value of `ObservationFlags`, plus 128 once the row is folded.
+    /// The raw value of `ObservationFlags`, with the top bit (128) set once the observation is merged into the base
+    /// state.
     var marks: UInt8
     let view: UInt32
     /// Distance in the queue to the previous observation of the same service view; 0 for the first.
@@ -96,7 +97,7 @@ extension ServiceViews {
     /// Delay from the change to its log record, in ms.
     private let lag: Int32
 
-    /// The time at which its record was written, on the reference clock.
+    /// The time at which the observation's log record was written, on the reference clock.
     var cited: Instant { record.at }
     var at: Instant { cited - Int64(lag) }
     var isFolded: Bool { marks & 128 != 0 }

@@ -21,7 +21,7 @@ package struct ServiceViews: Sendable {
   private static let parts = 10
   /// One queue of observations per partition; a view uses its index modulo `parts`.
   private var rows = ContiguousArray(repeating: Queue<9, PackedObservation>(), count: parts)
-  /// The time at which each partition was last folded.
+  /// The time at which each partition's old observations were last merged into the base states.
   private var foldedAt = ContiguousArray(repeating: Instant.distantPast, count: parts)
   /// A summary of each view's latest observations.
   private var newest: ContiguousArray<ViewSummary> = []
@@ -180,10 +180,10 @@ package struct ServiceViews: Sendable {
     }
   }
 
-  /// Interval between two folds of the same view, in ms.
+  /// Interval at which a view's old observations are merged into its base state, in ms.
   private static let round = Int64(parts) * 1000
 
-  /// The time at which the least recently folded partition was folded.
+  /// The time of the last `fold` for the partition that has waited longest for its next one.
   var foldedAtLeast: Instant { foldedAt.min() ?? .distantPast }
 
   private mutating func fold(part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable) {
@@ -221,7 +221,7 @@ package struct ServiceViews: Sendable {
     rows[part].drop(before: leading)
   }
 
-  /// Folds the observations of a view that are due.
+  /// Merges those observations of a view that are old enough into its base state.
   private mutating func fold(
     _ view: Int, _ due: borrowing RowsByView, _ range: Range<Int>, _ replay: inout ServiceReplay,
     _ operations: OperationStore, _ names: SymbolTable, at now: Instant
@@ -244,7 +244,7 @@ package struct ServiceViews: Sendable {
     held[view].sort { $0.at < $1.at }
   }
 
-  /// Folds the retained observations of a view that no operation needs any more.
+  /// Merges the retained observations of a view into its base state once no operation needs them.
   private mutating func release(
     _ view: Int, _ replay: inout ServiceReplay, at now: Instant, _ operations: OperationStore,
     _ names: SymbolTable

@@ -143,7 +143,7 @@ package struct VisibilityHistory: Sendable {
 
   // MARK: record
 
-  /// Records the history for operations whose windows ended at `second`, before the cluster state drops it.
+  /// Records the history for operations whose tracking ended at `second`, before the cluster state drops it.
   ///
   /// The effects determine whether an instance is unusual. If `second` is nil, recording is left to `finish`.
   package mutating func record(

@@ -3,7 +3,7 @@
 /// A client fetches five times a second if its checksum never matches the node's, and every few seconds if a required
 /// configuration does not exist. A normal start fetches each one once.
 struct ConfigRules: Detector {
-  /// Minimum fetches per minute that count as a loop.
+  /// Minimum fetches per minute of one configuration that count as a loop.
   var loop: Int64 = 120
   /// Minimum fetches per minute for a configuration that does not exist.
   var missing: Int64 = 10

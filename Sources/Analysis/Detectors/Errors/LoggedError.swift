@@ -43,7 +43,7 @@ package struct LoggedError: Sendable {
   var isPeerSelf = false
   /// True if a standalone node logged the error.
   var isStandalone = false
-  /// Whether the logs show a cluster, so that advice for a single server does not apply.
+  /// True if the logs show a cluster, so that advice for a standalone node does not apply.
   package var isInCluster = false
   /// The peer address in the line or its reason; empty if there is none.
   var peer = ""

@@ -31,7 +31,7 @@ package struct LoggedErrorRules: Detector {
     var peerNode: NodeID
     /// Whether the peer that the line or its reason names is the node itself.
     var isOfItself: Bool
-    /// Whether its node ran standalone.
+    /// True if the node that logged the error ran standalone.
     var isAlone: Bool
     /// The peer address in the line or its reason; empty if there is none.
     var unreached: String
@@ -45,7 +45,7 @@ package struct LoggedErrorRules: Detector {
   private var episodes = EpisodeTracker<EpisodeKey, ErrorEpisode>()
   /// The last pause between two episodes, in ms.
   private var pauses: [EpisodeKey: Int64] = [:]
-  /// By node and raft group, when the node last named a leader of it.
+  /// The time at which each node last logged a leader for each raft group.
   private var elected: [[Int]: Instant] = [:]
   /// The application logs that record starts.
   private var withStarts: Set<SourceID> = []

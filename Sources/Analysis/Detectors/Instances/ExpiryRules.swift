@@ -47,8 +47,9 @@ struct ExpiryRules: Detector {
   /// Allows for whole-second timestamps and clock uncertainty.
   private static let oneBeat: Int64 = 1_500
 
-  /// Size at which deregistrations older than any retained heartbeat are pruned; then reset to twice the remaining
-  /// count.
+  /// Number of stored deregistrations at which those older than any retained heartbeat are dropped.
+  ///
+  /// It is then set to twice the remaining count, so that pruning stays rare.
   private var pruneThreshold = 1_024
 
   /// The time at which a removal was last reported, by instance and node.

@@ -1,4 +1,4 @@
-/// Detects `ghost-instance`: an ephemeral instance has stopped sending heartbeats, but no server removes it.
+/// Detects `ghost-instance`: an ephemeral instance has stopped sending heartbeats, but no node removes it.
 ///
 /// Either it has no check task, or the check runs every 5 s and the removal fails. Instances of gRPC clients never
 /// qualify: they send no heartbeats and leave with their connection. Missing lines count only if the access log and
@@ -63,7 +63,9 @@ struct GhostRules: Detector {
   private var checksAreOff = false
   private var done: [Finding] = []
   private var loops = EpisodeTracker<InstanceOnNode, RemovalLoop>()
-  /// Size at which ended loops with too few removals are pruned; then reset to twice the remaining count.
+  /// Number of tracked removal loops at which ended ones with too few removals are dropped.
+  ///
+  /// It is then set to twice the remaining count, so that pruning stays rare.
   private var pruneThreshold = 4_096
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {

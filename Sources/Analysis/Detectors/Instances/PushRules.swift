@@ -4,7 +4,7 @@
 /// `PushConfig.pushTaskRetryDelay`). A dead subscriber is dropped with its connection, so only several consecutive
 /// failures are significant.
 struct PushRules: Detector {
-  /// Minimum number of consecutive failures to report.
+  /// Minimum number of consecutive failed pushes to one subscriber to report.
   ///
   /// A dying subscriber causes one or two before its connection closes.
   var minCount: Int64 = 3

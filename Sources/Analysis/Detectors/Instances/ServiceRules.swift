@@ -295,7 +295,9 @@ extension ServiceRules {
     private var flappings: [FlappingEpisode] = []
     /// Index in `flappings` of each service's latest episode.
     private var latest: [ServiceID: Int] = [:]
-    /// Size at which expired series are pruned; then reset to twice the remaining count.
+    /// Number of tracked departure series at which expired ones are dropped.
+    ///
+    /// It is then set to twice the remaining count, so that pruning stays rare.
     private var pruneThreshold = 65_536
 
     /// Maximum number of instances named per service.

@@ -16,7 +16,7 @@ package struct NodeProblem: Sendable {
     case slow
     /// A node's logs pause while it works: its disk is full, or a file was lost.
     case logHole = "log-hole"
-    /// A node does not fit its peers' lists, or announces an address that none of them knows.
+    /// A node does not match its peers' member lists, or announces an address that none of them knows.
     case misconfigured
   }
 
@@ -59,7 +59,7 @@ package struct NodeProblem: Sendable {
     }
   }
 
-  /// True if its nodes cannot reliably make or receive changes.
+  /// True if the affected nodes cannot reliably make or receive changes to instances.
   package var blocksChanges: Bool { kind != .slow && kind != .logHole }
 
   /// True if the problem and the finding overlap in time.

@@ -5,7 +5,7 @@ package struct NodeRules: Detector {
   /// Nodes write something every 3 s from 2.0 on (connection check) and at least every
   /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/nacos.md, Logs).
   package var minSilenceMs: Int64 = 9_000
-  /// A silence must be this many times the node's own longest ordinary one.
+  /// Factor by which a silence must exceed the node's longest normal gap between records to be reported.
   package var times: Int64 = 2
   /// Longest gap between records that counts as a node's normal cadence rather than a stall, in ms.
   package var ordinary: Int64 = 8_000
@@ -124,7 +124,9 @@ package struct NodeRules: Detector {
     }
   }
 
-  /// Whether all nodes stopped writing together, and the others resumed less than one start ago: machines do not wake in step.
+  /// True if all nodes stopped logging together and the others resumed more recently than a start takes.
+  ///
+  /// Machines do not wake from sleep at the same moment.
   private func isResuming(_ life: NodeActivity, since last: Citation, at second: Instant, _ clusterState: ClusterState)
     -> Bool
   {

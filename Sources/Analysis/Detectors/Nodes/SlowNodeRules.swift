@@ -14,11 +14,11 @@ struct SlowNodeRules: Detector {
   /// A healthy node takes a few ms.
   var longest: Int64 = 500
 
-  /// The interval between two runs of a server's timer task, in ms.
+  /// The interval between two runs of a node's timer task, in ms.
   private static let intervalMs: Int64 = 3_000
   /// Length of the sliding window, in ms: ten runs of each task.
   private static let windowMs: Int64 = 32_000
-  /// Minimum number of runs, and of late runs, for a conclusion.
+  /// Minimum number of timer task runs, and of late runs, needed to call a node slow.
   private static let minRuns = 10
   private static let minLateRuns = 7
   /// The timer resolution of Windows, in ms.
@@ -51,7 +51,7 @@ struct SlowNodeRules: Detector {
     var longest: Int64 = 0
     /// The time up to which requests have been searched for the slowest one.
     var searched: Instant
-    /// True for a standalone server.
+    /// True for a standalone node.
     ///
     /// On a desktop, late tasks alone only indicate power saving or other load.
     var isAlone: Bool
@@ -61,7 +61,7 @@ struct SlowNodeRules: Detector {
     var ended: [NameID: Instant] = [:]
     var runs: [TimerRun] = []
     var slow: SlowPeriod?
-    /// Runs that began on time, and those that began up to a tick late.
+    /// Number of timer task runs that began on time, and of those late by at most the Windows timer resolution.
     var punctual = 0
     var ticked = 0
 

@@ -5,7 +5,7 @@ struct CauseAnalysis {
   let facts: OperationFacts
   /// Whether the executing node owns the instance as its member list says; nil when not known.
   let executedByOwner: Bool?
-  /// A live gRPC client of the same address publishes the service.
+  /// True if a live gRPC client at the instance's address publishes the service.
   let grpcPublisher: Bool
   /// `remove instance from non-exist client` on the executing node.
   let unknownClient: Citation?
@@ -46,7 +46,7 @@ struct CauseAnalysis {
   let wasThere: Certainty?
   var backEvidence: [Citation] { returned.flatMap { $0.back?.evidence ?? [] } }
 
-  /// The last registration between the operation and the return.
+  /// The last HTTP registration between the operation and the instance's reappearance.
   private var postBeforeReturn: RecentRegistrations.HTTPRegistration? {
     let first = facts.firstReturn ?? facts.end
     return facts.posts.last { $0.began > facts.span.from && $0.began <= first + 1_500 }

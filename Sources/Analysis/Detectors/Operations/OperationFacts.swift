@@ -13,7 +13,7 @@ struct OperationFacts {
   var posts: [RecentRegistrations.HTTPRegistration] = []
   /// A heartbeat answered with "unknown instance", and the registration that immediately followed.
   var compensation: (beat: HeartbeatCollector.ObservedHeartbeat, post: RecentRegistrations.HTTPRegistration)?
-  /// The `Remove expired metadata` lines for this instance within the window.
+  /// The `Remove expired metadata` lines for this instance while the operation's effects were tracked.
   var forgotten: [RecentEvents.ServerAction] = []
   /// Removals of the instance for missing heartbeats while the operation's effects were tracked.
   var expiries: [RecentEvents.ServerAction] = []
@@ -33,7 +33,7 @@ struct OperationFacts {
   let isV1: Bool
   /// True if the node's Nacos version forwards such writes, even if the forwarded copy was not seen.
   let isForwarded: Bool
-  /// Some node's access log was read.
+  /// True if the access log of at least one node was read.
   let hasAccess: Bool
   /// True if every node's access log continues for two heartbeats after the operation.
   ///
@@ -61,7 +61,7 @@ struct OperationFacts {
   }
   /// True if the logs that show the operation all end too early to show the instance reappearing.
   private(set) var isReturnUnseen = false
-  /// Nodes that had a subscriber to push the change to, and pushed nothing in time, while other nodes show it.
+  /// Nodes that did not push the change to their subscribers in time, although other nodes show it.
   private(set) var unlisted: [NodeID] = []
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/nacos.md, Delays).
   var limit: Int64 { isV1 ? 5_000 : 3_000 }

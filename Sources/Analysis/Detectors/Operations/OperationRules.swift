@@ -11,7 +11,7 @@ package struct OperationRules: Detector {
   package var splitLimit: Int64 = 10_000
 
   private var next = 0
-  /// Beats of the instances of open operations, by operation.
+  /// The heartbeats collected for the instance of each open operation, by operation id.
   private var watches: [Int: HeartbeatCollector] = [:]
   private var nextCollect = Instant.distantPast
   package private(set) var results: [OperationResult] = []
@@ -21,7 +21,7 @@ package struct OperationRules: Detector {
   /// Does nothing, because the cluster state turns events into operations.
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
 
-  /// Judges the operations whose window has passed.
+  /// Evaluates the operations whose effects are no longer tracked.
   ///
   /// Call before the cluster state drops their observations.
   package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
@@ -89,7 +89,8 @@ package struct OperationRules: Detector {
     return copy.results
   }
 
-  /// A number that changes when a finding about an operation comes, goes, worsens or heals, not when an operation's window ends.
+  /// A hash that changes when a finding about an operation appears, disappears, worsens or heals, but not when the
+  /// tracking of an operation ends.
   /// - Complexity: O(open operations)
   package func fingerprint(_ clusterState: ClusterState) -> Int {
     pending(clusterState).reduce(finishedFingerprint) { $0 &+ $1.fingerprint }
@@ -294,7 +295,7 @@ package struct OperationRules: Detector {
     }.suffix(3).map(\.citation)
   }
 
-  /// Console pages of the service that were read on a node after the operation and before that node showed it.
+  /// Reads of the service's console page that a node answered after the operation but before it showed the change.
   func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis.StaleRead] {
     guard facts.operation.status < 400 else { return [] }
     var found: [CauseAnalysis.StaleRead] = []
