@@ -18,7 +18,8 @@ struct ActiveAlerts: AlertFeed {
   private var pacing: AlertRateLimiter
   private var lastRound: Int64 = .min / 2
   private var since: Int64 = 0
-  /// The revision numbers and dropped count of the alerts being sent, or nil if no request is in flight.
+  /// The revision numbers of the alerts being sent, and how many dropped alerts that request reports; nil if no request
+  /// is in flight.
   private var sending: (numbers: [Int], leftOut: Int)?
   private var number = 0
 
@@ -43,11 +44,11 @@ struct ActiveAlerts: AlertFeed {
     var start: Int64
     var end = AlertEnd.none
     var isSent = false
-    /// True if the alert was delivered at least once.
+    /// True if Alertmanager has accepted the alert at least once.
     var wasDelivered = false
-    /// A revision number that changes with every update of the alert.
+    /// A revision number that changes with every update, so that an alert updated during a request is sent again.
     var number: Int
-    /// When the finding disappeared from the reports, or nil while it is present.
+    /// The time at which the finding disappeared from the reports, or nil while it is present.
     var missing: Int64?
   }
 

@@ -12,7 +12,7 @@ package final class AlertDispatcher {
   /// True if the persistent state has changed since the caller last reset this flag.
   package var isChanged = false
 
-  /// How long a command may take, in ms; curl has limits of its own.
+  /// How long the process that sends an alert may run before it is terminated, in ms; curl has limits of its own.
   private static let commandTimeoutMs: Int64 = 60_000
 
   /// The maximum number of ongoing findings tracked per receiver.
@@ -221,9 +221,10 @@ struct AlertQueue: AlertFeed {
   private var bytes = 0
   private var leftOut = 0
   private var pacing: AlertRateLimiter
-  /// When the oldest waiting change was queued.
+  /// The time at which the oldest waiting change was queued.
   private var since: Int64 = 0
-  /// The numbers of changes and dropped changes in the message being sent, or nil if there is none.
+  /// How many changes of findings the message being sent contains, and how many dropped ones it reports; nil if none is
+  /// being sent.
   private var sending: (changes: Int, leftOut: Int)?
 
   private let capacityBytes: Int

@@ -93,9 +93,9 @@ package struct AlertChange: Sendable, Equatable {
   /// The rule id, or the kind of node problem.
   package var rule = ""
   package var severity = Report.Severity.info
-  /// When the finding began, in ms since the epoch.
+  /// The time at which the finding began, in ms since the epoch.
   package var at: Int64?
-  /// The start time in the nodes' zone, such as `07:12:58`; not persisted, so UTC is shown after a restart.
+  /// The start time in the nodes' time zone, such as `07:12:58`; not persisted, so UTC is shown after a restart.
   package var time: String?
   /// Whether the problem has ended; nil for a one-off event.
   package var isOver: Bool?
@@ -191,7 +191,7 @@ protocol AlertFeed: Sendable {
   mutating func recordOutcome(_ outcome: DeliveryOutcome, now: Int64) -> Int
   /// The earliest time at which `next` may return a message, or nil if nothing is pending.
   var due: Int64? { get }
-  /// The number of changes not yet delivered.
+  /// The number of changes of findings that the alert receiver has not accepted yet.
   var waiting: Int { get }
   func encode(_ writer: inout StateWriter)
   mutating func decode(_ reader: inout StateReader) throws(CheckpointError)

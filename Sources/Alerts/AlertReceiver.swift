@@ -164,9 +164,9 @@ package enum AlertPreset: String, Sendable, CaseIterable {
 
 enum DeliveryOutcome: Sendable, Equatable {
   case delivered
-  /// Delivery failed but can be retried; holds the reason and the minimum delay in ms.
+  /// Sending the alert failed but can be retried; holds the reason and the minimum delay before the retry, in ms.
   case later(Report.Text, Int64 = 0)
-  /// The message was rejected, and a retry would be too.
+  /// The receiver rejected the message and would also reject a retry.
   case refused(Report.Text)
 }
 

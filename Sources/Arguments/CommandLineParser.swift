@@ -10,7 +10,7 @@ struct CommandLineParser {
   private var words: ArraySlice<String>
   /// The operands; `literal` marks those after `--`, which cannot be a command.
   private var operands: [(word: String, literal: Bool)] = []
-  /// Options in the order given, as typed, for the check against the command.
+  /// The options in the order and spelling given, kept to check later that the command accepts them.
   private var typed: [(spec: OptionSpec, spelling: String)] = []
   private var given: [String: [String]] = [:]
   private var negated: Set<String> = []

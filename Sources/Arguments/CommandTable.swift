@@ -50,14 +50,14 @@ package struct CommandSpec: Sendable {
   package var details: Bilingual = ("", "")
   /// The `--format` values that the command accepts.
   package var formats: [String] = []
-  /// Command lines without the name of the program.
+  /// Example command lines for the help text, without the name of the program.
   package var examples: [String] = []
 
   /// The full command name, such as `patterns check`.
   package var name: String { words.joined(separator: " ") }
 }
 
-/// One row of the option table: how an option is spelled, what it takes, and what `--help` says of it.
+/// The definition of a command-line option: its spelling, the value it takes, and its help text.
 package struct OptionSpec: Sendable {
   /// The long name without dashes: `fail-on`.
   ///

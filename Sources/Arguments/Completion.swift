@@ -149,7 +149,7 @@ package enum CompletionNameKind: String, Sendable, CaseIterable {
 private struct PartialCommandLine {
   /// The first word of the command; nil if none has been typed yet.
   var command: String?
-  /// The second word, of a command that has two.
+  /// The subcommand, such as `check` in `patterns check`.
   var verb: String?
   /// The number of operands after the command.
   var operands = 0

@@ -123,7 +123,7 @@ struct HelpFormatter {
     }.joined()
   }
 
-  /// Two columns, the second wrapped; a first one that is too wide has a line of its own.
+  /// Formats a name and its wrapped description side by side; a name that is too wide gets a line of its own.
   private func row(_ left: String, _ right: String, at column: Int) -> String {
     let indent = width - column < HelpFormatter.minColumnWidth ? min(column, 10) : column
     var lines = TextColumns.wrapped(right, indent: indent, width: width)

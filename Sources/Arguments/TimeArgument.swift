@@ -11,16 +11,16 @@ package import Analysis
 package enum TimeArgument: Sendable, Equatable {
   /// Milliseconds since the epoch.
   case instant(Int64)
-  /// A local time without a zone, in milliseconds since the epoch as if it were UTC.
+  /// A local time without a time zone, in milliseconds since the epoch as if it were UTC.
   case local(Int64)
   /// Milliseconds before the end of the logs.
   case before(Int64)
   /// Milliseconds since midnight on the day of the logs.
   case timeOfDay(Int64)
 
-  /// The timestamp syntax, capturing year, month, day, hour, minute, second, fraction and zone.
+  /// The timestamp syntax, capturing year, month, day, hour, minute, second, fraction and time zone.
   ///
-  /// A zone is allowed only with a date.
+  /// A time zone is allowed only with a date.
   private static let form = LineExpression(
     known: #"(?:(\d{4})-(\d\d)-(\d\d))?"#
       + #"(?:(?(1)[ Tt])(\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?(1)([Zz]|[-+]\d\d:?\d\d)?))?$"#)

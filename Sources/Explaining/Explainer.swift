@@ -9,7 +9,7 @@ package struct Explainer: ~Copyable {
   private let reading: RecordInterpreter
   private var pasted: PasteParser
   private var framer: RecordFramer
-  /// The number of lines passed to the framer.
+  /// The number of lines passed to the `RecordFramer`, used to map its line numbers back to those of the input.
   private var fedLines = 0
   private var fedBytes: Int64 = 0
   /// The input line numbers and cleanup details of the lines that the framer still holds, oldest first.

@@ -8,7 +8,7 @@ final class RecordInterpreter {
   struct OwnedRecord {
     var bytes: [UInt8]
     var record: Record
-    /// The line offset within the framed record from which this one was split.
+    /// The 0-based line at which this record begins in the pasted paragraph from which it was split.
     var line = 0
     var lineCount = 1
 
@@ -20,7 +20,7 @@ final class RecordInterpreter {
   private var neighbours: SimilarPatternFinder?
   /// The log that matched the previous line; tried first because consecutive lines usually share a log.
   private var latest = LogKind.namingServer
-  /// The writer of the record that is being explained.
+  /// Whether the record being explained comes from a Nacos server log or from an excerpt of unknown origin.
   private var source = NacosEvidence.Source.excerpt
   private static let node = NodeID(1)
 

@@ -9,7 +9,7 @@ package struct EventRow: Sendable {
   package var bound: (low: Int, high: Int)?
   /// The logged time, in milliseconds since the epoch on the node's own clock.
   package var written: Int64
-  /// Minutes by which the node's zone is east of UTC.
+  /// Minutes by which the node's time zone is east of UTC.
   package var zoneMinutes: Int
   package var node = ""
   package var log = ""
@@ -23,7 +23,7 @@ package struct EventRow: Sendable {
   package var pattern: String?
   package var facts: ResolvedEvent
 
-  /// Creates a row; the caller sets the location fields afterwards.
+  /// Creates an event for export; the caller sets its node, file and line afterwards.
   package init(at: Int64, written: Int64, zoneMinutes: Int, facts: ResolvedEvent) {
     self.at = at
     self.written = written
@@ -105,7 +105,7 @@ package enum EventColumns {
 
   static let numbers: Set<String> = ["at_ms", "low_ms", "high_ms", "line", "offset", "length"]
 
-  /// The row's column values, with control characters escaped.
+  /// The event's values in the order of `names`, with control characters escaped.
   static func values(_ outgoing: Redacted<EventRow>) -> [Value] {
     let row = outgoing.value
     func text(_ text: String?) -> Value { text.map { .text(Escaping.visible($0)) } ?? .null }
@@ -126,7 +126,7 @@ package enum EventColumns {
 }
 
 extension EventRow {
-  /// The logged time with the node's inferred zone, such as `2026-11-23T07:30:48.931+08:00`.
+  /// The logged time with the node's inferred time zone, such as `2026-11-23T07:30:48.931+08:00`.
   var writtenText: String {
     RFC3339.text(written + Int64(zoneMinutes) * 60_000).dropLast()
       + RFC3339.offset(minutes: zoneMinutes)

@@ -135,7 +135,7 @@ protocol AnalysisEngine {
 
 /// The result of `trace`: the log lines and timelines about one subject.
 struct TraceResult {
-  /// Sorted by time, node, log.
+  /// The log records and inferred facts about the subject, sorted by time, node and log.
   var rows: [Report.TraceRow]
   var timelines: [Report.Timeline] = []
   /// The full report, whose input problems and coverage determine the exit status.
@@ -175,7 +175,7 @@ struct PatternCheckResult: Sendable {
 struct FollowSession {
   /// Prints a new, worsened, healed or retracted finding with its evidence, best first.
   ///
-  /// Returns false if it was not delivered because the reader is slow or gone.
+  /// Returns false if it was not printed because the program that reads stdout is slow or gone.
   var reportChange: (Report.Finding, FindingLine.Change, [Report.Evidence]) -> Bool
   /// Rewrites the `-o` files with the current report.
   var publish: (Report) -> Void
@@ -185,7 +185,7 @@ struct FollowSession {
   var shouldStop: () -> Bool
   /// Returns true once for each request to reload the patterns.
   var shouldReload: () -> Bool = { false }
-  /// Receives the nodes before findings are printed, so that times can be shown in their zone.
+  /// Receives the nodes before findings are printed, so that times can be shown in their time zone.
   var setNodes: ([Report.Node]) -> Void = { _ in }
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?

@@ -18,7 +18,7 @@ struct EvidenceList {
 
   /// The maximum number of records listed; further citations are only counted.
   var maxCount = Int.max
-  /// Hashes of the records beyond the limit, which may far outnumber the listed ones.
+  /// Hashes of the cited records beyond `maxCount`, kept only to count them; they may far outnumber the listed ones.
   private var omittedHashes: Set<Int> = []
   /// The number of cited records omitted because of the limit.
   var leftOut: Int { omittedHashes.count }

@@ -6,7 +6,7 @@ import Analysis
 /// From 2.0 on they can still reset the weight to 1, so the command names it (docs/nacos.md, Offline).
 struct OfflineRequest {
   enum API {
-    /// 1.x, where PATCH keeps the weight.
+    /// The API of Nacos 1.x, where a PATCH request keeps the instance's weight.
     case v1KeepingWeight
     case v1
     /// The 3.x admin API, which needs a login even if clients do not.

@@ -2,7 +2,8 @@ import Analysis
 
 // The per-node visibility of instances that were removed or taken offline.
 extension ReportBuilder {
-  /// The visibility histories that are traced or have a change in the requested time range.
+  /// Keeps the histories of instances that `trace` asked for or whose visibility changed between `--since` and
+  /// `--until`.
   func inSpan(_ strips: [VisibilityHistory.InstanceHistory]) -> [VisibilityHistory.InstanceHistory] {
     guard since != nil || until != nil else { return strips }
     return strips.filter { one in

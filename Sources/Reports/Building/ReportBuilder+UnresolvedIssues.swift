@@ -4,7 +4,7 @@ import Analysis
 extension ReportBuilder {
   /// Converts an unresolved issue for the report.
   ///
-  /// `problems` are the sources of `report.disturbances`, in the same order.
+  /// `problems` are the sources of `report.nodeProblems`, in the same order.
   func unresolvedIssue(_ one: UnresolvedIssue, _ problems: [NodeProblem]) -> Report.UnresolvedIssue {
     var made = Report.UnresolvedIssue(
       kind: one.kind.rawValue, reason: one.reason.rawValue, isCertain: one.isCertain,

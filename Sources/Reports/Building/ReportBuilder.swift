@@ -11,13 +11,14 @@ package struct ReportBuilder {
   package var until: Instant?
   package var only: Set<String> = []
   package var skip: Set<String> = []
-  /// An example record for each unmatched line shape that has one, by index in `unmatched`.
+  /// An example record for each group of similar lines that matched no pattern, by index in `Report.unmatched`.
   package var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
   /// Error line counts by pattern; a pattern is listed as harmless if all its lines are suppressed.
   package var faults: [Report.PatternSummary] = []
   /// The maximum length of the lists of findings, operations and cited records.
   package var maxListLength = 100_000
-  /// Whether to list candidate causes even if none is possible; only the JSON report shows those.
+  /// Whether to list candidate causes even if none has a verdict of at least `possible`; only the JSON report shows
+  /// those.
   package var listsAllCauses = true
   /// The per-node visibility of removed or offline instances; `stripsLeftOut` counts the omitted instances.
   package var strips: [VisibilityHistory.InstanceHistory] = []
@@ -145,7 +146,8 @@ package struct ReportBuilder {
       && isInSpan(finding.began, finding.ended)
   }
 
-  /// True for an offline, online, delete, deregister, write or weight update, and for any cited operation.
+  /// True if the report lists the operation individually: an offline, online, delete, deregister, write or weight
+  /// update, or one that a finding cites.
   private func isListed(_ operation: Operation, _ cited: Set<RecordRef>) -> Bool {
     switch operation.kind {
     case .offline, .online, .delete, .deregister, .write, .update: true

@@ -46,19 +46,19 @@ package struct TimelineChart: Sendable, Equatable {
     /// The bars in time order: contiguous for an instance, and only the problem periods for a node.
     package var bars: [Bar]
     package var marks: [OperationMarker] = []
-    /// The number of other nodes merged into this track.
+    /// The number of other nodes that this track also represents because their bars look the same.
     package var others = 0
     /// The track's name, followed by the number of other merged nodes.
     var title: RichText { others > 0 ? "\(name) +\(others)" : name }
   }
 
-  /// The tracks of one instance.
+  /// The part of the chart that shows one instance, with a horizontal track for each node.
   package struct InstanceRow: Sendable, Equatable {
     /// The instance's `ip:port`.
     package var address: String
     package var service: String
     package var strips: [NodeTrack]
-    /// The number of similar instances merged into this row.
+    /// The number of similar instances that are not drawn because this one represents them.
     package var alike = 0
   }
 
@@ -91,9 +91,9 @@ struct ChartSelection {
     var wrong: Int64
     /// True if the instance is still wrongly listed at the end of the chart.
     var isOpen: Bool
-    /// When the instance was first removed or taken offline.
+    /// The time at which the instance was first removed or taken offline.
     var since: Int64
-    /// The number of similar instances merged into this one.
+    /// The number of similar instances that are not drawn because this one represents them.
     var alike = 0
   }
 

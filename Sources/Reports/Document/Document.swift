@@ -1,6 +1,6 @@
 /// A format-independent block of a document, such as a heading, paragraph or table.
 ///
-/// Its text is not escaped: `RichText` marks the untrusted parts, and each writer escapes them.
+/// Its text is not escaped: `RichText` marks the untrusted parts, and each output format escapes them.
 package enum DocumentBlock: Sendable, Equatable {
   /// A title; level 1 is that of the whole document.
   case heading(RichText, level: Int)
@@ -15,7 +15,8 @@ package enum DocumentBlock: Sendable, Equatable {
   case picture(TimelineChart)
   /// The lines that a document cites; `InlineElement.evidence` links to them.
   case evidence([CitedLine])
-  /// The only blocks that may differ between two runs over the same logs.
+  /// Details of the run, such as tool version and command line: the only blocks that may differ between two runs over
+  /// the same logs.
   case ofRun([DocumentBlock])
 
   /// All text in the block, in order, except cited lines and commands.

@@ -3,7 +3,8 @@ internal import Analysis
 /// Formatted inline text that distinguishes trusted from untrusted parts.
 ///
 /// In `"\(name) is gone"` the literal is trusted and `name` is not: an interpolated string may come from a log, a file
-/// name or the command line, so writers escape it. Trusted messages that are not literals come from `PackedBytes`.
+/// name or the command line, so each output format escapes it. Trusted messages that are not literals come from
+/// `Localizer`.
 package struct RichText: Sendable, Equatable {
   /// The segments of the text, in reading order.
   package private(set) var pieces: [InlineElement]
@@ -96,7 +97,7 @@ extension RichText: ExpressibleByStringInterpolation {
     package init(literalCapacity: Int, interpolationCount: Int) {}
 
     package mutating func appendLiteral(_ text: String) { phrase += RichText(own: text) }
-    /// Appends untrusted text, which writers escape.
+    /// Appends untrusted text, which each output format escapes.
     package mutating func appendInterpolation(_ text: String) { phrase += RichText(text) }
     package mutating func appendInterpolation(_ more: RichText) { phrase += more }
     package mutating func appendInterpolation(_ number: some BinaryInteger) {
@@ -130,7 +131,7 @@ extension Collection<RichText> {
 package enum InlineElement: Sendable, Equatable {
   /// Trusted text from the tool itself.
   case own(String)
-  /// Untrusted text from a log, a file name or the command line, which writers escape.
+  /// Untrusted text from a log, a file name or the command line, which each output format escapes.
   case foreign(String)
   /// Untrusted text that is shown verbatim as code.
   case code(String)
@@ -142,7 +143,7 @@ package enum InlineElement: Sendable, Equatable {
   case toned(RichText, SemanticColor)
 }
 
-/// A semantic colour, which each writer maps to an actual one.
+/// A semantic colour, which each output format maps to an actual one.
 package enum SemanticColor: Sendable {
   case critical, warning, notice
   case shown, gone, trouble

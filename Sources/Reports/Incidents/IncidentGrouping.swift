@@ -112,7 +112,8 @@ package enum IncidentGrouping {
 ///
 /// - Complexity: O(n) for n findings with few keys each
 struct FindingUnionFind {
-  /// A key through which two findings can be related.
+  /// Something that two findings can have in common, such as an instance or a node, and that puts them into one
+  /// incident.
   enum RelationKey: Hashable {
     case instance(ip: String, port: Int?, service: String?)
     /// A finding that affects this node and is about no instance or service.
@@ -177,7 +178,8 @@ struct FindingUnionFind {
     return place
   }
 
-  /// The keys that a finding is stored under, and the keys that it looks up.
+  /// The relations (same instance, same node and so on) by which later findings can find this one, and those by which
+  /// it finds earlier ones.
   private static func keys(_ finding: Report.Finding) -> (borne: [RelationKey], sought: [RelationKey]) {
     let (subject, nodes) = (finding.subject, finding.nodes)
     let isNodeLevel = subject.ip == nil && subject.service == nil

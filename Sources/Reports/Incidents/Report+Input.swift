@@ -12,7 +12,7 @@ extension Report {
   /// The actual time range of logs that have no line in the requested range.
   ///
   /// `from` and `to` are the times of the first and last line, in ms since the epoch. `zoneMinutes` is the first node's
-  /// zone, east of UTC, or nil if unknown. `offset` is the known or assumed UTC offset of that zone, in ms.
+  /// time zone, east of UTC, or nil if unknown. `offset` is the known or assumed UTC offset of that zone, in ms.
   package typealias LogTimeRange = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
 
   /// A node whose logs could not be read, with the reason and remedy; the report covers only the other nodes.
@@ -34,7 +34,7 @@ extension Report {
     package var cut: Int64 = 0
     /// Bytes of files that were not read; `Report.skipped` lists them.
     package var skipped: Int64 = 0
-    /// Bytes of files that could not be read completely, if their size is known; `troubles` lists them.
+    /// Bytes of files that could not be read completely, if their size is known; `Report.inputProblems` lists them.
     package var unreadable: Int64 = 0
     package init() {}
   }
@@ -63,7 +63,7 @@ extension Report {
     case unrecognised
     /// The same content was already read from another file.
     case duplicate
-    /// Written by a client, not by a server.
+    /// The log of an application that uses Nacos, not of a Nacos server.
     case clientLog = "client-log"
     /// Neither the file's name nor its content suggests a log.
     case noLog = "not-a-log"
@@ -78,7 +78,7 @@ extension Report {
     case besideNodes = "beside-nodes"
   }
 
-  /// A summary of one file's records that arrived after the reordering window had closed.
+  /// A summary of one file's records that were read too late to be sorted into the merged timeline.
   package struct LateRecordSummary: Sendable, Equatable {
     package var node = ""
     package var file = ""
@@ -124,11 +124,11 @@ extension Report.UnevaluatedRule {
 
 /// A summary of the lines from all sources that matched no pattern.
 ///
-/// The most frequent shapes get a row and an example each. One more row counts the others, so the counts add up to the
-/// total.
+/// Lines are grouped by shape: their text with the variable parts replaced. The most frequent shapes get an entry and
+/// an example each. One more entry counts the others, so the counts add up to the total.
 package struct UnmatchedLines {
   package private(set) var rows: [Report.UnmatchedShape] = []
-  /// An example record for each row, by row index.
+  /// An example record for each group of similar unmatched lines, by index in `rows`.
   package private(set) var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
 
   private static let maxRows = 100

@@ -9,7 +9,7 @@ extension Report {
     package var rule: String
     /// The IP, ip:port, service or node to match; nil matches every finding of the rule.
     package var about: String?
-    /// The last day on which the entry applies, such as `2026-12-31`, in the nodes' zone; nil if it never expires.
+    /// The last day on which the entry applies, such as `2026-12-31`, in the nodes' time zone; nil if it never expires.
     package var until: String?
     package var because: String
     /// The 1-based line at which the entry begins in its file.
@@ -59,7 +59,7 @@ extension Report {
     }
   }
 
-  /// The date of the last record in the nodes' zone, or empty if there is none.
+  /// The date of the last record in the nodes' time zone, or empty if there is none.
   private var lastDay: String {
     guard let end = span.to, !SyntheticTime.holds(end) else { return "" }
     let minutes = nodes.lazy.compactMap(\.zone.last).first?.minutes ?? 0

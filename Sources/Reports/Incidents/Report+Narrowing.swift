@@ -68,7 +68,7 @@ extension Report {
     return copy
   }
 
-  /// True for a fault of a whole server that continues when the logs end.
+  /// True for a fault of a whole Nacos node that continues when the logs end.
   private func isOpenNodeFault(_ finding: Finding) -> Bool {
     finding.isLeftToDo && finding.subject == Subject() && !finding.isAboutLogs
       && (!finding.isLoggedError || finding.verdict == .proved)

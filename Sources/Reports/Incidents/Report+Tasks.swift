@@ -53,7 +53,7 @@ extension Report {
     package var subject = Subject()
     /// The nodes that still list the instance, or that have no instance of the service.
     package var nodes: [String] = []
-    /// When the issue began, in ms since the epoch.
+    /// The time at which the issue began, in ms since the epoch.
     package var since: Int64?
     /// Id of the unresolved operation, if any.
     package var operation: String?

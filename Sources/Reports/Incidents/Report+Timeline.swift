@@ -33,7 +33,7 @@ extension Report {
     }
 
     package var subject = Subject()
-    /// One row per node.
+    /// The instance's visibility over time, with one element per node.
     package var nodes: [NodeHistory] = []
     /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
     /// report.
@@ -119,20 +119,21 @@ extension Report.Timeline {
 extension Report {
   /// One row of `nacoscope trace`: a log record or a derived fact about the traced subject.
   package struct TraceRow: Sendable {
-    /// Corrected time in ms since the epoch; nil when the record has none: such rows follow the row before them.
+    /// The time on the reference clock, in ms since the epoch; nil if the record has none, in which case it is shown
+    /// after the preceding one.
     package var at: Int64?
     /// The timestamp exactly as logged, or "" if there is none.
     package var written = ""
     package var node = ""
-    /// The log's name, such as `naming-server`, or "" for a derived row.
+    /// The log's name, such as `naming-server`, or "" for a fact that was inferred rather than logged.
     package var log = ""
     package var says = Text()
-    /// `file:line` or an evidence id; nil for a derived row.
+    /// The record's location as `file:line` or an evidence id; nil for a fact that was inferred rather than logged.
     package var evidence: String?
     package var mark = RowMarker.plain
     package init() {}
 
-    /// The kind of a trace row; the raw value is its symbol in the table.
+    /// The kind of a line in the table that `trace` prints; the raw value is its symbol there.
     package enum RowMarker: String, Sendable {
       /// An ordinary record.
       case plain = " "

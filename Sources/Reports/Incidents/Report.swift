@@ -11,7 +11,8 @@ package struct Report: Sendable {
   package var span = Interval()
   package var nodes: [Node] = []
   package var operations: [Operation] = []
-  /// Counts of the operations that are not listed, by kind.
+  /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
+  /// them.
   package var uncited: [String: Int] = [:]
   package var findings: [Finding] = []
   package var incidents: [Incident] = []
@@ -19,7 +20,7 @@ package struct Report: Sendable {
   package var includesNodeProblems = true
   /// Problems of nodes and network links, ordered by start time.
   package var nodeProblems: [NodeProblem] = []
-  /// When the whole cluster was shut down, in ms since the epoch; nil if it is still running.
+  /// The time at which the whole cluster was shut down, in ms since the epoch; nil if it is still running.
   package var shutdown: Int64?
   /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
   package var gaveUpStarting = false
@@ -62,7 +63,7 @@ package struct Report: Sendable {
   package var coverage = ByteTotals()
   /// Files that were found but not read as logs, sorted by reason and name.
   package var skipped: [SkippedInput] = []
-  /// Records that arrived after the reordering window had closed, by node and file.
+  /// Records that were read too late to be sorted into the merged timeline, by node and file.
   package var late: [LateRecordSummary] = []
   package var evidence: Citations = []
   /// The number of elements omitted from each truncated list, by list name.
@@ -152,7 +153,7 @@ package struct Report: Sendable {
   package struct Zone: Sendable {
     /// The UTC offset, such as `+08:00`.
     package var offset: String
-    /// How the zone was determined: `access-log`, `client-id`, `option`, `agreement` or `assumed`.
+    /// How the time zone was determined: `access-log`, `client-id`, `option`, `agreement` or `assumed`.
     package var basis: String
     package var from: Int64?
     package init(offset: String, basis: String, from: Int64?) {
@@ -247,7 +248,7 @@ package struct Report: Sendable {
     package var state = ""
     package var interval: Interval?
     package var delayMs: (low: Int, high: Int)?
-    /// One of push-gap, datum, client-line; nil when not evaluable.
+    /// The kind of evidence for `state`: push-gap, datum or client-line; nil if the effect cannot be evaluated.
     package var basis: String?
     package var reason: Text?
     package var evidence: [String] = []
@@ -256,11 +257,11 @@ package struct Report: Sendable {
 
   /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
   package struct PropagationLag: Sendable {
-    /// The duration of the lag; a lower bound if the lag has not ended.
+    /// How long the node kept listing the instance, in ms; if it still lists it, only the time observed so far.
     package var milliseconds: Int64
     package var isOver: Bool
     package var isCertain: Bool
-    /// Id of the node problem that caused it.
+    /// Id of the node problem that caused the lag.
     package var cause: String?
   }
 
@@ -305,7 +306,7 @@ package struct Report: Sendable {
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
     package var isOld = false
-    /// The server that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
+    /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
     package var lost: String?
   }
 
@@ -354,7 +355,7 @@ package struct Report: Sendable {
     package var log = ""
     package var shape = ""
     package var count = 0
-    /// True if `count` is exact, false if it is a lower bound.
+    /// True if `count` is exact, false if there may be more such lines than were counted.
     package var isExact = true
     package var example: String?
   }
@@ -376,13 +377,13 @@ package struct Report: Sendable {
     package var offset: Int64 = 0
     package var length: Int64 = 0
     package var sha256 = ""
-    /// Corrected time; nil when the record has none.
+    /// The record's time on the reference clock, in ms since the epoch; nil if it has no timestamp.
     package var at: Int64?
     /// The timestamp exactly as logged.
     package var written = ""
     /// The record's raw text, limited in length.
     ///
-    /// Output writers must redact and escape it.
+    /// Each output format must redact and escape it.
     package var text = ""
   }
 }

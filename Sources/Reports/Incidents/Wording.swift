@@ -44,7 +44,7 @@ package enum Wording {
     Report.Text(en: "Possibly: " + text.en, zh: "可能：" + text.zh)
   }
 
-  /// Removes the parenthesised `{node}` placeholder, for when the node is unknown.
+  /// Removes the parenthesised `{node}` placeholder from a message whose node is unknown.
   static func withoutNode(_ text: Report.Text) -> Report.Text {
     Report.Text(
       en: text.en.replacing(" ({node})", with: "", maxReplacements: 1),

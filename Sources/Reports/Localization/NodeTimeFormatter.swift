@@ -1,8 +1,8 @@
 internal import Analysis
 
-/// Formats times in the nodes' zone, so that they can be found in the logs, or in UTC if the zones differ.
+/// Formats times in the nodes' time zone, so that they can be found in the logs, or in UTC if the zones differ.
 struct NodeTimeFormatter: Sendable {
-  /// The zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
+  /// The time zone label, such as `+08:00` or `UTC`; nil if the zone is unknown and times are shown as logged.
   let zone: RichText?
   /// The UTC offsets in minutes with the times they take effect, in order; empty for UTC.
   private let offsets: [(from: Int64, minutes: Int)]
@@ -22,7 +22,7 @@ struct NodeTimeFormatter: Sendable {
     }
   }
 
-  /// Formats a time as `07:12:58.301`, with a `Z` suffix if UTC is used because the nodes share no zone.
+  /// Formats a time as `07:12:58.301`, with a `Z` suffix if UTC is used because the nodes share no time zone.
   func marked(_ at: Int64) -> String { time(at) + (offsets.isEmpty ? "Z" : "") }
 
   private func offset(_ at: Int64) -> Int {
@@ -130,7 +130,7 @@ package enum TimeFormatter {
     } ?? "–"
   }
 
-  /// Formats a time as `06:09:39` in the nodes' zone, or as `22:09:39Z` if they share none.
+  /// Formats a time as `06:09:39` in the nodes' time zone, or as `22:09:39Z` if they share none.
   package static func second(_ milliseconds: Int64, of report: Report = Report()) -> String {
     let text = NodeTimeFormatter(report).marked(milliseconds)
     return String(text.prefix(8) + text.dropFirst(12))

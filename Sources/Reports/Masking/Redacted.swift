@@ -1,6 +1,6 @@
 package import Analysis
 
-/// The user's output options, shared by all writers of a run.
+/// The user's output options, which apply to all output formats of a run.
 package struct RenderOptions: Sendable {
   /// The output language (`--lang`).
   package var language = Language.en
@@ -23,7 +23,7 @@ package struct RenderOptions: Sendable {
 
 /// A value whose texts have been redacted and masked.
 ///
-/// Writers accept only this type, so that none can forget redaction.
+/// The code that renders output accepts only this type, so that no format can forget redaction.
 package struct Redacted<Value: Redactable & Sendable>: Sendable {
   /// The value, redacted and masked.
   package let value: Value
@@ -88,7 +88,7 @@ package struct AddressMask: Sendable {
     if lines.count >= AddressMask.minKeyBytes { key = SHA256.hash(lines.span) }
   }
 
-  /// The minimum input size from which a key is derived: about fifty lines.
+  /// The minimum bytes of log text (about fifty lines) from which the encryption key is derived; less could be guessed.
   private static let minKeyBytes = 8 * 1024
 
   /// Replaces every address in the text with its pseudonym.

@@ -22,9 +22,9 @@ package struct FleetSummary: Sendable {
     /// The rule id, or the kind of node problem or unresolved issue.
     package var kind: String
     package var severity: Report.Severity
-    /// True if the cluster's own answer lists it as left to do, false if as to check.
+    /// True if action is definitely needed, false if the user only has to check.
     package var isUrgent: Bool
-    /// When the problem began, in ms since the epoch.
+    /// The time at which the problem began, in ms since the epoch.
     package var since: Int64?
     package var text: Report.Text
     /// The first recommended step.
@@ -95,7 +95,7 @@ package struct FleetSummary: Sendable {
     }
   }
 
-  /// The maximum number of zones stored; two are enough to know that they differ.
+  /// The maximum number of time zones stored; two are enough to know that they differ.
   private static let maxZones = 2
 
   /// Records that a report could not be read.
@@ -196,7 +196,7 @@ extension FleetSummary {
     var at: Int64 { interval.from ?? 0 }
   }
 
-  /// Problems that begin within this many ms count as simultaneous.
+  /// Problems that begin in different clusters within this many ms of each other may count as one shared problem.
   ///
   /// Cluster clocks differ by seconds, and Nacos timeouts take up to half a minute to fire.
   static let simultaneousMs: Int64 = 60_000

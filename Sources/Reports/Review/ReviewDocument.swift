@@ -176,7 +176,7 @@ extension ReviewDocument {
   }
 }
 
-/// Formats a verification as document blocks and JSON.
+/// Formats the result of `verify`, which checks a report's cited lines against the logs, as document blocks and JSON.
 private struct VerificationFormatter {
   let verification: EvidenceVerification
   let words: Localizer

@@ -5,7 +5,8 @@ struct ReportIndex: Sendable {
   private let report: Report
   /// The index of each finding in the report, by id.
   private let findingIndices: [String: Int]
-  /// The index of the first operation that cites each evidence id; `worstFinding` is the equivalent for findings.
+  /// The index of the first operation that cites each evidence id; `worstFinding` holds the index of the worst finding
+  /// that cites it.
   private let firstOperation: [String: Int]
   private let worstFinding: [String: Int]
   /// The incidents: critical ones, then results of operations, then the rest, each by severity, certainty and time.
@@ -110,7 +111,7 @@ struct ReportIndex: Sendable {
     }
   }
 
-  /// The finding in the same incident that explains `lead`: a simultaneous fault of an affected node.
+  /// The finding in the same incident that explains `lead`: a fault of an affected node that overlaps it in time.
   func reason(for lead: Report.Finding, in incident: Report.Incident) -> Report.Finding? {
     guard lead.mayHaveReason else { return nil }
     let places = Set(lead.nodes.affected)

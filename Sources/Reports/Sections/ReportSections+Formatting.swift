@@ -50,10 +50,10 @@ extension ReportSections {
     return rest.isEmpty ? .code(first) : "\(RichText.code(first)) (\(rest))"
   }
 
-  /// Formats a time in the nodes' zone, or `–` if it is unknown.
+  /// Formats a time in the nodes' time zone, or `–` if it is unknown.
   func moment(_ at: Int64?) -> RichText { at.map(clock.moment) ?? "–" }
 
-  /// Formats an interval in the nodes' zone.
+  /// Formats an interval in the nodes' time zone.
   func interval(_ interval: Report.Interval) -> RichText {
     switch (interval.from, interval.to) {
     case (let from?, let to?): clock.range(from, to)

@@ -5,13 +5,13 @@ struct NodeProblemGroup {
   /// True if there are too many problems to list, so that only a count, some names and the times are shown.
   let isFolded: Bool
 
-  /// The number of nodes from which they are counted and only some are named.
+  /// The number of affected nodes from which the report gives a count and names only some of them.
   static let manyNodes = 5
-  /// The number of repetitions from which they are counted instead of listed.
+  /// The number of repetitions of a node problem from which the report counts them instead of listing each.
   private static let manyTimes = 9
   /// The maximum gap between problems of one episode, in ms; long enough for a rolling restart.
   private static let maxGapMs: Int64 = 600_000
-  /// The maximum number of episodes that are reported separately.
+  /// The maximum number of episodes (runs of node problems close in time) that are reported separately.
   private static let maxSeparateEpisodes = 3
 
   var first: Report.NodeProblem { all[0] }

@@ -31,7 +31,7 @@ struct ShortAnswer {
     var gist: RichText?
     /// The location of the last log line, for outputs that cannot link to `evidence`.
     var proof: [RichText] = []
-    /// True for a task whose advice is dropped before past events are.
+    /// True for a task whose advice is omitted before any past event if the answer is too long.
     var isMinor = false
     var weight = Importance.fault
     /// Breaks ties between entries of equal weight: the lowest rank is dropped first, then the last entry.
@@ -103,7 +103,8 @@ struct ShortAnswerBuilder {
   let sections: ReportSections
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let standaloneFindings: [Report.Finding]
-  /// Indices of the few operations after which a node kept listing the instance for longest, the worst first.
+  /// Indices of the few operations with the longest lag (a node kept listing the instance afterwards), the longest
+  /// first.
   let longestLags: [Int]
   var report: Report { sections.report }
   var words: Localizer { sections.words }
@@ -174,7 +175,7 @@ struct ShortAnswerBuilder {
       }
   }
 
-  /// A caveat for an all-clear about servers without any access log: only that log shows a request that had no effect.
+  /// A caveat to add if no task was found but no access log was read: only that log shows a request that had no effect.
   func missingAccessLogs(_ verdict: ShortAnswer.Verdict) -> [RichText] {
     guard [.well, .over].contains(verdict.state), !report.hasOnlyApplications else { return [] }
     let logs = report.nodes.flatMap(\.logs)

@@ -27,7 +27,7 @@ extension ShortAnswerBuilder {
   /// Connection failures that begin within this many ms of each other may share a cause.
   private static let maxGapMs: Int64 = 120_000
 
-  /// A hint at a common cause if several servers became unreachable at once; otherwise empty.
+  /// A hint at a common cause if applications lost several remote hosts or services within `maxGapMs`; otherwise empty.
   func commonCause() -> [RichText] {
     guard report.isApplicationHistory else { return [] }
     let lost = sections.tasks.map { $0.asFinding(of: report) }.filter {

@@ -69,7 +69,7 @@ extension ShortAnswerBuilder {
     return (entries, Set(longestLags))
   }
 
-  /// True if the sentence about the finding's operation already says the same.
+  /// True if the finding only reports a lag that the answer's sentence about its operation already describes.
   private func repeatsLag(_ finding: Report.Finding) -> Bool {
     [Rule.syncDelay, .syncMissing, .splitView].contains(Rule(rawValue: finding.rule))
       && sections.index.operation(of: finding).map(longestLags.contains) == true

@@ -108,7 +108,7 @@ extension Report.Operation {
   /// True if the operation came from an HTTP request.
   fileprivate var isByRequest: Bool { via != "grpc" && kind != "expire" }
 
-  /// When the operation was executed or, if that is unknown, requested.
+  /// The time at which the operation was executed or, if that is unknown, requested.
   var began: Int64? {
     let moment = executedAt ?? requestedAt
     return moment?.interval.from ?? moment?.interval.to

@@ -39,7 +39,7 @@ package struct ExplanationText {
     return lines.map { renderer.writer.line($0) + "\n" }.joined() + "\n"
   }
 
-  /// A labelled row; wrapped lines do not repeat the label.
+  /// Formats one line of output as a label followed by text; wrapped lines do not repeat the label.
   func row(_ label: WordingExplanation, _ text: RichText) -> RichText {
     let lines = writer.wrapped(text, prefix: "  " + TextColumns.padded(words.text(label), 10))
     return RichText(own: lines.joined(separator: "\n"))
@@ -82,7 +82,7 @@ package struct ExplanationText {
 
   // MARK: matched records
 
-  /// The rows that give the line's meaning and, for an error, its cause and remedy.
+  /// The output lines that give the record's meaning and, for an error, its cause and remedy.
   func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
     let pattern = reading.pattern
     let says = words.language.pick((pattern.english, pattern.chinese))

@@ -157,7 +157,7 @@ final class EventWriter {
   private let text: EventTextFormat
   private let processEnvironment: ProcessEnvironment
   private let options: RenderOptions
-  /// Buffered output, since a system call per row would dominate the run time.
+  /// Buffered output, since a system call per event would dominate the run time.
   private var pending: [UInt8] = []
   private var hasFailed = false
   private static let flushThresholdBytes = 64 * 1024
@@ -180,7 +180,7 @@ final class EventWriter {
     }
   }
 
-  /// Writes a row; returns false if the output is closed or writing failed.
+  /// Writes one event; returns false if the output is closed or writing failed.
   func write(_ row: EventRow) -> Bool {
     guard !hasFailed else { return false }
     if database != nil {

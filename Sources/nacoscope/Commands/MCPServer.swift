@@ -12,9 +12,10 @@ struct MCPServer<Reader: AnalysisEngine> {
   private let processEnvironment: ProcessEnvironment
   private let engine: Reader
 
-  /// The revisions that begin with `initialize`, the newest first.
+  /// The MCP protocol revisions whose sessions begin with an `initialize` request, the newest first.
   private let handshakeRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
-  /// From 2026-07-28 on, each request names its revision instead.
+  /// All supported MCP protocol revisions; from 2026-07-28 on there is no handshake, and each request names its
+  /// revision.
   private var revisions: [String] { ["2026-07-28"] + handshakeRevisions }
   /// Size limits in bytes for a request and for the output of `trace` and `explain`.
   private let maxRequestBytes = 1 << 20, maxTextBytes = 8_000

@@ -6,7 +6,7 @@ import Reports
 
 /// The main loop of `follow`: waits for log writes, reads new lines, reports changes and updates the `-o` files.
 ///
-/// It may run for months. Expensive steps run less often, so they use a small share of a core however many findings
+/// It may run for months. Expensive steps run less often, so they use a small fraction of a core however many findings
 /// there are.
 struct FollowLoop: ~Copyable {
   private let options: Options
@@ -31,12 +31,12 @@ struct FollowLoop: ~Copyable {
   private var rescans = AdaptiveThrottle(minIntervalMs: 60_000, share: 3_000, maxIntervalMs: 600_000)
   private var lastGrowth = MonotonicClock.milliseconds
   private var lastSave = MonotonicClock.milliseconds
-  /// When freed memory was last returned to the system.
+  /// The time at which freed memory was last returned to the system.
   private var lastTrim = Int64.min / 2
   private var hasLeftovers = false
   private var outline = AdaptiveThrottle(minIntervalMs: 40, share: 100)
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
-  /// When the run finished reading the logs that existed at startup.
+  /// The time at which the run finished reading the logs that existed at startup.
   private var caughtUp: Int64?
   /// The number of events analysed at the last check for changes.
   private var analyzedEventCount = -1
@@ -58,7 +58,7 @@ struct FollowLoop: ~Copyable {
   private static let position = "told-position/1"
   /// The state section with the time from which a restart reads each node's logs.
   private static let resumed = "read-from/1"
-  /// How long before the newest line reading starts, in ms; no rule looks back further.
+  /// How much log history before the newest line is read at startup, in ms; no rule looks back further.
   private static let lookback: Int64 = 6 * 3_600_000
   /// How long writes are gathered before they are read, in ms.
   private static let debounceMs: Int64 = 50
@@ -66,7 +66,7 @@ struct FollowLoop: ~Copyable {
   private static let rest: Int64 = 1_000
   /// How often to check for findings when no new events arrive, in ms.
   private static let idleCheckMs: Int64 = 5_000
-  /// How often the position is saved when there is nothing to report, in ms.
+  /// How often the log time reached so far is saved to the state file when there is nothing to report, in ms.
   private static let saveIntervalMs: Int64 = 60_000
 
   init(
@@ -136,7 +136,7 @@ struct FollowLoop: ~Copyable {
     waitForChanges(now)
   }
 
-  /// Returns freed report memory to the system: a third of the total with many findings.
+  /// Returns the memory freed after a report to the system; with many findings it is a third of the process's memory.
   private mutating func trim(_ now: Int64) {
     guard hasLeftovers, now - lastTrim >= FollowLoop.idleCheckMs else { return }
     (hasLeftovers, lastTrim) = (false, now)
@@ -217,7 +217,7 @@ struct FollowLoop: ~Copyable {
     session.processEnvironment.printMessage(RunWords.onlyApplications)
   }
 
-  /// Rejected input yields no findings, which would otherwise look like a healthy cluster.
+  /// Warns once about each rejected input, since its lack of findings would otherwise look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
     for trouble in report.inputProblems
     where trouble.isRejection && rejectedInputs.insert(trouble.source).inserted {
@@ -318,7 +318,7 @@ struct FollowLoop: ~Copyable {
   }
 }
 
-/// Limits how often a task of growing cost runs, so that it uses only a small share of the time.
+/// Limits how often a task of growing cost runs, so that it takes only a small fraction of the elapsed time.
 struct AdaptiveThrottle {
   /// The minimum interval between runs, in ms.
   let minIntervalMs: Int64
@@ -328,7 +328,7 @@ struct AdaptiveThrottle {
   var maxIntervalMs: Int64 = 30_000
   /// The maximum interval between urgent runs, in ms.
   private static let maxUrgentIntervalMs: Int64 = 5_000
-  /// The factor by which urgent runs may exceed their share of the time.
+  /// The factor by which the pause between runs, as computed from their duration, is shortened for urgent runs.
   private static let urgency: Int64 = 20
 
   private(set) var last = Int64.min / 2

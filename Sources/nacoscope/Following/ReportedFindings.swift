@@ -25,8 +25,8 @@ struct ReportedFindings {
   /// finding.
   var isForPrograms = false
 
-  /// The end (ms since the epoch) and start times of the logs that the previous run fully reported; nil without such a
-  /// run.
+  /// The time up to which the previous run reported all findings (ms since the epoch), and the start times of its logs;
+  /// nil without such a run.
   var former: (end: Int64, begins: LogStartTimes)?
 
   /// Decodes the output of `encoded`: one line per finding, with its id, severity rank and healed flag.
@@ -44,7 +44,7 @@ struct ReportedFindings {
     return Array(lines.joined(separator: "\n").utf8)
   }
 
-  /// Whether anything changed since this was set to false.
+  /// Whether the reported findings have changed since the caller last saved them and reset this flag.
   var isChanged = false
 
   /// Marks a node problem as reported if one of its findings was, since nacoscope 0.1.0 reported them individually.

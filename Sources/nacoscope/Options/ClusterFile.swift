@@ -95,7 +95,7 @@ struct ClusterFile: Sendable {
 }
 
 extension Options {
-  /// Adds the sources and zones of the `--cluster` file; zones on the command line take precedence.
+  /// Adds the sources and time zones of the `--cluster` file; zones on the command line take precedence.
   /// - Throws: `UsageError` if the file is invalid or an output would overwrite one of its sources.
   mutating func readCluster(_ path: String?, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
     guard let path else { return }

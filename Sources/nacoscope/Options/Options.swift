@@ -48,9 +48,9 @@ struct Options: Sendable {
   var until: TimeArgument?
   /// The `--zone` values in order; a nil node means all nodes, and `data` is nil for a fixed offset.
   var zones: [(node: String?, minutesEast: Int16, data: ZoneFile?)] = []
-  /// The machine's zone in minutes east of UTC.
+  /// The machine's time zone in minutes east of UTC.
   var machineZoneMinutes: Int16 = 0
-  /// How far a node's clock is ahead, in the order given.
+  /// The `--clock` values in the order given: how far each named node's clock is ahead.
   var clocks: [(node: String, aheadMilliseconds: Int64)] = []
   /// How long to wait for late records; nil for the default.
   var waitMilliseconds: Int64?

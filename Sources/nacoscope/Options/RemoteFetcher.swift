@@ -140,12 +140,13 @@ struct RemoteFetcher {
         "CONTAINER_EXITED", "not created or running", "on running containers", "in a stopped")
     }
 
-    /// Whether the container has no shell, or lacks the directory.
+    /// Whether the container has no shell or lacks the Nacos log directory, so that it probably does not run Nacos.
     var lacksInstallation: Bool {
       failed(with: "not found in $PATH") || failed(with: "ls: ") && failed(with: "No such file")
     }
 
-    /// These programs use one exit status for all errors, so only their messages distinguish them.
+    /// Whether the error contains one of `messages`; `ssh`, `kubectl` and `docker` do not distinguish errors by exit
+    /// status.
     private func failed(with messages: String...) -> Bool {
       messages.contains { failure?.contains($0) == true }
     }

@@ -3,10 +3,10 @@ import Arguments
 
 /// Parses time zone arguments: `+08:00`, `+0800`, `+8`, `UTC`, `Z`, or a name such as `Asia/Shanghai`.
 enum ZoneArgument {
-  /// Where Debian keeps the zone data; `TZDIR` overrides it, as in tzset(3).
+  /// Where Debian keeps the time zone data; `TZDIR` overrides it, as in tzset(3).
   static let directory = "/usr/share/zoneinfo"
 
-  /// Minutes east of UTC at a time in seconds since the epoch; nil if there is no such zone.
+  /// Minutes east of UTC at a time in seconds since the epoch; nil if there is no such time zone.
   static func minutes(
     _ word: String, at time: Int64, in directory: String = ZoneArgument.directory
   ) -> Int16? {
@@ -17,14 +17,14 @@ enum ZoneArgument {
       ?? zone(word, in: directory).map { Int16($0.offset(at: time) / 60) }
   }
 
-  /// The zone with all its changes since 1970; nil if there is no such zone.
+  /// The time zone with all its changes since 1970; nil if there is no such zone.
   static func layoutZone(_ word: String, in directory: String) -> LayoutZone? {
     minutes(word, at: 0, in: directory).map {
       LayoutZone(minutes: $0, changes: zone(word, in: directory)?.zoneChanges ?? [])
     }
   }
 
-  /// The zone data of that name; nil if there is none.
+  /// The time zone data of that name; nil if there is none.
   static func zone(_ word: String, in directory: String = ZoneArgument.directory) -> ZoneFile? {
     let isName = word.utf8.allSatisfy { $0.isLetter || $0.isDigit || "/_-+".utf8.contains($0) }
     guard isName, !word.isEmpty, !word.hasPrefix("/") else { return nil }
@@ -34,9 +34,9 @@ enum ZoneArgument {
     return ZoneFile(bytes)
   }
 
-  /// Looks up a built-in zone, for systems without zone data.
+  /// Looks up a built-in time zone, for systems without zone data.
   ///
-  /// Only zones whose rule has not changed since Nacos was released are built in.
+  /// Only time zones whose rule has not changed since Nacos was released are built in.
   private static func builtInZone(_ word: String) -> ZoneFile? {
     guard let rule = builtInZones.first(where: { $0.name == word })?.rule else { return nil }
     return ZoneRule(rule).map { ZoneFile($0) }
@@ -51,7 +51,7 @@ enum ZoneArgument {
     }
   }
 
-  /// The error message for a zone name that fails because the system has no zone data; nil for other causes.
+  /// The error message for a time zone name that fails because the system has no zone data; nil for other causes.
   static func missingDataMessage(of word: String, in directory: String) -> Bilingual? {
     guard word.contains("/"), SmallFile.bytes(of: Path("\(directory)/UTC")) == nil,
       SpellingSuggestion.name(to: word, in: names(in: directory)) == nil
@@ -59,7 +59,7 @@ enum ZoneArgument {
     return ZoneWords.noData(directory: directory)
   }
 
-  /// All known zone names, for "did you mean" suggestions.
+  /// All known time zone names, for "did you mean" suggestions.
   static func names(in directory: String = ZoneArgument.directory) -> [String] {
     guard let bytes = SmallFile.bytes(of: Path("\(directory)/tzdata.zi")) else {
       return builtInZones.map(\.name).sorted()
@@ -82,7 +82,7 @@ enum ZoneArgument {
 ///
 /// Source: RFC 8536, section 3. Many systems list only the transitions that the final rule does not cover.
 struct ZoneFile: Sendable {
-  /// When each offset begins, in seconds since the epoch, ascending.
+  /// The time at which each offset begins, in seconds since the epoch, ascending.
   private var begins: [Int64] = []
   /// The offset after each transition, in seconds east of UTC.
   private var offsets: [Int32] = []
@@ -118,7 +118,7 @@ struct ZoneFile: Sendable {
     }
   }
 
-  /// A zone that has followed one rule since 1970.
+  /// A time zone that has followed one rule since 1970.
   init(_ rule: ZoneRule) {
     first = rule.standard
     extend(by: rule)
@@ -195,7 +195,7 @@ struct ZoneFile: Sendable {
   }
 }
 
-/// A POSIX `TZ` rule, which defines a zone's offsets after its last listed transition.
+/// A POSIX `TZ` rule, which defines a time zone's offsets after its last listed transition.
 ///
 ///     CET-1CEST,M3.5.0,M10.5.0/3          <-03>3<-02>,M3.5.0/-2,M10.5.0/-1
 ///     └1┘└2┘ └┘ └─ 3 ┘ └── 4 ──┘          1: name and hours west of UTC  2: the same in summer  3: its begin  4: its end
@@ -203,7 +203,7 @@ struct ZoneFile: Sendable {
 /// Source: POSIX.1-2017, section 8.3 (`TZ`), with the longer hours of RFC 8536, 3.3.1.
 struct ZoneRule: Sendable {
   let standard: Int32
-  /// Summer time; nil for a zone without it.
+  /// Summer time; nil for a time zone without it.
   private let summer: (offset: Int32, begins: TransitionDay, ends: TransitionDay)?
 
   /// The rule syntax, capturing the standard and summer offsets west of UTC and six groups for each transition day.

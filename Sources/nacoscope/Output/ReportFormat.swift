@@ -7,7 +7,7 @@ import Reports
 
 /// The output formats of a report.
 ///
-/// To add one, add a case here and a writer in `Reports`; options, help and messages derive from this type.
+/// To add one, add a case here and its renderer in `Reports`; options, help and messages derive from this type.
 enum ReportFormat: String, Sendable, CaseIterable {
   case json
   case markdown = "md"
@@ -116,7 +116,7 @@ struct OutputRenderer {
   var options = RenderOptions()
   /// The render options for stdout.
   private var stdoutOptions = RenderOptions()
-  /// A report with the nodes alone: `follow` prints times in their zone.
+  /// A report that contains only the nodes, from which `follow` takes the time zone for printing times.
   var zones = Report()
   private let writesJSONLines: Bool
 

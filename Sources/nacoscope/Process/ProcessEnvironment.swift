@@ -16,7 +16,7 @@ struct ProcessEnvironment: Sendable {
   var directory: String?
   /// The time the run began, in seconds since the epoch.
   var now: Int64 = 0
-  /// Minutes by which this machine's zone is east of UTC now.
+  /// Minutes by which this machine's time zone is east of UTC now.
   var machineZoneMinutes: Int16 = 0
   var cores = 1
   var outIsTerminal = false
@@ -66,7 +66,8 @@ struct ProcessEnvironment: Sendable {
   /// The result of a non-blocking write to stdout.
   enum WriteResult: Sendable {
     case delivered
-    /// The reader has not consumed the earlier output yet.
+    /// Nothing could be written, or only a part, because the program that reads stdout has not consumed the earlier
+    /// output yet.
     case later
     /// The reader has closed stdout.
     case closed
@@ -270,7 +271,7 @@ enum WallClock {
   /// The current time in ms since the epoch, which jumps if the system clock is set.
   static var milliseconds: Int64 { MonotonicClock.read(CLOCK_REALTIME) }
 
-  /// Now, to the second, with its zone: `2026-11-23 07:12:45 +0800`.
+  /// Now, to the second, with its time zone: `2026-11-23 07:12:45 +0800`.
   static var time: String {
     var now = Glibc.time(nil)
     var local = unsafe tm()
