@@ -46,7 +46,7 @@ final class Analyzer {
     }
   }
 
-  /// Returns a node's zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
+  /// Returns a node's time zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
   func ahead(_ node: NodeID) -> (zone: Int64, clock: Int64)? {
     timeline.zones(of: node).last.map {
       (Int64($0.minutes) * 60_000, Int64(timeline.latestClock(of: node)?.applied ?? 0))
@@ -75,7 +75,9 @@ final class Analyzer {
     }
   }
 
-  /// `inout` only to avoid a copy, as in `ClusterState.observe`.
+  /// Passes one event to the event log, or else to the traces, the cluster state and the rules.
+  ///
+  /// The parameter is `inout` only to avoid a copy, as in `ClusterState.observe`.
   private func observe(_ event: inout Event) {
     if let eventLog {
       eventLog.observe(
@@ -154,7 +156,7 @@ final class Analyzer {
     return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
   }
 
-  /// Delivers the remaining events at the end of the input and evaluates everything still pending.
+  /// Passes the remaining events to the cluster state and the rules, and evaluates everything still pending.
   func finish() {
     timeline.finish()
     drain()

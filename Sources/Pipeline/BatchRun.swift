@@ -166,7 +166,7 @@ package struct BatchRun {
 
   /// The number of reads between two timeline updates, each of which visits every source.
   private static let readsPerRound = 4
-  /// The number of events that each read adds to a round's delivery budget, even if it produced none.
+  /// The extra events that may be analysed per read, so that the analysis advances even if a read produced none.
   private static let minBudgetPerRead = 64
 
   /// Reads all sources to the end and returns the report.
@@ -304,7 +304,7 @@ package struct BatchRun {
     return rows.filter { plan.window.contains($0.at, end: end) }
   }
 
-  /// Merges two sorted lists by time; a row without a time stays after its predecessor.
+  /// Merges two sorted lists of `trace` output lines by time; a line without a time stays after its predecessor.
   private static func merged(
     _ rows: [Report.TraceRow], _ others: [Report.TraceRow]
   ) -> [Report.TraceRow] {

@@ -114,7 +114,7 @@ package struct ExplainRun {
 final class EventPatternTracker {
   private struct MatchedPatterns {
     var patterns: [PatternIndex]
-    /// The number of the record's events that have not been delivered yet.
+    /// The number of the record's events whose pattern has not been looked up yet; at 0 the entry is freed.
     var left: Int
   }
 

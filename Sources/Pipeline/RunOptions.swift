@@ -5,13 +5,13 @@ package import Reports
 /// The settings of a run, derived from the command-line options before any log is read.
 package struct RunOptions: Sendable {
   package var sources: [SourceArgument] = []
-  /// Zones by node name, in minutes east of UTC; "" is every node.
+  /// The configured time zones by node name, in minutes east of UTC; "" applies to all nodes.
   package var zones: [String: Int16] = [:]
-  /// Offset changes (daylight saving time) of the configured zones, by node name and in time order.
+  /// Offset changes (daylight saving time) of the configured time zones, by node name and in time order.
   package var zoneChanges: [String: [ZoneChange]] = [:]
-  /// Clocks by node name: ms ahead of the reference.
+  /// The configured clock offsets by node name, in ms ahead of the reference clock.
   package var clocks: [String: Int32] = [:]
-  /// This machine's zone in minutes east of UTC, used if a node's zone cannot be inferred.
+  /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZone: Int16 = 0
   /// How long to wait for late records, in ms; nil uses the default.
   package var wait: Int64?
@@ -146,7 +146,7 @@ extension RunOptions.TimeBound {
   }
 }
 
-/// The timeline's initial configuration: node ids, configured zones and clocks, and the members in `cluster.conf`.
+/// The timeline's initial configuration: node ids, configured time zones and clocks, and the members in `cluster.conf`.
 struct TimelineSetup {
   /// Node names indexed by node id; index 0 is unused.
   var nodeNames: [String] = [""]

@@ -19,7 +19,7 @@ package struct CollectorDecoder: Sendable {
   var waiting: ArraySlice<UInt8> { output[drained...] }
   package var rewritten: Int { stages.reduce(0) { $0 + $1.rewritten } }
 
-  /// Whether a layer uses epoch timestamps and has no zone yet.
+  /// Whether a layer uses epoch timestamps and has no time zone yet.
   package var needsZone: Bool {
     stages.contains { if case .format(let format) = $0.layer { format.needsZone } else { false } }
   }
@@ -34,10 +34,10 @@ package struct CollectorDecoder: Sendable {
     }
   }
 
-  /// The writers seen so far, with byte counts that are valid when all lines are read.
+  /// The pods or hosts seen so far, with byte counts that are valid when all lines are read.
   ///
   /// They come from the outermost layer with several names, or else the first labelled layer. Beyond the limit, only
-  /// the earliest writers are listed.
+  /// the earliest pods or hosts are listed.
   package var writers: [(label: ReadOptions.WriterLabel, bytes: Int64)] {
     let named = stages.indices.filter { !stages[$0].labels.isEmpty }
     guard let layer = named.first(where: { stages[$0].writers.count > 1 }) ?? named.first else {
@@ -105,10 +105,10 @@ package struct CollectorDecoder: Sendable {
   }
 }
 
-/// Lines that were skipped in a file with several writers.
+/// Lines that were skipped in a file shared by several pods or hosts.
 package enum UnreadLines: Hashable, Sendable {
-  /// Only the first writer was read, and `count` lines from `others` were skipped.
+  /// Only the first pod or host was read, and `count` lines from `others` were skipped.
   case mixed(kept: String, others: [String], count: Int)
-  /// The number of writers exceeded the limit, and `count` lines were skipped.
+  /// The number of pods or hosts exceeded the limit, and `count` lines were skipped.
   case ofTooMany(most: Int, count: Int)
 }

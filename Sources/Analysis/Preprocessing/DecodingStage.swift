@@ -4,13 +4,15 @@
 struct DecodingStage: Sendable {
   let layer: DecodingLayer
   private(set) var rewritten = 0
-  /// The writer labels seen and their byte counts, in order of first appearance, up to a limit.
+  /// The pod or host labels seen and their byte counts, in order of first appearance, up to a limit.
   private(set) var labels: [(name: [UInt8], bytes: Int64)] = []
-  /// The number of other writers' lines that were blanked because only the first writer is read.
+  /// The number of lines from other pods or hosts that were blanked because only the first pod or host is read.
   private(set) var otherLines = 0
   /// The positions, in the latest output, of placeholder newlines that replace other streams' lines.
   private(set) var fillers: [Int] = []
-  /// The number of lines dropped because there are too many writers; counted only by the first writer's reader.
+  /// The number of lines dropped because the file names too many pods or hosts.
+  ///
+  /// Only the reader of the first pod or host counts them.
   private(set) var lostLines = 0
   /// The log's UTC offset in minutes, once it has been inferred from a collector's timestamps.
   private(set) var zone: Int16?
@@ -31,9 +33,9 @@ struct DecodingStage: Sendable {
 
   /// The maximum bytes buffered per line; a longer line is classified by this prefix.
   static let longest = 1024 * 1024
-  /// The number of additional writers tracked when only the first writer is read.
+  /// The maximum number of further pods or hosts tracked when only the lines of the first are read.
   private static let fewLabels = 16
-  /// The number of additional writers tracked when all are read; more pods than a Nacos cluster has.
+  /// The maximum number of pods or hosts tracked besides the first when all are read; more than a Nacos cluster has.
   static let maxLabels = 255
 
   init(_ layer: DecodingLayer, _ lines: ReadOptions.WriterSelection = .ofFirst) {
@@ -168,7 +170,7 @@ struct DecodingStage: Sendable {
     return if case .of = lines { true } else { false }
   }
 
-  /// Whether unlabelled lines belong to another reader.
+  /// Whether lines that name no pod or host are dropped here, because the reader of the file's first one gets them.
   private var isForeign: Bool {
     if case .of(let label) = lines { !label.isFirst } else { false }
   }
@@ -206,7 +208,7 @@ struct DecodingStage: Sendable {
 
   private var isStern: Bool { layer == .wrapper(.stern) || layer == .wrapper(.sternOfAll) }
 
-  /// Counts a line of `count` bytes for writer `name`, and returns whether this stage should output it.
+  /// Counts a line of `count` bytes for pod or host `name`, and returns whether this stage should output it.
   private mutating func isOwn(_ name: ArraySlice<UInt8>, _ count: Int) -> Bool {
     guard !name.isEmpty else { return true }
     // Only the first writer's reader tracks labels, except with stern, which needs them to confirm prefixes.
@@ -231,7 +233,7 @@ struct DecodingStage: Sendable {
     }
   }
 
-  /// The writers and their byte counts in order of first appearance, with the containers of a pod combined.
+  /// The pods or hosts and their byte counts in order of first appearance, with the containers of a pod combined.
   var writers: [(name: [UInt8], bytes: Int64)] {
     var found: [(name: [UInt8], bytes: Int64)] = []
     for (name, bytes) in labels {

@@ -14,6 +14,7 @@ package enum LogLineKind: Equatable, Sendable {
   case timed
   case nothing
 
+  /// Classifies `line` by its layout.
   /// - Complexity: O(`line.count`), at most 16 KiB of it.
   package init(_ line: ArraySlice<UInt8>) {
     let line = line.prefix(16 * 1024)
@@ -46,7 +47,7 @@ package enum LogLineKind: Equatable, Sendable {
 
   /// Parses a leading `yyyy-MM-dd HH:mm:ss,SSS` and returns it with the index of the remaining text.
   ///
-  /// Also accepts `T` for the space, `.` for the comma, 3 to 9 fraction digits and a zone. A space, tab, bar or
+  /// Also accepts `T` for the space, `.` for the comma, 3 to 9 fraction digits and a time zone. A space, tab, bar or
   /// bracketed column must follow.
   private static func stamp(_ line: ArraySlice<UInt8>) -> (stamp: Int64, end: Int)? {
     var stamps = TimestampParser()
@@ -150,10 +151,10 @@ package struct ReadOptions: Hashable, Sendable {
 
   /// The offset for rendering epoch timestamps, in minutes east of UTC, or nil if unknown.
   ///
-  /// It comes from the node's other logs, so that they all share one zone.
+  /// It comes from the node's other logs, so that they all share one time zone.
   package var zone: Int16?
 
-  /// Selects which writers' lines to read when a collector combined several in one file.
+  /// The pods or hosts whose lines are read when a collector combined several in one file.
   package var lines = WriterSelection.ofFirst
 
   /// Which log's lines are read, where one file holds several; nil for all.
@@ -168,18 +169,18 @@ package struct ReadOptions: Hashable, Sendable {
   package var day: Int64?
 
   package enum WriterSelection: Hashable, Sendable {
-    /// Reads only the first writer's lines; the others are counted and reported.
+    /// Reads only the lines of the first pod or host; the others are counted and reported.
     case ofFirst
     case ofAll
     case of(WriterLabel)
   }
 
-  /// Identifies a pod, container or host in a file with several writers.
+  /// Identifies the pod, container or host that wrote some of the lines in a shared file.
   package struct WriterLabel: Hashable, Sendable {
     /// The index of the wrapper layer that holds the name, outermost first.
     package var layer: Int
     package var name: [UInt8]
-    /// Whether this is the file's first writer, which also gets the unlabelled lines.
+    /// Whether this is the file's first pod or host, which also gets the unlabelled lines.
     package var isFirst: Bool
 
     /// The name as a string for display and keys; `CollectorFormat` restricts its characters.
@@ -190,11 +191,11 @@ package struct ReadOptions: Hashable, Sendable {
     }
   }
 
-  /// The selected writer, or nil if the file is not demultiplexed.
+  /// The pod, container or host whose lines are read, or nil if the file is not split that way.
   package var label: WriterLabel? {
     if case .of(let label) = lines { label } else { nil }
   }
 
-  /// Whether only one writer's or one log's lines are read from the file.
+  /// Whether only the lines of one pod, host or log are read from the file.
   package var isDemultiplexed: Bool { label != nil || share != nil }
 }

@@ -3,13 +3,14 @@ struct MultiWordMatcher: Sendable {
   private let words: [[UInt8]]
   /// The trie, keyed by `state << 8 | byte`; state 0 is the root, and deeper states have higher numbers.
   private var edges: [Int: Int] = [:]
-  /// By state: the state of its longest proper suffix.
+  /// For each trie state, the state of its longest proper suffix, where matching continues after a mismatch.
   private var fallbacks = [0]
-  /// By state: the length of the longest word that ends there, or 0.
+  /// For each trie state, the length of the longest word that ends there, or 0.
   private var lengths = [0]
-  /// By word: the state in which it ends.
+  /// For each word, the trie state in which it ends.
   private var ends: [Int]
 
+  /// Builds the trie for `words`.
   /// - Complexity: O(bytes of all words)
   init(_ words: [[UInt8]]) {
     self.words = words

@@ -49,6 +49,7 @@ package struct RecordSecrets: Sendable {
   /// The minimum length for redacting a secret as a substring; shorter ones must match the whole text.
   private static let shortest = 4
 
+  /// Finds the secrets in `record`.
   /// - Complexity: O(`record.count`)
   package init(_ record: [UInt8]) {
     let text = UnescapedText(record)
@@ -84,7 +85,7 @@ struct UnescapedText {
   private var levels: [EncodingDepth] = []
   private let writtenCount: Int
 
-  /// How often a byte was encoded, by percent signs and by backslashes.
+  /// The number of nested percent escapes and backslash escapes that were decoded to get a byte.
   struct EncodingDepth: Equatable {
     var percent: UInt8 = 0
     var backslash: UInt8 = 0

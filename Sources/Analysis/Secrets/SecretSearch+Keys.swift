@@ -1,6 +1,6 @@
 /// Secrets that follow a key: `password=x`, `"password": "x"`, `<password>x`, `密码：x`.
 extension SecretSearch {
-  /// A key parsed from the text before a separator.
+  /// The name part of `name=value` or `name: value`, parsed to decide whether the value is a secret.
   struct ParsedKey {
     var name: PackedKeySuffix
     /// Whether the key contains dots, as in a properties file.
@@ -164,7 +164,7 @@ extension SecretSearch {
   /// Literal values that are never secrets.
   private static let harmlessValues = ["null", "true", "false", "undefined"]
 
-  /// The strings of a JSON list; nil where it holds objects, whose keys are looked at one by one.
+  /// Returns the range of the strings in a JSON list, or nil if it holds objects, which are searched field by field.
   private func list(_ start: Int) -> Range<Int>? {
     let end = end(start, maxCount: 4_096) {
       $0 != UInt8(ascii: "]") && $0 != UInt8(ascii: "{") && $0 != 0x0A

@@ -142,7 +142,7 @@ extension SecretSearch {
 
   /// Returns the end of an authentication parameter list such as `Digest username="nacos", response="x"`.
   ///
-  /// Source: RFC 7616 §3.4, RFC 9421 and the older `WebhookSignature`, AWS signature version 4.
+  /// Source: RFC 7616 §3.4, RFC 9421 and the older `Signature` scheme, AWS signature version 4.
   func parametersEnd(_ i: Int) -> Int? {
     var at = end(i) { $0.isKeyCharacter }
     let gap = at

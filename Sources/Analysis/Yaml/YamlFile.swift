@@ -93,7 +93,7 @@ package struct YamlFile: Sendable {
     throw failure(SpellingSuggestion.text(unknown, SpellingSuggestion.name(to: name, in: names)), at: written)
   }
 
-  /// As `check(_:_:)`, but the message does not list the keys.
+  /// Throws unless `node` is a mapping whose keys are all in `allowed`, without listing those in the error message.
   func check(keysOf node: YamlNode, _ allowed: [String]) throws(YamlFileError) {
     for entry in try entries(of: node) {
       try check(entry.key, isOf: allowed, YamlWords.key, at: entry)

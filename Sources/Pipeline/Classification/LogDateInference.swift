@@ -97,12 +97,12 @@ enum LogDateInference {
       + #"|Send request fail, .*?Client-RequestTS=(\d{13})\b"#
       + #"|received push data: .*?lastRefTime\\":(\d{13})\b)"#)
   private static let hour: Int64 = 3_600_000
-  /// The maximum clock skew in ms, ignoring the zone.
+  /// The maximum clock skew in ms, ignoring the time zone.
   ///
   /// A server with a larger skew may have the wrong date too.
   private static let maxSkewMs: Int64 = 180_000
 
-  /// Returns the local date implied by an epoch time in a message, assuming a zone between −10:00 and +14:00.
+  /// Returns the local date implied by an epoch time in a message, assuming a time zone between −10:00 and +14:00.
   private static func day(in message: ArraySlice<UInt8>, at time: Int64) -> Int64? {
     guard let digits = epoch.match(message)?[1],
       let moment = Int64(String(decoding: message[digits], as: UTF8.self)),
@@ -113,14 +113,14 @@ enum LogDateInference {
 
   // MARK: inference from other logs
 
-  /// Lines at most this many seconds apart count as simultaneous.
+  /// The maximum gap in seconds at which lines of two logs count as written at the same time of day.
   private static let maxGapSeconds: Int64 = 2
   /// The length of a working day in seconds, used to estimate how likely lines are to coincide by chance.
   private static let workingDay = 8.0 * 3_600
   /// A date is accepted only if the probability of a chance match is below this value.
   private static let maxChance = 0.05
 
-  /// Infers the date of a log's last file from simultaneous lines in `others`.
+  /// Infers the date of a log's last file from lines in `others` that were written at the same times of day.
   private static func day(of log: LogActivity, beside others: [LogActivity]) -> Int64? {
     guard log.lacksDay else { return nil }
     let later = others.flatMap(\.written).filter { $0.key >= log.rotated }
@@ -134,7 +134,9 @@ enum LogDateInference {
     return Set(inferred).count == 1 ? inferred[0] : nil
   }
 
-  /// Returns the single best day that has simultaneous lines in most of the minutes of `own`, or nil.
+  /// Returns the day on which other logs were written at the times of day in `own`, or nil if no day clearly fits best.
+  ///
+  /// The times must coincide in most of the minutes in `own`.
   private static func day(of own: Seconds, among days: [Int64: Seconds]) -> Int64? {
     func widened(_ seconds: Seconds) -> Seconds { Set(seconds.flatMap { $0 - maxGapSeconds...$0 + maxGapSeconds }) }
     func minutes(_ seconds: Seconds) -> Int { Set(seconds.map { $0 / 60 }).count }

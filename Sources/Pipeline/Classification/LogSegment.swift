@@ -28,7 +28,7 @@ struct LogSegment {
 
   /// The maximum number of segments; a log with more is not ordered by time at all.
   private static let maxSegments = 64
-  /// Once there are this many segments, late records no longer start a new one.
+  /// The number of segments from which a few out-of-order records no longer start a new segment.
   private static let few = 8
 
   private init(_ record: Record) {
@@ -102,7 +102,7 @@ struct ClockChange: Equatable {
   var by: Int64
 
   static let hour: Int64 = 3_600_000
-  /// The largest backward jump, in ms, that counts as a clock adjustment rather than a zone change.
+  /// The largest backward jump, in ms, that counts as a clock adjustment rather than a time zone change.
   static let longest: Int64 = 14 * 60_000
 
   var endsSummerTime: Bool { by == ClockChange.hour }
@@ -173,11 +173,13 @@ struct ClockChangeCorrector {
   private var passed = 0
   /// The correction currently added to timestamps, in ms.
   private(set) var shift: Int64 = 0
-  /// The correction currently added to explicit zone offsets, in minutes.
+  /// The correction currently added to explicit time zone offsets, in minutes.
   private var east: Int16 = 0
   private var last: Int64 = 0
   private var lastZone = Record.noZone
-  /// A layout's zone gives the repeated hour its summer offset again, which needs no correction.
+  /// The UTC offset before summer time ended, and the end of the hour that then repeats.
+  ///
+  /// A custom layout's time zone gives that hour its summer offset again, which needs no correction.
   private var repeatedHour = (zone: Record.noZone, end: Int64.min)
 
   init(_ steps: [CorrectionStep] = []) { self.steps = steps }
@@ -228,8 +230,9 @@ struct FirstPassResult {
     if unorderedFiles.isEmpty, setForward.isEmpty { return nil }
   }
 
-  /// Detects a forward clock jump: a gap in a node's logs that no peer noticed, with the logs ending that much later
-  /// than all others.
+  /// Returns the forward clock jump that explains a gap in a node's logs that no peer noticed, or nil.
+  ///
+  /// A jump is assumed if the node's logs end later than all others by about the length of the gap.
   private static func setting(
     _ since: Citation, _ until: Citation, _ sources: [FileSource], _ conclusions: Analyzer
   ) -> ClockChange? {
@@ -254,7 +257,7 @@ struct FirstPassResult {
 }
 
 extension NodeConfiguration {
-  /// Adjusts the configured zone changes to timestamps that were shifted as if daylight saving time had not ended.
+  /// Adjusts the configured time zone changes to timestamps that were shifted as if daylight saving time had not ended.
   mutating func adjustZoneChanges(_ setting: ClockChange) {
     guard setting.endsSummerTime else { return }
     let end = setting.twice.upperBound + 1
@@ -286,7 +289,8 @@ extension ReportFacts {
     }
   }
 
-  /// Restores the zones that the node really used, since its logs were read as if daylight saving time had not ended.
+  /// Restores the time zones that the node really used, since its logs were read as if daylight saving time had not
+  /// ended.
   func withWinterTime(_ zones: [Report.Zone], of node: NodeID) -> [Report.Zone] {
     var zones = zones
     for (setting, at) in settings(of: node) where setting.endsSummerTime {

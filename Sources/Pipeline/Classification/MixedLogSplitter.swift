@@ -151,9 +151,9 @@ struct MixedLogSplitter: ~Copyable {
 /// A run analyses one cluster, since the same service may be registered in several. The others are reported so that the
 /// user can analyse them separately.
 enum ClusterSeparation {
-  /// The minimum size of a cluster.
+  /// The minimum number of nodes that count as a separate cluster.
   ///
-  /// An isolated member also has a member list of its own.
+  /// One is not enough, because an isolated node also has a member list of its own.
   private static let minNodes = 2
   /// The number of bytes searched for a member list, which a server logs at startup and on every change.
   private static let reach = 256 * 1024

@@ -167,7 +167,7 @@ struct ClassifiedNode {
     logs.contains { log in other.logs.contains(where: log.sharesLines) }
   }
 
-  /// Given one key per log, returns the keys whose logs cannot come from the same node as those of another key.
+  /// Groups the logs by `keys` (one directory or label per log) and returns the groups that must be different nodes.
   private func conflictingKeys<Key: Hashable>(_ keys: [Key]) -> Set<Key> {
     let groups = Dictionary(grouping: logs.indices) { keys[$0] }.mapValues { $0.map { logs[$0] } }
     guard groups.count > 1 else { return [] }

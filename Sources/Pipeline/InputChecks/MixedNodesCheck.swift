@@ -5,12 +5,13 @@ import Analysis
 /// It counts lines that contradict each other within a few seconds. A restart takes longer, so a node that comes back with another
 /// address is not mixed.
 struct MixedNodesCheck {
-  /// The addresses by which one kind of line names the node that wrote it.
+  /// Tracks the address that one kind of line gives as the logging node's own, since rapid changes reveal several
+  /// nodes.
   private struct OwnAddresses {
     private var last: (address: UInt64, stamp: Int64)?
     /// How often the address changed within `windowMs`.
     private(set) var changes = 0
-    /// Hashes of the addresses in those changes.
+    /// Hashes of the addresses that followed one another within `windowMs`.
     private(set) var concurrent: Set<UInt64> = []
 
     mutating func append(_ address: UInt64, at stamp: Int64) {
@@ -26,15 +27,21 @@ struct MixedNodesCheck {
   private static let minimumRepeats = 5
 
   private(set) var isMixed = false
-  /// Only the start of a log is sampled, except for the raft log, which is small.
+  /// The number of records still to be checked.
+  ///
+  /// Only the start of a log is sampled, except for the Raft log, which is small.
   private var remainingRecords = 4_000
   private var raft = OwnAddresses()
   private var distro = OwnAddresses()
-  /// When each client connected, by the hash of its id.
+  /// The time at which each client connected, by the hash of its id.
   private var connected: [UInt64: Int64] = [:]
   private var connects = 0
-  /// A node logs a client's connection once, and so does each node that gets a copy of the client.
+  /// The number of times a client was logged as connecting again within `windowMs`, without a disconnect.
+  ///
+  /// Each node that has the client or a copy of it logs the connection once, so repeats suggest several nodes.
   private var repeatedConnects = 0
+  /// The id hashes of the clients that were logged as connecting twice within `windowMs`.
+  ///
   /// One or two clients that keep reconnecting prove nothing if their disconnects were filtered out.
   private var repeatedClients: Set<UInt64> = []
 

@@ -8,6 +8,8 @@ struct RejectedInput {
   private var mixedNodes: Set<NodeID> = []
   private var unreadSources: Set<SourceID> = []
 
+  /// Collects the sources whose timestamps were mostly unread or whose lines come from several nodes.
+  ///
   /// A short paste may quote several nodes on purpose, so it does not count as mixed.
   init(_ sources: [ReportFacts.Source], isExcerpt: Bool) {
     for source in sources where source.isLog {
@@ -34,7 +36,9 @@ struct RejectedInput {
     }
   }
 
-  /// Operations and most rules compare nodes, so one mixed node invalidates them for all.
+  /// Whether nodes can be compared, which requires that no log mixes the lines of several nodes.
+  ///
+  /// Operations and most rules compare nodes, so one mixed log invalidates them for all.
   var allowsComparingNodes: Bool { mixedNodes.isEmpty }
 
   func allows(_ finding: Finding) -> Bool {

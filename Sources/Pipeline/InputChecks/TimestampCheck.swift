@@ -4,7 +4,7 @@ import Analysis
 ///
 /// Without their times, errors of a start or a shutdown look like open problems.
 struct TimestampCheck {
-  /// The minimum number of unparsed timestamps.
+  /// The minimum number of unparsed timestamps for a log to be rejected.
   ///
   /// An input with fewer is a paste, which is useful without times.
   private static let minimumUnread = 40
@@ -14,7 +14,7 @@ struct TimestampCheck {
       + #"(?:\||\S{0,12} +(?:\[[^\]]{0,80}\] +)?(?:DEBUG|INFO|WARN|ERROR) )"#
       + #"|\[\d\d/[A-Z][a-z]{2}/\d{4}:\d\d:\d\d:\d\d [+-]\d{4}\] )"#)
 
-  /// Only the start of a log is sampled.
+  /// The number of lines still to be checked, since only the start of a log is sampled.
   private var remainingLines = 4_000
   private var read = 0
   private var unread = 0

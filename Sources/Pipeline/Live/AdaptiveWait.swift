@@ -14,7 +14,7 @@ struct AdaptiveWait {
   /// The number of late records at the last check; `times` counts the occasions on which it grew.
   private var count = 0
   private var times = 0
-  /// When the number of late records last grew, on the caller's clock.
+  /// The monotonic time in ms at which the number of late records last grew.
   private var last = Int64.min / 2
   /// Late records that arrive within this many ms count as one occasion.
   private static let occasion: Int64 = 5_000
@@ -46,7 +46,7 @@ struct AdaptiveWait {
   }
 }
 
-/// Counts by file the records that arrived after the wait had expired.
+/// Counts by file the records that arrived after the analysis had stopped waiting and moved past their time.
 ///
 /// Such records can add to findings but never reorder the timeline.
 struct LateRecords: Sendable {

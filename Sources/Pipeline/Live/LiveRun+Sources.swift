@@ -6,7 +6,7 @@ extension LiveRun {
   struct Source {
     var run: SourceProcessor
     let node: String
-    /// Whether the source is one writer's share of a file that has several writers.
+    /// Whether the source consists of the lines of one pod, container or host in a file that mixes several.
     let isDemultiplexed: Bool
     var lastGrowth: Int64
     var isFlushed = true
@@ -27,10 +27,12 @@ extension LiveRun {
     ///
     /// Set only if a time bound is relative to the end of the logs.
     var end: Int64?
-    /// The time on the caller's clock until which this source is expected to deliver older lines than the others.
+    /// The monotonic time in ms until which this source is assumed to be replaying old lines, so the analysis waits for
+    /// it.
     var catchesUpUntil = Int64.min
 
-    /// Whether the source is skipped because it is an unrecognised writer in a shared file.
+    /// Whether the source is skipped because it is a pod or host in a shared file whose lines are not a known Nacos
+    /// log.
     var isLeftOut: Bool { isDemultiplexed && !isRead }
   }
 
@@ -166,7 +168,7 @@ extension LiveRun {
     return facts.report(CitedTexts(readBack: readBack, kept: textCache))
   }
 
-  /// The number of records that arrived after the wait had expired.
+  /// The number of records that arrived after the analysis had stopped waiting and moved past their time.
   ///
   /// While it is 0, a batch run gives the same findings.
   package var lateCount: Int { analyzer.timeline.lateCount }

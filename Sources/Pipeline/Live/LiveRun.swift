@@ -38,9 +38,9 @@ package struct LiveRun: ~Copyable {
   package private(set) var hasCaughtUp = false
   /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
   var checkpoint: Int64?
-  /// The checkpoint report.
+  /// The report that covers only the records before the time in `checkpoint`.
   ///
-  /// It is set when the analysis reaches `mark`, or at the latest when new data arrives after the initial content.
+  /// It is set when the analysis reaches that time, or at the latest when new data arrives after the initial content.
   package var checkpointReport: Report?
   private var lateness = AdaptiveWait()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
@@ -159,7 +159,7 @@ package struct LiveRun: ~Copyable {
     self.lateness = lateness
   }
 
-  /// The wait in ms after it was increased because of late lines, or nil if it is unchanged.
+  /// The increased time to wait for late records in ms, or nil if it was never increased.
   package var raisedWait: Int64? { lateness.wait }
 
   /// Whether a newly discovered log has lines older than the time already analysed.
@@ -206,7 +206,8 @@ package struct LiveRun: ~Copyable {
     return hasWork
   }
 
-  /// Converts bounds relative to the end of the logs into absolute times, using the end at startup.
+  /// Converts `--since` and `--until` values relative to the end of the logs into absolute times, using the end at
+  /// startup.
   private mutating func settleBounds(_ time: Int64?) {
     let ends = sources.compactMap { source in
       source.end.flatMap { end in analyzer.ahead(source.run.node).map { end - $0.zone } }
@@ -248,13 +249,13 @@ package struct LiveRun: ~Copyable {
     }
   }
 
-  /// How long a source that is catching up may pause, in ms.
+  /// How long the analysis waits for more data from a source that is replaying old lines, in ms.
   private static let pause: Int64 = 2_000
 
   /// Records that a source grew, and detects whether it is still catching up.
   ///
-  /// Several writers may replay old lines into one file or pipe in turn. A writer whose timestamps advance much faster
-  /// than real time is still replaying.
+  /// Several pods or hosts may replay old lines into one file or pipe in turn. A pod or host whose timestamps advance
+  /// much faster than real time is still replaying.
   private mutating func recordGrowth(_ index: Int, from newest: Int64, _ moment: PollTime) {
     let now = moment.now
     let source = sources[index]
@@ -273,7 +274,7 @@ package struct LiveRun: ~Copyable {
     clock.observe(stamp, now: moment.now, wall: moment.wall)
   }
 
-  /// The upper bound of the watermark, so that a fast clock cannot make other records late.
+  /// Returns the latest time up to which events may be analysed, so that a fast clock cannot make other records late.
   private func maxWatermark(_ moment: PollTime) -> Int64 {
     let time = hasCaughtUp ? clock.time(now: moment.now) : moment.wall
     return time.map { $0 + LogClock.maxJumpMs } ?? Int64.max

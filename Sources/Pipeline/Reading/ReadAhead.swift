@@ -27,7 +27,7 @@ final class ReadAhead: @unchecked Sendable {
   private let lock = Lock()
   // Protected by `lock`.
   private var states: [SourceState]
-  /// The consumer's progress through the sources; `reading` tracks that of the workers.
+  /// The analysis thread's progress through the sources; `reading` tracks that of the workers.
   private var taking: ReadingOrder
   private var reading: ReadingOrder
   private var task = TaskState.none
@@ -43,7 +43,7 @@ final class ReadAhead: @unchecked Sendable {
 
   /// The maximum number of chunks read ahead.
   private static let maxChunks = 12
-  /// Wake a sleeping reader only when this many chunks are free: waking it costs more than reading one.
+  /// The number of free chunks needed to wake a sleeping worker, since waking it costs more than reading one chunk.
   private static let worthWaking = 4
   /// How many times a thread spins before it sleeps, which takes a few tenths of a millisecond.
   ///
@@ -82,7 +82,7 @@ final class ReadAhead: @unchecked Sendable {
     return (source, scannedChunk)
   }
 
-  /// Updates the read order with the zones that the timeline has inferred so far.
+  /// Updates the read order with the time zones that the timeline has inferred so far.
   func updateZones(_ timeline: borrowing Timeline) {
     lock.lock()
     timeline.updateZones(&taking)

@@ -65,7 +65,7 @@ extension ReportFacts {
     return (one, count.troubles)
   }
 
-  /// Returns the skipped-file row for a file that was read but is not a server log.
+  /// Returns the report's skipped-file entry for a file that was read but is not a Nacos server log.
   private func row(
     _ source: Source, _ index: Int, _ file: DiscoveredFile
   ) -> (row: Report.SkippedInput, troubles: [InputError]) {

@@ -100,7 +100,7 @@ struct ReportFacts {
     return report
   }
 
-  /// Resolves a bound to an instant, using the end of the logs and the first node's zone.
+  /// Resolves a `--since` or `--until` value to an instant, using the end of the logs and the first node's time zone.
   func instant(_ bound: RunOptions.TimeBound?) -> Instant? {
     switch bound {
     case .none, .timeOfDay: nil

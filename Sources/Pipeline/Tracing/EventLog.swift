@@ -27,7 +27,7 @@ package final class EventLog {
   private var nodeNames: [String] = []
   private var files: [[DiscoveredFile]] = []
   private var watchers: [EventPatternTracker] = []
-  /// Rows buffered until a time bound relative to the end of the logs can be evaluated, oldest first.
+  /// Events held back, oldest first, until a `--since` or `--until` relative to the end of the logs can be evaluated.
   private var held: ArraySlice<EventRow> = []
   private var newest = Int64.min
   package private(set) var isStopped = false
@@ -118,7 +118,7 @@ package final class EventLog {
   }
   private var waits: Bool { sinceBeforeEnd != nil || untilBeforeEnd != nil }
 
-  /// Writes or drops the buffered rows whose outcome no longer depends on when the logs end.
+  /// Writes or drops the held-back events whose selection no longer depends on when the logs end.
   private func settle(isOver: Bool) {
     while let row = held.first {
       let age = newest - row.at

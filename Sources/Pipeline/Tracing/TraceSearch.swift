@@ -8,13 +8,13 @@ struct TraceSearch {
   let subject: TraceSubject
   let window: TimeWindow
   private(set) var rows: [Report.TraceRow] = []
-  /// The number of rows dropped because of the row limit.
+  /// The number of `trace` output lines dropped because of `TraceLog.maxRows`.
   private(set) var dropped = 0
 
   /// The `file:line` locations of records that are already in the trace.
   let listedLocations: Set<String>
 
-  /// The maximum gap in ms between similar lines that are collapsed into one row.
+  /// The maximum gap in ms between similar log lines that are collapsed into one line of `trace` output.
   ///
   /// Clients read a list every 10 s.
   private static let maxGapMs: Int64 = 30_000
@@ -73,7 +73,7 @@ struct TraceSearch {
     dropped += max(0, count - TraceLog.maxRows)
   }
 
-  /// Prefixes the row of a series with its line count and end time.
+  /// Prefixes the output line for a series of similar log lines with their count and end time.
   private mutating func count(_ run: RepeatedLines) {
     guard run.count > 1 else { return }
     let until = RFC3339.text(run.last).dropFirst(11).prefix(8)
@@ -92,7 +92,8 @@ struct TraceSearch {
     return String(line.prefix(60).filter { !$0.isNumber })
   }
 
-  /// Returns the rows sorted by time and node, up to the limit, followed by a count of any omitted rows.
+  /// Returns the `trace` output lines sorted by time and node, up to the limit, followed by a count of any omitted
+  /// ones.
   func sorted() -> [Report.TraceRow] {
     let all = rows.sorted { ($0.at ?? .min, $0.node) < ($1.at ?? .min, $1.node) }
     var kept = Array(all.prefix(TraceLog.maxRows))
@@ -107,7 +108,7 @@ struct TraceLog: Sendable {
   let subject: TraceSubject
   private(set) var matcher: TraceMatcher
   private let window: TimeWindow
-  /// The maximum number of rows kept; further rows are only counted.
+  /// The maximum number of `trace` output lines kept; further ones are only counted.
   static let maxRows = 20_000
   /// The maximum number of bytes shown per record.
   static let longest = 600
@@ -132,7 +133,7 @@ struct TraceLog: Sendable {
     return event.instance.isNone ? event.service : names.service(event.instance)
   }
 
-  /// Returns one row per event, quoting the event's record.
+  /// Returns one line of `trace` output per event, quoting the event's record.
   func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [Report.TraceRow] {
     let bytes = texts.texts(events.map(\.evidence))
     let rows = zip(events, bytes).map { event, record in
@@ -148,7 +149,7 @@ struct TraceLog: Sendable {
     return dropped > 0 ? rows + [.more(dropped)] : rows
   }
 
-  /// Returns rows for operations on the subject whose log lines do not name it.
+  /// Returns `trace` output lines for operations that concern the traced subject but whose log lines do not name it.
   ///
   /// This happens for console requests, whose bodies are not logged.
   func operationRows(_ report: Report, beside rows: [Report.TraceRow]) -> [Report.TraceRow] {

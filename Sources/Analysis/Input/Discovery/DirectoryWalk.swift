@@ -21,6 +21,7 @@ struct DirectoryWalk: Sendable {
   /// The maximum recursion depth; real installations have four levels.
   private static let maximumDepth = 32
 
+  /// Lists `root` recursively.
   /// - Complexity: O(entries below `root`); each directory is listed once, however many links lead to it.
   init(_ root: Path, followsLinks: Bool = true) {
     self.followsLinks = followsLinks

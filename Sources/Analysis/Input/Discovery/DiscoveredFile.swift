@@ -12,7 +12,7 @@ package struct DiscoveredFile: Hashable, Sendable {
   package var readOptions = ReadOptions()
   /// Whether the user named this file explicitly or pasted it.
   var isExplicit = false
-  /// Whether the user named or pasted this file and it is small enough to treat as a question about its lines.
+  /// Whether the user named or pasted this file and it has at most 64 KiB, which suggests hand-picked lines.
   var isUserExcerpt: Bool { isExplicit && size <= 64 * 1024 }
 
   package var identity: FileIdentity { status.identity }
@@ -95,7 +95,7 @@ package struct DiscoveredStream: Sendable {
   package var name: String
   /// The log's files, oldest first.
   package var files: [DiscoveredFile]
-  /// Written by a client, not by a server: to be skipped.
+  /// Whether an application's Nacos client wrote this log, rather than a Nacos server.
   package var isClientLog: Bool
   /// Whether all files are short excerpts that the user named or pasted.
   package var isUserExcerpt: Bool { files.allSatisfy(\.isUserExcerpt) }
@@ -113,7 +113,7 @@ package struct DiscoveredStream: Sendable {
     return (String(decoding: rest, as: UTF8.self), number)
   }
 
-  /// Whether the stream reads only one writer's or one log's lines from shared files.
+  /// Whether the stream reads only the lines of one pod, host or log from shared files.
   package var isDemultiplexed: Bool { files.contains(where: \.readOptions.isDemultiplexed) }
 
   /// The total size of the files on disk.
@@ -149,7 +149,7 @@ package struct DuplicateFile: Hashable, Sendable {
 }
 
 extension DuplicateFile {
-  /// Describes `file` as a duplicate; a file with several writers counts its size only for the first.
+  /// Describes `file` as a duplicate; a file shared by several pods or hosts counts its size only for the first.
   init(_ file: DiscoveredFile, node: String, original: Path) {
     let counts = file.readOptions.label?.isFirst ?? true
     self.init(node: node, path: file.path, size: counts ? file.status.size : 0, original: original)

@@ -5,7 +5,7 @@ struct FileProbe: Hashable, Sendable {
     case empty
     case server
     case client
-    /// Text without a known line.
+    /// Text in which no line looks like a log line.
     case text
     /// Output of this tool, which quotes log lines but is not a log.
     case report
@@ -25,7 +25,7 @@ struct FileProbe: Hashable, Sendable {
   var rewritten = 0
   /// The pods, containers or hosts named in the probed lines.
   var labels: [ReadOptions.WriterLabel] = []
-  /// Whether the file uses epoch timestamps, which have no zone.
+  /// Whether the file uses epoch timestamps, which have no time zone.
   var needsZone = false
   /// The log's UTC offset in minutes, if it can be inferred from a collector's timestamps.
   var zone: Int16?
@@ -45,7 +45,7 @@ struct FileProbe: Hashable, Sendable {
   static let headCount = 1024
   /// The number of decoded bytes to probe.
   static let byteCount = 64 * 1024
-  /// The margin between server and client line counts at which classification stops early.
+  /// The difference between the counts of Nacos server lines and client lines at which probing stops early.
   private static let lead = 64
 
   /// Probes the first 64 KiB of a file.
@@ -201,7 +201,7 @@ struct FileProbe: Hashable, Sendable {
 /// A log file name, parsed into its base name and rotation suffix.
 ///
 ///     naming-server.log.2026-11-22.0      access_log.2026-11-23-06.log      naming-server.log.7.r
-///     └── set ────┘    └ suffix ────┘     └─ set ──┘└─ date ─────┘          └── set ────┘    └ suffix
+///     └── base ───┘    └ suffix ────┘     └─ base ─┘└─ date ─────┘          └── base ───┘    └ suffix
 ///
 /// Sources: logback's `%d{yyyy-MM-dd}.%i` after the name, as Nacos configures it, Tomcat's AccessLogValve
 /// (`prefix.date.suffix`), logrotate's `.N` and `-yyyymmdd` with `.gz`.

@@ -51,8 +51,8 @@ extension SourceDiscovery {
 
   /// Replaces the server nodes with one node per application whose client logs were skipped.
   ///
-  /// Logs given together are assumed to cover the same period. An application without a known zone therefore gets the
-  /// first of `zones` (minutes east of UTC) that puts its first line within `span` (epoch ms).
+  /// Logs given together are assumed to cover the same period. An application without a known time zone therefore gets
+  /// the first of `zones` (minutes east of UTC) that puts its first line within `span` (epoch ms).
   package mutating func readClientsAlone(in zones: [Int16], during span: ClosedRange<Int64>) {
     nodes = []
     errors = []

@@ -48,7 +48,7 @@ package struct SourceDiscovery: Sendable {
     duplicates.sort { $0.node != $1.node ? $0.node < $1.node : $0.path < $1.path }
   }
 
-  /// Drops the demultiplexed streams that match the predicate, so that other programs in a shared file are not nodes.
+  /// Drops the streams split from a shared file that match the predicate, so that other programs do not become nodes.
   package mutating func skipStreams(where isStrange: (DiscoveredStream) -> Bool) {
     let strange = nodes.flatMap { node in
       let own = node.streams.filter { $0.isDemultiplexed && !$0.isClientLog && isStrange($0) }
@@ -184,7 +184,7 @@ extension SourceDiscovery {
 
 /// Finds duplicate files within a node, such as a compressed version or an earlier copy of a log.
 enum DuplicateFileFinder {
-  /// How many bytes at the beginning and at the end are compared.
+  /// The number of leading bytes compared to decide whether two files are duplicates.
   private static let frontCount = 64 * 1024
   private static let backCount = 4 * 1024
   /// The minimum size in bytes for a file to count as a prefix of another.

@@ -7,7 +7,7 @@ struct SourceTree: Sendable {
     struct Key: Hashable, Comparable, Sendable {
       var directory: Path
       var name: String
-      /// The writer whose lines are read, or "" if the files are not demultiplexed.
+      /// The pod, container or host whose lines are read, or "" if the files are not split that way.
       var label = ""
       static func < (a: Key, b: Key) -> Bool {
         (a.directory, a.name, a.label) < (b.directory, b.name, b.label)
@@ -34,7 +34,7 @@ struct SourceTree: Sendable {
   var readsStandardInput: String?
   /// The original names of the nodes that were split into one node per pod, container or host.
   var demultiplexedNodes: Set<String> = []
-  /// The files that are demultiplexed by writer.
+  /// The files that are split into one stream per pod, container or host.
   var demultiplexedFiles: Set<FileIdentity> = []
   /// All listed directories, to be watched for changes.
   var directories: Set<Path> = []
@@ -49,7 +49,7 @@ struct SourceTree: Sendable {
 ///
 ///     incident/node1/naming-server.log     a node
 ///     incident/node2/naming-server.log.xz  a node of which nothing can be read
-///     incident/node3.zip                   another one
+///     incident/node3.zip                   an archived node that cannot be read
 ///     incident/notes.txt                   beside the nodes
 ///
 /// An installation is one node, with `logs/`, `bin/`, `access/` below it, and so is a directory that holds the logs itself and
@@ -198,8 +198,9 @@ extension NodeDirectories {
     return counts.max { ($0.value, "\($1.key)") < ($1.value, "\($0.key)") }?.key
   }
 
-  /// Whether a name is like those of the nodes: of the same length, with the same characters where all of theirs agree, or
-  /// different in its numbers alone.
+  /// Whether `name` resembles the names of the known node directories.
+  ///
+  /// It does if it differs only in its numbers, or if it has the same length and matches wherever all of them agree.
   private func isAlike(_ name: String) -> Bool {
     func folded(_ name: String) -> [UInt8] {
       var bytes: [UInt8] = []

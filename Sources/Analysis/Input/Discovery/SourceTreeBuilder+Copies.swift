@@ -249,7 +249,7 @@ extension SourceTreeBuilder {
     tree.errors.append(InputError(root.text, .wholeNode(node ?? nodeName(root), reason)))
   }
 
-  /// The configuration of an installation whose `logs` directory alone was given.
+  /// Returns `../conf/cluster.conf`, if it exists and `directory` is the `logs` directory of an installation.
   private func confBeside(_ directory: Path) -> [Path] {
     guard directoryName(directory) == "logs", !isConfined else { return [] }
     return [directory.appending(Path("../conf/cluster.conf"))]

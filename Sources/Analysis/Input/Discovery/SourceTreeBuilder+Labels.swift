@@ -1,5 +1,5 @@
 extension SourceTreeBuilder {
-  /// Splits nodes whose files mix several writers into one node per pod, container or host.
+  /// Splits nodes whose files mix the lines of several pods, containers or hosts (the writers) into one node for each.
   ///
   /// A shared file is listed once per writer. Each node is named after its writer, prefixed with the user's node name
   /// if there is one. Other labelled files of the same source are reassigned too, even with a single writer.
@@ -40,7 +40,7 @@ extension SourceTreeBuilder {
     seenLabels = seenLabels.filter { present.contains($0.key) }
   }
 
-  /// Marks the demultiplexed files, and every node that lists one, so that no file is read twice.
+  /// Marks the files that are split by pod or host, and every node that lists one, so that no file is read twice.
   private mutating func markDemultiplexedFiles(
     _ ordered: [(key: NodeKey, value: NodeDraft)], _ labels: [NodeKey: [Path: [ReadOptions.WriterLabel]]]
   ) {
@@ -56,7 +56,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// Scans the whole file and returns all its writers.
+  /// Scans the whole file and returns the pods, containers or hosts that wrote its lines.
   private mutating func labels(of file: DiscoveredFile) -> [ReadOptions.WriterLabel] {
     let identity = file.status.identity
     let scout = writerScanners[identity] ?? WriterScanner(file.readOptions)
@@ -65,7 +65,7 @@ extension SourceTreeBuilder {
     return scout.labels
   }
 
-  /// Adds `file` to the node of one of its writers, or skips it if that writer's lines are not a Nacos log.
+  /// Adds `file` to the node of the pod or host `label`, or skips it if the lines with that label are not a Nacos log.
   private mutating func add(
     _ file: DiscoveredFile, _ label: ReadOptions.WriterLabel, named name: String, of draft: NodeDraft
   ) {
@@ -86,7 +86,7 @@ extension SourceTreeBuilder {
     drafts[key] = listed
   }
 
-  /// Probes the first lines of one writer in a shared file.
+  /// Probes the first lines of one pod or host in a shared file.
   ///
   /// Unrecognised output is probed again when its size has doubled, because the first log line may come much later.
   private mutating func probe(_ file: DiscoveredFile, _ label: ReadOptions.WriterLabel) -> FileProbe? {
@@ -107,7 +107,7 @@ extension SourceTreeBuilder {
     return peek
   }
 
-  /// Returns the number of bytes scanned so far that writer `name` contributed to `file`.
+  /// Returns the number of bytes scanned so far that pod or host `name` contributed to `file`.
   func written(by name: [UInt8], in file: FileIdentity) -> Int64 {
     writerScanners[file]?.written[name] ?? 0
   }
@@ -117,9 +117,9 @@ extension SourceTreeBuilder {
 ///
 /// - Note: `@unchecked Sendable`: it has one owner, and the reader inside is never handed out.
 final class WriterScanner: @unchecked Sendable {
-  /// The writers found so far, in order of first appearance.
+  /// The pods or hosts found so far, in order of first appearance.
   private(set) var labels: [ReadOptions.WriterLabel] = []
-  /// The number of bytes from each writer, by name.
+  /// The number of bytes from each pod or host, by name.
   private(set) var written: [[UInt8]: Int64] = [:]
   private let reading: ReadOptions
   private var reader: FileReader?
@@ -127,7 +127,7 @@ final class WriterScanner: @unchecked Sendable {
 
   private static let readSize = 256 * 1024
 
-  /// Creates a scanner that uses the given read options but includes the lines of all writers.
+  /// Creates a scanner that uses the given read options but includes the lines of all pods or hosts.
   init(_ reading: ReadOptions) {
     var all = reading
     all.lines = .ofAll

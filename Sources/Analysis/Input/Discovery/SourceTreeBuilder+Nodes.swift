@@ -85,7 +85,7 @@ extension SourceTreeBuilder {
     }
   }
 
-  /// Identifies a file on disk, or one writer's lines within it.
+  /// Identifies a file on disk, or the lines of one pod or host within it.
   struct FileWriterKey: Hashable {
     private let identity: FileIdentity
     private let label: ReadOptions.WriterLabel?

@@ -4,12 +4,12 @@
 struct SourceTreeBuilder: Sendable {
   struct CachedWriterProbe {
     var size: Int64
-    /// The number of bytes from this writer when it was probed.
+    /// The number of bytes that the pod or host had written to the shared file at the time of the probe.
     var written: Int64
     var probe: FileProbe
   }
 
-  /// A node under construction.
+  /// The name and files collected so far for one node, before the files are grouped by log.
   struct NodeDraft {
     var name: String
     var isNamed: Bool
@@ -34,10 +34,10 @@ struct SourceTreeBuilder: Sendable {
   let input: SpooledInput?
   /// Unpacks archives and normalises other input; nil in live mode.
   let normalizer: InputNormalizer?
-  /// The writer scanner for each file with labelled lines.
+  /// For each file with labelled lines, the scanner that finds the pods or hosts that wrote them.
   var writerScanners: [FileIdentity: WriterScanner] = [:]
   var seenLabels: [FileIdentity: [[UInt8]: CachedWriterProbe]] = [:]
-  /// The nodes that were split by writer, which stay split even while only one writer is active.
+  /// The nodes that were split by pod or host, which stay split even while only one pod or host is active.
   var demultiplexedNodes: Set<NodeKey> = []
   /// Whether this is the final build, in which deferred probes must run.
   var isLast = false
@@ -284,7 +284,7 @@ struct SourceTreeBuilder: Sendable {
     }
   }
 
-  /// Assigns the zone of a node's other logs to its epoch timestamps, since later stages assume one zone per node.
+  /// Assigns the time zone of a node's other logs to its epoch timestamps, since later stages assume one zone per node.
   ///
   /// The choice is final, because the decoded bytes of a log must not change while it is read.
   mutating func assignZone(_ key: NodeKey, _ draft: inout NodeDraft) {

@@ -6,7 +6,7 @@ package struct LogRedactor {
   private var record: [UInt8] = []
   private var line: [UInt8] = []
 
-  /// A longer record or line is redacted in pieces.
+  /// The size above which a record or line is redacted in pieces, to bound memory.
   private static let maximumBytes = 4 << 20
 
   package init() {}

@@ -14,7 +14,7 @@ package struct RemoteSource: Sendable {
   /// Whether to override a `RemoteCommand` in the configuration of `ssh`; OpenSSH before 7.6 rejects that option.
   package var overridesRemoteCommand = false
 
-  /// The groups are scope, name, port and path.
+  /// Matches a remote address and captures its scope, name, port and path.
   private static let addressExpression = LineExpression(
     known: #"(?s)(?|ssh://(?:(\w[\w.@-]*)@)?(?|(\w[\w.-]*)|\[([\w:.]+)\])(?::(\d+))?"#
       + #"|k8s://(\w[\w-]*)/((?:(?:\w[\w.-]*\.\w+/)?\w[\w.-]*[!=]?=[\w.-]*,?)+|\w[\w.-]*\*?|\*)"#

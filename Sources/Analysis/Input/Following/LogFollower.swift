@@ -33,7 +33,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   package var skipped: [SkippedFile] { builder.tree.skipped }
   /// The original names of the nodes that the last poll split into one node per pod, container or host.
   package var demultiplexedNodes: Set<String> { builder.tree.demultiplexedNodes }
-  /// Whether the last poll found several writers in a file that had been read as a single node's log.
+  /// Whether the last poll found several pods or hosts in a file that had been read as a single node's log.
   package private(set) var hasSplitStream = false
   private let input: SpooledInput?
   /// The file identity of each source path at the last poll.
@@ -57,7 +57,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   ///
   /// Events are ordered by stream number, new streams first. `isLast` marks the final poll.
   /// - Complexity: One stat(2) per file and two short reads per active file; O(new bytes) for standard input and files
-  /// with several writers.
+  /// shared by several pods or hosts.
   package mutating func poll(isLast: Bool = false) -> [FollowEvent] {
     input?.spoolAvailable()
     builder.isLast = isLast
@@ -124,7 +124,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     unsafe sets[Int(source.rawValue)].read(into: buffer)
   }
 
-  /// Returns the stream's size at the last poll, counting only its own lines in files with several writers.
+  /// Returns the stream's size at the last poll, counting only its own lines in files shared by several pods or hosts.
   package func byteCount(_ source: SourceID) -> Int64 {
     let set = sets[Int(source.rawValue)]
     if set.key.label.isEmpty { return set.stream.byteCount }
@@ -236,7 +236,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 package enum FollowEvent: Sendable {
   /// A new stream, possibly of empty files, whose id is stable for the run and in the checkpoint.
   case newStream(SourceID, node: String, DiscoveredStream)
-  /// The stream has bytes, or ends of files, to be read.
+  /// The stream should be read, because it has new bytes or one of its files has ended.
   case grew(SourceID)
   /// An input error, reported once per run.
   case trouble(InputError)

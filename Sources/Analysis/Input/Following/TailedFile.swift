@@ -8,11 +8,11 @@ struct TailedFile {
   private(set) var head: [UInt8]
   /// The first timestamp, read as UTC; cached because every report needs it for every file.
   private(set) var firstTimestamp: Int64?
-  /// The bytes before `offset`, at most `markerCount`.
+  /// The last bytes read, at most `markerCount`, which verify the read position after a rotation.
   var marker: [UInt8] = []
   /// The offset of the next byte to read, in the decoded content.
   var offset: Int64 = 0
-  /// The largest uncompressed size seen, of plain files.
+  /// The largest uncompressed size seen so far in bytes, used to detect that an unread end was lost.
   var size: Int64 = 0
   /// Whether the file was rotated and read to its end.
   var isFinished = false
@@ -27,7 +27,7 @@ struct TailedFile {
   var plainEnded = false
   /// Files that failed to read, which are reported once and not reopened.
   var broken: Set<FileIdentity> = []
-  /// Whether the skipped lines of other writers in this file were already reported.
+  /// Whether the skipped lines of other pods or hosts in this file were already reported.
   var hasReportedUnread = false
 
   /// How many bytes before `offset` are stored to verify the read position.
@@ -41,7 +41,8 @@ struct TailedFile {
 
   /// Advances the read offset past `bytes`.
   ///
-  /// Pass false for `growsHead` if the file has several writers, because `head` then covers only one writer's lines.
+  /// Pass false for `growsHead` if the file is shared by several pods or hosts, because `head` then covers only the
+  /// lines of one pod or host.
   mutating func advance(_ bytes: UnsafeRawBufferPointer, growsHead: Bool) {
     if growsHead, offset <= Int64(head.count), head.count < FileProbe.headCount {
       let known = head.count - Int(offset)

@@ -141,7 +141,7 @@ struct TailedLog {
     return false
   }
 
-  /// Opens a file when it is still the one that was listed.
+  /// Opens `file`, or returns nil if it was deleted or replaced since the directory was listed.
   private func open(_ file: DiscoveredFile) -> OpenFile? {
     if let i = attached[file.status.identity], files[i].readerIdentity == file.status.identity,
       let reader = files[i].reader
@@ -192,7 +192,7 @@ struct TailedLog {
 
   // MARK: new content
 
-  /// Numbers new content in the order in which it is to be read.
+  /// Assigns file numbers to newly found files, oldest first, which is the order in which they are read.
   private mutating func order(_ fresh: [DiscoveredFile], from first: Int, _ matches: inout [ContentMatch])
   {
     let sorted = fresh.indices.sorted { SourceDiscovery.isOlder(fresh[$0], fresh[$1]) }

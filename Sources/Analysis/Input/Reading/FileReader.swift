@@ -24,12 +24,12 @@ final class FileReader {
   var isEncoded: Bool? { isCompressed == true ? true : isBegun ? decoder != nil : nil }
   /// The number of placeholder newlines returned so far for lines that belong to other streams.
   private(set) var fillers = 0
-  /// Whether the first two bytes say gzip; nil before two bytes were seen.
+  /// Whether the file starts with the gzip magic number; nil until two bytes were read.
   private var isCompressed: Bool?
-  /// Whether a compressed file stops in the middle of a member as far as it was read.
+  /// Whether the compressed data read so far ends in the middle of a gzip member.
   var isInsideMember: Bool { inflater?.insideMember ?? false }
   private var inflater: GzipDecompressor?
-  /// Offset on disk of the next byte to be read from there.
+  /// The offset of the next byte to read in the file on disk, before any decoding.
   private(set) var rawOffset: Int64 = 0
   private var unpackedCount: Int64 = 0
   /// The number of decoded bytes to discard to reach the start offset.
@@ -124,7 +124,7 @@ final class FileReader {
     return (ahead, ahead.count < FileReader.probeCount)
   }
 
-  /// Whether the file's wrappers name the writer of each line; blocks until the first lines arrive.
+  /// Whether the file's wrappers name the pod or host that wrote each line; blocks until the first lines arrive.
   var hasLabels: Bool {
     if !isBegun { _ = detectFormat() }
     return decoder?.hasLabels ?? false

@@ -118,7 +118,7 @@ package final class InputNormalizer: @unchecked Sendable {
     return logs.first.map { first in logs.contains { $0 != first } } ?? false
   }
 
-  /// Returns a reader that strips collector wrappers, unless they name the writer of each line.
+  /// Returns a reader that strips collector wrappers, unless they name the pod or host that wrote each line.
   private func reader(_ descriptor: OpenFile, _ reading: ReadOptions) -> FileReader {
     let reader = FileReader(descriptor, limits: limits, reading: reading)
     return reader.hasLabels ? FileReader(descriptor, limits: limits, isPlain: true) : reader

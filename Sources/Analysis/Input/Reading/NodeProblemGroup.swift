@@ -55,7 +55,7 @@ package struct InputError: Error, Hashable, Sendable {
     case noText(String)
     case vanished
     case lostTail(offset: Int64, size: Int64)
-    /// A file mixes the lines of several writers, and some were skipped.
+    /// A file mixes the lines of several pods or hosts, and some were skipped.
     case unread(UnreadLines)
     /// No temporary file could be created for standard input.
     case noPlace(errno: Int32)

@@ -5,9 +5,10 @@ import Glibc
 /// The file is listed, demultiplexed, read and quoted like any other. It is anonymous, so nothing remains however the
 /// run ends.
 ///
-/// Each writer in a stream becomes a node, and all nodes must be known before merging starts. A stream with writer
-/// labels is therefore always spooled: a new label may appear at any time (`kubectl logs` prints one pod after
-/// another). A long unlabelled stream that is analysed once is read directly through `streamingReader`.
+/// Each pod, container or host in a stream becomes a node, and all nodes must be known before merging starts. A stream
+/// whose lines are labelled with such names is therefore always spooled: a new label may appear at any time (`kubectl
+/// logs` prints one pod after another). A long unlabelled stream that is analysed once is read directly through
+/// `streamingReader`.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner at a time.
 package final class SpooledInput: @unchecked Sendable {
@@ -44,7 +45,7 @@ package final class SpooledInput: @unchecked Sendable {
   private var spooledBytes: Int64 = 0
 
   private static let readSize = 256 * 1024
-  /// The maximum bytes spooled per poll, so that a writer that never pauses cannot block reading.
+  /// The maximum bytes spooled per poll, so that input that never pauses cannot block the analysis.
   private static let maxBytesPerPoll = 64 << 20
 
   /// Creates the spool without reading any input.

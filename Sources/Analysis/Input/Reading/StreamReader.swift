@@ -174,7 +174,7 @@ package enum ReadResult: Sendable {
 
 /// A cache that opens each file once when several streams read it, such as a file with the lines of many pods.
 ///
-/// - Note: `@unchecked Sendable`: it has one owner, `LogFollower`, and the sets in it.
+/// - Note: `@unchecked Sendable`: only one `LogFollower` and its `TailedLog` values use it.
 final class SharedDescriptors: @unchecked Sendable {
   private struct Entry { weak var descriptor: OpenFile? }
 

@@ -2,7 +2,7 @@
 struct WrappedRowJoiner {
   private let width: Int
   private var line: [UInt8] = []
-  /// The number of rows joined into `line`, and whether the last row had the full width.
+  /// The number of screen rows joined into `line`, and whether the last of them had the full width.
   private var (parts, isFull) = (0, false)
 
   init(width: Int) { self.width = width }
@@ -35,7 +35,7 @@ struct WrappedRowJoiner {
     row.last == 0x0D ? row.dropLast() : row
   }
 
-  /// Consumes a row without its newline, and outputs the previous line if it is complete.
+  /// Consumes one screen row without its newline, and outputs the previous log line if it is complete.
   mutating func append(_ row: ArraySlice<UInt8>, into out: inout [UInt8]) {
     let row = WrappedRowJoiner.bare(row)
     if !isFull || !WrappedRowJoiner.isContinuation(row) { finish(into: &out) }

@@ -14,7 +14,7 @@ package final class ChildProcess {
     /// Standard output goes to this descriptor and standard error is captured.
     ///
     /// The child shares our process group, so it can prompt for a password and Ctrl-C ends it. In the other modes it
-    /// gets its own group, so that `end` also kills its descendants.
+    /// gets its own group, so that `terminate` also kills its descendants.
     case file(Int32)
   }
 

@@ -29,7 +29,7 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
     package var label: Range<Int>
     /// The output stream: `o` for stdout, `e` for stderr, or 0 if unknown.
     package var stream: UInt8 = 0
-    /// Whether the text goes on in the next line.
+    /// Whether the collector split a long log line, so that its text continues in the next line.
     package var isPartial = false
   }
 
@@ -73,7 +73,8 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
 
   /// The regular expression for this wrapper's line prefix.
   ///
-  /// Group 1 captures the writer and group 2 the stream letter. Group 3 is set if the text continues in the next line.
+  /// Group 1 captures the pod or host and group 2 the stream letter. Group 3 is set if the text continues in the next
+  /// line.
   private var prefix: String {
     let name = #"[\w.-]{1,256}+"#
     let time = #"\d\d:\d\d:\d\d"#
@@ -191,7 +192,7 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
     return LogLineKind(line) == .nothing ? .unclear : .plain
   }
 
-  /// Whether `label` contains a log level, which makes it part of a layout rather than a writer name.
+  /// Whether `label` contains a log level, which makes it part of a layout rather than a pod or host name.
   private static func namesLevel(_ label: ArraySlice<UInt8>) -> Bool {
     label.split(separator: 0x20).contains { word in
       LevelSpellings.levels.contains { word.elementsEqual($0.utf8) }

@@ -29,7 +29,7 @@ package struct JSONLogLine: Sendable {
     case message(Int)
     case trace
     case writer(Int)
-    /// A writer whose name may be a path, such as `ecs/nacos/4f2a`; any other writer is preferred.
+    /// A CloudWatch log stream name such as `ecs/nacos/4f2a`, used only if no field names the pod, container or host.
     case logStream
     /// A nested object whose fields are treated as top-level fields.
     case holder
@@ -70,7 +70,7 @@ package struct JSONLogLine: Sendable {
     "@logStream": .logStream, "logStreamName": .logStream,
   ]
 
-  /// The member names for the column titles of a table, whatever their case.
+  /// Maps CSV column titles to the known JSON field names, ignoring case.
   static func memberNames(ofColumns titles: [String]) -> [String] {
     let names = titles.map { String($0.lowercased().trimmingPrefix("_source.")) }
     // Graylog calls the host `source`; elsewhere that is a file, a class or `stdout`.
@@ -270,13 +270,13 @@ extension JSONLogLine {
 }
 
 extension JSONLogLine {
-  /// The maximum delay, in ms, between logging and collecting a line for which the zone can be inferred.
+  /// The maximum delay, in ms, between logging and collecting a line for which the time zone can be inferred.
   private static let maxLagMs: Int64 = 120_000
   private static let quarter: Int64 = 15 * 60_000
 
   /// The log's offset in minutes east of UTC, inferred by comparing its timestamp with the collector's.
   ///
-  /// Nil if a timestamp is missing or the collector's has no zone.
+  /// Nil if a timestamp is missing or the collector's has no time zone.
   package var zone: Int16? {
     guard isWhole, case .server(let own) = LogLineKind(message[...]), let utc = utc else {
       return nil
@@ -291,7 +291,7 @@ extension JSONLogLine {
     return rest <= JSONLogLine.maxLagMs + 1_000 ? Int16(quarters * 15) : nil
   }
 
-  /// The collector's timestamp in epoch ms, if it has a zone or is an epoch value.
+  /// The collector's timestamp in epoch ms, if it has a time zone or is an epoch value.
   private var utc: Int64? {
     if date.allSatisfy(\.isDigit), [10, 13, 16, 19].contains(date.count) {
       let padded = date.prefix(13) + repeatElement(0x30, count: max(0, 13 - date.count))

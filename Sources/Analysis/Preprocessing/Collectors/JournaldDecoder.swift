@@ -28,7 +28,7 @@ package struct JournaldDecoder: Sendable {
   /// The JSON text of the current entry so far.
   private var document: [UInt8] = []
 
-  /// The journal fields to retain: message, writer and time.
+  /// The journal fields to retain: message, pod or host and time.
   private static let kept: Set<String> = [
     "MESSAGE", "_HOSTNAME", "CONTAINER_NAME", "__REALTIME_TIMESTAMP",
   ]

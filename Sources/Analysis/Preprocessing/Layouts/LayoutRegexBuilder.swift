@@ -8,7 +8,7 @@ struct LayoutRegexBuilder {
     case half
     /// A UTC offset, such as `Z`, `+08`, `+0800` or `+08:00`.
     case offset
-    /// A zone name, such as `CST`, `GMT+08:00` or `Asia/Shanghai`.
+    /// A time zone name, such as `CST`, `GMT+08:00` or `Asia/Shanghai`.
     case zoneName
     /// Time since the Unix epoch.
     case seconds, milliseconds
@@ -186,7 +186,7 @@ struct LineTimestamp {
 
   /// Builds a timestamp from captured columns, or returns nil if it is invalid.
   ///
-  /// `given` applies to lines without a zone. Epoch values are converted to that zone, or to UTC if it is nil.
+  /// `given` applies to lines without a time zone. Epoch values are converted to that zone, or to UTC if it is nil.
   init?(_ found: CapturedColumns, zone given: LayoutZone?) {
     var (year, month, day, hour, minute, second, millisecond) = (1970, 1, 1, 0, 0, 0, 0)
     var isAfternoon: Bool?

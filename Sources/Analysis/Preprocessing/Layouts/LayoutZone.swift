@@ -3,18 +3,20 @@ package struct LayoutZone: Hashable, Sendable {
   private let initialMinutes: Int16
   private let changes: [ZoneChange]
 
-  /// `minutes` east of UTC apply before the first of `changes`, which are in order.
+  /// Creates a time zone that is `minutes` east of UTC until the first of `changes`, which must be in time order.
   package init(minutes: Int16, changes: [ZoneChange] = []) {
     initialMinutes = minutes
     self.changes = changes
   }
 
-  /// The offset at a local time, in ms as if it were UTC; the hour that occurs twice counts as summer time.
+  /// Returns the UTC offset in minutes at a local `time`, which is given in epoch ms as if it were UTC.
+  ///
+  /// The hour that occurs twice counts as summer time.
   func minutes(atLocal time: Int64) -> Int16 {
     minutes { changes[$0].raw <= time }
   }
 
-  /// The offset at an instant, in ms since the epoch.
+  /// Returns the UTC offset in minutes at `time`, which is given in ms since the epoch.
   func minutes(atUTC time: Int64) -> Int16 {
     minutes { index in
       let ahead = max(minutes(before: index), changes[index].minutes)

@@ -47,12 +47,12 @@ package struct LineFormat: Hashable, Sendable {
     }
   }
 
-  /// Whether the layout uses epoch timestamps and has no zone yet.
+  /// Whether the layout uses epoch timestamps and has no time zone yet.
   package var needsZone: Bool {
     zone == nil && (columns.contains(.seconds) || columns.contains(.milliseconds))
   }
 
-  /// Returns a copy that uses the offset `east`, in minutes, for epoch timestamps without a zone.
+  /// Returns a copy that uses the offset `east`, in minutes, for epoch timestamps without a time zone.
   func inZone(_ east: Int16?) -> LineFormat {
     var made = self
     if needsZone { made.zone = east.map { LayoutZone(minutes: $0) } }
@@ -238,7 +238,7 @@ extension LineFormat {
 extension LineFormat {
   /// Compiles a logback or log4j2 conversion pattern.
   ///
-  /// `zone` applies to timestamps without one, and `zoneOf` looks up zones by name.
+  /// `zone` applies to timestamps without one, and `zoneOf` looks up time zones by name.
   /// - Throws: The first error in the pattern.
   package init(
     logback: String, zone: LayoutZone? = nil,

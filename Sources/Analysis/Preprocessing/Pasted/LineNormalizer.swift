@@ -39,7 +39,7 @@ package struct LineNormalizer: ~Copyable {
   private static let hopelessLines = 13
   /// The maximum number of undated lines to normalise, since each costs a millisecond and pastes are shorter.
   private static let longestPaste = 1_000
-  /// A date among the first bytes of a line.
+  /// Matches a date and time that start within the first 128 bytes of a line.
   private static let date = LineExpression(
     known: #"(?s).{0,127}?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"#)
 
@@ -151,8 +151,7 @@ package struct LineNormalizer: ~Copyable {
     return Array(line)
   }
 
-  /// Whether a word processor curled the quotes of a line, grep coloured what it found in it, or a web page put no-break
-  /// spaces between its columns.
+  /// Whether a line has a word processor's curly quotes, grep's colour codes or a web page's no-break spaces.
   static func isTypeset(_ line: ArraySlice<UInt8>) -> Bool {
     // Fast path: few lines contain any of these lead bytes.
     (ByteSearch.find(0xE2, in: line.span) != nil || ByteSearch.find(0x1B, in: line.span) != nil
@@ -350,7 +349,7 @@ package protocol LineRecognizer: AnyObject {
   /// Whether a text is a record or a message that some pattern matches.
   func recognizes(_ text: [UInt8]) -> Bool
 
-  /// Returns the id of the log kind that contains such lines, or nil unless exactly one does.
+  /// Returns the id of the log kind in which lines like `line` occur, or nil unless there is exactly one.
   func log(of line: [UInt8]) -> UInt8?
 
   /// Whether a line is the first of a record, by its own first bytes.

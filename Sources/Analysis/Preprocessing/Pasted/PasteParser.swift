@@ -1,8 +1,8 @@
 /// Recovers log lines from pasted text by stripping prefixes, joining wrapped lines and unpacking JSON.
 ///
-///     bytes → lines → PastedDocument → PasteSearch → BrokenLine → ready
+///     bytes → lines → PastedJSONBuffer → PastedLineExtractor → LineFragmentJoiner → ready
 ///
-/// Memory is bounded by the longest line and document, however much comes.
+/// Memory is bounded by the longest line and JSON document, regardless of the size of the input.
 package struct PasteParser: ~Copyable {
   /// A recovered line and the number of the input line on which it starts.
   package struct NumberedLine: Sendable {
@@ -26,7 +26,7 @@ package struct PasteParser: ~Copyable {
   private var waiting: [NumberedLine] = []
   /// The file named by the latest header line.
   private var section = ""
-  /// Lines seen of the input.
+  /// The number of input lines consumed so far.
   private var count = 0
   private let isWhole: Bool
   private let hasDividers: Bool
@@ -245,7 +245,7 @@ struct PastedJSONBuffer {
 
   var isOpen: Bool { !lines.isEmpty }
 
-  /// Whether a document may begin with that line.
+  /// Whether `line` could be the first line of a JSON document.
   static func begins(_ line: [UInt8]) -> Bool {
     let rest = line.drop { $0 == 0x20 || $0 == 0x09 }
     // The bracket must be followed by the end of the line or a suitable value.

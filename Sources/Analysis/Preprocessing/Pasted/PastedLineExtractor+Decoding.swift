@@ -245,7 +245,7 @@ struct SpacingRestorer {
   private let samples: [String]
   /// The gap width for each word pair that some sample separates by several spaces.
   private var known: [[ArraySlice<UInt8>]: Int] = [:]
-  /// Caches whether another sample separates such a pair by a single space.
+  /// Caches, for each word pair in `known`, whether another sample message separates it by a single space.
   private var hasSingleSpace: [[ArraySlice<UInt8>]: Bool] = [:]
 
   /// Collects the wide gaps in the sample messages.

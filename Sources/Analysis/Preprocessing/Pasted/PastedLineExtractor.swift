@@ -19,7 +19,7 @@ package struct PastedLine: Sendable, Equatable {
   /// Whether the extracted text differs from the pasted line.
   package var isChanged: Bool { isNormalized || !front.isEmpty || !trailing.isEmpty }
 
-  /// The text with its writer in front of each line, as `compose` writes it.
+  /// The text with the pod or host name in front of each line, in the format of `docker compose logs`.
   var labelled: [UInt8] {
     guard !writer.isEmpty else { return text }
     return Array(
@@ -314,7 +314,7 @@ struct PastedLineExtractor: ~Copyable {
     return scratch.group(1)
   }
 
-  /// A group of the last match; empty where it took no part.
+  /// Returns the text of a capture group in the last match, or an empty slice if the group did not match.
   func group(_ number: Int, in text: [UInt8]) -> ArraySlice<UInt8> {
     let range = scratch.group(number)
     return range.exists ? text[Int(range.start)..<Int(range.end)] : []
