@@ -258,7 +258,7 @@ public struct LineFeedScanner: ~Copyable, @unchecked Sendable {
   /// The number of bytes that the next search covers.
   private var window = LineFeedScanner.minWindow
 
-  /// The initial search window in bytes.
+  /// The number of bytes that the first search for line feeds covers.
   ///
   /// It is small because only a line or two of a stack trace are needed.
   private static let minWindow = 512

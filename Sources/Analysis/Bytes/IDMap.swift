@@ -5,9 +5,9 @@
 /// A lookup takes 4 ns, against 20 ns for `Dictionary` (measured). The iteration order is undefined. All data is in one
 /// allocation; separate arrays took twice the instructions. The map is a copy-on-write value type.
 ///
-/// Audited: `ids`, `kept` and `slots` point into `storage`. It has space for `capacity` ids and values, of which the first
-/// `count` are initialised, and for `mask` + 1 initialised slots. A slot holds 0 or a number up to `count`. Code that
-/// reads through these pointers keeps `storage` alive.
+/// Audited: `ids`, `storedValues` and `slots` point into `storage`. It has space for `capacity` ids and values, of
+/// which the first `count` are initialised, and for `mask` + 1 initialised slots. A slot holds 0 or a number up to
+/// `count`. Code that reads through these pointers keeps `storage` alive.
 @safe
 public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @usableFromInline typealias Memory = ManagedBuffer<Void, UInt64>
@@ -16,7 +16,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @usableFromInline var ids: UnsafeMutablePointer<UInt32>
   @usableFromInline var storedValues: UnsafeMutablePointer<Value>
   @usableFromInline var slots: UnsafeMutablePointer<UInt32>
-  /// The number of hash slots minus one; -1 if there is no hash table.
+  /// The bit mask that reduces a hash to a slot index (the slot count minus one); -1 if there is no hash table.
   @usableFromInline var mask = -1
   @usableFromInline var capacity = 0
   /// Number of values.

@@ -145,12 +145,12 @@ public enum SyntheticTime {
   /// The first synthetic timestamp for lines without any time; each further line adds 1 ms.
   public static let order: Int64 = 253_489_564_800_000
 
-  /// Whether a timestamp comes from a line with only a time of day, even after zone conversion.
+  /// Whether a timestamp comes from a line with only a time of day, even after time zone conversion.
   public static func isTimeOfDay(_ milliseconds: Int64) -> Bool {
     holds(milliseconds) && !isOrder(milliseconds)
   }
 
-  /// Whether a timestamp merely encodes the position of a line without any time, even after zone conversion.
+  /// Whether a timestamp merely encodes the position of a line without any time, even after time zone conversion.
   public static func isOrder(_ milliseconds: Int64) -> Bool { milliseconds >= order - 864_000_000 }
 
   /// Whether a timestamp is synthetic, meaning that its date is unknown.
@@ -158,7 +158,8 @@ public enum SyntheticTime {
 }
 
 extension Instant {
-  /// Returns the later of this time and `next`, except that a line without a time never advances a real time.
+  /// Returns the later of this time and `next`, but never replaces a real time with the synthetic timestamp of a line
+  /// without a time.
   @inline(__always)
   package func moved(to next: Instant) -> Instant {
     let isPlace = SyntheticTime.isOrder(next.milliseconds) && !SyntheticTime.isOrder(milliseconds)
@@ -166,7 +167,7 @@ extension Instant {
   }
 }
 
-/// A change of a zone's UTC offset, such as the start or end of daylight saving time.
+/// A change of a time zone's UTC offset, such as the start or end of daylight saving time.
 package struct ZoneChange: Sendable, Hashable {
   /// The first local time that certainly has the new offset, in ms since the epoch as if it were UTC.
   package var raw: Int64

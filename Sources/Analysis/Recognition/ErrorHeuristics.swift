@@ -98,7 +98,7 @@ package enum ErrorHeuristics {
       #"(?s).*\n[ \t]*File "(?![^"\n]*/python3[\d.]*+/(?!\w+-packages/))([^"\n]{1,300})", line (\d{1,7})"#
   )
 
-  /// A kind of program that contains a package or wrote a line.
+  /// The program to which a Java package or log line belongs: a Nacos server, an application, or possibly either.
   enum ProgramKind { case server, application, any }
 
   /// Maps Java package prefixes to product names and program kinds, with more specific prefixes first.

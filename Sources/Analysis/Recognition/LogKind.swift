@@ -8,9 +8,9 @@ public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   case pluginControl, pluginControlConnection, nacos, persistence, startOut, config
   /// The logs of auxiliary modules: `istio-main.log`, `k8s-sync-main.log`, `cmdb-main.log` and `nacos-address.log`.
   case sideModules
-  /// The log of an application or its Nacos client, which does not indicate a server node.
+  /// The log of an application or its Nacos client; it is no evidence of a Nacos server.
   case client
-  /// The JVM's garbage collection log (`nacos_gc.log`), which is recognised but does not indicate a server node.
+  /// The JVM's garbage collection log (`nacos_gc.log`), which is recognised but is no evidence of a Nacos server.
   case jvm
 
   /// Whether a Nacos server writes this log about its own work; only such logs join the servers' merged timeline.

@@ -7,7 +7,7 @@
 ///     | WARN | main | com.shop.Order | message
 ///     - shop.order - WARNING - message
 extension LinePrefixParser {
-  /// Matches a log level (group 2 or 3) after threads, process ids and zones, or after arbitrary words (group 1).
+  /// Matches a log level (group 2 or 3) after threads, process ids and time zones, or after arbitrary words (group 1).
   private static let levelColumn: LineExpression = {
     let level = "(\(LevelSpellings.levels.joined(separator: "|")))(?:ING)?"
     return LineExpression(
@@ -16,8 +16,8 @@ extension LinePrefixParser {
         + #"(?:\#(level)(?=[ |\r]|$|[a-z]\w*+\.[\w.]++ )|\[ *\#(level) *\])"#)
   }()
 
-  /// Matches the columns between level and message; group 1 participates if they could also be the start of a server's
-  /// message.
+  /// Matches the columns between level and message; group 1 participates if they could also be the start of a Nacos
+  /// server's message.
   private static let loggerColumn: LineExpression = {
     let others = #"(?:(?:\[[^\]]*+\]|\d{1,10}(?= )|---|(?i:trace[_-]?id)[:=]\S*+) *+)"#
     let place = #"(?:[#:/][\w$<>]++|-[\w$<>]++(?=[-:#(\]]| ++[-:|\[]))*+(?:\([^)]{0,80}+\))?"#

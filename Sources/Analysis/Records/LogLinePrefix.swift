@@ -191,7 +191,7 @@ struct LinePrefixParser {
 
   // MARK: logback
 
-  /// Parses the prefix after a timestamp's milliseconds: up to six more digits, an optional zone, and the columns.
+  /// Parses the prefix after a timestamp's milliseconds: up to six more digits, an optional time zone, and the columns.
   private func readHeader(
     _ base: UnsafeRawPointer, at: Int, to: Int, stamp: Int64, into start: inout LogLinePrefix
   ) {

@@ -150,7 +150,7 @@ extension RecordFramer {
 
 /// Buffer management between reads.
 extension RecordFramer {
-  /// The largest unprocessed remainder, in bytes, that is moved to the buffer's front before every read.
+  /// The maximum number of unprocessed bytes that are moved to the buffer's front before every read.
   ///
   /// This keeps the front in the CPU cache. A longer remainder moves only when space runs out, so that small reads do
   /// not move it repeatedly.

@@ -11,7 +11,7 @@ package struct UnmatchedLineCounter: Sendable {
     package var kind: LogKind
     /// The template text, such as `Unknown thing <n> at <ip>`.
     package var text: String
-    /// The number of lines with this template; a lower bound unless `isExact`.
+    /// The number of lines counted for this template; the true number may be higher unless `isExact`.
     package var count: Int
     /// Whether `count` is exact, because no occurrence can have been evicted.
     package var isExact: Bool
@@ -37,7 +37,7 @@ package struct UnmatchedLineCounter: Sendable {
   private let capacity: Int
   private let redacts: Bool
   private var keys = Interner()
-  /// The entry of each template, indexed by its id in `keys` minus one.
+  /// The entry of each template, indexed by its id in `keys` minus one, because ids start at 1.
   private var entries: [Entry] = []
   private var scratch: [UInt8] = []
   /// The upper bound on the occurrences of any template that is not stored.

@@ -1,14 +1,14 @@
 /// Scores a candidate clock offset by counting the sends and receipts that it matches and leaves unmatched.
 ///
-/// A key that is synced repeatedly fits many offsets, because a receipt may belong to any earlier send. At a wrong
-/// offset, some sends have no receipt although the receiver's log covers their arrival time. Those unmatched records
-/// distinguish the candidates.
+/// A client or service that is synced repeatedly fits many offsets, because a receipt may belong to any earlier send.
+/// At a wrong offset, some sends have no receipt although the receiver's log covers their arrival time. Those unmatched
+/// records distinguish the candidates.
 ///
 ///     node s   S1 ──── S2 ──── S3 ──── S4            S: successful sends
 ///     node t        R1 ──── R2 ──── R3 ──── R4       R: their receipts
 ///              shifted by one, R1 matches S2 and so on, leaving S1 and R4 unmatched
 struct ClockOffsetScorer {
-  /// The number of newest rows examined, which is enough to distinguish the candidates.
+  /// The number of newest `RecordPairing` entries examined, which is enough to distinguish the candidate offsets.
   private static let maxRows = 16_384
 
   /// The time in ms within which a failed or unfinished send may still arrive: the 3 s timeout plus an allowance for a
@@ -37,7 +37,7 @@ struct ClockOffsetScorer {
     var balance: Int { explained - missing }
   }
 
-  /// Sends and receipts grouped by key, each group in timestamp order.
+  /// Sends and receipts grouped by receiver and synced client or service, each group in timestamp order.
   private var groups: ContiguousArray<ContiguousArray<SyncRecord>> = []
   /// Indices of the groups that contain a send, by sender and receiver, so that scoring two nodes visits only their own
   /// traffic.
@@ -48,7 +48,7 @@ struct ClockOffsetScorer {
   /// The time up to which each node's sends are known to be complete.
   private var sentUntil: ContiguousArray<Int64>
 
-  /// Indexes the rows of `pairing`; `begins` is the start time of each node's logs.
+  /// Indexes the sends and receipts stored in `pairing`; `begins` is the start time of each node's logs.
   init(_ pairing: borrowing RecordPairing, begins: ContiguousArray<Int64>, _ names: borrowing NodeAddressMap) {
     from = begins
     groupsOfPair = ContiguousArray(repeating: [], count: begins.count * begins.count)
@@ -141,12 +141,12 @@ struct ClockOffsetScorer {
   }
 }
 
-/// A compact copy of the event fields that the timeline uses to infer zones, addresses and clocks.
+/// A compact copy of the event fields that the timeline uses to infer time zones, addresses and clocks.
 ///
 /// Most clues are DISTRO lines, which need no other fields, so the full event need not be loaded into the CPU cache
 /// again.
 struct TimelineClue: BitwiseCopyable, Sendable {
-  /// The timestamp in UTC, converted with the source's zone at that time.
+  /// The timestamp in UTC, converted with the source's time zone at that time.
   var utc: Int64
   /// The event's sequence number in `EventBuffer`.
   let number: Int
@@ -154,7 +154,7 @@ struct TimelineClue: BitwiseCopyable, Sendable {
   let service: ServiceID
   let peer: NameID
   let kind: EventKind
-  /// The causal rank, which together with `log` orders clues with equal times.
+  /// The rank that sorts causes before effects, which together with `log` orders events with equal times.
   let rank: UInt8
   let log: LogKind
   private let bits: UInt8
@@ -232,7 +232,7 @@ extension EventKind {
     }
   }
 
-  /// Whether `Timeline` uses events of this kind to infer zones, addresses or clock offsets.
+  /// Whether `Timeline` uses events of this kind to infer time zones, addresses or clock offsets.
   var isClue: Bool {
     switch self {
     case .zoneSeen, .selfAddress, .distroStart, .distroEnd, .distroReceive, .raftPreVote,
@@ -243,6 +243,6 @@ extension EventKind {
     }
   }
 
-  /// Whether only `Timeline` uses events of this kind, so that they need not be delivered and are never cited.
+  /// Whether only `Timeline` uses events of this kind, so that it need not pass them on and findings never cite them.
   package var isForTimelineOnly: Bool { self == .distroStart || self == .distroReceive }
 }

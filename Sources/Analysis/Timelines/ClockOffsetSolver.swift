@@ -1,7 +1,7 @@
 /// Computes bounds on each node's clock offset from the offset intervals between pairs of nodes.
 ///
-/// Each edge is two difference constraints, which shortest paths tighten as far as possible (Floyd–Warshall). If edges
-/// contradict each other, the one with the fewest votes is dropped.
+/// Each interval (edge) is two difference constraints, which shortest paths tighten as far as possible
+/// (Floyd–Warshall). If edges contradict each other, the one supported by the fewest record matches is dropped.
 struct ClockOffsetSolver: Sendable {
   private let slots: Int
   /// The upper bound of clock(j) − clock(i) in ms, stored at index `i * slots + j`.
@@ -23,7 +23,7 @@ struct ClockOffsetSolver: Sendable {
     }
   }
 
-  /// Whether a path of two other edges through a third node confirms this edge.
+  /// Whether the clock offset between two nodes is confirmed by their offsets from a third node.
   private static func agrees(_ edge: ClockOffsetVotes.OffsetEdge, with edges: [ClockOffsetVotes.OffsetEdge]) -> Bool {
     edges.contains { one in
       guard let third = other(end: edge.first, of: one), third != edge.second,
@@ -39,7 +39,7 @@ struct ClockOffsetSolver: Sendable {
     edge.first == end ? edge.second : edge.second == end ? edge.first : nil
   }
 
-  /// Returns the edge's interval as the other node's clock minus that of `node`.
+  /// Returns the offset interval between two nodes as the other node's clock minus that of `node`.
   private static func bounds(_ edge: ClockOffsetVotes.OffsetEdge, from node: Int) -> (low: Int64, high: Int64) {
     edge.first == node ? (edge.low, edge.high) : (-edge.high, -edge.low)
   }
@@ -115,7 +115,7 @@ struct ClockOffsetSolver: Sendable {
     return result
   }
 
-  /// Returns the highest vote count among a node's edges.
+  /// Returns the highest number of record matches that support an offset between this node and any other.
   private func votes(_ node: Int) -> Int {
     var maxVotes = 0
     for edge in edges where edge.first == node || edge.second == node {
@@ -141,11 +141,11 @@ package struct ClockBound: Sendable, Equatable {
   }
 }
 
-/// Caches the clock correction of the period in which a source is currently delivering events.
+/// Caches the clock correction for a source's current period of time, so that it is not looked up for every event.
 struct ClockCursor: Sendable {
-  /// The index of the correction period; -1 before the first.
+  /// The index of the cached period in `ClockCorrections`; -1 before the first.
   var piece = -1
-  /// The exclusive end of the period.
+  /// The uncorrected time from which the cached clock correction no longer applies.
   var end = Int64.min
   var applied: Int64 = 0
   var floor = Int64.min
@@ -171,7 +171,7 @@ struct ClockCorrections: Sendable {
   }
 
   private var pieces: ContiguousArray<CorrectionPeriod> = []
-  /// The index of the oldest period still stored.
+  /// The index of the oldest clock correction period still stored.
   private var firstNumber = 0
   private let nodeSlots: Int
   /// The correction given with `--clock`, by node id.
@@ -185,11 +185,11 @@ struct ClockCorrections: Sendable {
     nodeSlots = configured.count
   }
 
-  /// The index of the newest period, or -1 if there is none.
+  /// The index of the newest clock correction period, or -1 if there is none.
   var newest: Int { firstNumber + pieces.count - 1 }
   var count: Int { pieces.count }
 
-  /// Appends a period that runs from the end of the previous one to `until`.
+  /// Appends a clock correction period that runs from the end of the previous period to `until`.
   mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
     let from = closedUntil
     var piece = CorrectionPeriod(from: from, nodes: [])
@@ -270,7 +270,7 @@ struct ClockCorrections: Sendable {
     return max(utc &- part.applied, part.floor)
   }
 
-  /// Drops the periods before the given index, always keeping the newest.
+  /// Drops the clock correction periods before the given index, always keeping the newest.
   mutating func drop(before piece: Int) {
     let count = min(piece - firstNumber, pieces.count - 1)
     guard count > 64 else { return }

@@ -5,7 +5,7 @@
 /// receipts agree wins (Marzullo, "Maintaining the time in a distributed system", 1984). Choosing the nearest send
 /// would fail, because heartbeats repeat every 5 s.
 struct ClockOffsetVotes: Sendable {
-  /// An interval for the clock offset between two nodes, with the number of votes that support it.
+  /// An interval for the clock offset between two nodes, with the number of record matches (votes) that support it.
   struct OffsetEdge: Sendable, Equatable {
     var first: Int
     var second: Int
@@ -16,7 +16,7 @@ struct ClockOffsetVotes: Sendable {
     /// Whether the interval is consistent with clocks that are synchronised by NTP.
     var isNear: Bool { low <= ClockOffsetVotes.maxSyncedOffsetMs && high >= -ClockOffsetVotes.maxSyncedOffsetMs }
 
-    /// Whether the edge rests on a single vote that needs confirmation.
+    /// Whether the offset interval rests on a single record match that needs confirmation.
     ///
     /// A receipt with a large offset may belong to a send that is missing from the logs, and a request timed in whole
     /// seconds fits many others.
@@ -50,13 +50,14 @@ struct ClockOffsetVotes: Sendable {
 
   /// The largest clock offset, in ms, that is accepted from a single record pair.
   ///
-  /// A truncated log has receipts whose sends are missing, and another send of the same key may fit by chance.
+  /// A truncated log has receipts whose sends are missing, and another send of the same client or service may fit by
+  /// chance.
   static let maxSinglePairOffsetMs: Int64 = 10_000
 
   /// The maximum number of candidate intervals compared for one pair of nodes.
   static let maxCandidates = 16
 
-  /// Intervals wider than this many ms come from requests, whose timestamps are whole seconds.
+  /// The width in ms above which an offset interval is taken to come from requests, whose timestamps are whole seconds.
   static let wide: Int64 = 1_500
 
   /// The maximum number of votes kept per pair of nodes and minute.
@@ -73,7 +74,7 @@ struct ClockOffsetVotes: Sendable {
     ballots = ContiguousArray(repeating: NodePairVotes(), count: slots * slots)
   }
 
-  /// Adds a candidate found at `time`: clock(to) − clock(from) in `[low, high]`.
+  /// Adds a possible clock offset found at `time`: clock(to) − clock(from) lies in `[low, high]` ms.
   mutating func add(time: Int64, receipt: Int, from: Int, to: Int, low: Int64, high: Int64) {
     guard from != to, low <= high, from < slots, to < slots else { return }
     let forward = from < to

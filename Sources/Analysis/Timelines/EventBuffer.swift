@@ -1,4 +1,4 @@
-/// Buffers the undelivered events of one source in packed form, with their sort keys stored separately.
+/// Buffers one source's events in packed form until they are merged, with their sort keys stored separately.
 ///
 ///     packed:     64 bytes each, written on arrival and read on delivery
 ///     sort keys:  16 bytes each, read repeatedly in between
@@ -9,11 +9,11 @@
 struct EventBuffer: Sendable {
   /// The fields of an event that are needed for sorting and merging.
   struct SortKey: BitwiseCopyable, Sendable {
-    /// The timestamp in UTC, converted with the source's zone at that time.
+    /// The timestamp in UTC, converted with the source's time zone at that time.
     var utc: Int64
     /// Index in `wide`; -1 when the event is packed.
     fileprivate var wide: Int32
-    /// `EventKind.causalRank`.
+    /// The rank that sorts causes before effects among events with equal times (`EventKind.causalRank`).
     fileprivate let rank: UInt8
     fileprivate let log: LogKind
     let isClue: Bool
@@ -75,7 +75,7 @@ struct EventBuffer: Sendable {
   /// Static with `inout`, like others here, because a borrowing method would copy the value being mutated (Swift 6.3).
   @inline(__always)
   static func client(_ held: inout EventBuffer, _ number: Int) -> ClientID {
-    // The packed row has the client even for an oversized event.
+    // The packed event has the client even if the event is oversized.
     held.packed[number].client
   }
 
@@ -83,9 +83,9 @@ struct EventBuffer: Sendable {
   @inline(__always)
   func sortKey(_ number: Int) -> SortKey { sortKeys[number] }
 
-  /// Returns the fields of an event that `Timeline` uses to infer zones, addresses and clocks.
+  /// Returns the fields of an event that `Timeline` uses to infer time zones, addresses and clocks.
   ///
-  /// The packed row has these fields even for an oversized event.
+  /// The packed event has these fields even if the event is oversized.
   @inline(__always)
   static func clue(_ held: inout EventBuffer, _ number: Int, _ key: SortKey) -> TimelineClue {
     let one = held.packed[number]
@@ -103,7 +103,7 @@ struct EventBuffer: Sendable {
   @inline(__always)
   func tie(_ key: SortKey) -> UInt64 { tie(rank: key.rank, log: key.log) }
 
-  /// Returns the tie-breaker for clues with equal times.
+  /// Returns the value that orders `TimelineClue`s with equal times: causal rank, then node, log kind and source.
   @inline(__always)
   func tie(_ clue: TimelineClue) -> UInt64 { tie(rank: clue.rank, log: clue.log) }
 
@@ -113,7 +113,7 @@ struct EventBuffer: Sendable {
       | UInt64(truncatingIfNeeded: log.index) << 16 | UInt64(source.rawValue)
   }
 
-  /// Prefetches an event that will be delivered soon; does nothing if the number is past the end.
+  /// Prefetches an event that will be merged soon; does nothing if its sequence number is past the end.
   @inline(__always)
   static func fetch(_ held: inout EventBuffer, _ number: Int) {
     guard number < held.packed.end else { return }
@@ -197,7 +197,7 @@ struct LoserTree: Sendable {
     fileprivate var order: UInt128
     /// Index of the source.
     var line: Int32
-    /// Whether the entry is only a lower bound, because the source has no event ready.
+    /// Whether the source has no event ready, so that `key` is only the earliest time that its next event can have.
     var blocked: Bool
     /// The index of the loser at the tree node that has this entry's index; unrelated to the entry's other fields.
     fileprivate var loser: Int32 = 0

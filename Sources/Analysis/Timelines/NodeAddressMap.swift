@@ -14,7 +14,8 @@ package struct NodeAddressMap: Sendable {
   private struct AddressClaim: Sendable {
     var address: Address
     var node: NodeID
-    /// When the claim was made, in uncorrected UTC; `disputed` is when another node made the same claim.
+    /// The time at which the node first claimed the address, in uncorrected UTC; `disputed` is the time at which
+    /// another node claimed it too.
     var since: Int64
     var disputed = Int64.max
     var next: Int32
@@ -28,15 +29,17 @@ package struct NodeAddressMap: Sendable {
   /// Parsed addresses, indexed by name id.
   private var known: ContiguousArray<Address> = []
   private var claims: [AddressClaim] = []
-  /// The index of the first claim in each host's linked list, by host id; -1 if there is none.
+  /// The index in `claims` at which each host's linked list of claimed addresses starts, by host id; -1 if there is
+  /// none.
   private var firstClaim: ContiguousArray<Int32> = []
   /// Each node's configured cluster members and whether they have called it over HTTP, by node id.
   private var members: [[Member]]
   /// The uncorrected time of the event being processed.
   var now = Int64.min
-  /// Lookups use only the claims made up to this uncorrected time.
+  /// The uncorrected time after which lookups ignore evidence about who owns an address.
   ///
-  /// Inference runs ahead of delivery by an amount that depends on read sizes, and lookups must not depend on that.
+  /// Inference runs ahead of the timeline's output by an amount that depends on read sizes, and lookups must not depend
+  /// on that.
   var horizon = Int64.max - 1
   private let nodes: [NodeID]
   /// Nodes by name, since pods and containers use names as hosts.
@@ -235,11 +238,11 @@ package struct NodeAddressMap: Sendable {
 package struct NodeConfiguration: Sendable {
   package var id: NodeID
   package var name: String
-  /// The zone given with `--zone`, in minutes east of UTC; it overrides all evidence from the logs.
+  /// The time zone given with `--zone`, in minutes east of UTC; it overrides all evidence from the logs.
   package var zoneMinutes: Int16?
-  /// The offset changes of the configured zone, in time order.
+  /// The offset changes of the configured time zone, in time order.
   package var zoneChanges: [ZoneChange] = []
-  /// The zone suggested by a log collector's timestamps, in minutes east of UTC.
+  /// The time zone suggested by a log collector's timestamps, in minutes east of UTC.
   package var likelyZone: Int16?
   /// The offset from the reference clock given with `--clock`, in ms; it overrides the inferred offset.
   package var clockMilliseconds: Int32?

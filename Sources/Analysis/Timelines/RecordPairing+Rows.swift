@@ -1,5 +1,5 @@
 extension RecordPairing {
-  /// How long a row is retained, in ms.
+  /// How long a send, receipt or request is kept for matching, in ms.
   ///
   /// A send and its receipt may be `reach` apart, and so may its START and END. While every node has plenty of pairs,
   /// the shorter `shortRetentionMs` applies. A larger clock jump makes pairs scarce, which restores the long retention, so
@@ -9,7 +9,8 @@ extension RecordPairing {
       ? max(RecordPairing.shortRetentionMs, 4 * state.recent) : RecordPairing.reach * 2 + 10_000
   }
 
-  /// Appends a row, and returns its number and that of the previous row with the same key (-1 if there is none).
+  /// Stores a send, receipt or request, and returns its index in `rows` and that of the previous entry with the same
+  /// lookup key (-1 if there is none).
   @discardableResult
   mutating func append(
     _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, kind: RowKind, type: UInt8
@@ -28,9 +29,9 @@ extension RecordPairing {
     return (number, previous)
   }
 
-  /// A cursor over the rows of one key, newest first.
+  /// A cursor over the stored sends, receipts or requests that share a lookup key, newest first.
   struct RowCursor {
-    /// The number of the row returned last.
+    /// The index in `rows` of the entry returned last.
     var number = -1
     private(set) var following: Int
     private let since: Int64
@@ -42,14 +43,14 @@ extension RecordPairing {
       left = RecordPairing.maxRows
     }
 
-    /// Starts at `previous`, the predecessor of a row that was just appended.
+    /// Starts at `previous`, the index of the entry that was the newest for its lookup key before the last append.
     init(from previous: Int, since: Int64) {
       following = previous
       self.since = since
       left = RecordPairing.maxRows - 1
     }
 
-    /// Skips the next row, which the caller already has.
+    /// Moves the cursor past its next entry, which the caller has already loaded as `row`.
     mutating func skip(_ row: Row) { if !advance(row) { following = -1 } }
 
     mutating func advance(_ row: Row) -> Bool {
@@ -61,7 +62,7 @@ extension RecordPairing {
     }
   }
 
-  /// Returns the cursor's next row, or nil at the end or at a row number below `oldest`.
+  /// Returns the cursor's next send, receipt or request, or nil at the end or at an index below `oldest`.
   @inline(__always)
   func next(_ walk: inout RowCursor, since oldest: Int = 0) -> Row? {
     guard walk.following >= max(rows.first, oldest) else { return nil }
@@ -69,7 +70,7 @@ extension RecordPairing {
     return walk.advance(row) ? row : nil
   }
 
-  /// Drops the rows older than `limit`, counting open sends among them as unfinished.
+  /// Drops the sends, receipts and requests older than `limit`, counting sends without an END line as unfinished.
   private mutating func expire(before limit: Int64) {
     var number = rows.first
     while number < rows.end, rows[number].time < limit {
@@ -105,7 +106,7 @@ extension RecordPairing {
     arrivals.removeAll(keepingCapacity: true)
   }
 
-  /// At the end of the input, counts the open sends that began before `limit` as unfinished.
+  /// At the end of the input, counts sends as unfinished if they began before `limit` and have no END line.
   mutating func finish(before limit: Int64) {
     for i in rows.indices where rows[i].kind == .open && rows[i].time < limit {
       countUnfinished(rows[i])
@@ -158,7 +159,7 @@ package struct SyncMatrix: Sendable {
     change(&cells[index(from, address)])
   }
 
-  /// The rows, by sender and receiver; several addresses of one receiver are one row.
+  /// Returns the sync statistics for each sender and receiver, merging those for several addresses of one receiver.
   /// - Complexity: O(rows · log rows)
   package func rows(_ names: NodeAddressMap) -> [Row] {
     var merged: [Row] = []

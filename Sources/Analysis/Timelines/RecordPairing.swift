@@ -7,7 +7,7 @@
 /// A forwarded request runs within the original request (status 200 only: docs/nacos.md, Responsible node). Failed
 /// sends start and end in the same millisecond and give no bound.
 struct RecordPairing: Sendable {
-  /// A possible match of a send and a receipt, for the sync matrix.
+  /// A possible match of a Distro send and a receipt, kept to measure the sync delay for `SyncMatrix`.
   struct SyncArrival: Sendable {
     let row: Int
     let from: NodeID
@@ -21,11 +21,11 @@ struct RecordPairing: Sendable {
   enum RowKind: UInt8 { case open, sent, failed, receipt, asked, copy }
 
   struct Row: BitwiseCopyable, Sendable {
-    /// The timestamp of the START, the receipt or the request.
+    /// The timestamp of the send's `[DISTRO-START]` line, of the receipt or of the request.
     var time: Int64
     /// The duration of the send or request, in ms.
     var took: Int32 = 0
-    /// The distance to the previous row with the same key, or 0 if there is none.
+    /// The distance in `rows` to the previous entry with the same lookup key, or 0 if there is none.
     var back: UInt32 = 0
     var peer: NameID
     var node: NodeID
@@ -41,21 +41,22 @@ struct RecordPairing: Sendable {
 
   /// How precisely the clocks are known, used to skip searches for pairs that would add nothing.
   struct ClockPrecision: Sendable {
-    /// Whether every node seen so far has clock bounds.
+    /// Whether the clock offset of every node seen so far has known bounds.
     var isBounded = false
-    /// Whether all bounds are narrower than a second, so that requests cannot improve them.
+    /// Whether all clock offsets are known to within a second, so that requests, logged in whole seconds, cannot narrow
+    /// them.
     var isTight = false
-    /// The maximum age of a matching row under the current clock offsets, in ms.
+    /// The maximum age in ms at which a send or receipt can still be matched, given the current clock offsets.
     var recent: Int64 = 15_000
   }
 
-  /// The number of candidates per minute at which a node stops searching older rows.
+  /// The number of possible matches per minute and node at which older sends and receipts are no longer searched.
   static let enoughInMinute = 512
-  /// How long rows are retained while every node has enough pairs, in ms.
+  /// How long sends, receipts and requests are kept while every node has enough matches, in ms.
   ///
   /// This covers a retried send (3 tries with 3 s timeouts).
   static let shortRetentionMs: Int64 = 75_000
-  /// The maximum number of rows examined per event, since a frequently synced key has many.
+  /// The maximum number of earlier records examined per event, since a frequently synced client or service has many.
   static let maxRows = 64
   static let maxCandidates = 8
 
@@ -63,33 +64,36 @@ struct RecordPairing: Sendable {
   static let reach: Int64 = 150_000
 
   var rows = Queue<12, Row>()
-  /// Maps each key to the number of its newest row plus 1.
+  /// Maps each lookup key to the index of its newest entry in `rows`, plus 1 because the table reserves 0 for absent
+  /// keys.
+  ///
+  /// A lookup key combines a sync's receiver with its client or service, or a request's kind with its instance.
   var table = KeyTable<Int>()
   var votes: ClockOffsetVotes
   /// The precision of the latest clock bounds.
   var state = ClockPrecision()
-  /// The number of candidates in the current minute, by node id.
+  /// The number of possible record matches found in the current minute, by node id.
   var inMinute: ContiguousArray<Int32>
   var minute = Int64.min
-  /// Whether every paired node had enough candidates in the previous minute.
+  /// Whether every node with a confirmed clock offset had `enoughInMinute` possible matches in the previous minute.
   var hadEnoughPairs = false
-  /// Number of the first row younger than `ClockPrecision.recent`.
+  /// The index in `rows` of the first entry younger than `ClockPrecision.recent`.
   var recent = 0
-  /// The time of each node's first confirmed pair, by node id.
+  /// The time at which matched records first confirmed each node's clock offset, by node id.
   var firstPair: ContiguousArray<Int64?>
-  /// Whether `prove` should be called, because a node without a confirmed pair has new candidates.
+  /// Whether `prove` should be called, because a node without a confirmed clock offset has new possible matches.
   private(set) var isUnproven = false
-  /// The number of candidates that involve unconfirmed nodes.
+  /// The number of possible record matches that involve a node without a confirmed clock offset.
   ///
   /// They are checked when it reaches `nextProof`.
   private var unproven = 0
   private var nextProof = 1
-  /// The number of nodes that have a confirmed pair.
+  /// The number of nodes whose clock offset is confirmed by matched records.
   private(set) var pairedNodes = 0
   /// The possible matches of sends and receipts since the sync matrix was last updated.
   var arrivals: ContiguousArray<SyncArrival> = []
   var matrix = SyncMatrix()
-  /// The receivers' names, as senders of service keys (1.x) write them.
+  /// The addresses to which 1.x nodes sync services, as the senders log them.
   private var servicePeers: ContiguousArray<NameID> = []
 
   init(slots: Int) {
@@ -98,7 +102,7 @@ struct RecordPairing: Sendable {
     firstPair = ContiguousArray(repeating: nil, count: slots)
   }
 
-  /// Frees the rows once no more pairs can be found.
+  /// Frees the stored sends, receipts and requests once no more matches can be found.
   mutating func forgetRows() {
     rows = Queue()
     table = KeyTable()
@@ -125,14 +129,15 @@ struct RecordPairing: Sendable {
     key(client: clue.client, service: clue.service, peer: clue.peer)
   }
 
-  /// Prefetches the hash table slot of an upcoming clue; `fetchRow` later prefetches the row that it points to.
+  /// Prefetches the hash table slot for an upcoming Distro event; `fetchRow` later prefetches the entry that it points
+  /// to.
   @inline(__always)
   mutating func fetchSlot(_ clue: TimelineClue) {
     guard let key = RecordPairing.key(of: clue) else { return }
     table.prefetch(key)
   }
 
-  /// Prefetches the newest row with the clue's key.
+  /// Prefetches the newest stored send or receipt with the same receiver and client or service as `clue`.
   @inline(__always)
   func fetchRow(_ clue: TimelineClue) {
     guard let key = RecordPairing.key(of: clue) else { return }
@@ -188,7 +193,7 @@ struct RecordPairing: Sendable {
     receipt(key, at: clue.utc, node, clue.peer, type: min(clue.verb, 1) + (clue.verb == 2 ? 1 : 0))
   }
 
-  /// Records a 1.x datum line, which is the equivalent of a 2.x receipt.
+  /// Records a 1.x `datum is changed` line as the receipt of a sync, which 2.x logs explicitly.
   mutating func datum(_ clue: TimelineClue, on node: NodeID, _ names: NodeAddressMap) {
     for peer in servicePeers where names.learntNode(of: peer) == node {
       guard let key = RecordPairing.key(client: .none, service: clue.service, peer: peer) else {
@@ -217,7 +222,7 @@ struct RecordPairing: Sendable {
 
   static func fits(_ a: UInt8, _ b: UInt8) -> Bool { a == b || a == 0 || b == 0 }
 
-  /// Records that the send in row `number` may match the receipt that `node` logged at `time`.
+  /// Records that the send at index `number` of `rows` may match the receipt that `node` logged at `time`.
   private mutating func candidate(
     _ number: Int, _ sent: Row, receipt: Int, on node: NodeID, at time: Int64, now: Int64
   ) {
@@ -260,7 +265,8 @@ struct RecordPairing: Sendable {
 
   // MARK: choosing offsets
 
-  /// The number of votes at which a single candidate interval is accepted without further checks.
+  /// The number of supporting record matches at which an unrivalled clock offset interval is accepted without further
+  /// checks.
   static let decisiveVotes = 16
 
   /// Returns the best-supported clock offset interval for each pair of nodes.
@@ -299,7 +305,7 @@ struct RecordPairing: Sendable {
     peaks.count > 1 || peaks.first?.votes ?? 0 < decisiveVotes
   }
 
-  /// Checks whether the candidates so far confirm a clock offset for nodes that have none yet.
+  /// Checks whether the possible record matches so far confirm a clock offset for nodes that have none yet.
   mutating func prove(begins: ContiguousArray<Int64>, _ names: NodeAddressMap, now: Int64) {
     isUnproven = false
     // Each check scans the rows, so checks become rarer as candidates accumulate.

@@ -13,14 +13,14 @@ struct SourceEventQueue: Sendable {
   let wait: Int64
 
   var events: EventBuffer
-  /// The sequence number of the next event to deliver; `sorted` is that of the first pending event.
+  /// The sequence number of the next event to merge; `sorted` is that of the first event whose order is not final yet.
   var head = 0
   var sorted = 0
-  /// The released events that `Timeline` uses to infer zones, addresses and clocks, in time order.
+  /// The released events that `Timeline` uses to infer time zones, addresses and clocks, in time order.
   var clues = Queue<7, TimelineClue>()
   /// Events that arrived too late to be merged in order.
   var late: ContiguousArray<Event> = []
-  /// Events far older than the newest, which are either late or the first after a zone change.
+  /// Events far older than the newest, which are either late or the first after a time zone change.
   ///
   /// Their timestamps are still local.
   var suspects: ContiguousArray<Event> = []
@@ -31,7 +31,7 @@ struct SourceEventQueue: Sendable {
   var releasedTo = SourceEventQueue.nothing
   /// The local timestamp of the first event.
   var firstRaw: Int64?
-  /// The newest local timestamp before the zone moved west.
+  /// The newest local timestamp before the time zone's UTC offset decreased.
   ///
   /// It belongs to the old zone, so it is ignored if the caller reports it again.
   var staleRaw: Int64?
@@ -39,13 +39,13 @@ struct SourceEventQueue: Sendable {
   var lastPending = SourceEventQueue.nothing
   var hasEnded = false
 
-  /// The current zone in minutes east of UTC.
+  /// The current time zone in minutes east of UTC.
   ///
   /// While it is nil, timestamps stay in local time.
   var zone: Int16?
-  /// Whether log evidence must not change the zone, for example because `--zone` was given.
+  /// Whether log evidence must not change the time zone, for example because `--zone` was given.
   var zoneIsFixed = false
-  /// The upcoming offset changes of the configured zone, in time order.
+  /// The upcoming offset changes of the configured time zone, in time order.
   var zoneChanges: [ZoneChange] = []
   /// The last local timestamp that was checked against `zoneChanges`.
   private var lastHeld = SourceEventQueue.nothing
@@ -54,7 +54,7 @@ struct SourceEventQueue: Sendable {
   /// The number of `zoneSeen` events processed in time order.
   var evidenceTaken = 0
 
-  /// The clock correction at the current delivery position.
+  /// The cached clock correction for the next event to merge.
   var cursor = ClockCursor()
 
   static let nothing = Instant.distantPast.milliseconds
@@ -109,7 +109,8 @@ struct SourceEventQueue: Sendable {
     return end
   }
 
-  /// Returns the new offset if the local time `raw` has passed the next configured zone change or jumped back for it.
+  /// Returns the new offset if the local time `raw` has passed the next configured time zone change or jumped back for
+  /// it.
   mutating func nextZone(_ raw: Int64) -> Int16? {
     guard let next = zoneChanges.first else { return nil }
     let wentBack = raw < lastHeld - 1_800_000 && raw >= next.raw - 2 * 3_600_000
@@ -119,7 +120,7 @@ struct SourceEventQueue: Sendable {
     return next.minutes
   }
 
-  /// Switches to another zone for all following events.
+  /// Switches to another time zone for all following events.
   mutating func turnZone(_ minutes: Int16) {
     staleRaw = newest == SourceEventQueue.nothing ? nil : newest + offset
     zone = minutes
@@ -158,7 +159,7 @@ struct SourceEventQueue: Sendable {
     }
   }
 
-  /// Drops delivered events except the last, which is needed to detect a zone change.
+  /// Drops the events already merged except the last, which is needed to detect a time zone change.
   mutating func compact() { events.drop(before: head - 1) }
 
   /// Sorts the pending events by timestamp, keeping file order for equal ones.
@@ -173,16 +174,16 @@ struct SourceEventQueue: Sendable {
 // change to the west, forward for one to the east. A record that states the new zone resolves both cases. Without one,
 // a lasting backward jump is treated as the smallest zone change that explains it.
 extension SourceEventQueue {
-  /// The minimum backward jump, in ms, that may be a zone change rather than late records.
+  /// The minimum backward jump, in ms, that may be a time zone change rather than late records.
   private static let minZoneJumpMs: Int64 = 14 * 60_000
-  /// The number of consecutive events after a backward jump that confirms a zone change.
+  /// The number of consecutive events after a backward jump that confirms a time zone change.
   ///
   /// A duration of `enoughSpan` ms also confirms it.
   private static let enoughSuspects = 16
   private static let enoughSpan: Int64 = 60_000
   private static let quarter: Int64 = 15 * 60_000
 
-  /// Sets the source's initial zone and converts the timestamps read so far.
+  /// Sets the source's initial time zone and converts the timestamps read so far.
   mutating func setZone(_ minutes: Int16) {
     let change = -(Int64(minutes) * 60_000 - offset)
     zone = minutes
@@ -194,7 +195,7 @@ extension SourceEventQueue {
     if lastPending != SourceEventQueue.nothing { lastPending += change }
   }
 
-  /// Changes the zone because a record of this source states a new one.
+  /// Changes the time zone because a record of this source states a new one.
   mutating func changeZone(_ minutes: Int16) {
     let change = offset - Int64(minutes) * 60_000
     zone = minutes
@@ -211,7 +212,7 @@ extension SourceEventQueue {
     if let first { moveEast(from: first, by: change) }
   }
 
-  /// Applies a zone change that another source of the node found at `from`, and shifts the later events.
+  /// Applies a time zone change that another source of the node found at `from`, and shifts the later events.
   mutating func followZone(_ minutes: Int16, from: Int64) {
     guard !zoneIsFixed, let old = zone, old != minutes else { return }
     let change = offset - Int64(minutes) * 60_000
@@ -242,7 +243,7 @@ extension SourceEventQueue {
       releasedTo, first > events.first ? events.utc(first - 1) : releasedTo)
   }
 
-  /// Handles an event that is more than `wait` older than the newest, as a late record or a sign of a zone change.
+  /// Handles an event that is more than `wait` older than the newest, as a late record or a sign of a time zone change.
   mutating func addUnordered(_ event: Event, utc: Int64) {
     if utc < newest - SourceEventQueue.minZoneJumpMs, resetOutliers(before: utc) {
       add(EventBatch([event]), 0..<1)
@@ -285,7 +286,7 @@ extension SourceEventQueue {
     return true
   }
 
-  /// Treats the backward jump as the smallest zone change that explains it.
+  /// Treats the backward jump as the smallest time zone change that explains it.
   private mutating func moveWest() {
     guard let first = suspects.first, let old = zone else { return }
     let back = newest - (first.written.milliseconds - offset) - wait
@@ -300,13 +301,13 @@ extension SourceEventQueue {
     acceptSuspects()
   }
 
-  /// Resolves an undecided backward jump at the end of the source: two or more events mean a zone change.
+  /// Resolves an undecided backward jump at the end of the source: two or more events mean a time zone change.
   mutating func settleSuspects() {
     guard !suspects.isEmpty else { return }
     if suspects.count > 1 { moveWest() } else { dismissSuspects() }
   }
 
-  /// Adds the events held after a backward jump to the queue, using the current zone.
+  /// Adds the events held after a backward jump to the queue, using the current time zone.
   mutating func acceptSuspects() {
     let accepted = EventBatch(suspects)
     suspects.removeAll(keepingCapacity: true)
@@ -334,11 +335,11 @@ package struct ReadingOrder: Sendable {
     var wait: Int64
     /// The last timestamp read, as written; `Record.noTimestamp` before the first.
     var newest = Record.noTimestamp
-    /// The ms to subtract from a local timestamp to get UTC; nil while the node's zone is unknown.
+    /// The ms to subtract from a local timestamp to get UTC; nil while the node's time zone is unknown.
     var offset: Int64?
     var isOver = false
 
-    /// The read priority, lowest first: unread sources, then those without a zone, then by time.
+    /// The read priority, lowest first: unread sources, then those without a time zone, then by time.
     ///
     /// The merge cannot start until each node's first timestamp and zone are known.
     var rank: (Int, Int64) {
@@ -390,6 +391,6 @@ extension Timeline {
   /// A new read order for the sources added so far.
   package var readingOrder: ReadingOrder { ReadingOrder(queues) }
 
-  /// Updates a read order with the zones inferred so far.
+  /// Updates a read order with the time zones inferred so far.
   package func updateZones(_ order: inout ReadingOrder) { order.setOffsets(queues) }
 }

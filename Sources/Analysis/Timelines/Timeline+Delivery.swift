@@ -1,6 +1,6 @@
-// The second phase of the timeline: delivers events in order of corrected time.
+// The second phase of the timeline: returns events to the caller of `next` in order of corrected time.
 extension Timeline {
-  /// Returns the next step, or nil if more input is needed or all input has been delivered.
+  /// Returns the next event or clock tick, or nil if more input is needed or all events have been returned.
   ///
   /// `event` is overwritten only if the step is an event.
   /// - Complexity: O(log sources) per step, O(1) while one source stays the earliest
@@ -33,7 +33,7 @@ extension Timeline {
     return .event
   }
 
-  /// The prefetch distance, in events after the head of a source.
+  /// The number of events by which prefetching runs ahead of a source's next event.
   private static let ahead = 10
 
   /// Moves a source's next event into `event` and returns the merge entry of the following one.
@@ -163,7 +163,7 @@ extension Timeline {
     return Timeline.floor(last, to: unit) + unit
   }
 
-  /// Returns the next tick to deliver before an event at `time`, or nil if the event's second has already begun.
+  /// Returns the clock tick that must precede an event at `time`, or nil if the event's second has already begun.
   private mutating func nextSecond(before time: Int64) -> Instant? {
     let own = Timeline.floor(time, to: 1000)
     guard let last = lastSecond else { return begin(own) }
@@ -212,7 +212,8 @@ extension Timeline {
 
   // MARK: end
 
-  /// Drops unused correction periods after all ready events are delivered, and finalises the sync matrix at the end.
+  /// Drops unused clock correction periods once `next` has returned all ready events, and finalises `SyncMatrix` at the
+  /// end of the input.
   private mutating func finishDelivery() {
     var oldest = Int.max
     for line in queues where line.head < line.events.end || !line.hasEnded {

@@ -1,5 +1,6 @@
-// The first phase of the timeline: infers zones, addresses and clock offsets from clues in order of uncorrected time.
-// Between clues it releases held nodes and closes correction periods. Both depend only on the timestamps in the logs.
+// The first phase of the timeline: infers time zones, addresses and clock offsets from clues, the events that reveal
+// them (`TimelineClue`), in order of uncorrected time. Between clues it stops waiting for nodes' clock offsets and
+// closes clock correction periods. Both depend only on the timestamps in the logs.
 extension Timeline {
   static let never = Instant.distantFuture.milliseconds
 
@@ -12,7 +13,8 @@ extension Timeline {
     return min(limit.map { max(read, $0 + 1) } ?? read, ceiling)
   }
 
-  /// Processes the added events so that they can be delivered; `next` calls this if necessary.
+  /// Infers time zones and clock offsets from the added events so that `next` can return them; `next` calls this if
+  /// necessary.
   package mutating func prepare() {
     decideZones()
     isOver = true
@@ -42,7 +44,7 @@ extension Timeline {
     return reached
   }
 
-  /// Removes and returns a source's first clue, together with the merge entry of the next one.
+  /// Removes and returns a source's first `TimelineClue`, together with the merge entry of the clue after it.
   ///
   /// It also prefetches the lookups of upcoming clues. Prefetching on release would be too early, since a source that
   /// is ahead waits for the others. Static with `inout` because a borrowing method would copy the value being mutated
@@ -76,7 +78,8 @@ extension Timeline {
     clueHeap.order()
   }
 
-  /// Processes all clues before `reached`, and returns true if a zone change stopped it early.
+  /// Infers time zones, addresses and clock offsets from the events before `reached`, and returns true if a time zone
+  /// change stopped it early.
   private mutating func learn(until reached: Int64) -> Bool {
     isStale = false
     orderClues()
@@ -105,7 +108,8 @@ extension Timeline {
     return false
   }
 
-  /// Processes one clue and returns whether it is the first of its node.
+  /// Records what one event reveals about time zones, addresses or clocks, and returns whether it is its node's first
+  /// event.
   private mutating func process(_ clue: TimelineClue, line index: Int) -> Bool {
     let node = queues[index].node
     let isNew = firstSeen[Int(node.rawValue)] == nil
@@ -128,7 +132,7 @@ extension Timeline {
     return isNew
   }
 
-  /// Processes one of the rare clues that need fields from the full event.
+  /// Records the time zone, address or clock evidence of a rare event whose `TimelineClue` lacks the necessary fields.
   private mutating func processEvent(_ number: Int, line index: Int) {
     var event = Event.placeholder
     queues[index].events.read(number, into: &event)
@@ -159,7 +163,8 @@ extension Timeline {
 
   // MARK: decision points
 
-  /// Returns the time until which events wait for a node's first record pair, or nil if they are not waiting.
+  /// Returns the time until which a node's events wait for its clock offset to be inferred, or nil if they are not
+  /// waiting.
   private func settles(_ node: Int) -> Int64? {
     guard let seen = firstSeen[node], !isSettled[node] else { return nil }
     if nodes.count < 2 { return seen }
@@ -233,7 +238,7 @@ extension Timeline {
     countArrivals()
   }
 
-  /// Updates the sync matrix using the latest clock corrections.
+  /// Adds the latest Distro sync delays to `SyncMatrix`, using the newest clock corrections.
   mutating func countArrivals() {
     var applied = ContiguousArray<Int64>()
     var slack = ContiguousArray<Int64>()
@@ -252,7 +257,7 @@ extension Timeline {
     pairing.state = state
   }
 
-  /// Whether the newest correction period has no clock bounds for any node but the reference.
+  /// Whether the newest clock correction period has no offset bounds for any node but the reference node.
   private var isQuiet: Bool {
     corrections.newest >= 0
       && firstSeen.indices.allSatisfy {
@@ -260,7 +265,8 @@ extension Timeline {
       }
   }
 
-  /// Extends the current correction period up to the next clue, when there are no pairs that could change it.
+  /// Extends the current clock correction period up to the next event that may reveal an offset, when no matched
+  /// records could change the correction.
   private mutating func skipQuiet(from begin: Int64, reached: Int64) {
     var known = min(reached, lastWritten)
     if let root = clueHeap.root, !root.blocked { known = min(known, root.key) }
@@ -273,7 +279,7 @@ extension Timeline {
     }
   }
 
-  /// Computes the clock bounds from the record pairs of the last ten minutes.
+  /// Computes bounds on each node's clock offset from the records matched between nodes in the last ten minutes.
   private mutating func solve(at moment: Int64) -> ContiguousArray<ClockBound?> {
     pairing.votes.expire(through: moment - wait - options.pairLife)
     let solution = ClockOffsetSolver(

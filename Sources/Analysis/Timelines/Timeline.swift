@@ -13,19 +13,19 @@ package struct Timeline: Sendable {
   var queues: ContiguousArray<SourceEventQueue> = []
   /// Index in `queues` by source id; -1 when not added.
   private var queueIndices: ContiguousArray<Int32> = []
-  /// The zone inference of each node, by node id.
+  /// The time zone inference of each node, by node id.
   var zones: ContiguousArray<ZoneInference>
   /// The longest wait of any source for out-of-order records, in ms; see `TimelineOptions.wait`.
   package private(set) var wait: Int64
 
-  /// The mapping from addresses to nodes, as of the last delivered event.
+  /// The mapping from addresses to nodes, as of the last event that `next` returned.
   package internal(set) var names: NodeAddressMap
   var pairing: RecordPairing
   var corrections: ClockCorrections
 
-  // Merges clues by uncorrected time.
+  // Merges the events that reveal time zones, addresses and clock offsets, by uncorrected time.
   var clueHeap = LoserTree()
-  /// All clues before this uncorrected time have been processed.
+  /// The uncorrected time before which all evidence for time zones, addresses and clock offsets has been processed.
   var learntUntil = Int64.min
   /// The UTC timestamp of each node's first event, by node id.
   var firstSeen: ContiguousArray<Int64?>
@@ -33,9 +33,10 @@ package struct Timeline: Sendable {
   /// The start of the next clock correction period; nil before the first period exists.
   var nextPiece: Int64?
   var chosenReference: Int?
-  /// The last time at which held nodes and correction periods were evaluated.
+  /// The last time at which the timeline decided whether to keep waiting for clock offsets or close a correction
+  /// period.
   var decidedAt = Int64.min
-  /// When the first correction period was closed.
+  /// The time at which the first clock corrections were fixed.
   ///
   /// Addresses learned by then apply from the first event onward.
   var firstDecision = Int64.min
@@ -44,10 +45,10 @@ package struct Timeline: Sendable {
   var heap = LoserTree()
   var isStale = true
   var lastSecond: Int64?
-  /// The end of the second that was delivered last.
+  /// The end of the second whose clock tick `next` returned last.
   var secondEnd = Int64.min
   var lastEvent = SourceEventQueue.nothing
-  /// The client of the next event from the source that delivered last, or none if unknown.
+  /// The client of the event that follows the last returned event in its source, or none if unknown.
   ///
   /// The caller uses it to prefetch that client's state.
   package internal(set) var upcomingClient = ClientID.none
@@ -58,7 +59,8 @@ package struct Timeline: Sendable {
   var deliveredPiece = -1
   /// The time of the latest event that was skipped because only the timeline uses it.
   package internal(set) var lastSkipped = Instant.distantPast
-  /// Late events whose zone is known, waiting to be delivered.
+  /// Events that arrived too late to be merged in order and whose time zone is known, waiting for `next` to return
+  /// them.
   var lateOnes = Queue<4, Event>()
   /// In live mode, all records up to this time are assumed to have arrived.
   var limit: Int64?
@@ -182,7 +184,7 @@ package struct Timeline: Sendable {
 
   /// The UTC time before which all events have been processed.
   ///
-  /// They are delivered once the clock offsets are known.
+  /// `next` returns them once the clock offsets are known.
   package var reached: Int64 { learntUntil }
 
   package mutating func finish() {
@@ -190,7 +192,8 @@ package struct Timeline: Sendable {
     isStale = true
   }
 
-  /// Frees the event buffers after the last delivery; clocks, zones and addresses remain available.
+  /// Frees the event buffers after `next` has returned the last event; clocks, time zones and addresses remain
+  /// available.
   package mutating func forgetEvents() {
     for index in queues.indices {
       queues[index].events = EventBuffer(source: queues[index].id, node: queues[index].node)
@@ -203,7 +206,7 @@ package struct Timeline: Sendable {
 
   // MARK: queries
 
-  /// Returns a node's clock bounds as of the last delivered event, or nil if they are unknown.
+  /// Returns the bounds on a node's clock offset as of the last event that `next` returned, or nil if they are unknown.
   package func clock(of node: NodeID) -> ClockBound? {
     corrections.bound(Int(node.rawValue), piece: deliveredPiece)
   }
@@ -212,10 +215,10 @@ package struct Timeline: Sendable {
     corrections.bound(Int(node.rawValue), piece: corrections.newest)
   }
 
-  /// The node whose clock is the reference; none until the first pairs decide it.
+  /// The node whose clock is the reference; none until records of two nodes have been matched.
   package var reference: NodeID { NodeID(UInt16(chosenReference ?? 0)) }
 
-  /// A node's zones in order; empty while the first is not known.
+  /// A node's time zones in order; empty while the first is not known.
   package func zones(of node: NodeID) -> [ZoneInterval] {
     Int(node.rawValue) < zones.count ? zones[Int(node.rawValue)].intervals : []
   }
@@ -223,7 +226,7 @@ package struct Timeline: Sendable {
   /// How long DISTRO sends took, by sender and receiver.
   package var syncMatrix: [SyncMatrix.Row] { pairing.matrix.rows(names) }
 
-  /// The number of buffered events, pairing rows and votes, as a measure of memory use.
+  /// The number of buffered events, records kept for matching and candidate clock offsets, as a measure of memory use.
   package var heldCount: Int {
     queues.reduce(0) { $0 + $1.heldCount } + pairing.rows.count + pairing.votes.count
   }
@@ -238,22 +241,23 @@ package struct TimelineOptions: Sendable {
   package var wait: Int64?
   /// Whether access logs may be added later, in which case their longer wait applies from the start.
   package var expectsAccess = false
-  /// This machine's zone in minutes east of UTC, used if a node's zone cannot be inferred.
+  /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZoneMinutes: Int16 = 0
-  /// Whether to infer zones from epoch times in log lines.
+  /// Whether to infer time zones from epoch times in log lines.
   ///
-  /// Disabled for several applications without servers, since only some of them log such times.
+  /// False if the input is logs of several applications and of no Nacos server, since only some applications log such
+  /// times.
   package var guessesZones = true
-  /// The maximum log time for which a node's events wait for its zone and clock offset to be inferred.
+  /// The maximum log time for which a node's events wait for its time zone and clock offset to be inferred.
   ///
-  /// On real clusters the first pair comes 26–87 s after the first record.
+  /// On real clusters, records of two nodes first match 26–87 s after the first record.
   package var hold: Int64 = 120_000
   /// How long a matched pair of records counts as evidence for the clock bounds.
   package var pairLife: Int64 = 600_000
   /// The interval at which the clock bounds are recomputed.
   package var piece: Int64 = 60_000
 
-  /// Whether to also deliver the events that only the timeline uses, for commands that list all events.
+  /// Whether `Timeline.next` also returns the events that only the timeline uses, for commands that list all events.
   package var deliversAll = false
 
   package init() {}
@@ -316,7 +320,7 @@ extension Timeline {
     isStale = true
   }
 
-  /// Applies a change of the configured zone, such as daylight saving time, when a source reaches it.
+  /// Applies a change of the configured time zone, such as daylight saving time, when a source reaches it.
   mutating func turnZone(_ minutes: Int16, at raw: Int64, line index: Int) {
     queues[index].turnZone(minutes)
     let node = Int(queues[index].node.rawValue)
@@ -325,7 +329,7 @@ extension Timeline {
     isStale = true
   }
 
-  /// Decides the initial zone of each node that has records but no zone yet, where possible.
+  /// Decides the initial time zone of each node that has records but no zone yet, where possible.
   mutating func decideZones() {
     var open: [Int] = []
     for node in zones.indices where zones[node].current == nil && zones[node].firstRaw != nil {
@@ -353,7 +357,7 @@ extension Timeline {
     }
   }
 
-  /// Whether a node's logs have ended or span `options.hold`, so that waiting for zone evidence should stop.
+  /// Whether a node's logs have ended or span `options.hold`, so that waiting for time zone evidence should stop.
   private func holdIsOver(_ node: Int) -> Bool {
     guard let first = zones[node].firstRaw else { return false }
     let end = first + options.hold

@@ -1,11 +1,11 @@
 /// Infers one node's time zone over time from the evidence in its logs.
 struct ZoneInference: Sendable {
-  /// The zones in force, in order; empty while the first is not known.
+  /// The node's successive time zones; empty while the first is not known.
   private(set) var intervals: [ZoneInterval] = []
   /// The earliest local timestamp of the node's sources; nil before the first record.
   private(set) var firstRaw: Int64?
 
-  /// A fallback zone in minutes, suggested by numbers in the log lines or by a collector's timestamps.
+  /// A fallback time zone in minutes, suggested by numbers in the log lines or by a collector's timestamps.
   var likely: Int16?
 
   private let option: Int16?
@@ -20,9 +20,9 @@ struct ZoneInference: Sendable {
   }
 
   var current: ZoneInterval? { intervals.last }
-  /// Whether the zone was given with `--zone`, which overrides all evidence.
+  /// Whether the time zone was given with `--zone`, which overrides all evidence.
   var isFixed: Bool { option != nil }
-  /// The UTC time of the node's first record; nil until both the zone and a record are known.
+  /// The UTC time of the node's first record; nil until both the time zone and a record are known.
   var firstUTC: Int64? {
     guard let firstRaw, let first = intervals.first else { return nil }
     return firstRaw - Int64(first.minutes) * 60_000
@@ -32,7 +32,7 @@ struct ZoneInference: Sendable {
     firstRaw = min(firstRaw ?? raw, raw)
   }
 
-  /// Records evidence for the node's initial zone; it has no effect once that zone is decided.
+  /// Records evidence for the node's initial time zone; it has no effect once that zone is decided.
   mutating func hint(minutes: Int16, isAccess: Bool, raw: Int64) {
     if isAccess {
       if fromAccess == nil { fromAccess = minutes }
@@ -41,7 +41,7 @@ struct ZoneInference: Sendable {
     }
   }
 
-  /// Decides the initial zone from the evidence so far, or returns nil if it cannot yet.
+  /// Decides the initial time zone from the evidence so far, or returns nil if it cannot yet.
   ///
   /// `canWait` means that a source may still provide better evidence.
   mutating func decide(canWait: Bool) -> Int16? {
@@ -54,7 +54,7 @@ struct ZoneInference: Sendable {
     return intervals.last?.minutes
   }
 
-  /// Guesses the zone of a node that has no direct evidence.
+  /// Guesses the time zone of a node that has no direct evidence.
   ///
   /// Logs that were cut together start at about the same time, so it first compares start times with the other nodes.
   /// The fallbacks are `likely`, the zone that all other nodes share, and this machine's zone. Applications start at
@@ -79,8 +79,8 @@ struct ZoneInference: Sendable {
     return minutes
   }
 
-  /// Returns the zone, a multiple of 15 minutes, that aligns a local start time with those of all other nodes within a
-  /// minute.
+  /// Returns the time zone, a multiple of 15 minutes, that aligns a local start time with those of all other nodes
+  /// within a minute.
   private static func fit(
     _ raw: Int64, _ others: [(zone: Int16, firstUTC: Int64)], preferred: Int16
   ) -> Int16? {
@@ -102,14 +102,14 @@ struct ZoneInference: Sendable {
     return found.map { Int16($0 / 60_000) }
   }
 
-  /// Starts a new zone interval at `from`, leaving earlier intervals unchanged.
+  /// Starts a new time zone interval at `from`, leaving earlier intervals unchanged.
   mutating func change(minutes: Int16, basis: ZoneBasis, from: Int64) {
     intervals.append(ZoneInterval(minutes: minutes, basis: basis, from: Instant(from)))
   }
 }
 
 
-/// The evidence from which a node's zone was determined, from most to least reliable.
+/// The evidence from which a node's time zone was determined, from most to least reliable.
 package enum ZoneBasis: String, Sendable {
   /// The `--zone` option.
   case option
@@ -117,13 +117,13 @@ package enum ZoneBasis: String, Sendable {
   case accessLog = "access-log"
   /// An epoch time inside a record, compared with the record's timestamp.
   case clientID = "client-id"
-  /// The only zone in which the node's timestamps align with those of the other nodes.
+  /// The only time zone in which the node's timestamps align with those of the other nodes.
   case agreement
-  /// No evidence: the zone that the other nodes share, or else this machine's.
+  /// No evidence: the time zone that the other nodes share, or else this machine's.
   case assumed
 }
 
-/// A node's time zone from a given time onward.
+/// A period during which a node logs in one time zone, with the evidence for that time zone.
 package struct ZoneInterval: Sendable, Equatable {
   /// Minutes east of UTC.
   package var minutes: Int16

@@ -203,7 +203,7 @@ extension EventExtractor {
     events.append(made)
   }
 
-  /// Emits the event for a request between servers.
+  /// Emits the event for a request between Nacos servers.
   ///
   /// Periodic requests (checksum, status, report) produce one only the first time for each remote address.
   private mutating func emitPeer(
@@ -227,7 +227,8 @@ extension EventExtractor {
     events.append(made)
   }
 
-  /// Emits the event for a changed server switch, unless its name is only in the unlogged request body.
+  /// Emits the event for a change of a Nacos runtime setting (switch), unless the setting is named only in the unlogged
+  /// request body.
   private mutating func emitSwitch(
     _ request: RequestClassification, _ record: Record, in buffer: Span<UInt8>, names: SymbolTable,
     into events: inout EventBatch

@@ -82,7 +82,8 @@ struct DatumEntry {
 }
 
 extension EventExtractor {
-  /// Emits the differences between a `datum is changed` record and the previous datum with the same key in this source.
+  /// Emits the differences between the instance list in a 1.x `datum is changed` record and that list's previous
+  /// version in this source.
   ///
   /// Added instances and changes of `enabled`, `healthy` or weight come first, in list order, then removed instances.
   /// Without differences the event is `datumSame`. An instance added as disabled produces `datumAdded`, then

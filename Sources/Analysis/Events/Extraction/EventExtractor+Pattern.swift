@@ -69,7 +69,7 @@ extension EventExtractor {
       || ByteSearch.find("resp code: 401", in: buffer, range: record.bytes) != nil
   }
 
-  /// Fills in the kind-specific fields that a `EventDraft` cannot hold.
+  /// Fills in the kind-specific fields that an `EventDraft` cannot hold.
   private mutating func fill(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
     switch event.kind {
     case .raftLeader, .raftBecameLeader: fillLeader(&event, in: buffer, names: names)
@@ -272,7 +272,8 @@ extension EventExtractor {
     return count
   }
 
-  /// Returns the service of a datum key, and `flags` with `persistent` added if the key is not ephemeral.
+  /// Returns the service named in a 1.x datum key (the id of an instance list), and `flags` with `persistent` added if
+  /// the list is not ephemeral.
   ///
   /// The service is `none` for other kinds of keys. Source: `KeyBuilder`, 1.0–2.1.2.
   static func service(

@@ -1,10 +1,10 @@
 /// The second stage of event extraction, which interns the names that `RecordScanner` found and builds the events.
 ///
-/// Heartbeats go into the routine table, list reads are only counted.
+/// Heartbeats go into a `HeartbeatTable`; list reads are only counted.
 ///
 ///     ScannedBatch.work: draft ──────────────→ names ─┬→ Event
 ///                        match → its captures → names ┤
-///                        request → its query → names ─┴→ Beat
+///                        request → its query → names ─┴→ Heartbeat
 ///
 /// Events keep the order of their records. Their `written` is the record's timestamp read as UTC; `Timelines` applies
 /// the zone. The output depends only on the source's records so far, never on batch boundaries.
@@ -33,7 +33,7 @@ package struct EventExtractor: ~Copyable {
   private var lastStamp = Record.noTimestamp
   /// The number of records that each pattern has matched so far.
   package private(set) var byPattern: [PatternIndex: Int] = [:]
-  /// Reusable storage for the captures of the current record, if it has no draft.
+  /// Reusable storage for the captures of the current record, used if the scanner built no `EventDraft` for it.
   var captureStorage = CaptureStorage()
   /// A view of the current record's captures.
   var captured: CapturedFields { captureStorage.captured }
@@ -45,7 +45,7 @@ package struct EventExtractor: ~Copyable {
     self.node = node
   }
 
-  /// Prefetch distance, in drafts or requests.
+  /// The number of events or requests by which prefetching runs ahead.
   private static let prefetchDistance = 32
 
   /// Converts a scanned batch, appending its events to `events` and its heartbeats to `routine`.
@@ -132,7 +132,7 @@ package struct EventExtractor: ~Copyable {
     }
   }
 
-  /// Prefetches table entries for the first drafts and heartbeats, which the main loop's lookahead never covers.
+  /// Prefetches table entries for a batch's first events and heartbeats, which the main loop's lookahead never covers.
   private static func prefetchFirst(_ found: inout ScannedBatch, _ names: SymbolTable) {
     for place in 0..<min(EventExtractor.prefetchDistance, found.requests.count) {
       names.beats.prefetch(found.requests[place].beatHash)
@@ -164,7 +164,7 @@ package struct EventExtractor: ~Copyable {
     routine.prefetch(known.instance)
   }
 
-  /// Prefetches the symbol table entries for an upcoming draft.
+  /// Prefetches the symbol table entries for the names in an upcoming event.
   @inline(__always)
   private static func prefetchDraft(after place: Int, _ found: inout ScannedBatch, _ names: SymbolTable) {
     let far = place &+ EventExtractor.prefetchDistance
@@ -187,7 +187,7 @@ package struct EventExtractor: ~Copyable {
     var peer = NameID.none
     var client = ClientID.none
     var service = ServiceID.none
-    /// Flags implied by the service's datum key, such as `persistent`.
+    /// Flags implied by the 1.x id of the service's instance list (its datum key), such as `persistent`.
     var flags = EventFlags(rawValue: 0)
   }
 
@@ -217,7 +217,7 @@ package struct EventExtractor: ~Copyable {
     return named
   }
 
-  /// Ends the source, appending the events that still lack a timestamp with the last one seen.
+  /// Ends the source, and appends the events that still lack a timestamp, giving them the last timestamp seen.
   ///
   /// If the source has no timestamps, only errors and hints about their origin are kept, since users paste bare stack
   /// traces and console output.
@@ -269,7 +269,7 @@ package struct EventExtractor: ~Copyable {
 
   /// Creates an event with the fields common to all kinds.
   ///
-  /// Call it once per record, because it advances the ordinal.
+  /// Call it once per record, because each call advances the duplicate count behind `Event.ordinal`.
   mutating func event(_ kind: EventKind, _ record: Record, in buffer: Span<UInt8>) -> Event {
     let stamp = record.timestamp == Record.noTimestamp ? 0 : record.timestamp
     var event = Event(

@@ -13,7 +13,7 @@ package struct ExtractionPlan: Sendable {
     var d: Int32 = 0
     /// A bit set of the capture slots that the pattern's groups can fill, by raw value.
     var filled: UInt32 = 0
-    /// Whether a `EventDraft` can store all captures, with no two groups sharing a slot.
+    /// Whether an `EventDraft` can store all captures, with no two groups sharing a slot.
     var isSimple = false
     /// Whether the event gets a digest, which is needed to cite it in a finding.
     var hasDigest = true
@@ -106,8 +106,8 @@ package struct ExtractionPlan: Sendable {
     self.groups = groups + [UInt8](repeating: UInt8(CapturedGroup.noGroup), count: CapturedFields.slotCount)
   }
 
-  /// Returns a plan that skips digests and ordinals for drafts of kinds that are never cited, saving a pass over their
-  /// bytes.
+  /// Returns a plan that does not hash or number the records of `EventDraft`s whose kinds findings never cite, saving a
+  /// pass over their bytes.
   /// - Complexity: O(number of patterns)
   package func skippingDigests(where isUncited: (EventKind) -> Bool) -> ExtractionPlan {
     var plan = self

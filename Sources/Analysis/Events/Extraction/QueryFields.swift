@@ -26,7 +26,7 @@ package struct QueryFields: Sendable, Equatable {
   package var beat = ByteRange.none
   /// The `source` parameter of a checksum request: the sender's `ip:port`.
   package var source = ByteRange.none
-  /// Whether the query contains `nofix=1`, which only servers send.
+  /// Whether the query contains `nofix=1`, which only Nacos servers send.
   package var isServer = false
 
   package init() {}

@@ -93,7 +93,8 @@ public struct EventFlags: OptionSet, Sendable, Hashable, BitwiseCopyable {
   /// Whether all of `flags` are set; implemented here so that other modules can inline it.
   @inline(__always)
   public func contains(_ flags: EventFlags) -> Bool { rawValue & flags.rawValue == flags.rawValue }
-  /// A node's forwarded copy or internal call: `nofix=1`, or an agent that contains `Nacos-Server`.
+  /// The request is a node's forwarded copy or internal call: it has `nofix=1`, or a user agent that contains
+  /// `Nacos-Server`.
   package static let forwarded = EventFlags(rawValue: 1)
   /// The record contains `enabled=true` or `enable=true`.
   package static let enabled = EventFlags(rawValue: 2)
@@ -136,7 +137,7 @@ extension Event {
     get { d == 0 ? nil : NameID(UInt32(bitPattern: d &- 1)) }
     set { d = newValue.map { Int32(bitPattern: $0.rawValue &+ 1) } ?? 0 }
   }
-  /// Whether a switch change applies only to the node that received the request.
+  /// Whether a `switchChanged` event changes the setting only on the node that received the request.
   package var appliesToOneNode: Bool { b == 1 }
   /// The purpose of a `peerRequest` event.
   package var peerRequest: PeerRequestKind { PeerRequestKind(rawValue: b) ?? .other }
@@ -176,7 +177,7 @@ extension Event {
   package var isPartial: Bool { b == 1 }
   /// Whether a removal used the 3.x client API rather than the admin API.
   package var usesClientAPI: Bool { b == 1 }
-  /// The time of a removed instance's last heartbeat by the server's clock, or nil if it was not logged.
+  /// The time of a removed instance's last heartbeat by the Nacos server's clock, or nil if it was not logged.
   package var lastBeat: Instant? { a > 0 ? Instant(a) : nil }
   /// Whether a removal failed because the node's own HTTP client has stopped.
   package var isOwnClientDead: Bool { b == 1 }
@@ -186,16 +187,16 @@ extension Event {
 
 // Lists of 1.x, members, raft groups, zones
 extension Event {
-  /// Whether the event comes from the first datum of its key in this source, and so shows existing state rather than a
-  /// change.
+  /// Whether the event comes from the first 1.x instance list (datum) logged for its service in this source, and so
+  /// shows existing state rather than a change.
   @inlinable public var isFromFirstDatum: Bool { b == 1 }
-  /// How many members are in the new list.
+  /// The number of cluster members in the new list of a `healthyListChanged` event.
   @inlinable public var memberCount: Int64 { a }
-  /// How many members were in the old list.
+  /// The number of cluster members in the old list of a `healthyListChanged` event.
   @inlinable public var oldMemberCount: Int64 { b }
   /// The size of the raft group that the node now leads, or 0 if it was not logged.
   @inlinable public var groupSize: Int64 { b }
-  /// Whether the node logs this line repeatedly for as long as the condition lasts.
+  /// Whether the node repeats this `raftNoLeader` line for as long as it sees no leader.
   @inlinable public var isRepeated: Bool { b == 1 }
   /// Whether a standalone node also logs this line.
   @inlinable public var alsoOccursStandalone: Bool { b == 1 }
@@ -271,7 +272,7 @@ package struct EventBatch: ~Copyable, Sendable {
     packed.append(PackedEvent(event))
   }
 
-  /// Appends the event made from a draft and its interned names.
+  /// Completes a partly built event with its interned names, and appends it.
   @inline(__always)
   mutating func append(
     _ draft: inout EventDraft, node: NodeID, log: LogKind, ordinal: UInt16, _ named: EventExtractor.InternedNames

@@ -32,12 +32,12 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: service.
   case catalogRead = "catalog-read"
-  /// An HTTP request between servers, for Distro, raft, status or a cluster report.
+  /// An HTTP request between Nacos servers, for Distro, raft, status or a cluster report.
   ///
   /// Fields: b = the raw value of a `PeerRequestKind`. For checksums, statuses and reports, only the first per remote
   /// address and source enters the merged timeline.
   case peerRequest = "peer-request"
-  /// A request to change a server switch (PUT operator/switches).
+  /// A request to change a runtime setting of Nacos (PUT operator/switches).
   ///
   /// Fields: other = the entry named in the query, peer = its new value, b = 1 with `debug=true`.
   case switchChanged = "switch-changed"
@@ -129,7 +129,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: a = duration in ms.
   case distroTaskSlow = "distro-task-slow"
-  /// A client's copy failed verification (`[DISTRO-VERIFY-FAILED]`).
+  /// A node's copy of a client's data failed Distro verification (`[DISTRO-VERIFY-FAILED]`).
   ///
   /// Fields: client.
   case verifyDiffers = "verify-differs"
@@ -141,7 +141,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: client, peer.
   case verifyResent = "verify-resent"
-  /// A 1.x node repairs a key after comparing checksums (`to remove keys: […], to update keys: […], source: P`).
+  /// A 1.x node repairs a service's instance list after comparing checksums (`to remove keys: […], to update keys: […],
+  /// source: P`).
   ///
   /// One event per key; routine lines without keys produce none. Fields: service, peer, a = 1 for update or 2 for
   /// remove.
@@ -173,7 +174,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case datumHealthy = "datum-healthy"
   case datumUnhealthy = "datum-unhealthy"
   case datumSame = "datum-same"
-  /// An instance's weight changed in a 1.x datum.
+  /// An instance's weight changed in a 1.x datum (a service's instance list).
   ///
   /// Fields: c = the new `weight`, d = the previous one.
   case datumWeight = "datum-weight"
@@ -244,15 +245,15 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: peer = that address.
   case selfUnlisted = "self-unlisted"
-  /// The node received a member report from a server outside its member list.
+  /// The node received a member report from a Nacos server outside its member list.
   ///
   /// Fields: peer.
   case strangerReported = "stranger-reported"
-  /// Another server's gRPC port did not respond.
+  /// Another Nacos server's gRPC port did not respond.
   ///
   /// Fields: peer = host:port.
   case portUnanswered = "port-unanswered"
-  /// The gRPC client that wrote the log reconnected to a server.
+  /// The gRPC client that wrote the log reconnected to a Nacos server.
   ///
   /// Fields: peer = the server, if named.
   case connected
@@ -272,7 +273,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: service (without a namespace), and instance unless its address looks virtual.
   case registered
-  /// An application connected to another dependency, such as its database.
+  /// An application connected to a dependency other than Nacos, such as its database.
   ///
   /// Fields: a = the pattern's index.
   case reached
@@ -379,7 +380,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
 }
 
 extension EventKind {
-  /// Whether the event only shows the rules that a node is running, and is of no interest to users.
+  /// Whether the event serves only to tell the rules that a node is running, and is of no interest to users.
   package var isPulse: Bool {
     self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
   }

@@ -207,7 +207,7 @@ struct DurationUnitDetector: Sendable {
   /// The number of successful requests whose duration is implausibly large for milliseconds.
   private var long = 0
 
-  /// A duration that every request reaches in microseconds, but few do in milliseconds.
+  /// A logged duration that every request reaches if the unit is microseconds, but few reach if it is milliseconds.
   private static let minMicroseconds: Int64 = 300
   /// Durations from this value up are ignored, because long polls legitimately take 30 s.
   private static let longPollThreshold: Int64 = 20_000
@@ -217,7 +217,7 @@ struct DurationUnitDetector: Sendable {
   /// even on a busy host.
   private static let requiredSamples = 5
 
-  /// Sets the unit to microseconds, because a line shows that the server is 3.x.
+  /// Sets the unit to microseconds, because a line shows that the Nacos server is 3.x.
   mutating func markAsV3() {
     isMicroseconds = true
     isKnown = true
@@ -250,7 +250,7 @@ struct DurationUnitDetector: Sendable {
 }
 
 extension EventKind {
-  /// Whether this kind is an instance request, which a server never delays on purpose.
+  /// Whether this kind is an instance request, which a Nacos server never delays on purpose.
   fileprivate var isInstanceRequest: Bool {
     switch self {
     case .register, .deregister, .update, .beat, .listRead, .catalogRead: true
@@ -259,7 +259,7 @@ extension EventKind {
   }
 }
 
-/// The purpose of an HTTP request between servers; pattern files set it by raw value (`set: {b: 1}`).
+/// The purpose of an HTTP request between Nacos servers; pattern files set it by raw value (`set: {b: 1}`).
 package enum PeerRequestKind: Int64, CaseIterable, Sendable {
   case other
   case datumPut, checksumPut, datumGet, datumsGet

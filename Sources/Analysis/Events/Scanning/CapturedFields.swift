@@ -167,8 +167,8 @@ struct CaptureStorage: ~Copyable {
   /// A view of the stored captures.
   var captured: CapturedFields { unsafe CapturedFields(groups, numbers) }
 
-  /// Loads one range per step, starting at `found[first]`; if several groups share a slot, the last that participated
-  /// wins.
+  /// Loads the captured range of each group in `steps`, starting at `found[first]`; if several groups share a slot, the
+  /// last that participated wins.
   mutating func load(
     _ steps: ArraySlice<ExtractionPlan.GroupMapping>, of found: borrowing ReusableBuffer<ByteRange>, at first: Int
   ) {
@@ -242,21 +242,22 @@ package enum EventField: String, CaseIterable, Sendable {
   case client
   /// The epoch milliseconds in the id of a new connection, used to infer the time zone.
   case madeAt
-  /// The epoch milliseconds in the id of a possibly older connection, used to infer the time zone once two agree.
+  /// The epoch milliseconds in the id of a possibly older connection, used to infer the time zone once two such ids
+  /// agree.
   case knownSince
   /// A client id, or a datum key `com.alibaba.nacos.naming.iplist.[ephemeral.]<ns>##<group@@name>`.
   case key
-  /// Datum keys, separated by commas: one event each.
+  /// Comma-separated ids of 1.x instance lists (datum keys), each of which produces an event.
   case keys
-  /// Datum keys to remove, separated by commas: one event each.
+  /// Comma-separated ids of the 1.x instance lists to remove, each of which produces an event.
   case removed
-  /// Datum keys to update, separated by commas: one event each.
+  /// Comma-separated ids of the 1.x instance lists to update, each of which produces an event.
   case updated
 
   // Nodes
   /// The address of another node, stored in `Event.peer`.
   case peer
-  /// The destination server, stored in `Event.peer`.
+  /// The destination Nacos server, stored in `Event.peer`.
   case target
   /// The raft leader, stored in `Event.peer`; `null` or an empty value turns `raft-leader` into `raft-no-leader`.
   case leader

@@ -40,7 +40,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
   /// The logged timestamp in milliseconds.
   var written: Int64 { timestamp }
 
-  /// Whether a draft can represent events of this kind, which is true if they need no special handling.
+  /// Whether an `EventDraft` can represent events of this kind, which is true if they need no special handling.
   static func supports(_ kind: EventKind) -> Bool {
     switch kind {
     case .none, .datum, .checksumRepair, .version, .raftLeader, .raftBecameLeader, .raftNoLeader,
@@ -51,7 +51,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
     }
   }
 
-  /// Whether a draft can store the field captured in this slot.
+  /// Whether an `EventDraft` can store the field captured in this slot.
   static func supports(_ place: CapturedFields.FieldSlot) -> Bool {
     switch place {
     case .namespace, .group, .service, .ephemeral, .client, .madeAt, .knownSince, .key, .peer,
@@ -63,7 +63,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
     }
   }
 
-  /// Fills the draft from a match, and returns false if a value does not fit.
+  /// Fills this partly built event from a pattern match, and returns false if a value does not fit.
   ///
   /// Overwrites every field, because the storage may hold an earlier record.
   @inline(__always)
@@ -90,7 +90,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
     return Int64(b) == numbers.b && RecordExtent.holds(record.ref)
   }
 
-  /// Whether a key is a 1.x datum key, which contains `##`.
+  /// Whether a Distro key contains `##`, and so names a 1.x instance list (datum) rather than a client.
   fileprivate static func isDatum(_ key: ByteRange, in buffer: Span<UInt8>) -> Bool {
     unsafe buffer.withUnsafeBytes { raw in
       guard let base = raw.baseAddress, Int(key.end) <= raw.count else { return false }
@@ -108,7 +108,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
 }
 
 extension PackedEvent {
-  /// Overwrites every field of this reused value from a draft and its interned names.
+  /// Overwrites every field of this reused value from a partly built event and its interned names.
   @inline(__always)
   mutating func fill(_ draft: inout EventDraft, ordinal: UInt16, _ named: EventExtractor.InternedNames) {
     digest = draft.digest

@@ -262,15 +262,15 @@ extension RecordScanner {
     found.work.append(ScannedBatch.WorkItem(.paragraph, record: index, place: first))
   }
 
-  /// Saves the last match's captures for the extractor, one range per step of the pattern's plan.
+  /// Saves the last match's captures for the extractor, one range for each group that fills an event field.
   private mutating func capture(_ entry: ExtractionPlan.PatternSettings, into found: inout ScannedBatch) {
     for i in Int(entry.first)..<Int(entry.first &+ entry.count) {
       found.ranges.append(matcher.group(Int(plan.steps[i].group)))
     }
   }
 
-  /// Queues a match for the extractor, as a draft if possible or else as raw captures, and records any time zone
-  /// evidence.
+  /// Queues a match for the extractor, as a partly built event if possible or else as raw captures, and records any
+  /// time zone evidence.
   private mutating func queueMatch(
     _ captured: CapturedFields, _ entry: ExtractionPlan.PatternSettings, _ record: Record, at index: Int,
     in buffer: Span<UInt8>,

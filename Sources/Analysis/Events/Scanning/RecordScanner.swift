@@ -2,8 +2,8 @@
 ///
 /// It needs only one source's bytes, so it can run ahead of `EventExtractor`, which uses the shared symbol table.
 ///
-///     RecordBatch → AccessLine, hashes ┬→ counts, signs of life, zones ┐
-///                 → Matcher, captures ─┴→ requests, drafts of events ──┴→ ScannedBatch.work → Extractor
+///     RecordBatch → AccessLogLine, hashes ────┬→ counts, signs of life, zones ┐
+///                 → PatternMatcher, captures ─┴→ requests, drafts of events ──┴→ ScannedBatch.work → EventExtractor
 ///
 /// The output depends only on the source's records so far, never on batch boundaries.
 package struct RecordScanner: ~Copyable {
@@ -14,9 +14,11 @@ package struct RecordScanner: ~Copyable {
   var zone = TimeZoneTracker()
   var epochs = TimeZoneGuesser()
   var permissions = PermissionCheckTracker()
-  /// Agents and senders of forwarded requests, hashed.
+  /// The hashed user agents and senders of recent forwarded requests, used to avoid parsing a peer's version
+  /// repeatedly.
   var agents = RecentUserAgents()
-  /// A cache of recent user agent and sender suffixes, each tagged with whether a server sent it.
+  /// A cache of recent access line endings (user agent and sender), each tagged with whether a Nacos server sent the
+  /// request.
   var tails = UserAgentCache()
   /// A cache of recent request methods and paths; `requests` holds the classification for each slot.
   var heads = RequestPrefixCache()
@@ -38,7 +40,7 @@ package struct RecordScanner: ~Copyable {
   var isWaiting = false
   /// The current batch's record count per pattern; all zero between batches.
   private var counts = ReusableBuffer<Int32>()
-  /// The tag in `tails` for a server's user agent that was already reported; `fromOther` marks non-server agents.
+  /// The tag in `tails` for a Nacos server's user agent that was already reported; `fromOther` marks non-server agents.
   static let fromServer: UInt8 = 2
   static let fromOther: UInt8 = 1
 
@@ -146,7 +148,7 @@ package struct ScannedBatch: ~Copyable, Sendable {
     var status: UInt16 = 0
     /// Whether the user agent is a Nacos server.
     var isForwarded = false
-    /// Whether the request comes from a server whose user agent and address were not seen recently.
+    /// Whether the request comes from a Nacos server whose user agent and address were not seen recently.
     var isNewAgent = false
 
     /// Whether the request may produce an event or a heartbeat.
@@ -165,7 +167,7 @@ package struct ScannedBatch: ~Copyable, Sendable {
       case zone
       /// Emit the events that were waiting for a timestamp, using this record's.
       case release
-      /// Finish the draft event at index `place`.
+      /// Intern the names of the partly built event at index `place` of `drafts`, and emit it.
       case draft
       /// Build events from the captures of the match at index `place`.
       case match
@@ -210,7 +212,8 @@ package struct ScannedBatch: ~Copyable, Sendable {
 
   /// The match results in file order.
   ///
-  /// A timestamped record has one, followed by another for an error's reason. Other records have one per matching line.
+  /// A timestamped record has one result, plus a second if it names an error's reason. Other records have one result
+  /// per matching line.
   var matches = ReusableBuffer<Match>()
   var ranges = ReusableBuffer<ByteRange>()
   var drafts = ReusableBuffer<EventDraft>()

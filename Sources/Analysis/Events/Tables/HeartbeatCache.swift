@@ -167,7 +167,7 @@ struct RecentUserAgents {
   private var keys = InlineArray<4, UInt64>(repeating: 0)
   private var next = 0
 
-  /// Records a key and returns true if it is not among the last four distinct keys.
+  /// Records the hash of a user agent and sender, and returns true if it is not among the last four distinct hashes.
   @inline(__always)
   mutating func isNew(_ key: UInt64) -> Bool {
     if key == keys[0] || key == keys[1] || key == keys[2] || key == keys[3] { return false }

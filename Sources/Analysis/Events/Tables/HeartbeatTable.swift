@@ -1,20 +1,20 @@
 /// Compact storage for one source's heartbeats, which bypass the merged timeline.
 ///
-/// A row is kept until it is older than the longest window that a rule looks back over. Query results depend only on
-/// the instance and time range, never on how far the source has been read.
+/// Each heartbeat is one row, kept until it is older than the longest time that a rule looks back. Query results depend
+/// only on the instance and time range, never on how far the source has been read.
 ///
 ///     full:  chunk │ chunk │ …   oldest first      tail: the chunk being filled
 ///            └─ each row stores the distance to the previous row of its instance
 package struct HeartbeatTable: Sendable {
   private var full: [HeartbeatChunk] = []
   private var tail = HeartbeatChunk()
-  /// The sequence number of the first row in `tail`; row numbers start at 1 and wrap around.
+  /// The sequence number of the first heartbeat in `tail`; the numbers start at 1 and wrap around.
   private var tailFirst: UInt32 = 1
   /// An expired chunk whose storage the next chunk reuses.
   private var spare: HeartbeatChunk?
-  /// The sequence number of each instance's newest row, or 0, indexed by instance id.
+  /// The sequence number of each instance's newest heartbeat, or 0 if it has none, indexed by instance id.
   ///
-  /// The row may already have expired.
+  /// That heartbeat may already have expired.
   private var newest: ContiguousArray<UInt32> = []
   /// The number of heartbeats currently stored.
   package private(set) var count = 0
@@ -27,7 +27,7 @@ package struct HeartbeatTable: Sendable {
     self.node = node
   }
 
-  /// The sequence number of the next row to append.
+  /// The sequence number of the next heartbeat to append.
   private var next: UInt32 { tailFirst &+ UInt32(truncatingIfNeeded: tail.rows.count) }
 
   /// Appends the source's next heartbeat.
@@ -136,11 +136,11 @@ struct HeartbeatChunk: Sendable {
     var flags: EventFlags
   }
 
-  /// The maximum number of rows in a chunk.
+  /// The maximum number of heartbeats in a chunk.
   static let maxRows = 4096
 
   private(set) var rows: ContiguousArray<Row> = []
-  /// The timestamp of the first row.
+  /// The timestamp of the chunk's first heartbeat.
   private var written = Instant(0)
   /// The latest timestamp in the chunk.
   private(set) var newest = Instant.distantPast
@@ -151,7 +151,7 @@ struct HeartbeatChunk: Sendable {
 
   init() {}
 
-  /// Removes all rows, keeping the allocated capacity.
+  /// Removes all heartbeats, keeping the allocated capacity.
   mutating func removeAll() {
     rows.removeAll(keepingCapacity: true)
     newest = .distantPast
@@ -208,7 +208,7 @@ extension EventFlags {
 ///
 /// `EventExtractor` only counts or stores such requests. Parsing them again here keeps its hot path short.
 package struct RoutineRequestReader: ~Copyable {
-  /// Resolves queries as the source's own extractor does, with state of its own.
+  /// A separate extractor, used only to resolve HTTP query strings to services and instances.
   private var extractor: EventExtractor
   private let plan: ExtractionPlan
   private let node: NodeID
@@ -223,7 +223,8 @@ package struct RoutineRequestReader: ~Copyable {
     extractor = EventExtractor(plan: plan, kind: .access, node: node)
   }
 
-  /// Returns the event for a routine request, or nil if the record is unknown or `EventExtractor` emits it itself.
+  /// Returns the event for a heartbeat, list read or periodic request between nodes; nil if the record is unknown or
+  /// `EventExtractor` emits it itself.
   package mutating func event(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable) -> Event? {
     guard record.timestamp != Record.noTimestamp, line.parse(buffer, message: record.message),
       line.method.exists
@@ -283,7 +284,8 @@ package struct RoutineRequestReader: ~Copyable {
 }
 
 extension ExtractionPlan {
-  /// Whether a pattern is a periodic request between servers, for which the extractor emits only one event per sender.
+  /// Whether a pattern is a periodic request between Nacos servers, for which the extractor emits only one event per
+  /// sender.
   package func isRoutineRequest(_ pattern: PatternIndex) -> Bool {
     let entry = entries[Int(pattern.rawValue)]
     return entry.kind == .peerRequest && (entry.b == 2 || (entry.b >= 5 && entry.b <= 7))

@@ -1,6 +1,6 @@
 /// Resolves raw names in a log to ids; a name seen before costs one lookup and no allocation.
 struct NameCache {
-  /// The parameters of an HTTP query, resolved to ids and flags.
+  /// The service, instance and settings that an HTTP query string names, as ids and flags.
   struct ResolvedQuery {
     var service = ServiceID.none
     var instance = InstanceID.none

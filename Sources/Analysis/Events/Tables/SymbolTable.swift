@@ -195,7 +195,7 @@ package final class SymbolTable {
     Prefetch.read(Int(id.rawValue), of: &clientParts)
   }
   package func isPersistent(_ id: ClientID) -> Bool { clientParts[Int(id.rawValue)].isPersistent }
-  /// The time at which a gRPC client connected, by the server's clock; 0 for an HTTP client.
+  /// The time at which a gRPC client connected, by the Nacos server's clock; 0 for an HTTP client.
   package func epochMilliseconds(_ id: ClientID) -> Int64 {
     clientParts[Int(id.rawValue)].epochMilliseconds
   }
@@ -246,8 +246,9 @@ struct ServiceIDCache: Sendable {
     /// Whether the parts are percent-encoded, in which case the same bytes can mean a different name.
     var isEscaped: Bool
 
-    /// One range spanning namespace, group and name so that they can be hashed at once, or nil unless they are close
-    /// together and in order.
+    /// One range that spans namespace, group and name, so that they can be hashed at once.
+    ///
+    /// Nil unless the three are close together and in that order.
     ///
     /// Servers log them that way: `Service{namespace='…', group='…', name='…'`.
     fileprivate var whole: ByteRange? {

@@ -40,7 +40,7 @@ struct ParsedRegex {
   struct SkippablePart: Equatable {
     /// The byte range of the subexpression in the source.
     var range: Range<Int>
-    /// True for an optional group (disabled with `{0}`), false for a branch of an alternation (disabled with `(?!)`).
+    /// True for an optional group (removed with `{0}`), false for a branch of an alternation (removed with `(?!)`).
     var isOptional: Bool
     /// The end offset in the source, including the quantifier of an optional group.
     var end: Int
@@ -83,7 +83,7 @@ struct ParsedRegex {
     while at < source.count, !characters.utf8.contains(source[at]) { at += 1 }
   }
 
-  /// Returns the expression's source with `part` disabled.
+  /// Returns the expression's source rewritten so that `part` never matches, to test whether a sample needs that part.
   func source(without part: SkippablePart) -> String {
     let instead = part.isOptional ? Array("{0}".utf8) : Array("(?!)".utf8)
     let from = part.isOptional ? part.range.upperBound : part.range.lowerBound

@@ -16,7 +16,7 @@ struct PatternTableCoder {
   /// Length of the line of numbers that is being written.
   private var column = 0
 
-  /// Creates an empty text for encoding.
+  /// Creates an encoder with empty output.
   init() {
     bytes = []
     isReading = false

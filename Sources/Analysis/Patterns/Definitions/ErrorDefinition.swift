@@ -15,14 +15,15 @@ package struct ErrorDefinition: Equatable, Sendable {
     case starting
     /// The error is a consequence of a node that was down, paused or cut off, or of a broken link.
     case disturbed
-    /// The error is resolved once the application has reconnected to a server.
+    /// The error is resolved once the application has reconnected to a Nacos server.
     case reconnected
     /// The error is resolved once the application receives instances of the named service, or the node receives its
     /// full snapshot.
     case filled
     /// The error is resolved once the application registers the named service successfully.
     case registered
-    /// The error is resolved only when an instance of the named service registers; silence is not enough.
+    /// The error is resolved only when an instance of the named service registers, not when it merely stops being
+    /// logged.
     case offered
     /// The error was logged by an application outside its Nacos client, so advice about servers does not apply.
     case application

@@ -125,11 +125,12 @@ package struct SimilarPatternFinder: ~Copyable {
 struct ExpressionChecker: ~Copyable {
   private var scratch = MatchScratch()
 
-  /// The length of generated stress lines; real messages are truncated at 64 KiB, and match steps grow quadratically at
-  /// worst.
+  /// The length in bytes of the lines generated to provoke backtracking.
+  ///
+  /// Real messages are truncated at 64 KiB, and match steps grow quadratically at worst.
   private static let stressLineLength = 8_192
   private static let maxStressSamples = 6
-  /// The bytes that are repeated after a sample's prefix to build stress lines.
+  /// The bytes that are repeated after a sample's prefix to build lines that provoke backtracking.
   private static let fillers: [UInt8] = Array(" ,a0.:[]{}'=/@-".utf8)
 
   /// Returns the alternatives and optional groups that can be removed without changing any sample's result.

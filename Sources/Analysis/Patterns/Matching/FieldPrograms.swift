@@ -8,13 +8,13 @@ struct FieldPrograms: Equatable, Sendable {
   enum Opcode: UInt8, Sendable {
     /// Matches only the literal.
     case literal
-    /// Consumes at least `least` bytes, up to the delimiter byte `a` or the end of the message.
+    /// Consumes at least `minCount` bytes, up to the delimiter byte `Step.a` or the end of the message.
     case until
-    /// Consumes at least `least` decimal digits.
+    /// Consumes at least `minCount` decimal digits.
     case digits
-    /// Consumes an optional `-` and at least `least` decimal digits.
+    /// Consumes an optional `-` and at least `minCount` decimal digits.
     case signed
-    /// Consumes at least `least` bytes of the byte set at index `a`.
+    /// Consumes at least `minCount` bytes of the byte set at index `Step.a` of `sets`.
     ///
     /// If `jump` is at most 127, the set contains every byte from `jump` up.
     case run
@@ -22,7 +22,7 @@ struct FieldPrograms: Equatable, Sendable {
     case choice
     /// Starts an optional part by testing for the step's literal without consuming it.
     ///
-    /// If the literal is absent, skips `jump` steps and clears `least` groups starting at `group`.
+    /// If the literal is absent, skips `jump` steps and clears `minCount` groups starting at `group`.
     case optional
     /// Marks the start or end of a capturing group that spans several steps.
     case open, close
@@ -96,7 +96,7 @@ struct FieldPrograms: Equatable, Sendable {
     }
   }
 
-  /// A copy with all programs disabled, so that every pattern uses PCRE2.
+  /// A copy in which no pattern has a program, so that every pattern uses PCRE2.
   var disabled: FieldPrograms {
     var copy = self
     for i in copy.first.indices { copy.first[i] = -1 }

@@ -40,10 +40,12 @@ package struct LogKindDetector: Sendable {
   private var isFromServer = false
   /// Whether any record names a logger outside Nacos.
   private var hasOtherLoggers = false
-  /// Whether a user-selected record from a non-Nacos logger lacks a date (servers always log one) or names an
-  /// application bean.
+  /// Whether a record that the user asked about looks unlike a Nacos server's.
+  ///
+  /// Such a record has a logger outside Nacos, and either lacks a date (Nacos always logs one) or names an application
+  /// bean.
   private var isUnlikeServer = false
-  /// Whether any matched record has a server layout, a server logger or a server-only event.
+  /// Whether any matched record has a layout, logger or event specific to a Nacos server.
   private var hasServerLine = false
 
   /// Starts detection for a source whose first file is `fileName`; leading directories are ignored.
@@ -133,12 +135,12 @@ package struct LogKindDetector: Sendable {
     return false
   }
 
-  /// Matches a server's line prefix: only a date and a level, or a server-only logger.
+  /// Matches a Nacos server's line prefix: only a date and a level, or a server-only logger.
   private static let serverPrefix = LineExpression(
     known: #"\d{4}-.{18}[ |]?\w* *$"#
       + #"|.*?\b(?:c\.a|com\.alibaba)\.n(?:acos)?\.(?:n|naming|core|config\.server|console)\."#)
 
-  /// Whether the records, or a file name that only servers use, show that a server wrote the log.
+  /// Whether the records, or a file name that only Nacos servers use, show that a server wrote the log.
   package var showsServer: Bool {
     !isFromApplication
       && (isFromServer || hasServerLine || access > 0
@@ -160,7 +162,7 @@ package struct LogKindDetector: Sendable {
     return programs.first { $0 != .any } ?? .any
   }
 
-  /// Returns true if a record's logger or stack trace indicates a server, false for an application, and nil if
+  /// Returns true if a record's logger or stack trace indicates a Nacos server, false for an application, and nil if
   /// inconclusive.
   package static func isFromServer(_ record: Record, _ buffer: Span<UInt8>) -> Bool? {
     if isFromSpringCloud(record, buffer) { return false }

@@ -69,7 +69,7 @@ package enum NacosEvidence {
   private static let foreignLogger = LineExpression(
     known: #".*?(?<![\w.])(?!\#(libraries)|o\.[sa]\.|c\.z\.)(?:[a-z]\w*+\.){2,}+[A-Z]"#)
 
-  /// The layout of a server's log files: a timestamp and a level.
+  /// The layout of a Nacos server's log files: a timestamp and a level.
   private static let serverColumns = LineExpression(
     known: #"\d{4}-\d\d-\d\d [\d:]{8},\d{3} [A-Z]++ *$"#)
 }

@@ -20,31 +20,33 @@ struct PatternDispatchTable: Equatable, Sendable {
     /// A literal that every match contains at offset `innerFrom` or later; empty if there is none.
     var inner = LiteralRange()
     var innerFrom: Int32 = 0
-    /// Up to eight prefix bytes that follow the key, packed into an integer; `mask` selects the valid bits.
+    /// Bytes 9 to 16 of the pattern's literal prefix, packed into an integer for one comparison; `mask` selects the
+    /// valid bits.
     var word: UInt64 = 0
     var mask: UInt64 = 0
 
-    /// Whether the eight message bytes after the key agree with this candidate's prefix.
+    /// Whether bytes 9 to 16 of a message agree with this pattern's literal prefix.
     @inline(__always)
     func matchesAfterKey(_ afterKey: UInt64) -> Bool { (afterKey ^ word) & mask == 0 }
   }
 
-  /// A hash table entry: a key and the range of its candidates.
+  /// A hash table entry: up to eight leading message bytes (the key) and the range of patterns that start with them.
   struct Slot: Equatable, Sendable {
     var key: UInt64 = 0
-    /// 0 marks a free slot; else kind × 16 + number of bytes in the key.
+    /// The log kind × 16 plus the byte count of `key`, so that all logs and prefix lengths share one table; 0 marks a
+    /// free slot.
     var tag: UInt16 = 0
     var count: UInt16 = 0
     var first: Int32 = 0
   }
 
-  /// The key lengths in use for one log kind, and the range of its candidates that have no prefix.
+  /// The prefix lengths to look up for one log kind, and the range of its patterns that have no literal prefix.
   struct LogIndex: Equatable, Sendable {
-    /// A bit set in which bit n means that there are keys of n bytes.
+    /// A bit set in which bit n means that a pattern of this log is indexed by its first n bytes.
     var lengths: UInt16 = 0
     var first: Int32 = 0
     var count: Int32 = 0
-    /// Whether there are keys of `longestKey` bytes.
+    /// Whether any pattern of this log is indexed by a full `longestKey` bytes, as the matcher's fast path requires.
     var hasLongestKeys: Bool { lengths & 1 &<< UInt16(PatternDispatchTable.longestKey) != 0 }
   }
 
@@ -67,7 +69,7 @@ struct PatternDispatchTable: Equatable, Sendable {
     UInt16(truncatingIfNeeded: kind.index) &* 16 &+ UInt16(truncatingIfNeeded: length)
   }
 
-  /// The slot of a key, nil when there is none.
+  /// Returns the table entry for a message's leading bytes, or nil if no pattern is indexed by them.
   func slot(_ key: UInt64, _ tag: UInt16) -> Slot? {
     var index = PatternDispatchTable.hash(key, tag) & mask
     while true {

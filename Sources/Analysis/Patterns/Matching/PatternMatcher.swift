@@ -86,13 +86,14 @@ public struct PatternMatcher: ~Copyable {
     var key: UInt64 = 0
     var afterKey: UInt64 = 0
     var first: Int32 = 0
-    /// The index after the last candidate for the key.
+    /// The exclusive end of the cached range of candidate patterns.
     var end: Int32 = 0
     /// The `LogKind.index` of the log, or -1 if the cache entry is empty.
     var kind: Int = -1
   }
 
-  /// Returns the range of candidates for a message's first sixteen bytes, or nil if no eight-byte key matches.
+  /// Returns the range of candidate patterns for a message's first sixteen bytes, or nil if no pattern starts with its
+  /// first eight.
   @inline(__always)
   private mutating func candidates(_ key: UInt64, _ behind: UInt64, _ kind: LogKind) -> Range<Int>?
   {
@@ -115,8 +116,8 @@ public struct PatternMatcher: ~Copyable {
     return first..<end
   }
 
-  /// The fast path for nearly all records: returns the first candidate under the eight-byte key whose field program
-  /// matches.
+  /// Returns the first pattern that shares the message's first eight bytes and whose `FieldProgram` matches; this fast
+  /// path handles nearly all records.
   ///
   /// Returns nil if the slow path must decide. The message must have at least eight bytes, and sixteen must be
   /// readable.
@@ -148,7 +149,8 @@ public struct PatternMatcher: ~Copyable {
     }
   }
 
-  /// The slow path, which tries keys of every length and then the patterns without a prefix.
+  /// Finds the matching pattern the slow way, by looking up message prefixes of every length and then trying the
+  /// patterns without a literal prefix.
   ///
   /// Not inlined: it needs a large stack frame and few records reach it.
   @inline(never)
