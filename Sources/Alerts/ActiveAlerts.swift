@@ -9,7 +9,7 @@ internal import Reports
 /// Labels identify an alert, so they never change and contain no count or duration.
 ///
 /// Source: Prometheus, "Sending alerts" (alerts_api, clients).
-struct ActiveAlerts: AlertFeed {
+struct ActiveAlerts: AlertOutbox {
   var receiver: AlertReceiver {
     didSet { pacing = AlertRateLimiter(receiver) }
   }
@@ -63,7 +63,9 @@ struct ActiveAlerts: AlertFeed {
   var due: Int64? {
     guard !alerts.isEmpty, sending == nil else { return nil }
     let isNews = alerts.contains { !$0.isSent }
-    return max(isNews ? since + AlertQueue.batchDelayMs : lastRound + ActiveAlerts.resendIntervalMs, pacing.next)
+    return max(
+      isNews ? since + AlertQueue.batchDelayMs : lastRound + ActiveAlerts.resendIntervalMs,
+      pacing.next)
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {

@@ -20,7 +20,7 @@ package final class AlertDispatcher {
 
   private final class ReceiverState {
     var receiver: AlertReceiver { feed.receiver }
-    var feed: any AlertFeed
+    var feed: any AlertOutbox
     var child: ChildProcess?
     var started: Int64 = 0
     /// Ids of the ongoing findings sent to this receiver; their resolution is sent regardless of severity.
@@ -41,7 +41,8 @@ package final class AlertDispatcher {
   /// Applies reloaded settings to the existing receivers, keeping their queues.
   /// - Returns: False if the number of receivers or their kind of queue changed, which requires a new dispatcher.
   package func change(_ receivers: [AlertReceiver]) -> Bool {
-    guard receivers.map(\.resendsActiveAlerts) == receiverStates.map(\.receiver.resendsActiveAlerts) else {
+    guard receivers.map(\.resendsActiveAlerts) == receiverStates.map(\.receiver.resendsActiveAlerts)
+    else {
       return false
     }
     for (state, receiver) in zip(receiverStates, receivers) {
@@ -58,8 +59,11 @@ package final class AlertDispatcher {
   package func enqueue(_ change: AlertChange, now: Int64, wall: Int64) {
     for state in receiverStates {
       let wasSent = state.open.contains(change.id)
-      guard change.severity >= state.receiver.minSeverity || wasSent && !change.isFiring else { continue }
-      if change.isFiring, change.isOver == false, state.open.count < AlertDispatcher.maxOpenFindings {
+      guard change.severity >= state.receiver.minSeverity || wasSent && !change.isFiring else {
+        continue
+      }
+      if change.isFiring, change.isOver == false, state.open.count < AlertDispatcher.maxOpenFindings
+      {
         state.open.insert(change.id)
       } else {
         state.open.remove(change.id)
@@ -213,7 +217,7 @@ package final class AlertDispatcher {
 }
 
 /// A bounded queue of changes for a chat, command or webhook; when full, it drops and counts the least severe.
-struct AlertQueue: AlertFeed {
+struct AlertQueue: AlertOutbox {
   var receiver: AlertReceiver {
     didSet { pacing = AlertRateLimiter(receiver) }
   }

@@ -27,7 +27,7 @@ struct AlertMessage: Equatable {
       case .slack: Escaping.slack
       case .dingtalk, .alertmanager, .json: Escaping.dingtalk
       }
-    let text = AlertText(Array(changes), leftOut: leftOut, receiver, escape: escape)
+    let text = ChatAlertSummary(Array(changes), leftOut: leftOut, receiver, escape: escape)
     body = text.isEmpty ? [] : AlertMessage.body(text, receiver, wall)
     count = changes.count
   }
@@ -47,7 +47,9 @@ struct AlertMessage: Equatable {
     }
   }
 
-  private static func body(_ text: AlertText, _ receiver: AlertReceiver, _ wall: Int64) -> [UInt8] {
+  private static func body(_ text: ChatAlertSummary, _ receiver: AlertReceiver, _ wall: Int64)
+    -> [UInt8]
+  {
     var writer = JsonWriter()
     writer.beginObject()
     switch receiver.preset {
@@ -77,11 +79,11 @@ struct AlertMessage: Equatable {
   }
 
   /// Formats each line as a Markdown paragraph, which both DingTalk and WeCom show on its own line.
-  private static func markdown(_ text: AlertText) -> String {
+  private static func markdown(_ text: ChatAlertSummary) -> String {
     (["**\(text.head)**"] + text.lines).joined(separator: "\n\n")
   }
 
-  private static func plain(_ text: AlertText) -> String {
+  private static func plain(_ text: ChatAlertSummary) -> String {
     ([text.head] + text.lines).joined(separator: "\n")
   }
 }
@@ -89,7 +91,7 @@ struct AlertMessage: Equatable {
 /// A change of a finding to send to receivers, already redacted and masked.
 package struct AlertChange: Sendable, Equatable {
   package var id = ""
-  package var kind = FindingLine.Change.new
+  package var kind = FindingChangeText.Change.new
   /// The rule id, or the kind of node problem.
   package var rule = ""
   package var severity = Report.Severity.info
@@ -110,7 +112,7 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   /// Creates a change from a finding that is already redacted.
-  package init(_ finding: Report.Finding, _ kind: FindingLine.Change, line: [UInt8]) {
+  package init(_ finding: Report.Finding, _ kind: FindingChangeText.Change, line: [UInt8]) {
     id = finding.id
     self.kind = kind
     rule = finding.rule
@@ -155,7 +157,7 @@ extension AlertChange {
 
   init(decoding reader: inout StateReader) throws(CheckpointError) {
     id = try reader.readText()
-    guard let kind = FindingLine.Change(rawValue: try reader.readText()) else {
+    guard let kind = FindingChangeText.Change(rawValue: try reader.readText()) else {
       throw .damaged("an alert of no kind")
     }
     self.kind = kind
@@ -179,7 +181,7 @@ extension AlertChange {
 ///
 /// The caller sends the message and reports the outcome. `now` is monotonic time and `wall` is wall-clock time, both in
 /// ms.
-protocol AlertFeed: Sendable {
+protocol AlertOutbox: Sendable {
   /// The destination; setting it resets any retry delay.
   var receiver: AlertReceiver { get set }
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64)
@@ -197,7 +199,7 @@ protocol AlertFeed: Sendable {
   mutating func decode(_ reader: inout StateReader) throws(CheckpointError)
 }
 
-extension AlertFeed {
+extension AlertOutbox {
   /// Does nothing by default, since most receivers get each change only once.
   mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64) {}
 }

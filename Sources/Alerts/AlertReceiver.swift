@@ -12,7 +12,7 @@ package struct AlertReceiver: Sendable {
   /// The receiver's display name, which contains no secret.
   package var name: String
   package var transport: Transport
-  package var preset = AlertPreset.json
+  package var preset = AlertReceiverKind.json
   /// The key for signing messages, if the chat bot requires one.
   package var secret: String?
   /// The heading of each message.
@@ -45,7 +45,7 @@ package struct AlertReceiver: Sendable {
       let address = try WebhookURL(typed)
       name = address.host
       transport = .web(address)
-      preset = AlertPreset(of: address)
+      preset = AlertReceiverKind(of: address)
     }
     perMinute = preset.perMinute
   }
@@ -101,7 +101,7 @@ extension AlertReceiver {
     ) throws(YamlFileError) -> Word? {
       try file.word(key, of: Word.allCases.map(\.rawValue), in: root).flatMap { Word(rawValue: $0) }
     }
-    if let preset: AlertPreset = try choice("preset") {
+    if let preset: AlertReceiverKind = try choice("preset") {
       guard needsCurl || preset == .json else {
         throw file.failure(ReceiverWords.presetOfCommand, at: root["preset"] ?? root)
       }
@@ -122,7 +122,7 @@ extension AlertReceiver {
   }
 }
 
-package enum AlertPreset: String, Sendable, CaseIterable {
+package enum AlertReceiverKind: String, Sendable, CaseIterable {
   case dingtalk, wecom, feishu, slack, alertmanager
   /// A generic receiver, which gets the lines that `follow --format jsonl` prints.
   case json
@@ -134,7 +134,8 @@ package enum AlertPreset: String, Sendable, CaseIterable {
     case "qyapi.weixin.qq.com": self = .wecom
     case "open.feishu.cn", "open.larksuite.com": self = .feishu
     case "hooks.slack.com": self = .slack
-    default: self = address.path.hasSuffix(AlertPreset.alertmanagerPath) ? .alertmanager : .json
+    default:
+      self = address.path.hasSuffix(AlertReceiverKind.alertmanagerPath) ? .alertmanager : .json
     }
   }
 
@@ -179,7 +180,7 @@ extension DeliveryOutcome {
   }
 
   /// Derives the outcome from curl's exit status and output: the response body, then a line with the HTTP status.
-  init(curl status: Int32, _ answer: [UInt8], _ preset: AlertPreset) {
+  init(curl status: Int32, _ answer: [UInt8], _ preset: AlertReceiverKind) {
     guard status == 0 else {
       self = .later(DeliveryOutcome.failure(curl: status))
       return
@@ -211,7 +212,9 @@ extension DeliveryOutcome {
   /// Derives the outcome from a 2xx response body, in which chat bots report errors by a code.
   ///
   /// Only the code is shown, because the error text may echo the request.
-  private static func ofAnswer(_ body: ArraySlice<UInt8>, _ preset: AlertPreset) -> DeliveryOutcome {
+  private static func ofAnswer(_ body: ArraySlice<UInt8>, _ preset: AlertReceiverKind)
+    -> DeliveryOutcome
+  {
     let key: String
     switch preset {
     case .dingtalk, .wecom: key = "errcode"

@@ -38,7 +38,9 @@ package struct WebhookURL: Sendable, Equatable {
     self.host = host
     path = String(rest.dropFirst(authority.count).prefix { !"?#".contains($0) })
     isPlain = scheme == "http"
-    if isPlain, !WebhookURL.isPrivateHost(host) { throw InvalidURLError(reason: ReceiverWords.unencrypted) }
+    if isPlain, !WebhookURL.isPrivateHost(host) {
+      throw InvalidURLError(reason: ReceiverWords.unencrypted)
+    }
   }
 
   /// The URL with text appended to its path or query.
@@ -158,7 +160,7 @@ struct CurlRequest {
       url = address.appending("\(address.hasQuery ? "&" : "?")timestamp=\(wall)&sign=\(sign)")
     } else if receiver.preset == .alertmanager, ["", "/"].contains(address.path) {
       url = address.appending(
-        AlertPreset.alertmanagerPath.dropFirst(address.path.count).description)
+        AlertReceiverKind.alertmanagerPath.dropFirst(address.path.count).description)
     }
     let type = receiver.preset == .json ? "application/x-ndjson" : "application/json"
     var lines = [

@@ -3,7 +3,7 @@
 
 package import Reports
 
-package enum WordingAlert: String, CaseIterable, WordingTopic {
+package enum WordingAlert: String, CaseIterable, LocalizedMessage {
   case `severityCount`, `healedCount`, `takenBackCount`, `example`, `alike`, `rest`, `leftOut`, `advice`, `notDelivered`, `refused`, `droppedAtEnd`, `noHost`, `noConnection`, `noAnswer`, `noCertificate`, `noStart`, `curlFailed`, `redirect`, `status`, `code`, `tooFast`, `signature`, `keyword`, `address`, `exit`
 
   package var text: Report.Text {

@@ -292,7 +292,7 @@ enum RiskWords {
   static func `raftStandalone`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { ("\(condition.en), a single server can reset raft. It \(loss.en). \(reset.en)", "\(condition.zh)，单机可重置 raft。这\(loss.zh)。\(reset.zh)") }
 }
 
-extension FailureText.Family {
+extension ErrorHeuristics.Family {
   var words: Bilingual {
     switch self {
     case .database: ("It sounds like an error of the database or its driver. Check that the tables match the schema of the installed version. If Nacos runs on another database than MySQL, it needs the datasource plugin for exactly this version in plugins/, and spring.sql.init.platform set to its name.", "可能是数据库或其驱动的错误。请核对表结构与所装版本的建表脚本是否一致。若 Nacos 使用的不是 MySQL，需在 plugins/ 中放入与该版本完全对应的数据源插件，并把 spring.sql.init.platform 设为其名称。")

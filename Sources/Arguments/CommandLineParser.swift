@@ -157,7 +157,8 @@ struct CommandLineParser {
         return (try selectRow(of: word), true)
       }
       guard word == "-" || word.contains("/") || word.contains("=") || exists(word) else {
-        let command = table.suggestion(of: word) ?? SpellingSuggestion.name(to: word, in: table.commandNames)
+        let command =
+          table.suggestion(of: word) ?? SpellingSuggestion.name(to: word, in: table.commandNames)
         // `nacoscope 10.0.4.1 logs`: suggest putting the subject after the logs.
         let logs = operands.dropFirst().map(\.word)
         let swapped = ([table.program] + logs + [word]).joined(separator: " ")
@@ -225,7 +226,9 @@ extension CommandTable {
   ///
   /// `exists` checks for a path, to distinguish a source from a misspelt command.
   /// - Throws: `UsageError` for the first invalid option from the left, or else for an invalid command or operand.
-  package func parse(_ words: [String], exists: (String) -> Bool) throws(UsageError) -> ParsedArguments {
+  package func parse(_ words: [String], exists: (String) -> Bool) throws(UsageError)
+    -> ParsedArguments
+  {
     var parser = CommandLineParser(self, words)
     return try parser.run(exists)
   }
@@ -326,7 +329,7 @@ package struct UsageError: Error, Sendable {
   }
 }
 
-extension ValueKind {
+extension OptionValueKind {
   /// Describes the expected value, to complete the message "'x' is not …" (in Chinese "应为…").
   var expectation: Bilingual {
     switch self {

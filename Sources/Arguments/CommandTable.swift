@@ -64,7 +64,7 @@ package struct OptionSpec: Sendable {
   /// This is the key for look-ups in `ParsedArguments`.
   package var name: String
   package var short: Character?
-  package var value: ValueKind
+  package var value: OptionValueKind
   /// Whether the option may be given more than once.
   package var repeats: Bool
   /// Whether `--no-NAME` exists.
@@ -89,7 +89,7 @@ package enum OptionGroup: Sendable, CaseIterable {
 /// The type of an option's value.
 ///
 /// The text is checked while parsing, so that a wrong value stops the run before any work.
-package enum ValueKind: Sendable, Equatable {
+package enum OptionValueKind: Sendable, Equatable {
   case flag
   /// Any non-empty text; the placeholder is for help.
   case text(String)

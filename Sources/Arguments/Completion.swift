@@ -2,7 +2,7 @@ package import Analysis
 
 /// The shell completions for the word at the cursor: commands, options, values and names.
 ///
-/// The scripts in `ShellScript` only display them, so all shells offer the same completions.
+/// The scripts in `ShellCompletionScript` only display them, so all shells offer the same completions.
 package struct Completion: Equatable, Sendable {
   /// A completion candidate with its description.
   package struct Candidate: Equatable, Sendable {
@@ -57,7 +57,9 @@ package struct Completion: Equatable, Sendable {
     words.removeAll { !$0.word.hasPrefix(open) }
   }
 
-  private mutating func offerOptions(_ table: CommandTable, _ line: PartialCommandLine, _ open: String) {
+  private mutating func offerOptions(
+    _ table: CommandTable, _ line: PartialCommandLine, _ open: String
+  ) {
     let known = line.command.map(table.options(of:)) ?? table.options
     for option in known where option.repeats || !line.options.contains(option.name) {
       words.append(Candidate(option.spelling, language.pick(option.says)))
@@ -65,7 +67,8 @@ package struct Completion: Equatable, Sendable {
   }
 
   private mutating func offerOperand(
-    _ table: CommandTable, _ line: PartialCommandLine, _ open: String, _ names: (CompletionNameKind) -> [Candidate]
+    _ table: CommandTable, _ line: PartialCommandLine, _ open: String,
+    _ names: (CompletionNameKind) -> [Candidate]
   ) {
     guard let name = line.command else {
       words += table.commandNames.map { name in
@@ -98,7 +101,7 @@ package struct Completion: Equatable, Sendable {
   }
 
   private mutating func offer(
-    _ value: ValueKind, of option: String, after prefix: String, _ open: String,
+    _ value: OptionValueKind, of option: String, after prefix: String, _ open: String,
     _ names: (CompletionNameKind) -> [Candidate]
   ) {
     var found: [Candidate] = []
@@ -200,7 +203,7 @@ private struct PartialCommandLine {
 /// Each script passes the command line to `help --complete` and shows the result (`Completion.text`). The scripts are
 /// in patterns/templates. The bash script rejoins words, because readline splits them at `=` and `:` and replaces only
 /// the last part.
-package enum ShellScript: String, Sendable, CaseIterable {
+package enum ShellCompletionScript: String, Sendable, CaseIterable {
   case bash, zsh, fish
 
   package func text(for program: String) -> String {

@@ -60,7 +60,9 @@ extension CommandTable {
   }
 
   /// Renders one list per option group; `formats` holds the command's formats and is empty in the general help.
-  private func optionHelp(_ options: [OptionSpec], formats: [String], _ help: HelpFormatter) -> [String] {
+  private func optionHelp(_ options: [OptionSpec], formats: [String], _ help: HelpFormatter)
+    -> [String]
+  {
     OptionGroup.allCases.compactMap { group in
       let rows = options.filter { $0.group == group }.map { option in
         var option = option
@@ -108,7 +110,8 @@ struct HelpFormatter {
 
   /// Names and remarks in two columns, under a title.
   func list(_ title: Bilingual, _ rows: [(String, Bilingual)]) -> String {
-    heading(title) + rows.map { row("  " + $0, language.pick($1), at: HelpFormatter.column) }.joined()
+    heading(title)
+      + rows.map { row("  " + $0, language.pick($1), at: HelpFormatter.column) }.joined()
   }
 
   /// Wraps text, treating an indented line that contains two consecutive spaces as a two-column row.

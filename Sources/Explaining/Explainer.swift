@@ -120,7 +120,9 @@ package struct Explainer: ~Copyable {
         made.line = own.first { $0.fed == line }?.input ?? line
         // The lines of a record are usually decorated alike, so show only the first one's changes.
         if let first = own.first?.line {
-          (made.removedPrefix, made.removedSuffix, made.isRepaired) = (first.front, first.trailing, first.isNormalized)
+          (made.removedPrefix, made.removedSuffix, made.isRepaired) = (
+            first.front, first.trailing, first.isNormalized
+          )
         }
         body(made)
       }
@@ -179,7 +181,8 @@ struct TruncatedLineMatcher {
   /// Whether `text` is the end of a match of `pattern`, which is at `index`.
   /// - Complexity: O(samples × words) matches
   static func fits(
-    _ text: [UInt8], _ pattern: PatternDefinition, _ index: PatternIndex, _ matcher: inout PatternMatcher
+    _ text: [UInt8], _ pattern: PatternDefinition, _ index: PatternIndex,
+    _ matcher: inout PatternMatcher
   ) -> Bool {
     guard text.count <= longest else { return false }
     let words = text.split(separator: 0x20)

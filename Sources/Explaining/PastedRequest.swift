@@ -141,7 +141,9 @@ struct PastedRequest {
     }
     guard word.hasPrefix("-"), word.utf8.count > 2, isCurl else { return (word, nil) }
     let letters = word.dropFirst()
-    guard let at = letters.firstIndex(where: { optionsWithArgument.contains("-\($0)") && $0 != "O" }) else {
+    guard
+      let at = letters.firstIndex(where: { optionsWithArgument.contains("-\($0)") && $0 != "O" })
+    else {
       let flag = letters.first { $0 == "G" || $0 == "I" }
       return (flag.map { "-\($0)" } ?? word, nil)
     }

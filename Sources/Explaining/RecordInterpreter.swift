@@ -85,7 +85,9 @@ final class RecordInterpreter {
     if isFew, ByteSearch.find("com.alibaba.nacos.", in: text.span) != nil { return true }
     let all = ByteRange(0, text.count)
     if isFew, matcher.reason(in: all, of: text.span, isTyped: true) != nil { return true }
-    if ByteSearch.find("acos", in: text.span) != nil, ErrorHeuristics.reportsFailure(text[...]) { return true }
+    if ByteSearch.find("acos", in: text.span) != nil, ErrorHeuristics.reportsFailure(text[...]) {
+      return true
+    }
     if ErrorHeuristics.namesException(text[...]) { return true }
     return text.split(separator: 0x0A).contains { line in
       matcher.reason(in: ByteRange(line.startIndex, line.endIndex), of: text.span)
@@ -115,8 +117,9 @@ final class RecordInterpreter {
   }
 
   /// Returns the patterns that match a record, each with the logs in which it matches.
-  private func matches(_ piece: OwnedRecord, _ log: LogKind) -> [(pattern: PatternIndex, logs: [LogKind])]
-  {
+  private func matches(_ piece: OwnedRecord, _ log: LogKind) -> [(
+    pattern: PatternIndex, logs: [LogKind]
+  )] {
     if let request = request(piece) {
       return log == .unknown || log == .access ? [(request, [.access])] : []
     }
@@ -179,7 +182,8 @@ final class RecordInterpreter {
     made.interpretations = found.map { reading(piece, $0.pattern, $0.logs) }
     // Matches that produce events are more informative, so list them first.
     made.interpretations =
-      made.interpretations.filter { !$0.events.isEmpty } + made.interpretations.filter(\.events.isEmpty)
+      made.interpretations.filter { !$0.events.isEmpty }
+      + made.interpretations.filter(\.events.isEmpty)
     guard found.isEmpty else { return made }
     let requests = requests(piece, log)
     made.isRequest = !requests.isEmpty
@@ -218,7 +222,9 @@ final class RecordInterpreter {
   }
 
   /// Interprets a record without a timestamp as a match with its beginning cut off; nil if no pattern fits well enough.
-  private func frontMissing(_ near: [Neighbour], _ piece: OwnedRecord) -> Explanation.Interpretation? {
+  private func frontMissing(_ near: [Neighbour], _ piece: OwnedRecord) -> Explanation
+    .Interpretation?
+  {
     guard piece.record.timestamp == Record.noTimestamp,
       piece.record.message.count >= RecordInterpreter.minTruncatedBytes
     else { return nil }
@@ -239,7 +245,9 @@ final class RecordInterpreter {
 
   /// Interprets a bare request, which produces no event because it is unknown whether, or by which node, it was
   /// answered.
-  private func reading(_ request: PastedRequest, _ index: PatternIndex) -> Explanation.Interpretation {
+  private func reading(_ request: PastedRequest, _ index: PatternIndex)
+    -> Explanation.Interpretation
+  {
     Explanation.Interpretation(
       logs: [.access], pattern: plan.patterns[index],
       fields: RequestFields.of(request.line, request.bytes),
@@ -288,7 +296,8 @@ final class RecordInterpreter {
   }
 
   /// Returns the error cause named in any line of the record, or nil.
-  private func reason(of piece: OwnedRecord, matching pattern: PatternDefinition? = nil) -> Explanation
+  private func reason(of piece: OwnedRecord, matching pattern: PatternDefinition? = nil)
+    -> Explanation
     .Interpretation?
   {
     let isOpen = pattern.map { $0.declaredError == nil && $0.canReportError } ?? true
@@ -317,7 +326,9 @@ final class RecordInterpreter {
   private func explainFault(_ made: inout Explanation.Interpretation, _ piece: OwnedRecord) {
     let isError = piece.record.level.rawValue >= Record.Level.error.rawValue
     // A message pasted without its level may be an error too.
-    guard made.pattern.declaredError != nil || isError || piece.record.level == .none else { return }
+    guard made.pattern.declaredError != nil || isError || piece.record.level == .none else {
+      return
+    }
     made.fault = (made.pattern.declaredError ?? (isError ? made.pattern.effectiveError : nil))
       .map { Explanation.MatchedError(fault: $0, fields: made.fields) }
     made.reason =

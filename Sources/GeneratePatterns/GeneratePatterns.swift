@@ -83,19 +83,22 @@ struct GeneratedFile {
   }
 
   private static func scripts(_ template: (String) throws -> String) throws -> GeneratedFile {
-    var text = head("the files under patterns/templates/", "extension ShellScript {")
+    var text = head("the files under patterns/templates/", "extension ShellCompletionScript {")
     text += "  var script: String {\n    switch self {\n"
     for shell in ["bash", "zsh", "fish"] {
       text += "    case .\(shell): \(literal(try template("completion.\(shell)")))\n"
     }
     return GeneratedFile(
-      path: "Sources/Arguments/ShellScript+Generated.swift", text: text + "    }\n  }\n}\n")
+      path: "Sources/Arguments/ShellCompletionScript+Generated.swift",
+      text: text + "    }\n  }\n}\n")
   }
 
   /// Returns `text` as a raw Swift string literal, with enough `#` delimiters that nothing needs escaping.
   private static func literal(_ text: String) -> String {
     var delimiter = "#"
-    while text.contains("\"\"\"" + delimiter) || text.contains("\\" + delimiter) { delimiter += "#" }
+    while text.contains("\"\"\"" + delimiter) || text.contains("\\" + delimiter) {
+      delimiter += "#"
+    }
     return "\(delimiter)\"\"\"\n\(text)\n\"\"\"\(delimiter)"
   }
 }

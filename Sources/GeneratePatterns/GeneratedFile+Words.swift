@@ -99,9 +99,9 @@ extension GeneratedFile {
       if topic.key.hasPrefix("Wording") {
         let names = cases.map { "`\($0.key)`" }.joined(separator: ", ")
         text +=
-          "\npackage enum \(topic.key): String, CaseIterable, WordingTopic {\n  case \(names)\n\n"
+          "\npackage enum \(topic.key): String, CaseIterable, LocalizedMessage {\n  case \(names)\n\n"
       } else {
-        text += "\nextension \(topic.key): WordingTopic {\n"
+        text += "\nextension \(topic.key): LocalizedMessage {\n"
       }
       text += "  package var text: Report.Text {\n    switch self {\n"
       for one in cases {
@@ -211,7 +211,9 @@ extension GeneratedFile {
       text: text + "], synonyms: [\(lines(synonyms))])\n}\n")
   }
 
-  private static func disturbances(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
+  private static func disturbances(_ reader: BilingualTextReader) throws(YamlFileError)
+    -> GeneratedFile
+  {
     let root = reader.file.root
     var text = head("patterns/words/disturbances.yml", "extension Wording.ProblemTexts {")
     for entry in root.entries ?? [] {

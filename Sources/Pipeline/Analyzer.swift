@@ -8,7 +8,7 @@ final class Analyzer {
   let clusterState: ClusterState
   var detectors: Detectors
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
-  private(set) var traces: [TraceLog] = []
+  private(set) var traces: [TraceEventCollector] = []
   /// Selects the traced instances for the visibility history, and caches the result for each name.
   private var traceFilter = TraceSubjectFilter([])
   /// The visibility of removed and traced instances on each node over time.
@@ -24,10 +24,10 @@ final class Analyzer {
   private var lastDelivered: Instant?
   var lastAt: Instant? { lastDelivered?.moved(to: timeline.lastSkipped) }
   /// The distinct Nacos versions seen in startup banners and user agents.
-  private(set) var versions: [VersionClaim] = []
+  private(set) var versions: [ObservedNacosVersion] = []
   private(set) var events = 0
 
-  struct VersionClaim: Hashable, Sendable {
+  struct ObservedNacosVersion: Hashable, Sendable {
     var node: NodeID
     /// The address of the server that sent the user agent; none for a banner.
     var sender: NameID
@@ -96,7 +96,7 @@ final class Analyzer {
       if event.kind.isForTimelineOnly, traces.isEmpty { return }
     }
     if event.kind == .version, !event.name.isNone {
-      let claim = VersionClaim(node: event.node, sender: event.peer, version: event.name)
+      let claim = ObservedNacosVersion(node: event.node, sender: event.peer, version: event.name)
       if !versions.contains(claim) { versions.append(claim) }
     }
     if !traces.isEmpty {
@@ -132,7 +132,7 @@ final class Analyzer {
     clusterState.advance(to: second)
   }
 
-  func trace(_ logs: [TraceLog]) {
+  func trace(_ logs: [TraceEventCollector]) {
     traces = logs
     traceFilter = TraceSubjectFilter(logs)
   }
@@ -141,17 +141,22 @@ final class Analyzer {
   private func updateVisibility(at second: Instant) {
     let operationResults = detectors.operations.results
     if shown < operationResults.count {
-      visibility.record(operationResults[shown...].lazy.map { ($0.operation, $0.effects) }, at: second, clusterState)
+      visibility.record(
+        operationResults[shown...].lazy.map { ($0.operation, $0.effects) }, at: second, clusterState
+      )
       shown = operationResults.count
     }
     visibility.advance(to: second, clusterState, &traceFilter)
   }
 
   /// Returns the visibility history, including the results of operations that are still pending.
-  func visibilityStrips(_ pending: [OperationResult]) -> (strips: [VisibilityHistory.InstanceHistory], leftOut: Int) {
+  func visibilityStrips(_ pending: [OperationResult]) -> (
+    strips: [VisibilityHistory.InstanceHistory], leftOut: Int
+  ) {
     var visibilityHistory = visibility
     let remaining = detectors.operations.results[shown...] + pending
-    visibilityHistory.record(remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
+    visibilityHistory.record(
+      remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
     var traceFilters = traceFilter
     return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
   }
@@ -166,7 +171,9 @@ final class Analyzer {
     }
     // Free memory for the final evaluation of the rules.
     timeline.forgetEvents()
-    for node in clusterState.allNodes { clusterState.setClock(node, timeline.latestClock(of: node)) }
+    for node in clusterState.allNodes {
+      clusterState.setClock(node, timeline.latestClock(of: node))
+    }
     clusterState.nodeNames = timeline.names
     if let last = lastAt { clusterState.advance(to: last) }
     clusterState.finish()

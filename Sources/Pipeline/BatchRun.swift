@@ -81,7 +81,9 @@ package struct BatchRun {
     var setup = TimelineSetup(plan, discovery)
     setup.options.deliversAll = isShown
     // Timestamps without a date cannot be compared with epoch times to infer a zone.
-    let isDated = !logs.joined().contains { $0.stream.files.contains(where: \.readOptions.isUndated) }
+    let isDated = !logs.joined().contains {
+      $0.stream.files.contains(where: \.readOptions.isUndated)
+    }
     setup.options.guessesZones =
       !readsClients || discovery.nodes.count == 1 && isDated
       || discovery.nodes.allSatisfy { $0.zone != nil }
@@ -92,7 +94,9 @@ package struct BatchRun {
     analyzer = Analyzer(
       nodes: setup.nodes, options: setup.options, limits: plan.limits, patterns: patterns.patterns)
     if let subject {
-      analyzer.trace([TraceLog(subject, plan.window), TraceLog(subject.asPart, plan.window)])
+      analyzer.trace([
+        TraceEventCollector(subject, plan.window), TraceEventCollector(subject.asPart, plan.window),
+      ])
     }
     analyzer.eventLog = eventLog
     for (index, node) in discovery.nodes.enumerated() {
@@ -253,12 +257,15 @@ package struct BatchRun {
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.
-  mutating func extractEvents(_ scannedChunk: ScannedChunk, of source: SourceID, into slice: ExtractedChunk) {
+  mutating func extractEvents(
+    _ scannedChunk: ScannedChunk, of source: SourceID, into slice: ExtractedChunk
+  ) {
     let index = Int(source.rawValue)
     let run = sources[index].run
     slice.source = source
     run.extractEvents(
-      scannedChunk, names: analyzer.clusterState.names, routine: &analyzer.clusterState.routines[index],
+      scannedChunk, names: analyzer.clusterState.names,
+      routine: &analyzer.clusterState.routines[index],
       into: &slice.events)
     slice.newest = run.newest
     slice.isLast = run.isOver
@@ -293,8 +300,9 @@ package struct BatchRun {
     return ([], [])
   }
 
-  private func rows(of trace: TraceLog, _ report: Report) -> [Report.TraceRow] {
-    let written = trace.rows(nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts())
+  private func rows(of trace: TraceEventCollector, _ report: Report) -> [Report.TraceRow] {
+    let written = trace.rows(
+      nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts())
     let workedOut = trace.operationRows(report, beside: written)
       .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
     let listed = Set(written.compactMap(\.evidence))

@@ -158,7 +158,8 @@ final class EventPatternTracker {
         kind == .access
         ? request(record, in: batch.buffer.span) : patterns(record, matches, found)
       guard !patterns.isEmpty else { continue }
-      notes[record.ref] = MatchedPatterns(patterns: patterns, left: made > 0 ? made : patterns.count)
+      notes[record.ref] = MatchedPatterns(
+        patterns: patterns, left: made > 0 ? made : patterns.count)
     }
   }
 
@@ -186,7 +187,8 @@ final class EventPatternTracker {
   }
 
   /// Inserts events for routine requests among the other events, in file order.
-  private func addRoutine(_ batch: borrowing RecordBatch, names: SymbolTable, events: inout [Event]) {
+  private func addRoutine(_ batch: borrowing RecordBatch, names: SymbolTable, events: inout [Event])
+  {
     var merged: [Event] = []
     var next = 0
     let buffer = batch.buffer.span

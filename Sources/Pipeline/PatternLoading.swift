@@ -98,7 +98,8 @@ struct LogKindProbe: ~Copyable {
     if stream.isClientLog { return Classification(kind: .client, writer: .application) }
     var isFinal = false
     var vote = LogKindDetector(
-      fileName: stream.name + (stream.name.contains(".") ? "" : ".log"), isAsked: stream.isUserExcerpt)
+      fileName: stream.name + (stream.name.contains(".") ? "" : ".log"),
+      isAsked: stream.isUserExcerpt)
     for file in stream.files where !file.isStandardInput {
       var one = stream
       one.files = [file]
@@ -107,7 +108,8 @@ struct LogKindProbe: ~Copyable {
       framer.borrow(&memory)
       var read = 0
       while read < LogKindProbe.reach, vote.decision == nil {
-        guard case .chunk(let chunk) = unsafe framer.readRecords({ unsafe reader.read(into: $0) }) else {
+        guard case .chunk(let chunk) = unsafe framer.readRecords({ unsafe reader.read(into: $0) })
+        else {
           framer.finish()
           vote.observe(framer.batch, matcher: &matcher)
           break

@@ -8,7 +8,7 @@ package struct RunOptions: Sendable {
   /// The configured time zones by node name, in minutes east of UTC; "" applies to all nodes.
   package var zones: [String: Int16] = [:]
   /// Offset changes (daylight saving time) of the configured time zones, by node name and in time order.
-  package var zoneChanges: [String: [ZoneChange]] = [:]
+  package var zoneChanges: [String: [UTCOffsetChange]] = [:]
   /// The configured clock offsets by node name, in ms ahead of the reference clock.
   package var clocks: [String: Int32] = [:]
   /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
@@ -54,12 +54,15 @@ package struct RunOptions: Sendable {
   package init() {}
 
   /// Returns the normaliser that unpacks archives and converts other formats to plain logs, for batch input.
-  func normalizer(_ patterns: ExtractionPlan) -> InputNormalizer { InputNormalizer(input, PatternLineRecognizer(patterns)) }
+  func normalizer(_ patterns: ExtractionPlan) -> InputNormalizer {
+    InputNormalizer(input, PatternLineRecognizer(patterns))
+  }
 
   /// Discovers the files of all sources except standard input, without analysing them.
   package func discovery(_ patterns: ExtractionPlan) -> SourceDiscovery {
     SourceDiscovery(
-      sources.filter { $0.path != "-" }, layouts: layouts, zones: zones, normalizer: normalizer(patterns))
+      sources.filter { $0.path != "-" }, layouts: layouts, zones: zones,
+      normalizer: normalizer(patterns))
   }
 
   /// A time given to `--since` or `--until`.

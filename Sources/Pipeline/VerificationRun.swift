@@ -16,7 +16,9 @@ package struct VerificationRun {
   ///
   /// Files are searched for in `root` if it is given, otherwise at their original locations and then in `directories`.
   /// - Complexity: O(files found), plus O(bytes) of the logs that were rotated
-  package func verify(_ report: Report, root: String?, directories: [String]) -> EvidenceVerification {
+  package func verify(_ report: Report, root: String?, directories: [String])
+    -> EvidenceVerification
+  {
     let evidence = report.evidence.all
     let names = Set(evidence.map(\.file)).filter { !VerificationRun.isStream($0) }
     var sources =
@@ -77,7 +79,9 @@ private struct CitedLineLocator {
 
   /// Checks the cited offsets in files with the cited names, including compressed copies.
   mutating func checkOriginalOffsets() {
-    let byName = Dictionary(grouping: streams.flatMap(\.files)) { CitedLineLocator.bareName($0.shown) }
+    let byName = Dictionary(grouping: streams.flatMap(\.files)) {
+      CitedLineLocator.bareName($0.shown)
+    }
     for (name, places) in Dictionary(grouping: missing, by: { evidence[$0].file }) {
       let alike = (byName[CitedLineLocator.bareName(name)] ?? [])
         .map { (file: $0, common: CitedLineLocator.commonTail($0.shown, name)) }
@@ -99,7 +103,7 @@ private struct CitedLineLocator {
         source: SourceID(0), file: 0, offset: evidence[index].offset,
         length: UInt32(clamping: evidence[index].length), line: 0)
     }
-    let texts = readBack.read(refs, cap: LineSearch.longest)
+    let texts = readBack.read(refs, cap: CitedRecordSearch.longest)
     let isSame = file.shown.split(separator: "/").last == name.split(separator: "/").last
     places = zip(places, texts).compactMap { index, text in
       guard let text, SHA256.hexadecimal(text.span) == evidence[index].sha256 else { return index }
@@ -119,14 +123,15 @@ private struct CitedLineLocator {
 
   private mutating func scan(_ places: [Int], _ streams: [DiscoveredStream]) {
     guard !places.isEmpty else { return }
-    var search = LineSearch(places, of: evidence)
+    var search = CitedRecordSearch(places, of: evidence)
     for file in streams.flatMap(\.files) where search.missing > 0 { search.scan(in: file) }
     for (index, there) in search.found { found[index] = (there.file, there.line, true) }
   }
 
   func rows() -> [EvidenceVerification.CheckedLine] {
     evidence.enumerated().map { index, one in
-      var row = EvidenceVerification.CheckedLine(one, isCheckable(one) ? lostState(one) : .unchecked)
+      var row = EvidenceVerification.CheckedLine(
+        one, isCheckable(one) ? lostState(one) : .unchecked)
       if let there = found[index] {
         row.state = there.isMoved ? .moved : .holds
         row.foundIn = there.file
@@ -139,7 +144,8 @@ private struct CitedLineLocator {
   /// Classifies a line that was not found: gone if its file is missing or now starts later, otherwise changed.
   private func lostState(_ one: Report.Evidence) -> EvidenceVerification.LineStatus {
     guard let file = present[one.file] else { return .gone }
-    guard let first = file.firstTimestamp, let written = CitedLineLocator.timestamp(one.written) else {
+    guard let first = file.firstTimestamp, let written = CitedLineLocator.timestamp(one.written)
+    else {
       return .changed
     }
     return first > written ? .gone : .changed
@@ -170,7 +176,7 @@ private struct CitedLineLocator {
 }
 
 /// Scans files for cited records, identifying them by timestamp and hash.
-struct LineSearch {
+struct CitedRecordSearch {
   /// Indices into `evidence` of the records to find, keyed by the fingerprint of their first line.
   private var wanted: [UInt64: [Int]] = [:]
   private let evidence: [Report.Evidence]
@@ -187,7 +193,9 @@ struct LineSearch {
     for index in places {
       let one = evidence[index]
       let written = Array((one.written.isEmpty ? one.text : one.written).utf8)
-      let key = one.written.isEmpty ? LineSearch.fingerprint(written[...]) : Fingerprint.of(written.span)
+      let key =
+        one.written.isEmpty
+        ? CitedRecordSearch.fingerprint(written[...]) : Fingerprint.of(written.span)
       wanted[key, default: []].append(index)
     }
   }
@@ -201,7 +209,7 @@ struct LineSearch {
     var isOver = false
     while !isOver, missing > 0 {
       let known = bytes.count
-      bytes += [UInt8](repeating: 0, count: LineSearch.readSize)
+      bytes += [UInt8](repeating: 0, count: CitedRecordSearch.readSize)
       let result = unsafe bytes.withUnsafeMutableBytes { buffer in
         unsafe reader.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer[known...]))
       }
@@ -218,7 +226,7 @@ struct LineSearch {
     _ bytes: [UInt8], _ file: String, line: inout Int, isLast: Bool
   ) -> Int {
     var start = 0
-    while start < bytes.count, isLast || start + LineSearch.longest <= bytes.count {
+    while start < bytes.count, isLast || start + CitedRecordSearch.longest <= bytes.count {
       let end = ByteSearch.find(0x0A, in: bytes.span, from: start) ?? bytes.count
       if end == bytes.count, !isLast { break }
       compare(bytes, start, end, file, line)
@@ -231,10 +239,10 @@ struct LineSearch {
   private mutating func compare(
     _ bytes: [UInt8], _ start: Int, _ end: Int, _ file: String, _ line: Int
   ) {
-    let key = LineSearch.fingerprint(bytes[start..<end])
+    let key = CitedRecordSearch.fingerprint(bytes[start..<end])
     guard let places = wanted[key] else { return }
     for index in places where found[index] == nil {
-      let length = min(Int(evidence[index].length), LineSearch.longest)
+      let length = min(Int(evidence[index].length), CitedRecordSearch.longest)
       guard start + length <= bytes.count,
         SHA256.hexadecimal(Array(bytes[start..<start + length]).span) == evidence[index].sha256
       else { continue }

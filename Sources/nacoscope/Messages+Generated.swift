@@ -243,7 +243,7 @@ enum RuleListingWords {
   static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { ("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
 }
 
-extension OwnOutput {
+extension ToolOutputKind {
   var words: Bilingual {
     switch self {
     case .report: ("a report", "报告")

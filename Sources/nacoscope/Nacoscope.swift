@@ -13,7 +13,9 @@ enum Nacoscope {
   static func main() { exitProcess(run(ProcessEnvironment.process(), PipelineEngine())) }
 
   /// Runs the command line without touching global state, so that tests can call it.
-  static func run(_ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine) -> ExitStatus {
+  static func run(_ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine)
+    -> ExitStatus
+  {
     var processEnvironment = processEnvironment
     do throws(UsageError) {
       return try dispatch(&processEnvironment, engine)
@@ -34,7 +36,9 @@ enum Nacoscope {
   }
 
   /// Parses the arguments, using piped input if no source is given; nil if there are neither arguments nor input.
-  private static func parse(_ processEnvironment: ProcessEnvironment) throws(UsageError) -> ParsedArguments? {
+  private static func parse(_ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> ParsedArguments?
+  {
     let (table, words) = (ReportFormat.table, processEnvironment.words)
     do { return try table.parse(words, exists: processEnvironment.exists) } catch {
       if let operands = error.missingOperands, operands != "ID",
@@ -52,7 +56,9 @@ enum Nacoscope {
   private static func dispatch(
     _ processEnvironment: inout ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
-    guard let parsed = try parse(processEnvironment) else { return HelpCommand.hint(processEnvironment) }
+    guard let parsed = try parse(processEnvironment) else {
+      return HelpCommand.hint(processEnvironment)
+    }
     if isPaged(parsed) { processEnvironment.startPaging() }
     if parsed.isOn("help") { return try HelpCommand.run(of: parsed, processEnvironment) }
     if parsed.isOn("version") {
@@ -75,7 +81,8 @@ enum Nacoscope {
     case "trace": return try TraceCommand.run(options, processEnvironment, engine)
     case "events": return try EventsCommand.run(options, processEnvironment, engine)
     case "collect":
-      return try CollectCommand.run(options, redacts: parsed.isOn("redact"), processEnvironment, engine)
+      return try CollectCommand.run(
+        options, redacts: parsed.isOn("redact"), processEnvironment, engine)
     case "mcp": return try MCPServer(parsed.operands, processEnvironment, engine).run()
     case "verify": return try VerifyCommand.run(options, processEnvironment, engine)
     case "diff": return DiffCommand.run(options, processEnvironment)
@@ -83,7 +90,8 @@ enum Nacoscope {
     case "explain": return try ExplainCommand.run(options, processEnvironment, engine)
     case "patterns": return try PatternsCommand.run(parsed, options, processEnvironment, engine)
     case "rules":
-      return try CatalogCommand(kind: RuleListingWords.rule, cards: engine.rules).run(parsed, processEnvironment)
+      return try CatalogCommand(kind: RuleListingWords.rule, cards: engine.rules).run(
+        parsed, processEnvironment)
     case "help": return try HelpCommand.run(parsed, options, processEnvironment, engine)
     default: return try AnalyzeCommand.run(options, processEnvironment, engine)
     }
@@ -101,16 +109,20 @@ protocol AnalysisEngine {
   /// Creates the address mask, with a key derived from the logs.
   ///
   /// Standard input is spooled to a file for this, and `options` is updated to read that file.
-  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> AddressMask
+  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> AddressMask
 
-  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> Report
+  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> Report
   /// Reads the existing logs and follows them until `session` requests a stop or the sources become idle.
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report?
   /// Reads the logs once and collects the lines about `options.subject`.
-  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> TraceResult
+  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> TraceResult
   /// Reads the logs once and passes the selected events to `body` in order, until it returns false.
   func events(
-    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: @escaping (EventRow) -> Bool
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ body: @escaping (EventRow) -> Bool
   ) throws(UsageError) -> EventExportResult
 
   /// Passes an explanation of each requested record to `body` until it returns false, and returns the unreadable
@@ -121,11 +133,13 @@ protocol AnalysisEngine {
 
   /// Rereads the lines that a report cites; without `--root`, also searches `directories` for the logs.
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment, in directories: [String]
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    in directories: [String]
   ) throws(UsageError) -> EvidenceVerification
 
   /// Finds the files of the sources.
-  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> SourceDiscovery
+  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> SourceDiscovery
 
   /// The shipped patterns and those of `--patterns`.
   func patterns(_ options: Options) throws(UsageError) -> [CatalogEntry]
@@ -176,7 +190,7 @@ struct FollowSession {
   /// Prints a new, worsened, healed or retracted finding with its evidence, best first.
   ///
   /// Returns false if it was not printed because the program that reads stdout is slow or gone.
-  var reportChange: (Report.Finding, FindingLine.Change, [Report.Evidence]) -> Bool
+  var reportChange: (Report.Finding, FindingChangeText.Change, [Report.Evidence]) -> Bool
   /// Rewrites the `-o` files with the current report.
   var publish: (Report) -> Void
   /// Whether the run should stop, because a signal arrived or stdout was closed.

@@ -11,10 +11,14 @@ struct PipelineEngine: AnalysisEngine {
 
   var rules: [CatalogEntry] { RuleCatalogEntries.all }
 
-  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> AddressMask {
+  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> AddressMask
+  {
     let patterns = try load(options)
     var plan = try plan(options, processEnvironment, patterns)
-    guard options.readsStandardInput else { return AddressMask(logs: plan.oldestLines(patterns.plan)) }
+    guard options.readsStandardInput else {
+      return AddressMask(logs: plan.oldestLines(patterns.plan))
+    }
     do throws(InputError) { plan.input = try SpooledInput.spoolAll(plan.input) } catch {
       throw UsageError(RefusalWords.mask(source: error.source, reason: error.words))
     }
@@ -23,7 +27,9 @@ struct PipelineEngine: AnalysisEngine {
     return AddressMask(logs: plan.oldestLines(patterns.plan))
   }
 
-  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> Report {
+  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> Report
+  {
     let patterns = try loadValidated(options, processEnvironment)
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
@@ -59,7 +65,8 @@ struct PipelineEngine: AnalysisEngine {
 
   /// Reloads patterns, known issues and alert receivers; an invalid file does not stop `follow`.
   private func reload(_ loop: inout FollowLoop, _ options: Options, _ session: FollowSession) {
-    attemptReload(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) { () throws(UsageError) in
+    attemptReload(session, RunWords.patternsReloaded, or: RunWords.oldPatterns) {
+      () throws(UsageError) in
       let patterns = try loadValidated(options, session.processEnvironment)
       loop.restart(with: patterns.plan, hash: patterns.hash)
     }
@@ -72,7 +79,8 @@ struct PipelineEngine: AnalysisEngine {
     let receivers = options.alerts.filter { $0.hasPrefix("@") }.map { String($0.dropFirst()) }
     guard let alarm = session.alarm, !receivers.isEmpty else { return }
     let file = receivers.joined(separator: ", ")
-    attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) { () throws(UsageError) in
+    attemptReload(session, RunWords.reloaded(file: file), or: RunWords.oldAlerts) {
+      () throws(UsageError) in
       try alarm.reload(options)
     }
   }
@@ -90,7 +98,9 @@ struct PipelineEngine: AnalysisEngine {
     }
   }
 
-  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> TraceResult {
+  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> TraceResult
+  {
     let patterns = try loadValidated(options, processEnvironment)
     guard let subject = options.subject.flatMap(TraceSubject.init) else {
       throw UsageError(RunWords.noSubject)
@@ -103,7 +113,8 @@ struct PipelineEngine: AnalysisEngine {
   }
 
   func events(
-    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: @escaping (EventRow) -> Bool
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ body: @escaping (EventRow) -> Bool
   ) throws(UsageError) -> EventExportResult {
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
@@ -138,7 +149,8 @@ struct PipelineEngine: AnalysisEngine {
     }
     let questions =
       processEnvironment.isConfined
-      ? options.explainOperands.map(ExplainInput.text) : ExplainInput.of(options.explainOperands, exists: processEnvironment.exists)
+      ? options.explainOperands.map(ExplainInput.text)
+      : ExplainInput.of(options.explainOperands, exists: processEnvironment.exists)
     for question in questions where goesOn {
       do throws(InputError) {
         switch question {
@@ -159,14 +171,17 @@ struct PipelineEngine: AnalysisEngine {
   }
 
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment, in directories: [String]
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    in directories: [String]
   ) throws(UsageError) -> EvidenceVerification {
     let patterns = try load(options)
     let run = VerificationRun(try plan(options, processEnvironment, patterns), patterns.plan)
     return run.verify(report, root: options.root, directories: directories)
   }
 
-  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> SourceDiscovery {
+  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> SourceDiscovery
+  {
     let patterns = try load(options)
     var whole = options
     (whole.since, whole.until) = (nil, nil)
@@ -177,7 +192,8 @@ struct PipelineEngine: AnalysisEngine {
     try load(options, detail: .complete).plan.patterns.definitions.map { CatalogEntry($0) }
   }
 
-  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult {
+  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult
+  {
     let set = try load(options, files: files, detail: .complete).plan.patterns
     let check = PatternSampleChecker(set, thorough: true)
     let refused = set.definitions.reduce(0) { $0 + $1.refuses.count }
@@ -205,7 +221,8 @@ struct PipelineEngine: AnalysisEngine {
   ///
   /// The test suite covers the samples of the shipped files.
   private func loadValidated(
-    _ options: Options, _ processEnvironment: ProcessEnvironment, detail: PatternLoading.Detail = .matching
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
+    detail: PatternLoading.Detail = .matching
   ) throws(UsageError) -> (plan: ExtractionPlan, hash: String) {
     let patterns = try load(options, detail: detail)
     let set = patterns.plan.patterns
@@ -214,7 +231,9 @@ struct PipelineEngine: AnalysisEngine {
     }
     let given = Set(set.definitions.filter { !$0.isBuiltIn }.map(\.file))
     var failures: [Bilingual] = []
-    for file in given.sorted() { failures += PatternSampleChecker(set, file: file).errors.map(\.message) }
+    for file in given.sorted() {
+      failures += PatternSampleChecker(set, file: file).errors.map(\.message)
+    }
     guard failures.isEmpty else {
       throw UsageError(
         (failures.map(\.en).joined(separator: "\n"), failures.map(\.zh).joined(separator: "\n")))

@@ -34,7 +34,7 @@ struct AddressTests {
   @Test("the preset is inferred from the host or from Alertmanager's path")
   func presets() throws {
     for (typed, preset) in [
-      ("https://oapi.dingtalk.com/robot/send?access_token=x", AlertPreset.dingtalk),
+      ("https://oapi.dingtalk.com/robot/send?access_token=x", AlertReceiverKind.dingtalk),
       ("https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=x", .wecom),
       ("https://open.feishu.cn/open-apis/bot/v2/hook/x", .feishu),
       ("https://open.larksuite.com/open-apis/bot/v2/hook/x", .feishu),

@@ -6,7 +6,7 @@ import Analysis
 /// Sample changes and receivers for tests.
 enum AlertSamples {
   static func change(
-    _ id: Int, _ kind: FindingLine.Change = .new, _ severity: Report.Severity = .warning,
+    _ id: Int, _ kind: FindingChangeText.Change = .new, _ severity: Report.Severity = .warning,
     rule: String = "sync-delay", title: String = "node3 came late", isOver: Bool? = false
   ) -> AlertChange {
     var change = AlertChange()
@@ -23,7 +23,7 @@ enum AlertSamples {
   }
 
   static func receiver(
-    _ preset: AlertPreset, _ edit: (inout AlertReceiver) -> Void = { _ in }
+    _ preset: AlertReceiverKind, _ edit: (inout AlertReceiver) -> Void = { _ in }
   ) throws -> AlertReceiver {
     var receiver = try AlertReceiver("https://example.com/hook?key=SECRETKEY", language: .en)
     receiver.preset = preset
@@ -33,7 +33,7 @@ enum AlertSamples {
   }
 }
 
-extension AlertFeed {
+extension AlertOutbox {
   /// The message that is due at the given time, as a string.
   mutating func text(at now: Int64, isLast: Bool = false) -> String? {
     next(now: now, wall: 1_779_283_500_000 + now, isLast: isLast)

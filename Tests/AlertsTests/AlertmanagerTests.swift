@@ -25,7 +25,8 @@ struct AlertmanagerTests {
       labels.append(sent[0]["labels"])
       _ = feed.recordOutcome(.delivered, now: now)
     }
-    feed.add(AlertSamples.change(1, .healed, isOver: true), now: 130_000, wall: Self.start + 130_000)
+    feed.add(
+      AlertSamples.change(1, .healed, isOver: true), now: 130_000, wall: Self.start + 130_000)
     let last = try alerts(&feed, at: 132_000) ?? []
     #expect(last[0]["endsAt"]?.string == "2026-05-20T13:27:10.000Z")
     labels.append(last[0]["labels"])

@@ -17,7 +17,7 @@ struct MessageTests {
   }
 
   /// The text that the chat service would display for a request body.
-  private func shown(_ preset: AlertPreset, _ body: JsonValue) -> String? {
+  private func shown(_ preset: AlertReceiverKind, _ body: JsonValue) -> String? {
     switch preset {
     case .dingtalk: body["markdown"]?["text"]?.string
     case .wecom: body["markdown"]?["content"]?.string
@@ -42,13 +42,16 @@ struct MessageTests {
   @Test("only a finding's latest state is sent, and nothing if it was raised and retracted")
   func settled() throws {
     let changes = [
-      AlertSamples.change(1), AlertSamples.change(2), AlertSamples.change(1, .takenBack), AlertSamples.change(3, .healed),
-      AlertSamples.change(2, .worsened, .critical), AlertSamples.change(2, .healed, .critical, isOver: true),
+      AlertSamples.change(1), AlertSamples.change(2), AlertSamples.change(1, .takenBack),
+      AlertSamples.change(3, .healed),
+      AlertSamples.change(2, .worsened, .critical),
+      AlertSamples.change(2, .healed, .critical, isOver: true),
     ]
     let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
     #expect(text.hasPrefix("Nacos: 1 critical, 1 healed\nCRITICAL new (over) 13:24:00Z"))
     let none = AlertMessage(
-      [AlertSamples.change(1), AlertSamples.change(1, .takenBack)], leftOut: 0, to: try AlertSamples.receiver(.slack),
+      [AlertSamples.change(1), AlertSamples.change(1, .takenBack)], leftOut: 0,
+      to: try AlertSamples.receiver(.slack),
       wall: Self.wall)
     #expect(none.body.isEmpty && none.count == 2)
   }
@@ -64,7 +67,7 @@ struct MessageTests {
   @Test(
     "log text creates no mention, link or image, and the size limit holds", arguments: hostile)
   func nobodyIsCalled(_ title: String) throws {
-    for preset in AlertPreset.allCases where preset.isChat {
+    for preset in AlertReceiverKind.allCases where preset.isChat {
       let changes = (0..<9).map { AlertSamples.change($0, rule: "r\($0)", title: title) }
       let body = try json(changes, AlertSamples.receiver(preset))
       let text = try #require(shown(preset, body))
@@ -102,7 +105,8 @@ struct MessageTests {
   @Test("a JSON receiver gets as many lines as fit, and the count of dropped changes")
   func lines() throws {
     let changes = (0..<5_000).map { AlertSamples.change($0) }
-    let message = AlertMessage(changes[...], leftOut: 3, to: try AlertSamples.receiver(.json), wall: 0)
+    let message = AlertMessage(
+      changes[...], leftOut: 3, to: try AlertSamples.receiver(.json), wall: 0)
     let lines = String(decoding: message.body, as: UTF8.self).split(separator: "\n")
     #expect(message.count == lines.count - 1 && (1_000..<5_000).contains(message.count))
     #expect(lines.last == "{\"schema\":\"nacoscope.left-out/1\",\"changes\":3}")

@@ -12,7 +12,9 @@ struct QueueTests {
     var sent: [Int64] = []
     for second in Int64(0)..<600 {
       let now = second * 1_000
-      if second < 300 { queue.add(AlertSamples.change(Int(second), rule: "r\(second)"), now: now, wall: 0) }
+      if second < 300 {
+        queue.add(AlertSamples.change(Int(second), rule: "r\(second)"), now: now, wall: 0)
+      }
       guard queue.text(at: now) != nil else { continue }
       sent.append(second)
       #expect(queue.recordOutcome(.delivered, now: now) == 0)
@@ -86,7 +88,9 @@ struct QueueTests {
 
   @Test("a receiver that got an alert also gets its resolution, even below its severity threshold")
   func ends() throws {
-    let desk = AlertDispatcher([try AlertSamples.receiver(.slack) { $0.minSeverity = .critical }]) { _ in }
+    let desk = AlertDispatcher([try AlertSamples.receiver(.slack) { $0.minSeverity = .critical }]) {
+      _ in
+    }
     let size = { desk.sections.values.reduce(0) { $0 + $1.count } }
     let empty = size()
     desk.enqueue(AlertSamples.change(1, .healed, isOver: true), now: 0, wall: 0)
@@ -99,7 +103,7 @@ struct QueueTests {
 
   @Test("queues survive a restart, and damaged state is an error")
   func restart() throws {
-    for preset in [AlertPreset.slack, .alertmanager] {
+    for preset in [AlertReceiverKind.slack, .alertmanager] {
       let receiver = try AlertSamples.receiver(preset)
       let desk = AlertDispatcher([receiver]) { _ in }
       for i in 0..<3 { desk.enqueue(AlertSamples.change(i), now: 0, wall: 1_779_283_500_000) }
@@ -117,14 +121,14 @@ struct QueueTests {
     "responses are classified as delivered, retryable or rejected, including errors with status 200"
   )
   func answers() {
-    func outcome(_ preset: AlertPreset, _ answer: String, curl: Int32 = 0) -> String {
+    func outcome(_ preset: AlertReceiverKind, _ answer: String, curl: Int32 = 0) -> String {
       switch DeliveryOutcome(curl: curl, Array(answer.utf8), preset) {
       case .delivered: "delivered"
       case .later(let words, let least): "later \(least / 60_000) \(words.en)"
       case .refused(let words): "refused \(words.en)"
       }
     }
-    for preset in [AlertPreset.dingtalk, .wecom] {
+    for preset in [AlertReceiverKind.dingtalk, .wecom] {
       #expect(outcome(preset, "{\"errcode\":0,\"errmsg\":\"ok\"}\n200") == "delivered")
       #expect(outcome(preset, "<html>\n200").hasPrefix("refused"))
     }

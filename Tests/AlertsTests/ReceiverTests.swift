@@ -80,7 +80,9 @@ struct ReceiverTests {
     let counting = try ChildProcess(["wc", "-c"], input: input, .answer)
     let deadline = ContinuousClock.now + .seconds(60)
     while counting.pollStatus() == nil, ContinuousClock.now < deadline {}
-    #expect(counting.pollStatus() == 0 && String(decoding: counting.capturedOutput, as: UTF8.self) == "1000000\n")
+    #expect(
+      counting.pollStatus() == 0
+        && String(decoding: counting.capturedOutput, as: UTF8.self) == "1000000\n")
     #expect(throws: SystemError.self) {
       try ChildProcess(["/nowhere/nothing"], input: [], .answer)
     }

@@ -11,7 +11,8 @@ struct SignatureTests {
       WebhookSignature.dingtalk("SECdemo", milliseconds: 1_599_360_473_000)
         == "tGWkA5eQOQNCNPDgphtxIoNLO%2B%2FgD8Lcb705KQoRzeY%3D")
     #expect(
-      WebhookSignature.feishu("demo", seconds: 100) == "jquNHnVOwmDRfw+vqTIrY5dooJAgi5EcRtLsQE4wfXg=")
+      WebhookSignature.feishu("demo", seconds: 100)
+        == "jquNHnVOwmDRfw+vqTIrY5dooJAgi5EcRtLsQE4wfXg=")
   }
 
   @Test("HMAC with a short key and with one longer than a block: RFC 4231, cases 2 and 6")

@@ -28,7 +28,8 @@ struct CommandTests {
     #expect(run(["logs"]) == .finished)
     #expect(desk.out.hasPrefix("# ") && desk.err.isEmpty)
     let json = FakeProcess()
-    #expect(Nacoscope.run(json.processEnvironment(["logs", "--format=json"]), FakeEngine()) == .finished)
+    #expect(
+      Nacoscope.run(json.processEnvironment(["logs", "--format=json"]), FakeEngine()) == .finished)
     #expect(json.out.hasPrefix("{") && json.out.contains("nacoscope.report/1"))
   }
 
@@ -152,7 +153,8 @@ struct CommandTests {
         == .finished)
     #expect(shown.out == "raft.leader\n")
     let wrong = FakeProcess()
-    #expect(Nacoscope.run(wrong.processEnvironment(["rules", "show", "log-gup"]), FakeEngine()) == .usage)
+    #expect(
+      Nacoscope.run(wrong.processEnvironment(["rules", "show", "log-gup"]), FakeEngine()) == .usage)
     #expect(wrong.err == "error: there is no rule 'log-gup'; did you mean 'log-gap'?\n")
   }
 

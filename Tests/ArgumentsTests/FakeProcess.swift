@@ -79,13 +79,19 @@ struct FakeEngine: AnalysisEngine {
     return report
   }
 
-  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> AddressMask {
+  func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> AddressMask
+  {
     AddressMask()
   }
-  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> SourceDiscovery {
+  func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> SourceDiscovery
+  {
     SourceDiscovery([])
   }
-  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> Report {
+  func analyze(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> Report
+  {
     if let refusal { throw refusal }
     return report
   }
@@ -93,7 +99,9 @@ struct FakeEngine: AnalysisEngine {
     following(session)
     return report
   }
-  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> TraceResult {
+  func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> TraceResult
+  {
     var row = Report.TraceRow()
     row.node = "n1"
     row.says = Report.Text(en: "DELETE of 10.0.1.21", zh: "删除 10.0.1.21")
@@ -101,7 +109,8 @@ struct FakeEngine: AnalysisEngine {
     return TraceResult(rows: [row], report: report)
   }
   func events(
-    _ options: Options, _ processEnvironment: ProcessEnvironment, _ body: @escaping (EventRow) -> Bool
+    _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ body: @escaping (EventRow) -> Bool
   ) throws(UsageError) -> EventExportResult {
     EventExportResult(report: report, routine: (2, 3, 4))
   }
@@ -114,10 +123,12 @@ struct FakeEngine: AnalysisEngine {
     return []
   }
   func verify(
-    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment, in directories: [String]
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    in directories: [String]
   ) throws(UsageError) -> EvidenceVerification {
     EvidenceVerification(
-      rows: report.evidence.all.map { EvidenceVerification.CheckedLine($0, .holds) }, places: directories)
+      rows: report.evidence.all.map { EvidenceVerification.CheckedLine($0, .holds) },
+      places: directories)
   }
   func patterns(_ options: Options) throws(UsageError) -> [CatalogEntry] {
     [
@@ -126,7 +137,8 @@ struct FakeEngine: AnalysisEngine {
         text: { _ in "raft.leader\n" })
     ]
   }
-  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult {
+  func checkPatterns(_ files: [String], _ options: Options) throws(UsageError) -> PatternCheckResult
+  {
     PatternCheckResult(patterns: 1, samples: 2, failures: failures)
   }
 }

@@ -32,7 +32,8 @@ struct OptionsTests {
 
   @Test("cores are those the process may use")
   func cores() {
-    #expect(ProcessEnvironment.allowedCores("Name:\tx\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n") == 2)
+    #expect(
+      ProcessEnvironment.allowedCores("Name:\tx\nCpus_allowed:\t3\nCpus_allowed_list:\t0-1\n") == 2)
     #expect(ProcessEnvironment.allowedCores("Cpus_allowed:\tff,ffffffff\n") == 40)
     #expect(ProcessEnvironment.allowedCores("Cpus_allowed:\t0\n") == 1)
     #expect(ProcessEnvironment.allowedCores("") == 1)

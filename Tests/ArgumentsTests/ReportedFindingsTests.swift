@@ -7,18 +7,19 @@ import Testing
 struct ReportedFindingsTests {
   @Test(
     "a finding that the previous run retracted is not retracted again",
-    arguments: [(true, []), (false, [FindingLine.Change.takenBack])])
-  func takenBackOnce(hadEnded: Bool, expected: [FindingLine.Change]) {
+    arguments: [(true, []), (false, [FindingChangeText.Change.takenBack])])
+  func takenBackOnce(hadEnded: Bool, expected: [FindingChangeText.Change]) {
     var finding = Report.Finding()
     finding.id = "f-1"
     var before = Report()
     before.findings = [finding]
-    var changes: [FindingLine.Change] = []
+    var changes: [FindingChangeText.Change] = []
     let session = FollowSession(
       reportChange: { _, change, _ in
         changes.append(change)
         return true
-      }, publish: { _ in }, shouldStop: { false }, processEnvironment: FakeProcess().processEnvironment([]))
+      }, publish: { _ in }, shouldStop: { false },
+      processEnvironment: FakeProcess().processEnvironment([]))
     var tracker = ReportedFindings(decoding: [])
     tracker.former = (0, LogStartTimes(Report(), isFinal: hadEnded))
     tracker.adopt(before)

@@ -45,7 +45,8 @@ struct ZoneTests {
     // Brazil had summer time until 2019.
     #expect(ZoneArgument.zone("America/Sao_Paulo", in: nowhere) == nil)
     #expect(ZoneArgument.missingDataMessage(of: "America/Sao_Paulo", in: nowhere) != nil)
-    #expect(ZoneArgument.missingDataMessage(of: "America/Sao_Paulo", in: ZoneArgument.directory) == nil)
+    #expect(
+      ZoneArgument.missingDataMessage(of: "America/Sao_Paulo", in: ZoneArgument.directory) == nil)
     #expect(ZoneArgument.names(in: nowhere).contains("Asia/Shanghai"))
   }
 

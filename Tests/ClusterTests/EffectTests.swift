@@ -35,7 +35,7 @@ struct EffectTests {
   @Test("An offline is applied when the next list omits the instance, within clock uncertainty")
   func applied() throws {
     var scene = Self.offline()
-    scene.clocks[3] = ClockBound(low: -40, high: 60, applied: 10, pairs: 9)
+    scene.clocks[3] = ClockOffsetBounds(low: -40, high: 60, applied: 10, pairs: 9)
     scene.pushAll("orders", 0, of: 1, at: 31)
     let effects = try Self.effects(scene)
     #expect(Self.words(effects) == ["applied", "applied", "applied"])

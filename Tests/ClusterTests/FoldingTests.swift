@@ -54,14 +54,17 @@ struct FoldingTests {
         event.client = clients[index]
         all.append(GeneratedObservation(event: event, kind: .remove, marks: marks))
       case 5:
-        let kinds: [ServiceObservation.Kind] = [.datumAdded, .datumRemoved, .datumEnabled, .datumDisabled]
+        let kinds: [ServiceObservation.Kind] = [
+          .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled,
+        ]
         let kind = kinds[random.below(4)]
         event.instance = instances[random.below(2)]
         all.append(GeneratedObservation(event: event, kind: kind))
       default:
         event.c = Int32(random.below(held.count + 1))
         event.d = random.below(5) == 0 ? -1 : Int32(held.count)
-        all.append(GeneratedObservation(event: event, kind: .push, lag: Int64(random.below(Self.maxLagMs))))
+        all.append(
+          GeneratedObservation(event: event, kind: .push, lag: Int64(random.below(Self.maxLagMs))))
       }
     }
     _ = service
@@ -92,7 +95,8 @@ struct FoldingTests {
           each.append(&views, view: view)
           if random.below(5) == 0 {
             views.fold(
-              at: each.event.at + ServiceView.retentionMs - Int64(Self.maxLagMs + random.below(3_000)),
+              at: each.event.at + ServiceView.retentionMs
+                - Int64(Self.maxLagMs + random.below(3_000)),
               operations: OperationStore(), names: names)
           }
         }

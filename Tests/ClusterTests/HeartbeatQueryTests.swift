@@ -79,7 +79,7 @@ struct HeartbeatQueryTests {
     scene.beat(1, "orders", "10.0.1.21:8080", at: 20, took: 7)
     scene.beat(2, "orders", "10.0.1.21:8080", at: 24, took: 5)
     let instance = scene.instance("orders", "10.0.1.21:8080")
-    scene.clocks[2] = ClockBound(low: 3_995, high: 4_005, applied: 4_000, pairs: 50)
+    scene.clocks[2] = ClockOffsetBounds(low: 3_995, high: 4_005, applied: 4_000, pairs: 50)
     let clusterState = scene.play(to: 30)
     var seen: [(NodeID, Double)] = []
     clusterState.eachBeat(of: instance, from: Scenario.at(19), to: Scenario.at(21)) { node, _, at in

@@ -55,7 +55,8 @@ struct MembershipTests {
     scene.list(3, [3], from: [1, 2, 3], at: 1)
     let clusterState = scene.play()
     #expect(clusterState.membership.owner(of: "10.0.1.21:8080", seenBy: one) == Scenario.address(2))
-    #expect(clusterState.membership.owner(of: "10.0.1.21:8080", seenBy: NodeID(3)) == Scenario.address(3))
+    #expect(
+      clusterState.membership.owner(of: "10.0.1.21:8080", seenBy: NodeID(3)) == Scenario.address(3))
   }
 
   @Test("The owner is unknown if the member list is unknown")

@@ -19,7 +19,8 @@ struct MissingInstanceTests {
     let clusterState = scene.play(to: 300)
     return clusterState.missingInstances(at: clusterState.closing).map { lack in
       let address = clusterState.names.text(clusterState.names.address(lack.instance))
-      return "\(clusterState.names.serviceName(lack.service)) \(address) \(lack.nodes.map(\.rawValue))"
+      return
+        "\(clusterState.names.serviceName(lack.service)) \(address) \(lack.nodes.map(\.rawValue))"
     }
   }
 

@@ -49,6 +49,7 @@ struct PartialListTests {
     scene.push(1, "orders", 0, of: 1, at: 60)
     scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
     let clusterState = scene.play(to: 100)
-    #expect(clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.allNodes[0]) == 1)
+    #expect(
+      clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.allNodes[0]) == 1)
   }
 }

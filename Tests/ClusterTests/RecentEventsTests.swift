@@ -40,7 +40,8 @@ struct RecentEventsTests {
     let clusterState = scene.play(to: 910)
     let left = clusterState.posts.of(instance, from: .distantPast, to: .distantFuture)
     #expect(
-      left.map { Scenario.seconds($0.ended) } == stride(from: 300.0, through: 900, by: 100).map { $0 })
+      left.map { Scenario.seconds($0.ended) }
+        == stride(from: 300.0, through: 900, by: 100).map { $0 })
     #expect(clusterState.tableSizes.posts == left.count)
   }
 

@@ -12,7 +12,8 @@ extension Scenario {
     }
     var views = ServiceViews()
     let empty = views.add(service: id, node: NodeID(UInt16(node)))
-    return ReplaySummary(replay: mine ?? views.replay(empty, names: clusterState.names), clusterState: clusterState)
+    return ReplaySummary(
+      replay: mine ?? views.replay(empty, names: clusterState.names), clusterState: clusterState)
   }
 }
 
@@ -44,6 +45,7 @@ struct ReplaySummary {
   /// The visibility of each client, by logged client id.
   var shown: [String: ServiceView.Visibility] {
     Dictionary(
-      uniqueKeysWithValues: replay.state.clients.map { (clusterState.names.text($0.key), $0.value) })
+      uniqueKeysWithValues: replay.state.clients.map { (clusterState.names.text($0.key), $0.value) }
+    )
   }
 }

@@ -217,7 +217,9 @@ struct ReplayTests {
     scene.push(1, "orders", 1, of: 1, at: 20)
     let replay = scene.replay(1)
     #expect(
-      replay.summary(after: 5) == ["hidden \(Self.clientA) 10.0", "shownAgain \(Self.clientA) 20.0"])
+      replay.summary(after: 5) == [
+        "hidden \(Self.clientA) 10.0", "shownAgain \(Self.clientA) 20.0",
+      ])
     #expect(replay.unexplained.map(\.change) == [-1, 1])
   }
 

@@ -33,7 +33,9 @@ struct VisibilityHistoryTests {
       }
       history.record(all.map { ($0, clusterState.effects(of: $0)) }, at: second, clusterState)
     }
-    let remaining = clusterState.operations.all.filter { $0.span.map { clusterState.now - $0.to < 598_000 } ?? true }
+    let remaining = clusterState.operations.all.filter {
+      $0.span.map { clusterState.now - $0.to < 598_000 } ?? true
+    }
     history.record(remaining.map { ($0, clusterState.effects(of: $0)) }, at: nil, clusterState)
     var nothing = EmptyTraceFilter()
     var result: [String: [String]] = [:]

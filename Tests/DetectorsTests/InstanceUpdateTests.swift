@@ -38,7 +38,8 @@ struct InstanceUpdateTests {
     #expect(verdicts.operationResults.map(\.operation.kind) == [.offline, .online])
     #expect(verdicts.findings(.undoneByPeer).isEmpty)
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing, verdicts.clusterState)
+      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      verdicts.clusterState)
     let one = try #require(open.first)
     #expect(open.count == 1 && one.reason == .updated && !one.isCertain)
     #expect(one.since == Scenario.at(200) && scene.names.text(one.remote) == "10.0.9.9")
@@ -53,7 +54,8 @@ struct InstanceUpdateTests {
     online.publish("orders", Self.client, owner: 1, at: 1)
     Self.weigh(&online, at: 60.3)
     let results = online.judged(to: 300).operationResults
-    #expect(results.map(\.operation.kind) == [.update] && results.first?.operation.weight?.text == "5.0")
+    #expect(
+      results.map(\.operation.kind) == [.update] && results.first?.operation.weight?.text == "5.0")
   }
 
   @Test("A datum line identifies a console weight change, even at the end of the logs")
@@ -88,7 +90,8 @@ struct InstanceUpdateTests {
     #expect(verdicts.findings.map(\.grade) == ["warning proved persistent"])
     #expect(verdicts.operationResults[0].effects.map(\.reason) == [.otherKind, .otherKind])
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing, verdicts.clusterState)
+      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      verdicts.clusterState)
     #expect(open.map(\.reason) == [.otherKind] && open[0].isCertain)
     // After a restart no line says that it is still there.
     for node in 1...2 {
@@ -97,7 +100,9 @@ struct InstanceUpdateTests {
       scene.life(node, .nodeStarted, at: 1_010)
     }
     let later = scene.judged(to: 2_000)
-    let left = UnresolvedIssues.of(LastRequestAudit(later.operationResults, later.clusterState), later.standing, later.clusterState)
+    let left = UnresolvedIssues.of(
+      LastRequestAudit(later.operationResults, later.clusterState), later.standing,
+      later.clusterState)
     #expect(left.map(\.isCertain) == [false])
     // The lists rebuilt after the restart hold only another instance.
     for node in 1...2 { scene.datum(node, .datumAdded, "orders", "10.0.1.99:8080", at: 1_020) }

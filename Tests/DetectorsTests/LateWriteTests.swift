@@ -27,7 +27,10 @@ struct LateWriteTests {
     #expect((58_000...61_000).contains(finding.measured["delayMs"] ?? 0))
     #expect(verdicts.findings.map(\.rule) == [.operationFailed])
     #expect(
-      UnresolvedIssues.of(LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState).isEmpty)
+      UnresolvedIssues.of(
+        LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [],
+        verdicts.clusterState
+      ).isEmpty)
   }
 
   @Test("A request that was answered 500 and had no effect must be repeated")
@@ -36,7 +39,8 @@ struct LateWriteTests {
     scene.put(2, "orders", Self.a, enabled: false, at: 35.1, took: 5_000, status: 500)
     let verdicts = scene.judged(to: 150)
     #expect(verdicts.findings(.operationFailed).map(\.grade) == ["warning proved 5xx"])
-    let open = UnresolvedIssues.of(LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState)
+    let open = UnresolvedIssues.of(
+      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState)
     #expect(open.map(\.reason) == [.failed])
   }
 
@@ -48,7 +52,8 @@ struct LateWriteTests {
     // Its log goes on.
     scene.push(3, "payments", 0, of: 0, at: 50)
     let verdicts = scene.judged(to: 100)
-    #expect(verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .notEvaluable])
+    #expect(
+      verdicts.operationResults[0].effects.map(\.state) == [.applied, .applied, .notEvaluable])
     #expect(verdicts.verdict(.sync) == "possible noListInTime")
   }
 

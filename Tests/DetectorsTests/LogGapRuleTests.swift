@@ -34,7 +34,8 @@ struct LogGapRuleTests {
     #expect(found.map(\.grade) == ["notice possible end"])
     #expect(one.affected == [NodeID(2)] && one.detail == "access" && one.healed == false)
     #expect(Scenario.seconds(one.began) == 198 && Scenario.seconds(one.ended) == 700)
-    #expect(one.evidence.map { Scenario.seconds($0.at) } == [198] && one.opener == one.evidence.first)
+    #expect(
+      one.evidence.map { Scenario.seconds($0.at) } == [198] && one.opener == one.evidence.first)
   }
 
   @Test("A gap cites its surrounding lines and appears in the table of logs")

@@ -10,8 +10,8 @@ struct LogQualityRuleTests {
   ) -> LogQualityRules.NodeLogSummary {
     LogQualityRules.NodeLogSummary(
       node: NodeID(id),
-      clock: ClockBound(low: low, high: high, applied: (low + high) / 2, pairs: 40),
-      zones: zones.map { ZoneInterval(minutes: $0, basis: .accessLog, from: nil) }, logs: logs,
+      clock: ClockOffsetBounds(low: low, high: high, applied: (low + high) / 2, pairs: 40),
+      zones: zones.map { TimeZonePeriod(minutes: $0, basis: .accessLog, from: nil) }, logs: logs,
       cut: [:])
   }
 

@@ -123,7 +123,8 @@ struct NodeRuleTests {
     scene.life(2, .nodeStopping, at: 180)
     for second in [182.0, 186, 190] { scene.peer(1, .memberReportFailed, 2, at: second) }
     let found = scene.judged(to: 200).findings(.nodeSilent)
-    #expect(found.allSatisfy { $0.grade == "notice likely unnoticed" && $0.began <= Scenario.at(75) })
+    #expect(
+      found.allSatisfy { $0.grade == "notice likely unnoticed" && $0.began <= Scenario.at(75) })
   }
 
   @Test("A silence of all nodes at once is not reported")

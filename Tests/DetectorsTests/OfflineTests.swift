@@ -281,7 +281,7 @@ struct OfflineTests {
   @Test("Large clock uncertainty makes a delay only possible")
   func wide() {
     var scene = Scenario()
-    scene.clocks[3] = ClockBound(low: -4_000, high: 4_000, applied: 0, pairs: 2)
+    scene.clocks[3] = ClockOffsetBounds(low: -4_000, high: 4_000, applied: 0, pairs: 2)
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 30.1, took: 100)
     for node in [1, 2] { scene.push(node, "orders", 0, of: 1, at: 31) }
@@ -443,7 +443,7 @@ struct OfflineTests {
   @Test("Clock skew is ruled out if corrected, and not evaluable if unknown")
   func clocks() {
     var scene = Self.offline()
-    scene.clocks[3] = ClockBound(low: 3_995, high: 4_005, applied: 4_000, pairs: 9)
+    scene.clocks[3] = ClockOffsetBounds(low: 3_995, high: 4_005, applied: 4_000, pairs: 9)
     #expect(scene.judged(to: 100).verdict(.clockSkew) == "ruled-out clockSkewCorrected")
     scene.clocks[3] = nil
     #expect(scene.judged(to: 100).verdict(.clockSkew) == "not-evaluable clockUnknown")

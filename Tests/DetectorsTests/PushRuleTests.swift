@@ -27,7 +27,9 @@ struct PushRuleTests {
     if isRestarted { scene.life(1, .nodeStarted, at: 300) }
     let verdicts = scene.judged(to: 400)
     #expect(
-      verdicts.findings(.pushFailed).map { $0.healedIfQuiet(verdicts.clusterState).healed } == [isRestarted])
+      verdicts.findings(.pushFailed).map { $0.healedIfQuiet(verdicts.clusterState).healed } == [
+        isRestarted
+      ])
   }
 
   @Test("Three consecutive failures are reported, and a successful push heals them")

@@ -40,7 +40,8 @@ struct SlowNodeRuleTests {
     #expect(one.healed == true)
     #expect(abs(one.began - Scenario.at(63)) < 4_000 && abs(one.ended - Scenario.at(121)) < 4_000)
     let verdicts = scene.judged(to: 300)
-    let problems = NodeProblemFinder.of(verdicts.standing, at: verdicts.clusterState.now, verdicts.clusterState)
+    let problems = NodeProblemFinder.of(
+      verdicts.standing, at: verdicts.clusterState.now, verdicts.clusterState)
     #expect(problems.map(\.kind) == [.slow] && problems.first?.nodes == [NodeID(2)])
   }
 
@@ -96,7 +97,8 @@ struct SlowNodeRuleTests {
     Self.run(&scene, 1, from: 270, to: 280) { _ in 80 }
     Self.run(&scene, 2, from: 0, to: 120) { $0 > 20 ? 80 : 1 }
     let found = Self.found(scene)
-    #expect(found.count == 2 && found.allSatisfy { $0.healed == true && $0.ended < Scenario.at(125) })
+    #expect(
+      found.count == 2 && found.allSatisfy { $0.healed == true && $0.ended < Scenario.at(125) })
   }
 
   @Test("A node that is slow until the end is not healed")

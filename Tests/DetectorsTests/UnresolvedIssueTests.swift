@@ -9,7 +9,8 @@ struct UnresolvedIssueTests {
 
   private func open(_ verdicts: ScenarioResults) -> [UnresolvedIssue] {
     UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing, verdicts.clusterState)
+      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      verdicts.clusterState)
   }
 
   private func registered() -> Scenario {

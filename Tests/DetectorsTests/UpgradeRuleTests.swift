@@ -5,7 +5,8 @@ import Testing
 @Suite("upgrade-unfinished: mixed releases, or nodes stuck in 1.x mode")
 struct UpgradeRuleTests {
   private static func runs(
-    _ scene: inout Scenario, _ node: Int, _ version: String, at seconds: Double, says peer: String = ""
+    _ scene: inout Scenario, _ node: Int, _ version: String, at seconds: Double,
+    says peer: String = ""
   ) {
     scene.add(node, .version, .nacos, at: seconds) {
       $0.name = $1.name(version)
@@ -56,7 +57,9 @@ struct UpgradeRuleTests {
     let found = Self.found(scene)
     #expect(found.map(\.grade) == ["warning likely halfway"])
     #expect(
-      Self.summary(found.first) == ["1.4.7 [] [\"10.77.0.3:8848\"]", "2.0.4 [1] [\"10.77.0.2:8848\"]"])
+      Self.summary(found.first) == [
+        "1.4.7 [] [\"10.77.0.3:8848\"]", "2.0.4 [1] [\"10.77.0.2:8848\"]",
+      ])
   }
 
   @Test("2.0 nodes are reported until they leave 1.x mode")

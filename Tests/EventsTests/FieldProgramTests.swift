@@ -36,7 +36,9 @@ struct FieldProgramTests {
   }
 
   /// Checks that the integer parsed during matching equals the group's digits.
-  private static func expectValue(_ matcher: borrowing PatternMatcher, _ group: Int, in buffer: [UInt8]) {
+  private static func expectValue(
+    _ matcher: borrowing PatternMatcher, _ group: Int, in buffer: [UInt8]
+  ) {
     let captured = unsafe matcher.groups[group]
     guard captured.range.exists, captured.value != CapturedGroup.unparsed else { return }
     let text = Array(buffer[Int(captured.range.start)..<Int(captured.range.end)])

@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The heartbeat cache recognises repeated requests by their text")
 struct HeartbeatCacheTests {
-  private static let shape = HeartbeatCache.SharedAttributes(flags: .forwarded, cluster: .none)
+  private static let shape = HeartbeatCache.HeartbeatAttributes(flags: .forwarded, cluster: .none)
 
   private func hash(_ text: String, query: Int) -> UInt64? {
     let bytes = Array(text.utf8)

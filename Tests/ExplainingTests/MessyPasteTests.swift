@@ -86,7 +86,9 @@ struct MessyPasteTests {
       guard !isMended, !pasted.hasPrefix("{") else { continue }
       // The prefix, line and suffix must add up to the input.
       let own = all[0].removedPrefix.isEmpty ? all[0].text : Array(Self.line.utf8)
-      let whole = [own, Array(Self.message.utf8)].map { all[0].removedPrefix + $0 + all[0].removedSuffix }
+      let whole = [own, Array(Self.message.utf8)].map {
+        all[0].removedPrefix + $0 + all[0].removedSuffix
+      }
       #expect(whole.contains(Array(pasted.utf8)), "\(pasted)")
     }
   }
@@ -105,7 +107,8 @@ struct MessyPasteTests {
       Self.line, "java.lang.IllegalStateException: x", "\tat a.B.c(D.java:1)", "Caused by: y",
     ]
     for prefix in ["", "[pod/nacos-0/nacos] "] {
-      let all = ExplainHarness.explain(trace.map { prefix + $0 }.joined(separator: "\n") + "\n" + trace[0])
+      let all = ExplainHarness.explain(
+        trace.map { prefix + $0 }.joined(separator: "\n") + "\n" + trace[0])
       #expect(all.map(\.lineCount) == [4, 1] && all.map(\.line) == [1, 5])
       #expect(all.allSatisfy { $0.isKnown })
     }
@@ -126,13 +129,16 @@ struct MessyPasteTests {
 
   @Test("A near match reports where it failed, and a truncated line matches to its end")
   func nearest() throws {
-    let wrong = try #require(ExplainHarness.explain("Client connection 10.0.1.21:8080#true conect").first)
+    let wrong = try #require(
+      ExplainHarness.explain("Client connection 10.0.1.21:8080#true conect").first)
     let near = try #require(wrong.nearest.first { $0.pattern.id == "naming-server.client-connect" })
     #expect(!wrong.isKnown && near.byte == 41)
-    let cut = try #require(ExplainHarness.explain("Client connection 10.0.1.21:8080#true conn…").first)
+    let cut = try #require(
+      ExplainHarness.explain("Client connection 10.0.1.21:8080#true conn…").first)
     #expect(cut.interpretations.map(\.pattern.id) == ["naming-server.client-connect"])
     // A truncated line proves nothing.
-    #expect(cut.interpretations.allSatisfy { $0.isTruncated && $0.events.isEmpty && $0.meaning == nil })
+    #expect(
+      cut.interpretations.allSatisfy { $0.isTruncated && $0.events.isEmpty && $0.meaning == nil })
     let short = try #require(ExplainHarness.explain("Client connection…").first)
     #expect(!short.isKnown && short.nearest.contains { $0.byte == short.text.count })
     #expect(ExplainHarness.explain("the quick brown fox").first?.nearest.isEmpty == true)
@@ -167,7 +173,8 @@ struct MessyPasteTests {
   func noRequest() throws {
     for (request, id) in [("-", "access.no-request"), ("GET null null", "access.no-target")] {
       let line = "10.0.9.9 - - [23/Nov/2026:07:30:48 +0800] \"\(request)\" 400 - 0 - -"
-      #expect(ExplainHarness.explain(line).first?.interpretations.map(\.pattern.id) == [id], "\(request)")
+      #expect(
+        ExplainHarness.explain(line).first?.interpretations.map(\.pattern.id) == [id], "\(request)")
     }
   }
 

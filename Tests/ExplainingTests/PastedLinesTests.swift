@@ -54,7 +54,8 @@ struct PastedLinesTests {
       // Skip lines that are already quoted or prefixed.
       guard text.first?.isNumber == true else { continue }
       let spoilt = ways[index % ways.count](text)
-      let reading = try #require(ExplainHarness.explain(spoilt).first?.interpretations.first, "\(spoilt)")
+      let reading = try #require(
+        ExplainHarness.explain(spoilt).first?.interpretations.first, "\(spoilt)")
       #expect(reading.pattern.id == pattern, "\(spoilt)")
     }
   }
@@ -109,7 +110,8 @@ struct PastedLinesTests {
 
   @Test("Collapsed spaces are restored if a pattern needs them")
   func collapsed() throws {
-    let made = try #require(ExplainHarness.explain("Start to check delete configs from time 12").first)
+    let made = try #require(
+      ExplainHarness.explain("Start to check delete configs from time 12").first)
     #expect(made.interpretations.first?.pattern.id == "config.dump")
     #expect(made.isRepaired && made.removedPrefix.isEmpty)
     #expect(String(decoding: made.text, as: UTF8.self).contains("from  time 12"))

@@ -73,7 +73,8 @@ struct PastedRequestTests {
       ("curl -d 'ip=1.1.1.1' h/nacos/v1/ns/instance", "access.v1.register", "responsible"),
     ]
     for (text, pattern, word) in cases {
-      let reading = try #require(ExplainHarness.explain(text).first?.interpretations.first, "\(text)")
+      let reading = try #require(
+        ExplainHarness.explain(text).first?.interpretations.first, "\(text)")
       #expect(reading.pattern.id == pattern, "\(text)")
       #expect(reading.does?.en.contains(word) == true, "\(text): \(reading.does?.en ?? "-")")
       #expect(reading.does?.zh.isEmpty == false)

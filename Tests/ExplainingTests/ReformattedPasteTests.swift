@@ -287,8 +287,12 @@ struct ReformattedPasteTests {
       #expect(
         known.compactMap { $0.interpretations.first?.pattern.id } == one.ids,
         "\(one.name): \(one.text)")
-      #expect(known.allSatisfy { made in made.interpretations.allSatisfy { !$0.isTruncated } }, "\(one.name)")
-      if one.isStamped { #expect(known.allSatisfy { $0.timestamp != Record.noTimestamp }, "\(one.name)") }
+      #expect(
+        known.allSatisfy { made in made.interpretations.allSatisfy { !$0.isTruncated } },
+        "\(one.name)")
+      if one.isStamped {
+        #expect(known.allSatisfy { $0.timestamp != Record.noTimestamp }, "\(one.name)")
+      }
     }
   }
 
@@ -297,8 +301,11 @@ struct ReformattedPasteTests {
     let text = "==> logs/naming-push.log <==\n\(Self.pushed)\n--\n...\n```\n"
     let all = ExplainHarness.explain(text)
     #expect(all.map(\.logs) == [[.namingPush]] && all.map(\.line) == [2])
-    for text in ["...", "--", "==> a.log <=="] { #expect(ExplainHarness.explain(text).isEmpty, "\(text)") }
-    #expect(SeparatorLine(Array("--- a".utf8)) == nil && SeparatorLine(Array("==> <==".utf8)) == nil)
+    for text in ["...", "--", "==> a.log <=="] {
+      #expect(ExplainHarness.explain(text).isEmpty, "\(text)")
+    }
+    #expect(
+      SeparatorLine(Array("--- a".utf8)) == nil && SeparatorLine(Array("==> <==".utf8)) == nil)
   }
 
   @Test("Repairs are reported, and lines keep their input numbers")
@@ -342,7 +349,8 @@ struct ReformattedPasteTests {
     let line = "23.11.2026 07:30:48|main|INFO |c.a.n.Naming|\(Self.message)"
     explainer.consume(Array("\(line)\n> \(line)\n\(Self.connect)\n".utf8)) { all.append($0) }
     explainer.finish { all.append($0) }
-    #expect(all.map { $0.interpretations.first?.pattern.id } == Array(repeating: Self.client, count: 3))
+    #expect(
+      all.map { $0.interpretations.first?.pattern.id } == Array(repeating: Self.client, count: 3))
     #expect(all.map { String(decoding: $0.removedPrefix, as: UTF8.self) } == ["", "> ", ""])
     #expect(all.map(\.isRepaired) == [true, true, false])
     #expect(Set(all.map { $0.timestamp / 1000 }).count == 1 && all.allSatisfy { $0.level == .info })

@@ -57,7 +57,8 @@ struct CheckpointTests {
     let nowhere = scratch.path("missing/state")
     #expect(
       throws: CheckpointError(
-        words: StateWords.notWritten(path: nowhere, step: "create", reason: SystemCalls.message(ENOENT)))
+        words: StateWords.notWritten(
+          path: nowhere, step: "create", reason: SystemCalls.message(ENOENT)))
     ) { try sample.write(to: Path(nowhere)) }
     // A directory that is not empty cannot be replaced by a file.
     scratch.write("taken/x", "y")

@@ -79,13 +79,15 @@ struct CollectorFormatTests {
     for (outer, wrapOuter) in CollectorFormatTests.wrappers where outer != .stern {
       for (inner, wrapInner) in CollectorFormatTests.wrappers
       where inner != outer && inner != .stern && inner != .compose {
-        let text = CollectorFormatTests.lines.map { wrapOuter(wrapInner($0)) }.joined(separator: "\n")
+        let text = CollectorFormatTests.lines.map { wrapOuter(wrapInner($0)) }.joined(
+          separator: "\n")
         let layers = CollectorFormat.layers(of: Array(text.utf8), isWhole: true)
         // A bare timestamp followed by a journal prefix counts as one prefix.
         guard layers == [outer, inner] else { continue }
         let got = CollectorFormatTests.read(text).text
         let end = outer == .docker || inner == .docker ? "\n" : ""
-        #expect(got == CollectorFormatTests.lines.joined(separator: "\n") + end, "\(outer) \(inner)")
+        #expect(
+          got == CollectorFormatTests.lines.joined(separator: "\n") + end, "\(outer) \(inner)")
       }
     }
     for pair in [
@@ -101,7 +103,8 @@ struct CollectorFormatTests {
   @Test("output does not depend on chunk boundaries", arguments: UInt64(1)...4)
   func anyCut(seed: UInt64) {
     var random = SeededGenerator(seed)
-    for (kind, wrap) in CollectorFormatTests.wrappers + [(.logstash, CollectorFormatTests.logstash)] {
+    for (kind, wrap) in CollectorFormatTests.wrappers + [(.logstash, CollectorFormatTests.logstash)]
+    {
       var bytes = Array(CollectorFormatTests.lines.map { wrap($0) + "\n" }.joined().utf8)
       for _ in 0..<12 where seed > 1 {
         bytes[Int.random(in: 0..<bytes.count, using: &random)] = UInt8.random(
@@ -161,7 +164,8 @@ struct CollectorFormatTests {
       CollectorFormatTests.read(good + #"{"log":"\ud800 \udc00!\n"}"# + "\n").text
         == "2026-11-23 07:30:48,931 INFO x\n\u{FFFD} \u{FFFD}!\n")
     #expect(
-      CollectorFormatTests.read("[pod/a/b] 2026-11-23 07:30:48,931 INFO x\n[pod/a x\n[pod/a/b]\n").text
+      CollectorFormatTests.read("[pod/a/b] 2026-11-23 07:30:48,931 INFO x\n[pod/a x\n[pod/a/b]\n")
+        .text
         == "2026-11-23 07:30:48,931 INFO x\n[pod/a x\n\n")
   }
 
@@ -193,7 +197,8 @@ struct CollectorFormatTests {
   @Test("plain logs are unchanged")
   func unwrapped() {
     for text in [
-      CollectorFormatTests.plain, "", "x", "{", "[", "no log at all\n", "2026-11-23T07:30:48.931Z text\n",
+      CollectorFormatTests.plain, "", "x", "{", "[", "no log at all\n",
+      "2026-11-23T07:30:48.931Z text\n",
       "2026-11-23T07:30:48.931+08:00  INFO 7 --- [main] c.a.n.Naming : x\n",
       "2026-11-23T07:30:48.931123456Z [main] INFO c.a.n.Naming - x\n",
       "2026-11-23 07:30:48,931 INFO a\n[pod/a/b] 2026-11-23 07:30:48,931 INFO x\n",
@@ -223,7 +228,8 @@ struct CollectorFormatTests {
       #"{"@timestamp":"x","level":"INFO"}"#, #"{"@timestamp":"x","message":"m""#,
       #"{"@timestamp":"x","message":{}}"#, #"{"@timestamp":"x",,"message":"m"}"#,
     ] {
-      #expect(CollectorFormatTests.read(ecs + "\n" + line + "\n").text.hasSuffix("at f\n" + line + "\n"))
+      #expect(
+        CollectorFormatTests.read(ecs + "\n" + line + "\n").text.hasSuffix("at f\n" + line + "\n"))
     }
   }
 
@@ -233,7 +239,9 @@ struct CollectorFormatTests {
     let head = "2026-11-23 07:30:48,931 INFO "
     for chunk in [1000, 65_536] {
       #expect(
-        CollectorFormatTests.read("n1 | \(head)\(text)\nn1 | \(head)b\nn2 | \(text)\n", chunk: chunk).text
+        CollectorFormatTests.read(
+          "n1 | \(head)\(text)\nn1 | \(head)b\nn2 | \(text)\n", chunk: chunk
+        ).text
           == "\(head)\(text)\n\(head)b\n\n")
       let line = #"{"log":"\#(text)"#
       #expect(

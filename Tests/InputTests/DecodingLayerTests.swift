@@ -22,7 +22,7 @@ struct DecodingLayerTests {
 
   /// Returns the output of a stage that receives the bytes in two chunks.
   private static func output(
-    _ layer: DecodingLayer, _ lines: ReadOptions.WriterSelection, _ bytes: [UInt8], cut: Int
+    _ layer: DecodingLayer, _ lines: ReadOptions.PodOrHostSelection, _ bytes: [UInt8], cut: Int
   ) -> (bytes: [UInt8], fillers: [Int]) {
     var stage = DecodingStage(layer, lines)
     var out: [UInt8] = []
@@ -38,13 +38,13 @@ struct DecodingLayerTests {
   func anyCut(seed: UInt64) {
     var random = SeededGenerator(seed)
     let format = DecodingLayer.format(DecodingLayerTests.format(DecodingLayerTests.pattern))
-    let label = ReadOptions.WriterLabel(layer: 0, name: Array("n2".utf8), isFirst: false)
+    let label = ReadOptions.PodOrHostLabel(layer: 0, name: Array("n2".utf8), isFirst: false)
     let merged = DecodingLayerTests.lines.enumerated().map {
       $0 % 3 == 2 ? String($1) : "n\($0 % 3 + 1) | \($1)"
     }
     .joined(separator: "\n")
     for (layer, lines, text) in [
-      (format, ReadOptions.WriterSelection.ofFirst, DecodingLayerTests.odd),
+      (format, ReadOptions.PodOrHostSelection.ofFirst, DecodingLayerTests.odd),
       (.wrapper(.compose), .of(label), merged), (.wrapper(.compose), .ofAll, merged),
     ] {
       var bytes = Array(text.utf8)
@@ -76,7 +76,8 @@ struct DecodingLayerTests {
     let marked: [CollectorFormat] = [.kubectl, .cri, .journal]
     for (kind, wrap) in CollectorFormatTests.wrappers where marked.contains(kind) {
       let wrapped = DecodingLayerTests.lines.map(wrap).joined(separator: "\n")
-      #expect(CollectorFormatTests.read(wrapped, chunk: chunk).text == DecodingLayerTests.own, "\(kind)")
+      #expect(
+        CollectorFormatTests.read(wrapped, chunk: chunk).text == DecodingLayerTests.own, "\(kind)")
     }
   }
 

@@ -19,7 +19,8 @@ struct DiscoveryTests {
     }
   }
 
-  func kinds(_ discovery: SourceDiscovery, _ scratch: ScratchDirectory) -> [String: InputError.Kind] {
+  func kinds(_ discovery: SourceDiscovery, _ scratch: ScratchDirectory) -> [String: InputError.Kind]
+  {
     Dictionary(
       discovery.errors.map {
         ($0.source.replacingOccurrences(of: scratch.root + "/", with: ""), $0.kind)
@@ -34,7 +35,8 @@ struct DiscoveryTests {
       scratch.write("one/\(log).log", serverLine(0, log))
     }
     for name in ["orders", "stock"] { scratch.write("one/\(name)/app.log", serverLine(0, name)) }
-    #expect(SourceDiscovery([SourceArgument(path: scratch.path("one"))]).nodes.map(\.name) == ["one"])
+    #expect(
+      SourceDiscovery([SourceArgument(path: scratch.path("one"))]).nodes.map(\.name) == ["one"])
   }
 
   @Test("node directories are found among client logs and unrelated files")
@@ -71,7 +73,8 @@ struct DiscoveryTests {
     scratch.write("nacos/bin/logs/access_log.2026-11-23.log", access)
     scratch.write("x/one/naming-server.log", serverLine(1, "b"))
     scratch.write("x/two/nacos.log", serverLine(2, "c"))
-    #expect(outline(SourceDiscovery([SourceArgument(path: scratch.path("nacos"))]), scratch).count == 1)
+    #expect(
+      outline(SourceDiscovery([SourceArgument(path: scratch.path("nacos"))]), scratch).count == 1)
     #expect(
       outline(SourceDiscovery([SourceArgument(path: scratch.path("x"))]), scratch) == [
         "one: naming-server[naming-server.log]", "two: nacos[nacos.log]",
@@ -261,7 +264,8 @@ struct DiscoveryTests {
     }
     #expect(InputError("a", .notFound).message == "a: no such file or directory")
     #expect(
-      InputError("a", .unreadable(errno: EACCES)).message == "a: cannot be opened: Permission denied")
+      InputError("a", .unreadable(errno: EACCES)).message
+        == "a: cannot be opened: Permission denied")
   }
 }
 

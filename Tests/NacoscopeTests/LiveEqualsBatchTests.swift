@@ -8,7 +8,8 @@ import Testing
 /// Checks that logs appended in time-ordered slices give the same result as the complete files.
 @Suite("Following logs while they grow ends with the findings of a batch run")
 struct LiveEqualsBatchTests {
-  @Test("for every fixture, in slices of two and of five seconds", arguments: FixtureReplayer.fixtures)
+  @Test(
+    "for every fixture, in slices of two and of five seconds", arguments: FixtureReplayer.fixtures)
   func everyFixture(_ name: String) throws {
     let patterns = Analysis.patterns
     let growth = try FixtureReplayer(name)

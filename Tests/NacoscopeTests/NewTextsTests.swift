@@ -73,7 +73,8 @@ struct NewTextsTests {
   private static func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     let tool = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent().appending(path: "tools/new-texts")
-    return try ToolRunner.run("/usr/bin/python3", [tool.path] + words + ["--tool", ToolRunner.path])
+    return try ToolRunner.run(
+      "/usr/bin/python3", [tool.path] + words + ["--tool", ToolRunner.path])
   }
 
   @Test("Only new, unmatched statements of servers and clients are listed")

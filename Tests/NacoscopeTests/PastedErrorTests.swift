@@ -477,7 +477,8 @@ struct PastedErrorTests {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("paste.txt")
       try Data(paste.utf8).write(to: file)
-      let piped = try ToolRunner.run("/bin/sh", ["-c", command + " --brief", ToolRunner.path, file.path])
+      let piped = try ToolRunner.run(
+        "/bin/sh", ["-c", command + " --brief", ToolRunner.path, file.path])
       #expect(try piped.out == ToolRunner.run([file.path, "--brief"]).out)
       #expect(piped.out.contains("shop.yml"), "\(piped.out)")
     }

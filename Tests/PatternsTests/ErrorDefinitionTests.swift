@@ -31,13 +31,17 @@ struct ErrorDefinitionTests {
       name: "t.yml", text: Self.file(), vocabulary: PatternFileTests.vocabulary)
     let trouble = try #require(file.patterns.first?.declaredError)
     #expect(trouble.severity == .warning && trouble.count == 3 && trouble.seconds == 30)
-    #expect(trouble.about == "peer" && trouble.suppressionConditions == [.starting] && trouble.fixed == "1.2.4")
+    #expect(
+      trouble.about == "peer" && trouble.suppressionConditions == [.starting]
+        && trouble.fixed == "1.2.4")
     #expect(trouble.placeholders == ["peer", "node"])
     for version in ["1.2.3", "v1.2.3", "1.2.3-OEM"] {
       let there = trouble.adjusted(forVersion: version)
       #expect(there.severity == .notice && there.title.en == "m")
     }
-    for version in ["", "1.2.30", "1.2.4"] { #expect(trouble.adjusted(forVersion: version) == trouble) }
+    for version in ["", "1.2.30", "1.2.4"] {
+      #expect(trouble.adjusted(forVersion: version) == trouble)
+    }
   }
 
   @Test(

@@ -18,7 +18,9 @@ struct ExpressionCheckerTests {
       """ + samples.map { "      - line: '\($0)'\n" }.joined()
     let file = try PatternFile(
       name: "t.yml", text: text, vocabulary: PatternFileTests.vocabulary)
-    return PatternSampleChecker(try PatternSet([file]), thorough: true).errors.map { english($0.message) }
+    return PatternSampleChecker(try PatternSet([file]), thorough: true).errors.map {
+      english($0.message)
+    }
   }
 
   @Test(

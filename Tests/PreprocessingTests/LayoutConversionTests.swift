@@ -17,8 +17,8 @@ struct LayoutConversionTests {
 
   private static func logback(_ pattern: String, zone: Int16? = nil) throws -> LineFormat {
     try LineFormat(
-      logback: pattern, zone: zone.map { LayoutZone(minutes: $0) },
-      zoneOf: { LayoutConversionTests.zone($0).map { LayoutZone(minutes: $0) } })
+      logback: pattern, zone: zone.map { LayoutTimeZone(minutes: $0) },
+      zoneOf: { LayoutConversionTests.zone($0).map { LayoutTimeZone(minutes: $0) } })
   }
 
   /// Test cases: a pattern, a matching line, and the expected line in the Nacos layout.
@@ -152,7 +152,8 @@ struct LayoutConversionTests {
   func each(_ index: Int) throws {
     let (pattern, line, expected) = LayoutConversionTests.lines[index]
     #expect(
-      LayoutConversionTests.rewritten(line, try LayoutConversionTests.logback(pattern)) == expected, "\(pattern)")
+      LayoutConversionTests.rewritten(line, try LayoutConversionTests.logback(pattern)) == expected,
+      "\(pattern)")
   }
 
   @Test("a configured zone applies only to timestamps without one")
@@ -234,7 +235,7 @@ struct LayoutConversionTests {
   @Test("Tomcat access log lines are converted", arguments: access.indices)
   func tomcat(_ index: Int) throws {
     let (pattern, zone, line, expected) = LayoutConversionTests.access[index]
-    let format = try LineFormat(access: pattern, zone: zone.map { LayoutZone(minutes: $0) })
+    let format = try LineFormat(access: pattern, zone: zone.map { LayoutTimeZone(minutes: $0) })
     #expect(LayoutConversionTests.rewritten(line, format) == expected, "\(pattern)")
   }
 

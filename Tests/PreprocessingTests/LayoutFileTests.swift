@@ -6,7 +6,7 @@ import Testing
 struct LayoutFileTests {
   private func read(_ text: String) throws -> LayoutFile {
     try LayoutFile(
-      name: "l.yml", text: text, zoneOf: { ["Asia/Shanghai": LayoutZone(minutes: 480)][$0] },
+      name: "l.yml", text: text, zoneOf: { ["Asia/Shanghai": LayoutTimeZone(minutes: 480)][$0] },
       zones: { ["Asia/Shanghai"] })
   }
 
@@ -24,7 +24,7 @@ struct LayoutFileTests {
           pattern: '%p %d %m'
       """)
     #expect(file.entries.map(\.line) == [2, 5, 7])
-    #expect(file.entries[0].format.zone == LayoutZone(minutes: 480))
+    #expect(file.entries[0].format.zone == LayoutTimeZone(minutes: 480))
     for (name, entry) in [
       ("naming-server.log", 0), ("naming-server.log.1", 0), ("protocol-a.log", 0),
       ("protocol-ab.log", 2), ("access_log.2026-05-20.log", 1), ("x", 2),

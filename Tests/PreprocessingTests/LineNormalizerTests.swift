@@ -26,7 +26,9 @@ private final class StubLineRecognizer: LineRecognizer {
 struct LineNormalizerTests {
   private static let line = "2026-11-23 07:30:48,931 INFO Client connection a connect"
 
-  private static func normalized(_ text: String) -> (need: LineNormalizer.RequiredNormalization, text: String) {
+  private static func normalized(_ text: String) -> (
+    need: LineNormalizer.RequiredNormalization, text: String
+  ) {
     let bytes = Array(text.utf8)
     let need = LineNormalizer.need(of: bytes, isWhole: true, StubLineRecognizer())
     let isUndated = if case .mendingUndated = need { true } else { false }
@@ -63,7 +65,9 @@ struct LineNormalizerTests {
 
   @Test("unaltered logs and unrelated text need no normalising")
   func untouched() {
-    for text in ["\(LineNormalizerTests.line)\n\n\(LineNormalizerTests.line)\n", "# notes\n\nnothing here\n"] {
+    for text in [
+      "\(LineNormalizerTests.line)\n\n\(LineNormalizerTests.line)\n", "# notes\n\nnothing here\n",
+    ] {
       guard case .none = LineNormalizerTests.normalized(text).need else {
         Issue.record("\(text)")
         continue
@@ -73,7 +77,9 @@ struct LineNormalizerTests {
 
   @Test("undated lines are detected")
   func undated() {
-    guard case .mendingUndated = LineNormalizerTests.normalized("INFO Client connection a connect\n").need
+    guard
+      case .mendingUndated = LineNormalizerTests.normalized("INFO Client connection a connect\n")
+        .need
     else {
       Issue.record("it needs another thing")
       return

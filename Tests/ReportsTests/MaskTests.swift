@@ -57,8 +57,10 @@ struct MaskTests {
     "pseudonyms depend on the logs, and are random for very short logs")
   func keys() {
     let text = "10.0.0.1"
-    #expect(MaskTests.mask.apply(text) == AddressMask(logs: MaskTests.lines("10.0.0.9")).apply(text))
-    #expect(MaskTests.mask.apply(text) != AddressMask(logs: MaskTests.lines("10.0.0.8")).apply(text))
+    #expect(
+      MaskTests.mask.apply(text) == AddressMask(logs: MaskTests.lines("10.0.0.9")).apply(text))
+    #expect(
+      MaskTests.mask.apply(text) != AddressMask(logs: MaskTests.lines("10.0.0.8")).apply(text))
     let few = Array(MaskTests.lines("10.0.0.9").prefix(1_000))
     #expect(AddressMask(logs: few).apply(text) != AddressMask(logs: few).apply(text))
   }
@@ -89,7 +91,7 @@ struct MaskTests {
     options.mask = mask
     let markdown = MarkdownReport.render(report, options)
     let json = JSONReport.render(report, options)
-    let line = FindingLine.render(report.findings[0], evidence: report.evidence.all, options)
+    let line = FindingChangeText.render(report.findings[0], evidence: report.evidence.all, options)
     for text in [markdown, json, line] {
       #expect(!text.contains("10.77.") && !text.contains("10.0.3.5"))
       #expect(text.contains(mask.apply("10.0.3.5")))

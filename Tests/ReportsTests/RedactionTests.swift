@@ -15,7 +15,7 @@ struct RedactionTests {
       [
         JSONReport.render(report, options), MarkdownReport.render(report, options),
         ShortAnswerText.render(report, options), TextReport.render(report, options),
-        FindingLine.render(report.findings[0], evidence: report.evidence.all, options),
+        FindingChangeText.render(report.findings[0], evidence: report.evidence.all, options),
         TraceReport.render([row], what: "token=S3CRET", options),
       ]
     }

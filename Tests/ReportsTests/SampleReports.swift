@@ -375,8 +375,8 @@ enum SampleReports {
       says: Report.Text(en: "empty services are cleaned up", zh: "清理空服务"))
   }
 
-  static func unmatched() -> Report.UnmatchedShape {
-    var shape = Report.UnmatchedShape()
+  static func unmatched() -> Report.UnmatchedLineGroup {
+    var shape = Report.UnmatchedLineGroup()
     shape.log = "naming-server"
     shape.shape = "Unknown thing <n> at <ip> | [x](y)"
     shape.count = 3

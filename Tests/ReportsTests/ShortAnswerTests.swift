@@ -51,7 +51,8 @@ struct ShortAnswerTests {
     report.findings = (1...2).map {
       Report.Finding(
         id: "f-\($0)", rule: "write-not-forwarded", severity: .warning, verdict: .likely,
-        subject: SampleReports.subject(), nodes: Report.NodeRoles(operated: "node\($0)"), healed: false,
+        subject: SampleReports.subject(), nodes: Report.NodeRoles(operated: "node\($0)"),
+        healed: false,
         title: Report.Text(en: "shop-\($0) is only on node\($0)", zh: "shop"))
     }
     #expect(ShortAnswerText.render(report).contains("(and 1 similar, also on node2)"))
@@ -170,7 +171,8 @@ struct ShortAnswerTests {
       report.nodes[place].zone = [Report.Zone(offset: "+00:00", basis: "assumed", from: nil)]
     }
     #expect(
-      ShortAnswerText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n"))
+      ShortAnswerText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n")
+    )
   }
 
   @Test("a task's advice is dropped before the task itself")
@@ -199,7 +201,8 @@ struct ShortAnswerTests {
       return one
     }
     report.operations = [SampleReports.offline()]
-    let lines = ShortAnswerText.render(report).split(separator: "\n", omittingEmptySubsequences: false)
+    let lines = ShortAnswerText.render(report).split(
+      separator: "\n", omittingEmptySubsequences: false)
     #expect(lines.count <= 15)
     #expect(lines.contains { $0.contains("slow-4") } && !lines.contains { $0.contains("slow-1") })
     #expect(lines.contains { $0.contains("more, see the report") })

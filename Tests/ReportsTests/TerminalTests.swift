@@ -68,7 +68,9 @@ struct TerminalTests {
     let text = TraceReport.render(rows(), what: "10.0.3.5:8080", options)
     #expect(text.hasPrefix("关于 10.0.3.5:8080 的一切\n"))
     #expect(text.contains("时间 (UTC)    原始时间      节点    日志             内容\n"))
-    #expect(TextColumns.width("节点2") == 5 && TextColumns.width("e\u{301}") == 1 && TextColumns.width("ＡＢ") == 4)
+    #expect(
+      TextColumns.width("节点2") == 5 && TextColumns.width("e\u{301}") == 1
+        && TextColumns.width("ＡＢ") == 4)
   }
 
   @Test("paragraphs and list items are wrapped for a terminal, but commands are not")
@@ -76,7 +78,9 @@ struct TerminalTests {
     let command = "curl -X PATCH 'http://10.0.0.1:8848/a b?" + String(repeating: "c d ", count: 40)
     let words = Array(repeating: "some words of a long sentence", count: 9).joined(separator: " ")
     let item: RichText = "\(RichText.strong("pay-eu")) \(words): \(RichText.code(command)) \(words)"
-    let blocks: [DocumentBlock] = [.paragraph("\(words)"), .list([item, "short"], isNumbered: false)]
+    let blocks: [DocumentBlock] = [
+      .paragraph("\(words)"), .list([item, "short"], isNumbered: false),
+    ]
     for hasColours in [false, true] {
       let whole = TextWriter(hasColours: hasColours).text(blocks)
       let text = TextWriter(hasColours: hasColours, wraps: true).text(blocks)
@@ -98,16 +102,17 @@ struct TerminalTests {
   func finding() {
     let report = SampleReports.full()
     #expect(
-      FindingLine.render(report.findings[0], change: .worsened, evidence: [report.evidence.all[6]])
-        == """
-        22:09:39.767Z CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
-        [undone-by-peer, proved]
-                      node2/logs/naming-server.log:95 · Look at the link between node1 and node3: its \
-        delay was above the 3 s limit of cluster requests
+      FindingChangeText.render(
+        report.findings[0], change: .worsened, evidence: [report.evidence.all[6]])
+          == """
+          22:09:39.767Z CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
+          [undone-by-peer, proved]
+                        node2/logs/naming-server.log:95 · Look at the link between node1 and node3: its \
+          delay was above the 3 s limit of cluster requests
 
-        """)
+          """)
     #expect(
-      FindingLine.render(report.findings[1], change: .healed) == """
+      FindingChangeText.render(report.findings[1], change: .healed) == """
         22:09:40.775Z WARNING  healed  node1 could not sync to node3 [sync-failed, proved]
 
         """)
@@ -115,7 +120,8 @@ struct TerminalTests {
 
   @Test("times use the nodes' zone if they share one") func zone() {
     let report = SampleReports.full()
-    #expect(FindingLine.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
+    #expect(
+      FindingChangeText.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
     let text = TraceReport.render(rows(), of: report, what: "x")
     #expect(text.contains("\n2026-11-23\nTime (+08:00)  ") && text.contains("\n06:09:39.767   06:"))
   }
@@ -124,10 +130,10 @@ struct TerminalTests {
   func colour() {
     var options = RenderOptions()
     let finding = SampleReports.undone()
-    #expect(!FindingLine.render(finding, options).contains("\u{1B}"))
+    #expect(!FindingChangeText.render(finding, options).contains("\u{1B}"))
     (options.colors, options.wraps, options.width) = (true, true, 50)
     for text in [
-      FindingLine.render(finding, options), TraceReport.render(rows(), what: "x", options),
+      FindingChangeText.render(finding, options), TraceReport.render(rows(), what: "x", options),
     ] {
       #expect(text.contains("\u{1B}["))
       for line in text.split(separator: "\n") {

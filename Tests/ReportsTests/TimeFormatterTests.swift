@@ -18,7 +18,8 @@ struct TimeFormatterTests {
 
   @Test("a time outside the RFC 3339 range gives nil, not a wrong year")
   func outside() {
-    #expect(TimeFormatter.rfc3339(Int64.max / 4) == nil && TimeFormatter.rfc3339(Int64.min / 4) == nil)
+    #expect(
+      TimeFormatter.rfc3339(Int64.max / 4) == nil && TimeFormatter.rfc3339(Int64.min / 4) == nil)
     #expect(TimeFormatter.dateAndTime(Int64.max / 4) == "–")
   }
 

@@ -48,7 +48,8 @@ struct TimelineAgreementTests {
     #expect(
       cut.nodes[2].periods == [Self.stretch(nil, 100, .shown), Self.stretch(100, nil, .unknown)])
     var other = Self.timeline()
-    other.inferFromOtherNodes(where: Report.Text(en: "it was down", zh: "节点未运行")) { _, _, _ in true }
+    other.inferFromOtherNodes(where: Report.Text(en: "it was down", zh: "节点未运行")) { _, _, _ in true
+    }
     #expect(other == Self.timeline())
   }
 }

@@ -12,7 +12,7 @@ struct WordingTests {
     + entries(WordingPicture.self) + entries(WordingReview.self) + entries(WordingFleet.self)
     + entries(WordingNotice.self) + entries(WordingPage.self)
 
-  private static func entries<Topic: WordingTopic & CaseIterable>(
+  private static func entries<Topic: LocalizedMessage & CaseIterable>(
     _ topic: Topic.Type
   ) -> [(String, Report.Text)] {
     topic.allCases.map { ("\(topic).\($0)", $0.text) }

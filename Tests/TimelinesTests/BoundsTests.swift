@@ -5,8 +5,8 @@ import Testing
 @Suite("Clock bounds from votes")
 struct BoundsTests {
   private func edge(_ a: Int, _ b: Int, _ low: Int64, _ high: Int64, _ votes: Int)
-    -> ClockOffsetVotes.OffsetEdge
-  { ClockOffsetVotes.OffsetEdge(first: a, second: b, low: low, high: high, votes: votes) }
+    -> ClockOffsetVotes.NodePairClockOffset
+  { ClockOffsetVotes.NodePairClockOffset(first: a, second: b, low: low, high: high, votes: votes) }
 
   @Test("edges tighten each other, through third nodes too")
   func paths() {
@@ -15,7 +15,7 @@ struct BoundsTests {
     ).bounds(reference: 1)
     #expect(bounds[3]?.low == 110 && bounds[3]?.high == 121)
     #expect(bounds[2]?.low == 10 && bounds[2]?.high == 20)
-    #expect(bounds[1] == ClockBound(low: 0, high: 0, applied: 0, pairs: 5))
+    #expect(bounds[1] == ClockOffsetBounds(low: 0, high: 0, applied: 0, pairs: 5))
     #expect(bounds[0] == nil)
   }
 
@@ -59,8 +59,8 @@ struct BoundsTests {
   @Test("corrected time is monotonic across correction periods")
   func pieces() {
     var pieces = ClockCorrections(configured: [nil, nil])
-    func bound(_ applied: Int32) -> ContiguousArray<ClockBound?> {
-      [nil, ClockBound(low: applied, high: applied, applied: applied, pairs: 1)]
+    func bound(_ applied: Int32) -> ContiguousArray<ClockOffsetBounds?> {
+      [nil, ClockOffsetBounds(low: applied, high: applied, applied: applied, pairs: 1)]
     }
     pieces.close(until: 1_000, bounds: bound(50))
     pieces.close(until: 2_000, bounds: bound(200))

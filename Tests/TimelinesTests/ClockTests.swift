@@ -92,7 +92,7 @@ struct ClockTests {
     "among equally supported offsets, only one near zero is accepted"
   )
   func ambiguous() {
-    func clock(_ receipts: [Int64]) -> ClockBound? {
+    func clock(_ receipts: [Int64]) -> ClockOffsetBounds? {
       var scene = TimelineScenario(nodes: 2)
       scene.fixZones()
       let distro = (1...2).map { scene.source($0, .protocolDistro) }
@@ -241,7 +241,7 @@ struct ClockTests {
     scene.nodes[2].clockMilliseconds = 1_500
     scene.add(2, start + 60_000, .push)
     let outcome = scene.batch()
-    let bound = ClockBound(low: 1_500, high: 1_500, applied: 1_500, pairs: 0)
+    let bound = ClockOffsetBounds(low: 1_500, high: 1_500, applied: 1_500, pairs: 0)
     #expect(outcome.timeline.latestClock(of: NodeID(3)) == bound)
     let event = try #require(outcome.events.last { $0.node == NodeID(3) })
     #expect(event.written - event.at == 1_500)

@@ -13,7 +13,9 @@ struct NodeAddressMapTests {
   }
 
   private func facts(_ count: Int, _ members: [String] = []) -> [NodeConfiguration] {
-    (1...count).map { NodeConfiguration(id: NodeID(UInt16($0)), name: "node\($0)", members: members) }
+    (1...count).map {
+      NodeConfiguration(id: NodeID(UInt16($0)), name: "node\($0)", members: members)
+    }
   }
 
   @Test("ip, main port and raft port resolve to the node that claims one of them")

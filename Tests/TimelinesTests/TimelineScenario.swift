@@ -145,7 +145,7 @@ struct TimelineScenario {
 
     var steps: [Step] = []
     var timeline: Timeline
-    var clocks: [[ClockBound?]] = []
+    var clocks: [[ClockOffsetBounds?]] = []
     /// The nodes that the addresses resolved to at each event.
     var owners: [[NodeID?]] = []
     var most = 0

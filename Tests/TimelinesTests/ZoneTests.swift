@@ -32,7 +32,7 @@ struct ZoneTests {
       #expect(utc(outcome, node) == (0..<200).map { start + Int64(node) + $0 * 1000 })
       #expect(
         outcome.timeline.zones(of: NodeID(UInt16(node))) == [
-          ZoneInterval(minutes: node == 2 ? 0 : 480, basis: .accessLog, from: nil)
+          TimeZonePeriod(minutes: node == 2 ? 0 : 480, basis: .accessLog, from: nil)
         ])
     }
     #expect(outcome.timeline.lateCount == 0)
@@ -79,7 +79,7 @@ struct ZoneTests {
     scene.zoneSeen(access, start + 30_000)
     #expect(
       scene.batch().timeline.zones(of: NodeID(1)) == [
-        ZoneInterval(minutes: 480, basis: .accessLog, from: nil)
+        TimeZonePeriod(minutes: 480, basis: .accessLog, from: nil)
       ])
     #expect(utc(scene.batch(), 1).first == start + 10)
     scene.nodes[0].zoneMinutes = 0
@@ -98,7 +98,7 @@ struct ZoneTests {
     let outcome = scene.batch()
     #expect(
       outcome.timeline.zones(of: NodeID(2)) == [
-        ZoneInterval(minutes: 345, basis: .agreement, from: nil)
+        TimeZonePeriod(minutes: 345, basis: .agreement, from: nil)
       ])
     #expect(outcome.timeline.lateCount == 0)
 
@@ -144,8 +144,8 @@ struct ZoneTests {
     let outcome = scene.batch()
     #expect(
       outcome.timeline.zones(of: NodeID(1)) == [
-        ZoneInterval(minutes: 480, basis: .accessLog, from: nil),
-        ZoneInterval(minutes: 0, basis: .accessLog, from: Instant(again)),
+        TimeZonePeriod(minutes: 480, basis: .accessLog, from: nil),
+        TimeZonePeriod(minutes: 0, basis: .accessLog, from: Instant(again)),
       ])
     #expect(outcome.timeline.lateCount == 0)
     let pushes = outcome.events.filter { $0.log == .namingPush }.map(\.at.milliseconds)

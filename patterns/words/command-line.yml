@@ -177,7 +177,7 @@ commands:
     examples: ['help follow', 'help --man | man -l -']
     says: {en: 'show help', zh: '显示帮助'}
 
-# By their group in help. `takes` is a `ValueKind` with its placeholder or its words; without it the option is a flag. Without
+# By their group in help. `takes` is a `OptionValueKind` with its placeholder or its words; without it the option is a flag. Without
 # `commands` every command knows it. `says` is one sentence without a full stop.
 options:
   output:

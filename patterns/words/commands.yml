@@ -291,7 +291,7 @@ RuleListingWords:
   limit: {en: "    {key}: {says.en} ({standard})\n      {says.zh}\n", zh: "    {key}：{says.zh}（{standard}）\n"}
 
 # What a former result is called.
-extension OwnOutput:
+extension ToolOutputKind:
   report: {en: 'a report', zh: '报告'}
   reportData: {en: 'a JSON report', zh: 'JSON 格式的报告'}
   trace: {en: 'a trace', zh: 'trace 的结果'}

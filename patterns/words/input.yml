@@ -413,7 +413,7 @@ RiskWords:
     zh: '{condition.zh}，单机可重置 raft。这{loss.zh}。{reset.zh}'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
-extension FailureText.Family:
+extension ErrorHeuristics.Family:
   database:
     en: 'It sounds like an error of the database or its driver. Check that the tables match the schema of the installed version. If Nacos runs on another database than MySQL, it needs the datasource plugin for exactly this version in plugins/, and spring.sql.init.platform set to its name.'
     zh: '可能是数据库或其驱动的错误。请核对表结构与所装版本的建表脚本是否一致。若 Nacos 使用的不是 MySQL，需在 plugins/ 中放入与该版本完全对应的数据源插件，并把 spring.sql.init.platform 设为其名称。'

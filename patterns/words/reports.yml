@@ -381,7 +381,7 @@ Operation.RequestChannel:
   server: {en: 'server', zh: '服务端'}
 
 # What a zone was learned from.
-ZoneBasis:
+TimeZoneBasis:
   accessLog: {en: 'access log', zh: '访问日志'}
   clientID: {en: 'client id', zh: '客户端 id'}
   option: {en: 'given by option', zh: '由选项指定'}
@@ -406,7 +406,7 @@ CandidateCause.Name:
   clockSkew: {en: 'only the clocks differ', zh: '只是时钟不一致'}
 
 # Why a finding is told now.
-FindingLine.Change:
+FindingChangeText.Change:
   new: {en: 'new', zh: '新'}
   worsened: {en: 'worse', zh: '加重'}
   healed: {en: 'healed', zh: '恢复'}

@@ -303,7 +303,9 @@ public struct LineFeedScanner: ~Copyable, @unchecked Sendable {
 
   @usableFromInline @inline(never)
   mutating func search(_ base: UnsafeRawPointer, from: Int, to: Int) {
-    if unsafe offsets == LineFeedScanner.nowhere { unsafe offsets = .allocate(capacity: LineFeedScanner.maxWindow) }
+    if unsafe offsets == LineFeedScanner.nowhere {
+      unsafe offsets = .allocate(capacity: LineFeedScanner.maxWindow)
+    }
     let start = max(from, until)
     let size = min(window, to - start)
     next = 0

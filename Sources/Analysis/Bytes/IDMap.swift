@@ -49,7 +49,9 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @inline(__always)
   func keys(where body: (Key, Value) -> Bool) -> [Key] {
     var found: [Key] = []
-    for i in 0..<count where unsafe body(Key(ids[i]), storedValues[i]) { unsafe found.append(Key(ids[i])) }
+    for i in 0..<count where unsafe body(Key(ids[i]), storedValues[i]) {
+      unsafe found.append(Key(ids[i]))
+    }
     return withExtendedLifetime(storage) { found }
   }
 

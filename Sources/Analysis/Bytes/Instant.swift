@@ -168,7 +168,7 @@ extension Instant {
 }
 
 /// A change of a time zone's UTC offset, such as the start or end of daylight saving time.
-package struct ZoneChange: Sendable, Hashable {
+package struct UTCOffsetChange: Sendable, Hashable {
   /// The first local time that certainly has the new offset, in ms since the epoch as if it were UTC.
   package var raw: Int64
   /// The new offset in minutes east of UTC.

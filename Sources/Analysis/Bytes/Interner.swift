@@ -161,7 +161,7 @@ public struct Interner: Sendable {
 /// A hash table from 64-bit keys to positive integers, with linear probing.
 ///
 /// A lookup takes 4 ns, against 20 ns for `Dictionary` (measured).
-public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
+public struct IntegerHashTable<Value: FixedWidthInteger & Sendable>: Sendable {
   private struct Slot: Sendable {
     var key: UInt64 = 0
     /// The stored value, or 0 for a free slot.
@@ -217,7 +217,7 @@ public struct KeyTable<Value: FixedWidthInteger & Sendable>: Sendable {
 }
 
 /// A hash table from 64-bit keys to dense ids.
-public typealias WordTable = KeyTable<UInt32>
+public typealias IDHashTable = IntegerHashTable<UInt32>
 
 /// A stable hash of a record, from which finding ids are derived.
 ///

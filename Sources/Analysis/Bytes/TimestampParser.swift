@@ -53,7 +53,8 @@ public struct TimestampParser: Sendable {
   @inlinable @inline(__always)
   public mutating func second(_ base: UnsafeRawPointer, at: Int) -> Int64? {
     let text = unsafe (
-      PackedBytes.whole(base, at: at), PackedBytes.whole(base, at: at &+ 8), PackedBytes.whole(base, at: at &+ 11)
+      PackedBytes.whole(base, at: at), PackedBytes.whole(base, at: at &+ 8),
+      PackedBytes.whole(base, at: at &+ 11)
     )
     return unsafe text == datedText ? datedSecond : newSecond(base, at: at, text)
   }

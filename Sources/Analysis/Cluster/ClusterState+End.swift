@@ -116,7 +116,9 @@ extension ClusterState {
     return all
   }
 
-  private func standing(of operation: Operation, _ replay: ServiceReplay, wasApplied: Bool) -> FinalVisibility {
+  private func standing(of operation: Operation, _ replay: ServiceReplay, wasApplied: Bool)
+    -> FinalVisibility
+  {
     var standing = FinalVisibility(node: replay.node, isShown: nil, evidence: nil)
     let mine = replay.transitions.last { operation.isAbout($0, names) }
     standing.evidence = replay.lists(of: operation).last?.event ?? mine?.evidence.last
@@ -128,7 +130,8 @@ extension ClusterState {
     }
     let held = replay.state.clients.filter { operation.isAbout($0.key, names) }
     if held.isEmpty {
-      let isUnlogged = mine?.kind != .gone && (replay.namesNoPublisher || replay.holdsUnloggedClients)
+      let isUnlogged =
+        mine?.kind != .gone && (replay.namesNoPublisher || replay.holdsUnloggedClients)
       standing.isShown = isUnlogged ? nil : false
     } else if operation.kind == .offline, operation.status < 400,
       replay.lists(of: operation).due == nil, !(wasApplied && standing.logsOfflines)
@@ -224,7 +227,8 @@ extension ClusterState {
     // Only a complete list reveals instances registered before the logs begin.
     guard
       informative.contains(where: {
-        $0.isV1 || $0.state.delivered >= 0 || nodes[Int($0.node.rawValue)].isLoggedSinceStart(at: moment)
+        $0.isV1 || $0.state.delivered >= 0
+          || nodes[Int($0.node.rawValue)].isLoggedSinceStart(at: moment)
       })
     else { return nil }
     // Only a list shows whether an instance is offline.

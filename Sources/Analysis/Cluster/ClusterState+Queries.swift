@@ -28,7 +28,9 @@ extension ClusterState {
   /// Replays `service` on every node that logged it, in node order.
   ///
   /// `moment` must be recent enough that its observations are still retained.
-  package func replays(_ service: ServiceID, until moment: Instant = .distantFuture) -> [ServiceReplay] {
+  package func replays(_ service: ServiceID, until moment: Instant = .distantFuture)
+    -> [ServiceReplay]
+  {
     let open = operations.switches(of: service)
     return (viewsOfService[service] ?? [])
       .map { views.replay(Int($0), open, until: moment, names: names) }
@@ -82,7 +84,7 @@ extension ClusterState {
 
 // Offsets of the nodes' timestamps from reference time.
 extension ClusterState {
-  package func setClock(_ node: NodeID, _ bound: ClockBound?) {
+  package func setClock(_ node: NodeID, _ bound: ClockOffsetBounds?) {
     clocks[Int(node.rawValue)] = bound
   }
 
@@ -114,7 +116,7 @@ extension ClusterState {
     zoneMilliseconds[Int(node.rawValue)] + Int64(clocks[Int(node.rawValue)]?.applied ?? 0)
   }
 
-  package func clock(_ node: NodeID) -> ClockBound? { clocks[Int(node.rawValue)] }
+  package func clock(_ node: NodeID) -> ClockOffsetBounds? { clocks[Int(node.rawValue)] }
 
   /// Possible error of a corrected timestamp of `node` in each direction, in ms; 500 if its clock skew is unknown.
   package func uncertainty(_ node: NodeID) -> (before: Int64, after: Int64) {
@@ -148,7 +150,9 @@ extension ClusterState {
     }
   }
 
-  private func missingInstances(of service: ServiceID, among running: [NodeID], at moment: Instant) -> [MissingInstance] {
+  private func missingInstances(of service: ServiceID, among running: [NodeID], at moment: Instant)
+    -> [MissingInstance]
+  {
     let replays = replays(service, until: moment)
     var held: [(node: NodeID, has: Set<ServiceMember>)] = []
     for node in running {
@@ -174,10 +178,12 @@ extension ClusterState {
       switch one {
       case .client(let client):
         let known = instance(of: client, service) ?? .none
-        let lack = MissingInstance(service: service, instance: known, client: client, nodes: missing)
+        let lack = MissingInstance(
+          service: service, instance: known, client: client, nodes: missing)
         found.append((names.text(client), lack))
       case .instance(let instance):
-        let lack = MissingInstance(service: service, instance: instance, client: .none, nodes: missing)
+        let lack = MissingInstance(
+          service: service, instance: instance, client: .none, nodes: missing)
         found.append((names.text(names.address(instance)), lack))
       }
     }
@@ -210,7 +216,8 @@ extension ClusterState {
   /// True if a node lists the instance or did so very recently.
   ///
   /// Some lines about a removal come after it.
-  private func isRecentlyListed(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool {
+  private func isRecentlyListed(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool
+  {
     listedUntil[ClusterState.key(instance, node)].map { moment - $0 <= 15_000 } ?? false
   }
 

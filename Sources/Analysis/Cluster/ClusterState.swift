@@ -9,7 +9,7 @@ package final class ClusterState {
   package var membership: Membership
   package let operations = OperationStore()
   package private(set) var nodes: [NodeState]
-  package internal(set) var clocks: [ClockBound?]
+  package internal(set) var clocks: [ClockOffsetBounds?]
   var zoneMilliseconds: [Int64]
   /// Which node an address belongs to, as learned so far.
   package var nodeNames: NodeAddressMap
@@ -192,14 +192,14 @@ package final class ClusterState {
     case .memberLookup:
       nodes[node].standalone =
         names.text(event.name).hasPrefix("Standalone") ? Citation(event) : nil
-    case .autoDelete: recent.expiries.append(RecentEvents.ServerAction(event))
+    case .autoDelete: recent.expiries.append(RecentEvents.LoggedNodeEvent(event))
     case .metadataExpired:
-      recent.metadataExpiries.append(RecentEvents.ServerAction(event))
+      recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
       name(event.instance)
-    case .verifyInvalid: recent.installed.append(RecentEvents.ServerAction(event))
-    case .removeUnknownClient: recent.unknownRemovals.append(RecentEvents.ServerAction(event))
+    case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))
+    case .removeUnknownClient: recent.unknownRemovals.append(RecentEvents.LoggedNodeEvent(event))
     case .raftPreVote:
-      recent.preVotes.append(RecentEvents.ServerAction(event))
+      recent.preVotes.append(RecentEvents.LoggedNodeEvent(event))
       if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordPreVote(event) }
     case .raftLeader, .raftBecameLeader:
       if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordLeader(event) }
@@ -209,16 +209,17 @@ package final class ClusterState {
       connectivity.recordFailedReport(event, to: peer, peerLastSeen: lastSeen)
     // 3.x writes it to nacos.log.
     case .raftApplyFailed where event.log == .namingServer || event.log == .nacos:
-      recent.refusedByRaft.append(RecentEvents.ServerAction(event))
+      recent.refusedByRaft.append(RecentEvents.LoggedNodeEvent(event))
     case .catalogRead: recent.append(RecentEvents.ConsolePageRead(&event))
     case .registering:
       if registering.count < ClusterState.maxRegistering { registering.insert(event.instance) }
     case .changeChecked:
-      recent.permissionChecks.append(RecentEvents.ServerAction(event))
+      recent.permissionChecks.append(RecentEvents.LoggedNodeEvent(event))
       requestSettings.needsLogin = true
     case .forwardFailed:
       recent.lostForwards.append(
-        RecentEvents.FailedForward(at: event.at, node: event.node, peer: event.peer, path: event.name))
+        RecentEvents.FailedForward(
+          at: event.at, node: event.node, peer: event.peer, path: event.name))
     default: break
     }
   }
@@ -252,7 +253,9 @@ package final class ClusterState {
     identifyDueWrites()
     views.fold(at: now, operations: operations, names: names)
     round &+= 1
-    for index in stride(from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds) {
+    for index in stride(
+      from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds)
+    {
       routines[index].expire(before: now - ClusterState.beatMemory + ahead(routines[index].node))
     }
     guard now >= nextSweep else { return }
@@ -340,7 +343,8 @@ package final class ClusterState {
         recordPersistence(event.instance, event.flags.contains(.persistent))
       }
     } else if kind == .datumRemoved {
-      let isGone = listedUntil.updateValue(event.at, forKey: ClusterState.key(event.instance, event.node))
+      let isGone = listedUntil.updateValue(
+        event.at, forKey: ClusterState.key(event.instance, event.node))
       // The line for the single instance may come before or after the list without it.
       if event.kind == .unlisted, let isGone, event.at - isGone < 1_000, isGone <= event.at {
         return
@@ -349,9 +353,10 @@ package final class ClusterState {
     // In a log that begins mid-run, the first datum lists existing instances, not new ones.
     let isFromBefore =
       event.isFromFirstDatum && !nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
-    recordObservation(&event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
+    recordObservation(
+      &event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
     if kind == .datumEnabled || kind == .datumDisabled {
-      recent.flips.append(RecentEvents.ServerAction(event, disabled: kind == .datumDisabled))
+      recent.flips.append(RecentEvents.LoggedNodeEvent(event, disabled: kind == .datumDisabled))
     }
   }
 

@@ -1,7 +1,7 @@
 /// Recent events that rules look back at, grouped by kind and sorted oldest first.
 package struct RecentEvents: Sendable {
   /// Something that a node logged about an instance, a client or a raft group, such as an expiry or a pre-vote.
-  package struct ServerAction: Sendable {
+  package struct LoggedNodeEvent: Sendable {
     package var service: ServiceID
     package var instance: InstanceID
     package var client: ClientID
@@ -91,21 +91,21 @@ package struct RecentEvents: Sendable {
   }
 
   /// Client copies that a node took over from a peer, logged as `client … is invalid, get new client from …`.
-  package var installed: [ServerAction] = []
+  package var installed: [LoggedNodeEvent] = []
   /// Lines with `remove instance from non-exist client`.
-  package var unknownRemovals: [ServerAction] = []
+  package var unknownRemovals: [LoggedNodeEvent] = []
   /// Raft pre-votes (`start preVote`).
-  package var preVotes: [ServerAction] = []
+  package var preVotes: [LoggedNodeEvent] = []
   /// Changes that a node failed to submit to raft.
-  var refusedByRaft: [ServerAction] = []
+  var refusedByRaft: [LoggedNodeEvent] = []
   /// Instances removed for missing heartbeats (`AUTO-DELETE-IP`).
-  package var expiries: [ServerAction] = []
+  package var expiries: [LoggedNodeEvent] = []
   /// Expiries of instance metadata (`Remove expired metadata`).
-  package var metadataExpiries: [ServerAction] = []
+  package var metadataExpiries: [LoggedNodeEvent] = []
   /// Permission checks for changing an instance, each of which implies a write request.
-  package var permissionChecks: [ServerAction] = []
+  package var permissionChecks: [LoggedNodeEvent] = []
   /// Changes of an instance's `enabled` flag on 1.x.
-  package var flips: [ServerAction] = []
+  package var flips: [LoggedNodeEvent] = []
   /// Weight changes on 1.x.
   package var weights: [WeightChange] = []
   /// Instance departures of the last two seconds.
@@ -182,7 +182,8 @@ package struct RecentEvents: Sendable {
       republished = republished.filter { $0.value >= limit }
     }
     // Only unidentified writes need these, and their first check comes after a few seconds.
-    unexplainedLists.drop(before: unexplainedLists.firstIndex { $0.at >= limit + 540_000 } ?? unexplainedLists.end)
+    unexplainedLists.drop(
+      before: unexplainedLists.firstIndex { $0.at >= limit + 540_000 } ?? unexplainedLists.end)
     lostForwards.drop(
       before: lostForwards.firstIndex { $0.at >= limit + 540_000 } ?? lostForwards.end)
   }
@@ -221,7 +222,8 @@ struct ServicesByClient: Sendable {
   mutating func add(_ client: ClientID, _ service: ServiceID) -> Bool {
     let index = Int(client.rawValue)
     if index >= first.count {
-      first.append(contentsOf: repeatElement(PackedFirstService(), count: index + 1 - first.count + 64))
+      first.append(
+        contentsOf: repeatElement(PackedFirstService(), count: index + 1 - first.count + 64))
     }
     let before = first[index].service
     first[index].markKnown()
@@ -288,7 +290,7 @@ struct ServicesByClient: Sendable {
 
 /// Groups queued observations ("rows") by `ServiceView` with a counting sort, so that each view's base state is updated
 /// once.
-struct RowsByView: Sendable {
+struct ObservationsByServiceView: Sendable {
   struct RowPosition: Sendable {
     var number: Int
     var at: Instant

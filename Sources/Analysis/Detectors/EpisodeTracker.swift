@@ -144,9 +144,11 @@ extension Finding {
   ///
   /// An unhealed episode lasts until `now`.
   init(
-    _ rule: Rule, _ severity: Severity, _ verdict: Certainty, _ episode: LogEpisode, at now: Instant,
+    _ rule: Rule, _ severity: Severity, _ verdict: Certainty, _ episode: LogEpisode,
+    at now: Instant,
     subject: Subject = Subject(), from: NodeID = .none, to: NodeID = .none, affected: [NodeID],
-    measured: [String: Int64] = [:], key: String = "", detail: String = "", variant: RuleVariant = .main
+    measured: [String: Int64] = [:], key: String = "", detail: String = "",
+    variant: RuleVariant = .main
   ) {
     self.init(
       rule: rule, severity: severity, verdict: verdict, began: episode.began,

@@ -68,7 +68,8 @@ package struct Finding: Sendable {
     let isRestarted =
       rule.card.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
     guard
-      isRestarted || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
+      isRestarted
+        || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
     else { return self }
     var finding = self
     finding.healed = true

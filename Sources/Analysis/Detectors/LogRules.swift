@@ -75,7 +75,9 @@ package struct LogGapRules: Detector {
     guard event.at > rhythm.last.at else { return }
     // Time in which the machine slept does not count.
     let gone = event.at - rhythm.last.at
-    let pause = gone < IdlePeriods.minDurationMs ? gone : clusterState.idlePeriods.awake(from: rhythm.last.at, to: event.at)
+    let pause =
+      gone < IdlePeriods.minDurationMs
+      ? gone : clusterState.idlePeriods.awake(from: rhythm.last.at, to: event.at)
     if rhythm.isOpen {
       rhythm.isOpen = false
       done.append(gap(rhythm, until: citation))
@@ -116,7 +118,9 @@ package struct LogGapRules: Detector {
   }
 
   /// True if the node kept writing its other logs, without a stop or start.
-  private func goesOn(_ rhythm: LogActivity, at second: Instant, _ clusterState: ClusterState) -> Bool {
+  private func goesOn(_ rhythm: LogActivity, at second: Instant, _ clusterState: ClusterState)
+    -> Bool
+  {
     let state = clusterState.state(of: rhythm.last.node)
     // On a quiet node the other logs can be silent for half of the limit.
     guard (state.lastSeen ?? .distantPast) > second - limit(rhythm) / 2 else { return false }
@@ -238,7 +242,8 @@ struct LogLossRules: Detector {
     }
     if losses.open[event.node]?.note.clients.contains(event.client) == true { return }
     losses.extend(
-      event.node, Citation(event), or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
+      event.node, Citation(event),
+      or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
     if losses.open[event.node]?.note.clients.count ?? 0 < 4_096 {
       losses.open[event.node]?.note.clients.insert(event.client)
     }
@@ -270,12 +275,13 @@ package struct LogQualityRules {
   ///
   /// `cut` counts truncated records and lost bytes per log.
   package typealias NodeLogSummary = (
-    node: NodeID, clock: ClockBound?, zones: [ZoneInterval], logs: Set<LogKind>,
+    node: NodeID, clock: ClockOffsetBounds?, zones: [TimeZonePeriod], logs: Set<LogKind>,
     cut: [LogKind: (records: Int64, bytes: Int64)]
   )
 
   /// The findings about the logs of these nodes, which span `began` to `ended`.
-  package static func findings(_ nodes: [NodeLogSummary], began: Instant, ended: Instant) -> [Finding]
+  package static func findings(_ nodes: [NodeLogSummary], began: Instant, ended: Instant)
+    -> [Finding]
   {
     let rules = LogQualityRules(nodes: nodes, began: began, ended: ended)
     return rules.clocks() + rules.zones() + rules.logs() + rules.cuts()

@@ -52,7 +52,10 @@ extension RuleDescriptor {
     .massExpiry, about: .instance, severities: [.critical], detector: ExpiryRules.self,
     events: [.autoDelete, .beat, .healthyListChanged], consequence: .ofCluster,
     variants: [.main, .unmoved],
-    limits: [RuleLimit("least", \ExpiryRules.minMassExpiryCount), RuleLimit("together", \ExpiryRules.maxGapMs)])
+    limits: [
+      RuleLimit("least", \ExpiryRules.minMassExpiryCount),
+      RuleLimit("together", \ExpiryRules.maxGapMs),
+    ])
 
   static let offlineForgotten = RuleDescriptor(
     .offlineForgotten, about: .instance, severities: [.notice, .critical],
@@ -89,7 +92,9 @@ extension RuleDescriptor {
     .requestsRefused, about: .instance, severities: [.warning], detector: RefusalRules.self,
     events: [.beatRefused, .register],
     variants: [.main, .unnamed, .failed, .legacy, .gone, .missing],
-    limits: [RuleLimit("least", \RefusalRules.minCount), RuleLimit("apart", \RefusalRules.maxGapMs)])
+    limits: [
+      RuleLimit("least", \RefusalRules.minCount), RuleLimit("apart", \RefusalRules.maxGapMs),
+    ])
 
   static let reregisteredAfterOffline = RuleDescriptor(
     .reregisteredAfterOffline, about: .instance, severities: [.notice, .warning],
@@ -111,7 +116,9 @@ extension RuleDescriptor {
     .serviceFlapping, about: .instance, severities: [.warning], detector: ServiceRules.self,
     events: [.datumAdded, .datumRemoved, .listed, .unlisted, .clientRemove, .clientDisconnect],
     consequence: .ofNodes, variants: [.main, .client, .several],
-    limits: [RuleLimit("least", \ServiceRules.minCount), RuleLimit("apart", \ServiceRules.maxGapMs)])
+    limits: [
+      RuleLimit("least", \ServiceRules.minCount), RuleLimit("apart", \ServiceRules.maxGapMs),
+    ])
 
   static let undoneByPeer = RuleDescriptor(
     .undoneByPeer, about: .instance, severities: [.notice, .critical],
@@ -171,7 +178,8 @@ extension RuleDescriptor {
     variants: [.main, .udp, .loopback],
     limits: [
       RuleLimit("least", \PushRules.minCount), RuleLimit("apart", \PushRules.maxGapMs),
-      RuleLimit("apart-udp", \PushRules.maxUDPGapMs), RuleLimit("least-udp", \PushRules.minUDPDurationMs),
+      RuleLimit("apart-udp", \PushRules.maxUDPGapMs),
+      RuleLimit("least-udp", \PushRules.minUDPDurationMs),
     ])
 
   static let pushSlow = RuleDescriptor(

@@ -74,7 +74,9 @@ extension RuleDescriptor {
   static let raftElections = RuleDescriptor(
     .raftElections, about: .nodes, severities: [.warning], detector: ElectionRules.self,
     events: [.raftBecameLeader], consequence: .ofCluster,
-    limits: [RuleLimit("least", \ElectionRules.minCount), RuleLimit("within", \ElectionRules.within)])
+    limits: [
+      RuleLimit("least", \ElectionRules.minCount), RuleLimit("within", \ElectionRules.within),
+    ])
 
   static let raftGroupStuck = RuleDescriptor(
     .raftGroupStuck, about: .nodes, severities: [.warning, .critical], detector: RaftRules.self,
@@ -82,7 +84,9 @@ extension RuleDescriptor {
       .raftPreVote, .raftPreVoteIgnored, .raftLeader, .raftBecameLeader, .raftRpcFailed,
       .memberReportFailed, .memberUnhealthy, .portUnanswered,
     ], role: .reason, consequence: .ofNodes, variants: [.main, .metadata, .unanswered],
-    limits: [RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered)])
+    limits: [
+      RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered),
+    ])
 
   static let raftNoLeader = RuleDescriptor(
     .raftNoLeader, about: .nodes, severities: [.critical], detector: LeaderRules.self,
@@ -105,7 +109,9 @@ extension RuleDescriptor {
     .syncFailed, about: .nodes, severities: [.warning, .critical], detector: SyncRules.self,
     events: [.distroEnd, .distroSyncCancelled, .distroSyncFailed, .snapshotLoaded], role: .reason,
     consequence: .ofNodes, isRepeated: true, variants: [.main, .copy],
-    limits: [RuleLimit("apart", \SyncRules.maxGapMs), RuleLimit("copies", \SyncRules.minSnapshotFailures)])
+    limits: [
+      RuleLimit("apart", \SyncRules.maxGapMs), RuleLimit("copies", \SyncRules.minSnapshotFailures),
+    ])
 
   static let syncSilent = RuleDescriptor(
     .syncSilent, about: .nodes, severities: [.critical], detector: ClientCopyRules.self,
@@ -113,7 +119,9 @@ extension RuleDescriptor {
       .clientDisconnect, .distroEnd, .distroSyncCancelled, .distroSyncFailed,
       .distroVerifyCancelled,
     ], consequence: .ofNodes,
-    limits: [RuleLimit("many", \ClientCopyRules.many), RuleLimit("silent", \ClientCopyRules.silent)])
+    limits: [
+      RuleLimit("many", \ClientCopyRules.many), RuleLimit("silent", \ClientCopyRules.silent),
+    ])
 
   static let upgradeUnfinished = RuleDescriptor(
     .upgradeUnfinished, about: .nodes, severities: [.warning], detector: UpgradeRules.self,

@@ -134,7 +134,9 @@ struct PatternLinker {
       }
     }
     declaredError.follows = causes.map { definitions[$0].id }.sorted()
-    declaredError.until = declaredError.until.map { id in indexByID[id].map { definitions[$0].id } ?? id }
+    declaredError.until = declaredError.until.map { id in
+      indexByID[id].map { definitions[$0].id } ?? id
+    }
     definitions[index].declaredError = declaredError
   }
 }

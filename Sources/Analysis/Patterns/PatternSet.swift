@@ -20,7 +20,7 @@ package final class PatternSet: Sendable {
   package let warnings: [YamlFileError]
   let dispatch: PatternDispatchTable
   let requests: RequestPatternTable
-  let expressions: [LazyPattern]
+  let expressions: [LazyCompiledRegex]
   let programs: FieldPrograms
   /// The search keywords of each pattern (see `PatternTables.words`).
   let words: [[UInt8]]
@@ -59,15 +59,15 @@ package final class PatternSet: Sendable {
     self.programs = programs
     reasons = definitions.indices.filter { definitions[$0].isReason }.map { PatternIndex($0) }
     var requests = RequestPatternTable()
-    var expressions: [LazyPattern] = []
+    var expressions: [LazyCompiledRegex] = []
     var byID: [String: Int] = [:]
     byID.reserveCapacity(definitions.count)
     for (index, definition) in definitions.enumerated() {
       byID[definition.id] = index
       switch definition.shape {
-      case .expression(let source): expressions.append(LazyPattern(source))
+      case .expression(let source): expressions.append(LazyCompiledRegex(source))
       case .request(let method, let path):
-        expressions.append(LazyPattern("^"))
+        expressions.append(LazyCompiledRegex("^"))
         requests.add(method: method, path: path, PatternIndex(index))
       }
     }
@@ -80,7 +80,8 @@ package final class PatternSet: Sendable {
   var reasonSearch: ReasonKeywordIndex {
     if let ready = reasonSlot.load() { return ready }
     let places = reasons.map { Int($0.rawValue) }
-    return reasonSlot.storeIfNil(ReasonKeywordIndex(places.map { (expressions[$0].source, words[$0]) }))
+    return reasonSlot.storeIfNil(
+      ReasonKeywordIndex(places.map { (expressions[$0].source, words[$0]) }))
   }
 
   package var count: Int { definitions.count }

@@ -9,7 +9,7 @@ package struct CollectorDecoder: Sendable {
   private var drainedFillers = 0
 
   /// Creates a decoder for one or more layers, outermost first.
-  package init(_ layers: [DecodingLayer], _ lines: ReadOptions.WriterSelection = .ofFirst) {
+  package init(_ layers: [DecodingLayer], _ lines: ReadOptions.PodOrHostSelection = .ofFirst) {
     stages = layers.enumerated().map { index, layer in
       if case .of(let label) = lines, label.layer != index { return DecodingStage(layer) }
       return DecodingStage(layer, lines)
@@ -38,13 +38,16 @@ package struct CollectorDecoder: Sendable {
   ///
   /// They come from the outermost layer with several names, or else the first labelled layer. Beyond the limit, only
   /// the earliest pods or hosts are listed.
-  package var writers: [(label: ReadOptions.WriterLabel, bytes: Int64)] {
+  package var writers: [(label: ReadOptions.PodOrHostLabel, bytes: Int64)] {
     let named = stages.indices.filter { !stages[$0].labels.isEmpty }
     guard let layer = named.first(where: { stages[$0].writers.count > 1 }) ?? named.first else {
       return []
     }
     return stages[layer].writers.enumerated().map { index, writer in
-      (ReadOptions.WriterLabel(layer: layer, name: writer.name, isFirst: index == 0), writer.bytes)
+      (
+        ReadOptions.PodOrHostLabel(layer: layer, name: writer.name, isFirst: index == 0),
+        writer.bytes
+      )
     }
   }
 

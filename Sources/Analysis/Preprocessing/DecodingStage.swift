@@ -16,7 +16,7 @@ struct DecodingStage: Sendable {
   private(set) var lostLines = 0
   /// The log's UTC offset in minutes, once it has been inferred from a collector's timestamps.
   private(set) var zone: Int16?
-  private let lines: ReadOptions.WriterSelection
+  private let lines: ReadOptions.PodOrHostSelection
   /// The number of lines processed, counted only in files that mix several logs.
   private var passed = 0
 
@@ -38,7 +38,7 @@ struct DecodingStage: Sendable {
   /// The maximum number of pods or hosts tracked besides the first when all are read; more than a Nacos cluster has.
   static let maxLabels = 255
 
-  init(_ layer: DecodingLayer, _ lines: ReadOptions.WriterSelection = .ofFirst) {
+  init(_ layer: DecodingLayer, _ lines: ReadOptions.PodOrHostSelection = .ofFirst) {
     self.layer = layer
     self.lines = lines
   }
@@ -68,7 +68,9 @@ struct DecodingStage: Sendable {
   }
 
   /// Processes part of a line that spans chunks or is too long to buffer.
-  private mutating func continueLine(_ part: ArraySlice<UInt8>, hasEnd: Bool, into out: inout [UInt8]) {
+  private mutating func continueLine(
+    _ part: ArraySlice<UInt8>, hasEnd: Bool, into out: inout [UInt8]
+  ) {
     var part = part
     if longLineAction == .none {
       let capacity = DecodingStage.longest - line.count
@@ -199,7 +201,9 @@ struct DecodingStage: Sendable {
   /// Whether the matched prefix is a real wrapper.
   ///
   /// A stern prefix looks like ordinary words, so it must precede a timestamp or have been seen before.
-  private func isConfirmedPrefix(_ line: ArraySlice<UInt8>, _ piece: CollectorFormat.ParsedPrefix) -> Bool {
+  private func isConfirmedPrefix(_ line: ArraySlice<UInt8>, _ piece: CollectorFormat.ParsedPrefix)
+    -> Bool
+  {
     guard isStern else { return true }
     let name = line[piece.label]
     return labels.contains { $0.name.elementsEqual(name) }
@@ -276,7 +280,9 @@ struct DecodingStage: Sendable {
   ///
   /// The output is the message if it is a complete log line, otherwise `date level message`, followed by any stack
   /// trace.
-  private mutating func decodeLogstash(_ line: ArraySlice<UInt8>, into out: inout [UInt8]) -> LineOutcome? {
+  private mutating func decodeLogstash(_ line: ArraySlice<UInt8>, into out: inout [UInt8])
+    -> LineOutcome?
+  {
     guard let collected = JSONLogLine(line) else { return nil }
     if collected.isWhole { takesWholeLines = true }
     guard takesWholeLines || !collected.date.isEmpty else { return nil }
@@ -303,8 +309,12 @@ package enum DecodingLayer: Hashable, Sendable {
   /// Detects the decoding steps for a file that starts with `bytes`, outermost first.
   ///
   /// Returns nil if more bytes are needed, which never happens when `isWhole` is true.
-  package static func layers(of bytes: [UInt8], isWhole: Bool, reading: ReadOptions) -> [DecodingLayer]? {
-    guard let isDressed = InvisibleCharacters.beginsLines(of: bytes, isWhole: isWhole) else { return nil }
+  package static func layers(of bytes: [UInt8], isWhole: Bool, reading: ReadOptions)
+    -> [DecodingLayer]?
+  {
+    guard let isDressed = InvisibleCharacters.beginsLines(of: bytes, isWhole: isWhole) else {
+      return nil
+    }
     let unseen: [DecodingLayer] = isDressed ? [.unseen] : []
     let seen = decoded(bytes, unseen, isWhole)
     // Rows that begin with a date column look like a layout or a prefix, and must reach `CSVDecoder` unchanged.
@@ -326,7 +336,9 @@ package enum DecodingLayer: Hashable, Sendable {
     }
   }
 
-  private static func decoded(_ bytes: [UInt8], _ layers: [DecodingLayer], _ isWhole: Bool) -> [UInt8] {
+  private static func decoded(_ bytes: [UInt8], _ layers: [DecodingLayer], _ isWhole: Bool)
+    -> [UInt8]
+  {
     if layers.isEmpty { return bytes }
     var collectorDecoder = CollectorDecoder(layers)
     collectorDecoder.append(bytes[...])

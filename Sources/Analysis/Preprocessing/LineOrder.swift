@@ -56,7 +56,9 @@ enum LineOrder: Sendable {
     while at < bytes.count {
       let end = bytes[at...].firstIndex(of: 0x0A) ?? bytes.count
       let line = bytes[at..<end]
-      if at == 0 || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil { starts.append(at) }
+      if at == 0 || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil {
+        starts.append(at)
+      }
       at = end + 1
     }
     var out: [UInt8] = []

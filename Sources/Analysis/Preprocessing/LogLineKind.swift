@@ -52,7 +52,9 @@ package enum LogLineKind: Equatable, Sendable {
   private static func stamp(_ line: ArraySlice<UInt8>) -> (stamp: Int64, end: Int)? {
     var stamps = TimestampParser()
     let written = unsafe line.withUnsafeBytes { (bytes) -> Int64? in
-      guard let base = bytes.baseAddress, bytes.count >= TimestampParser.datedCount else { return nil }
+      guard let base = bytes.baseAddress, bytes.count >= TimestampParser.datedCount else {
+        return nil
+      }
       return unsafe stamps.dated(base, at: 0)
     }
     guard let stamp = written,
@@ -97,7 +99,6 @@ package enum LogLineKind: Equatable, Sendable {
     ].contains { line.holds($0) }
   }
 }
-
 
 /// Selects the lines of one log from a file that mixes several logs.
 package struct LogLineFilter: Hashable, Sendable {
@@ -155,7 +156,7 @@ package struct ReadOptions: Hashable, Sendable {
   package var zone: Int16?
 
   /// The pods or hosts whose lines are read when a collector combined several in one file.
-  package var lines = WriterSelection.ofFirst
+  package var lines = PodOrHostSelection.ofFirst
 
   /// Which log's lines are read, where one file holds several; nil for all.
   package var share: LogLineFilter?
@@ -168,15 +169,15 @@ package struct ReadOptions: Hashable, Sendable {
   /// The date for undated lines, inferred from other files, as midnight UTC in ms.
   package var day: Int64?
 
-  package enum WriterSelection: Hashable, Sendable {
+  package enum PodOrHostSelection: Hashable, Sendable {
     /// Reads only the lines of the first pod or host; the others are counted and reported.
     case ofFirst
     case ofAll
-    case of(WriterLabel)
+    case of(PodOrHostLabel)
   }
 
   /// Identifies the pod, container or host that wrote some of the lines in a shared file.
-  package struct WriterLabel: Hashable, Sendable {
+  package struct PodOrHostLabel: Hashable, Sendable {
     /// The index of the wrapper layer that holds the name, outermost first.
     package var layer: Int
     package var name: [UInt8]
@@ -192,7 +193,7 @@ package struct ReadOptions: Hashable, Sendable {
   }
 
   /// The pod, container or host whose lines are read, or nil if the file is not split that way.
-  package var label: WriterLabel? {
+  package var label: PodOrHostLabel? {
     if case .of(let label) = lines { label } else { nil }
   }
 

@@ -124,13 +124,16 @@ package enum ErrorHeuristics {
   ]
 
   /// Builds an expression that matches `others`, or a frame or logger from a package that only `program` contains.
-  private static func evidenceExpression(of program: ProgramKind, or others: String) -> LineExpression {
+  private static func evidenceExpression(of program: ProgramKind, or others: String)
+    -> LineExpression
+  {
     let own = owners.filter { $0.program == program }.flatMap(\.packages).map { #"\Q\#($0)\E"# }
     return LineExpression(
       known: #"(?s).*?(?:(?:\bat |\] +)(?:\#(own.joined(separator: "|")))|\#(others))"#)
   }
 
-  private static let applicationEvidence = evidenceExpression(of: .application, or: #"\] c\.a\.c\.n\."#)
+  private static let applicationEvidence = evidenceExpression(
+    of: .application, or: #"\] c\.a\.c\.n\."#)
   /// Matches evidence that a Nacos server wrote the text.
   ///
   /// Spring Boot shortens loggers, so `c.a.n.c` may be `client` or `core`; the class, port or jar then decides.

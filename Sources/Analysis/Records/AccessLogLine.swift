@@ -164,7 +164,8 @@ package struct AccessLogLine: Sendable, BitwiseCopyable {
   static func bracket(_ base: UnsafeRawPointer, after host: Int, to: Int) -> Int? {
     if unsafe LinePrefixParser.hasDashes(base, at: host) { return host &+ 5 }
     let ident = unsafe ByteSearch.near(UInt8(ascii: " "), in: base, from: host &+ 1, to: to)
-    let user = unsafe ByteSearch.near(UInt8(ascii: " "), in: base, from: min(ident &+ 1, to), to: to)
+    let user = unsafe ByteSearch.near(
+      UInt8(ascii: " "), in: base, from: min(ident &+ 1, to), to: to)
     return unsafe user &+ 1 < to && base.has("[", at: user &+ 1) ? user &+ 1 : nil
   }
 
@@ -243,7 +244,9 @@ package struct AccessLogLine: Sendable, BitwiseCopyable {
     }
     unsafe parse(request: base, from: from, to: to)
     let count = Int(path.end) &- from &+ 1
-    guard method.exists, Int(path.end) <= targetEnd, count <= RequestPrefixCache.longest else { return -1 }
+    guard method.exists, Int(path.end) <= targetEnd, count <= RequestPrefixCache.longest else {
+      return -1
+    }
     unsafe heads.store(place, base + from, count, methodCount: method.count)
     return place
   }

@@ -23,7 +23,9 @@ extension UnsafeRawPointer {
 
   /// Whether the byte at the given offset is this ASCII character.
   @inline(__always)
-  func has(_ character: Unicode.Scalar, at: Int) -> Bool { unsafe byte(at) == UInt8(ascii: character) }
+  func has(_ character: Unicode.Scalar, at: Int) -> Bool {
+    unsafe byte(at) == UInt8(ascii: character)
+  }
 }
 
 /// Parses the prefix of a log line to find its layout, timestamp, level and message.
@@ -138,7 +140,9 @@ struct LinePrefixParser {
   }
 
   /// Caches the text between timestamp and message for the fast path.
-  private mutating func cacheLevel(_ base: UnsafeRawPointer, at: Int, to: Int, _ start: LogLinePrefix) {
+  private mutating func cacheLevel(
+    _ base: UnsafeRawPointer, at: Int, to: Int, _ start: LogLinePrefix
+  ) {
     let count = start.messageOffset &- TimestampParser.datedCount
     guard start.level != .none, 1...8 ~= count, at &+ start.messageOffset < to else { return }
     // Do not cache application lines (with a dot before the milliseconds): the next one may have columns.
@@ -181,7 +185,9 @@ struct LinePrefixParser {
 
   // MARK: status
 
-  private func readStatus(_ base: UnsafeRawPointer, at: Int, to: Int, into start: inout LogLinePrefix) {
+  private func readStatus(
+    _ base: UnsafeRawPointer, at: Int, to: Int, into start: inout LogLinePrefix
+  ) {
     guard unsafe ByteSearch.has(" |-", in: base, at: at &+ 12, to: to),
       unsafe LinePrefixParser.timeOfDay(base, at: at) != nil
     else { return }
@@ -267,7 +273,8 @@ struct LinePrefixParser {
       // A server writes a comma in front of the milliseconds, and no thread.
       let isOwn =
         unsafe !hasThread && from &- at == TimestampParser.datedCount && base.has(",", at: at &+ 19)
-      if let column = unsafe LinePrefixParser.skipColumns(base, from: message, to: to, isOwn: isOwn) {
+      if let column = unsafe LinePrefixParser.skipColumns(base, from: message, to: to, isOwn: isOwn)
+      {
         message = column
         start.layout = .columns
       } else if hasThread {

@@ -37,7 +37,8 @@ package struct ReadStatistics: Sendable {
 
     /// Extends the time span to include `first` and `last`, ignoring `Record.noTimestamp`.
     package mutating func extendTimeSpan(first: Int64, last: Int64) {
-      if first != Record.noTimestamp, firstTimestamp == Record.noTimestamp || first < firstTimestamp {
+      if first != Record.noTimestamp, firstTimestamp == Record.noTimestamp || first < firstTimestamp
+      {
         firstTimestamp = first
       }
       if last > lastTimestamp { lastTimestamp = last }

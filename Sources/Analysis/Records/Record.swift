@@ -61,4 +61,3 @@ struct PendingRecord {
   /// The file offset of the end of the last non-blank line, excluding the line ending.
   var contentEnd: Int64 = 0
 }
-

@@ -61,7 +61,8 @@ extension RecordFramer {
         unsafe (staging + staged).initialize(
           to: Record(
             bytes: ByteRange(at, end), message: ByteRange(at &+ start.messageOffset, end),
-            timestamp: start.stamp, zoneMinutes: Record.noZone, level: level, lineCount: 1, ref: ref))
+            timestamp: start.stamp, zoneMinutes: Record.noZone, level: level, lineCount: 1, ref: ref
+          ))
         waits = true
       } else {
         guard let start = unsafe lines.plainAccess(base, at: at, to: seen) else { break }
@@ -118,7 +119,9 @@ extension RecordFramer {
   ///
   /// All consumed bytes are counted as separators, because `appendStaged` has already subtracted the record bytes.
   @inline(never)
-  private mutating func leaveFastPath(at: Int, number: UInt32, waiting: UnsafeMutablePointer<Record>?) {
+  private mutating func leaveFastPath(
+    at: Int, number: UInt32, waiting: UnsafeMutablePointer<Record>?
+  ) {
     var counted = at
     if let record = unsafe waiting?.pointee {
       counted = Int(record.bytes.start)

@@ -21,8 +21,10 @@ public struct RequestPrefixCache: Sendable {
   static let longest = 96
   package static let slotCount = 32
 
-  @usableFromInline var heads = ContiguousArray(repeating: CachedPrefix(), count: RequestPrefixCache.slotCount)
-  private var texts = CacheKeyStorage(slots: RequestPrefixCache.slotCount, longest: RequestPrefixCache.longest)
+  @usableFromInline var heads = ContiguousArray(
+    repeating: CachedPrefix(), count: RequestPrefixCache.slotCount)
+  private var texts = CacheKeyStorage(
+    slots: RequestPrefixCache.slotCount, longest: RequestPrefixCache.longest)
 
   /// Creates an empty cache.
   public init() {}
@@ -43,7 +45,8 @@ public struct RequestPrefixCache: Sendable {
   static func slot(_ at: UnsafeRawPointer, _ count: Int) -> Int {
     let first = unsafe PackedBytes.whole(at, at: 0)
     let second = unsafe PackedBytes.whole(at, at: min(22, count &- 8))
-    return Int(truncatingIfNeeded: PackedBytes.mix(first, second)) & (RequestPrefixCache.slotCount &- 1)
+    return Int(truncatingIfNeeded: PackedBytes.mix(first, second))
+      & (RequestPrefixCache.slotCount &- 1)
   }
 
   /// Returns the prefix cached in a slot if the request at `at` starts with it, otherwise nil.
@@ -93,8 +96,10 @@ public struct UserAgentCache: Sendable {
   static let longest = 64
   private static let slotCount = 8
 
-  @usableFromInline var tails = ContiguousArray(repeating: CachedSuffix(), count: UserAgentCache.slotCount)
-  private var texts = CacheKeyStorage(slots: UserAgentCache.slotCount, longest: UserAgentCache.longest)
+  @usableFromInline var tails = ContiguousArray(
+    repeating: CachedSuffix(), count: UserAgentCache.slotCount)
+  private var texts = CacheKeyStorage(
+    slots: UserAgentCache.slotCount, longest: UserAgentCache.longest)
 
   /// Creates an empty cache.
   public init() {}

@@ -35,7 +35,8 @@ extension SecretSearch {
       let end = valueEnd(start, text.level(i), key)
       return start < end && isSecret(bytes[start..<end]) ? start..<end : nil
     }
-    guard let range = value(start, text.level(i), key), !range.isEmpty, !isMySQLPasswordFlag(i, range)
+    guard let range = value(start, text.level(i), key), !range.isEmpty,
+      !isMySQLPasswordFlag(i, range)
     else { return nil }
     return range
   }
@@ -117,7 +118,9 @@ extension SecretSearch {
   }
 
   /// Returns the range of the value at `start`, or nil if it is harmless; `level` is the separator's encoding depth.
-  private func value(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Range<Int>? {
+  private func value(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Range<
+    Int
+  >? {
     guard start < bytes.count else { return nil }
     if bytes[start].isQuote {
       return start + 1..<quotedEnd(start)
@@ -204,7 +207,8 @@ extension SecretSearch {
   /// Spaces and quotes end the value. Passwords can contain `&`, `;`, `,` and `|`, so these end it only before a key, a
   /// space or the end of the text. Trailing brackets are excluded. Header and properties file values run to the end of
   /// the line.
-  private func valueEnd(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Int {
+  private func valueEnd(_ start: Int, _ level: UnescapedText.EncodingDepth, _ key: ParsedKey) -> Int
+  {
     if key.isHeader, let end = parametersEnd(start) { return end }
     let isLine = key.isHeader || level.percent > 0 || isLineOfFile(key) || isBoundSecret(key)
     var i = start

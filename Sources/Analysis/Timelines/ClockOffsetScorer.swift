@@ -49,7 +49,10 @@ struct ClockOffsetScorer {
   private var sentUntil: ContiguousArray<Int64>
 
   /// Indexes the sends and receipts stored in `pairing`; `begins` is the start time of each node's logs.
-  init(_ pairing: borrowing RecordPairing, begins: ContiguousArray<Int64>, _ names: borrowing NodeAddressMap) {
+  init(
+    _ pairing: borrowing RecordPairing, begins: ContiguousArray<Int64>,
+    _ names: borrowing NodeAddressMap
+  ) {
     from = begins
     groupsOfPair = ContiguousArray(repeating: [], count: begins.count * begins.count)
     until = ContiguousArray(repeating: Int64.min, count: begins.count)
@@ -78,7 +81,8 @@ struct ClockOffsetScorer {
       groups[Int(group)].append(
         SyncRecord(
           // A failed or unfinished send may still have arrived later.
-          time: row.time, end: row.kind == .sent ? row.end : row.time + ClockOffsetScorer.maxArrivalDelayMs,
+          time: row.time,
+          end: row.kind == .sent ? row.end : row.time + ClockOffsetScorer.maxArrivalDelayMs,
           node: node,
           target: isSend ? Int(names.learntNode(of: row.peer)?.rawValue ?? 0) : 0,
           type: row.type, isSend: isSend, isDone: row.kind == .sent))
@@ -108,14 +112,16 @@ struct ClockOffsetScorer {
   }
 
   private func add(
-    _ group: ContiguousArray<SyncRecord>, _ sender: Int, _ receiver: Int, _ low: Int64, _ high: Int64,
+    _ group: ContiguousArray<SyncRecord>, _ sender: Int, _ receiver: Int, _ low: Int64,
+    _ high: Int64,
     _ account: inout OffsetScore
   ) {
     for line in group where line.isDone && line.node == sender && line.target == receiver {
       let begin = line.time + low - 1
       let end = line.end + high + 1
       let found = group.contains {
-        !$0.isSend && $0.node == receiver && RecordPairing.fits($0.type, line.type) && $0.time >= begin
+        !$0.isSend && $0.node == receiver && RecordPairing.fits($0.type, line.type)
+          && $0.time >= begin
           && $0.time <= end
       }
       if found {

@@ -6,25 +6,31 @@ struct ClockOffsetSolver: Sendable {
   private let slots: Int
   /// The upper bound of clock(j) − clock(i) in ms, stored at index `i * slots + j`.
   private var upperBounds: ContiguousArray<Int64>
-  private(set) var edges: [ClockOffsetVotes.OffsetEdge]
+  private(set) var edges: [ClockOffsetVotes.NodePairClockOffset]
 
   private static let unknown = Int64.max / 4
 
   /// - Complexity: O(nodes³), times the number of contradicting edges
-  init(slots: Int, edges: [ClockOffsetVotes.OffsetEdge]) {
+  init(slots: Int, edges: [ClockOffsetVotes.NodePairClockOffset]) {
     self.slots = slots
-    self.edges = edges.filter { edge in !edge.isDoubtful || ClockOffsetSolver.agrees(edge, with: edges) }
+    self.edges = edges.filter { edge in
+      !edge.isDoubtful || ClockOffsetSolver.agrees(edge, with: edges)
+    }
     upperBounds = []
     while !solve() {
       // Drop the edge with the fewest votes. On a tie drop the last, to keep the edges of the first nodes.
       var weakest = 0
-      for i in self.edges.indices where self.edges[i].votes <= self.edges[weakest].votes { weakest = i }
+      for i in self.edges.indices where self.edges[i].votes <= self.edges[weakest].votes {
+        weakest = i
+      }
       self.edges.remove(at: weakest)
     }
   }
 
   /// Whether the clock offset between two nodes is confirmed by their offsets from a third node.
-  private static func agrees(_ edge: ClockOffsetVotes.OffsetEdge, with edges: [ClockOffsetVotes.OffsetEdge]) -> Bool {
+  private static func agrees(
+    _ edge: ClockOffsetVotes.NodePairClockOffset, with edges: [ClockOffsetVotes.NodePairClockOffset]
+  ) -> Bool {
     edges.contains { one in
       guard let third = other(end: edge.first, of: one), third != edge.second,
         let two = edges.first(where: { other(end: third, of: $0) == edge.second })
@@ -35,12 +41,14 @@ struct ClockOffsetSolver: Sendable {
     }
   }
 
-  private static func other(end: Int, of edge: ClockOffsetVotes.OffsetEdge) -> Int? {
+  private static func other(end: Int, of edge: ClockOffsetVotes.NodePairClockOffset) -> Int? {
     edge.first == end ? edge.second : edge.second == end ? edge.first : nil
   }
 
   /// Returns the offset interval between two nodes as the other node's clock minus that of `node`.
-  private static func bounds(_ edge: ClockOffsetVotes.OffsetEdge, from node: Int) -> (low: Int64, high: Int64) {
+  private static func bounds(_ edge: ClockOffsetVotes.NodePairClockOffset, from node: Int) -> (
+    low: Int64, high: Int64
+  ) {
     edge.first == node ? (edge.low, edge.high) : (-edge.high, -edge.low)
   }
 
@@ -94,11 +102,12 @@ struct ClockOffsetSolver: Sendable {
   }
 
   /// Returns each node's clock bounds relative to `reference`, with nil for nodes that are not connected to it.
-  func bounds(reference: Int) -> ContiguousArray<ClockBound?> {
-    var result = ContiguousArray<ClockBound?>(repeating: nil, count: slots)
+  func bounds(reference: Int) -> ContiguousArray<ClockOffsetBounds?> {
+    var result = ContiguousArray<ClockOffsetBounds?>(repeating: nil, count: slots)
     for node in 0..<slots {
       if node == reference {
-        result[node] = ClockBound(low: 0, high: 0, applied: 0, pairs: Int32(clamping: votes(node)))
+        result[node] = ClockOffsetBounds(
+          low: 0, high: 0, applied: 0, pairs: Int32(clamping: votes(node)))
         continue
       }
       guard connected(reference, node) else { continue }
@@ -107,7 +116,7 @@ struct ClockOffsetSolver: Sendable {
       let direct = edges.first {
         ($0.first == node && $0.second == reference) || ($0.first == reference && $0.second == node)
       }
-      result[node] = ClockBound(
+      result[node] = ClockOffsetBounds(
         low: Int32(clamping: low), high: Int32(clamping: high),
         applied: Int32(clamping: (low + high) / 2),
         pairs: Int32(clamping: direct?.votes ?? votes(node)))
@@ -126,7 +135,7 @@ struct ClockOffsetSolver: Sendable {
 }
 
 /// Bounds on a node's clock offset from the reference node, in ms; positive means that the node is ahead.
-package struct ClockBound: Sendable, Equatable {
+package struct ClockOffsetBounds: Sendable, Equatable {
   package var low: Int32
   package var high: Int32
   /// The correction in use: subtracting it from the node's timestamps gives reference time.
@@ -142,7 +151,7 @@ package struct ClockBound: Sendable, Equatable {
 }
 
 /// Caches the clock correction for a source's current period of time, so that it is not looked up for every event.
-struct ClockCursor: Sendable {
+struct CachedClockCorrection: Sendable {
   /// The index of the cached period in `ClockCorrections`; -1 before the first.
   var piece = -1
   /// The uncorrected time from which the cached clock correction no longer applies.
@@ -161,7 +170,7 @@ struct ClockCursor: Sendable {
 /// before the end of the previous period.
 struct ClockCorrections: Sendable {
   private struct NodeCorrection: Sendable {
-    var bound: ClockBound?
+    var bound: ClockOffsetBounds?
     var applied: Int64 = 0
     var floor = Int64.min
   }
@@ -190,7 +199,7 @@ struct ClockCorrections: Sendable {
   var count: Int { pieces.count }
 
   /// Appends a clock correction period that runs from the end of the previous period to `until`.
-  mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
+  mutating func close(until: Int64, bounds: ContiguousArray<ClockOffsetBounds?>) {
     let from = closedUntil
     var piece = CorrectionPeriod(from: from, nodes: [])
     var differs = pieces.isEmpty
@@ -198,7 +207,7 @@ struct ClockCorrections: Sendable {
       var part = NodeCorrection()
       let before = pieces.last?.nodes[node]
       if let fixed = configured[node] {
-        part.bound = ClockBound(low: fixed, high: fixed, applied: fixed, pairs: 0)
+        part.bound = ClockOffsetBounds(low: fixed, high: fixed, applied: fixed, pairs: 0)
       } else {
         part.bound = bounds[node]
       }
@@ -222,7 +231,7 @@ struct ClockCorrections: Sendable {
   mutating func extend(until: Int64) { closedUntil = max(closedUntil, until) }
 
   /// Applies a node's first known clock bounds to the periods since `from` that have none for that node.
-  mutating func patch(_ node: Int, from: Int64, bound: ClockBound) {
+  mutating func patch(_ node: Int, from: Int64, bound: ClockOffsetBounds) {
     guard configured[node] == nil else { return }
     var isFirst = true
     for i in pieces.indices {
@@ -243,19 +252,19 @@ struct ClockCorrections: Sendable {
     }
   }
 
-  func bound(_ node: Int, piece: Int) -> ClockBound? {
+  func bound(_ node: Int, piece: Int) -> ClockOffsetBounds? {
     let index = piece - firstNumber
     guard index >= 0, index < pieces.count, node < nodeSlots else { return nil }
     return pieces[index].nodes[node].bound
   }
 
   /// Moves `cursor` to the period that contains `utc`, which must be before `closedUntil`.
-  mutating func seek(_ cursor: inout ClockCursor, node: Int, utc: Int64) {
+  mutating func seek(_ cursor: inout CachedClockCorrection, node: Int, utc: Int64) {
     var index = max(cursor.piece - firstNumber, 0)
     while index + 1 < pieces.count, pieces[index + 1].from <= utc { index += 1 }
     guard index < pieces.count else { return }
     let part = pieces[index].nodes[node]
-    cursor = ClockCursor(
+    cursor = CachedClockCorrection(
       piece: index + firstNumber,
       end: index + 1 < pieces.count ? pieces[index + 1].from : closedUntil,
       applied: part.applied, floor: part.floor)

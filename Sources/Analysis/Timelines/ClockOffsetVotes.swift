@@ -6,7 +6,7 @@
 /// would fail, because heartbeats repeat every 5 s.
 struct ClockOffsetVotes: Sendable {
   /// An interval for the clock offset between two nodes, with the number of record matches (votes) that support it.
-  struct OffsetEdge: Sendable, Equatable {
+  struct NodePairClockOffset: Sendable, Equatable {
     var first: Int
     var second: Int
     var low: Int64
@@ -14,7 +14,9 @@ struct ClockOffsetVotes: Sendable {
     var votes: Int
 
     /// Whether the interval is consistent with clocks that are synchronised by NTP.
-    var isNear: Bool { low <= ClockOffsetVotes.maxSyncedOffsetMs && high >= -ClockOffsetVotes.maxSyncedOffsetMs }
+    var isNear: Bool {
+      low <= ClockOffsetVotes.maxSyncedOffsetMs && high >= -ClockOffsetVotes.maxSyncedOffsetMs
+    }
 
     /// Whether the offset interval rests on a single record match that needs confirmation.
     ///
@@ -109,8 +111,8 @@ struct ClockOffsetVotes: Sendable {
 
   /// Returns, for each pair of nodes, the intervals with at least half the highest vote count, best first.
   /// - Complexity: O(votes · log votes)
-  func candidates() -> [[OffsetEdge]] {
-    var found: [[OffsetEdge]] = []
+  func candidates() -> [[NodePairClockOffset]] {
+    var found: [[NodePairClockOffset]] = []
     for first in 0..<slots {
       for second in first..<slots {
         let ballot = ballots[first * slots + second]
@@ -119,7 +121,8 @@ struct ClockOffsetVotes: Sendable {
         guard !peaks.isEmpty else { continue }
         found.append(
           peaks.map {
-            OffsetEdge(first: first, second: second, low: $0.low, high: $0.high, votes: $0.votes)
+            NodePairClockOffset(
+              first: first, second: second, low: $0.low, high: $0.high, votes: $0.votes)
           })
       }
     }

@@ -241,7 +241,7 @@ package struct NodeConfiguration: Sendable {
   /// The time zone given with `--zone`, in minutes east of UTC; it overrides all evidence from the logs.
   package var zoneMinutes: Int16?
   /// The offset changes of the configured time zone, in time order.
-  package var zoneChanges: [ZoneChange] = []
+  package var zoneChanges: [UTCOffsetChange] = []
   /// The time zone suggested by a log collector's timestamps, in minutes east of UTC.
   package var likelyZone: Int16?
   /// The offset from the reference clock given with `--clock`, in ms; it overrides the inferred offset.

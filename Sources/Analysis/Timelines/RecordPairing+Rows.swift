@@ -13,7 +13,8 @@ extension RecordPairing {
   /// lookup key (-1 if there is none).
   @discardableResult
   mutating func append(
-    _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, kind: RowKind, type: UInt8
+    _ key: UInt64, at now: Int64, _ node: NodeID, _ peer: NameID, kind: PairingRecordKind,
+    type: UInt8
   ) -> (number: Int, previous: Int) {
     expire(before: now - retentionMs)
     let number = rows.end
@@ -30,14 +31,14 @@ extension RecordPairing {
   }
 
   /// A cursor over the stored sends, receipts or requests that share a lookup key, newest first.
-  struct RowCursor {
+  struct PairingRecordCursor {
     /// The index in `rows` of the entry returned last.
     var number = -1
     private(set) var following: Int
     private let since: Int64
     private var left: Int
 
-    init(_ key: UInt64, _ table: KeyTable<Int>, since: Int64) {
+    init(_ key: UInt64, _ table: IntegerHashTable<Int>, since: Int64) {
       following = table.find(key) - 1
       self.since = since
       left = RecordPairing.maxRows
@@ -64,7 +65,7 @@ extension RecordPairing {
 
   /// Returns the cursor's next send, receipt or request, or nil at the end or at an index below `oldest`.
   @inline(__always)
-  func next(_ walk: inout RowCursor, since oldest: Int = 0) -> Row? {
+  func next(_ walk: inout PairingRecordCursor, since oldest: Int = 0) -> Row? {
     guard walk.following >= max(rows.first, oldest) else { return nil }
     let row = rows[walk.following]
     return walk.advance(row) ? row : nil
@@ -123,7 +124,7 @@ extension RecordPairing {
 /// datum line), on corrected time.
 ///
 /// These figures are only displayed; no rule uses them.
-package struct SyncMatrix: Sendable {
+package struct SyncDelayMatrix: Sendable {
   package struct Row: Sendable {
     package var from: NodeID
     /// The receiving node; none if its address has not been identified.

@@ -7,7 +7,7 @@
 /// A forwarded request runs within the original request (status 200 only: docs/nacos.md, Responsible node). Failed
 /// sends start and end in the same millisecond and give no bound.
 struct RecordPairing: Sendable {
-  /// A possible match of a Distro send and a receipt, kept to measure the sync delay for `SyncMatrix`.
+  /// A possible match of a Distro send and a receipt, kept to measure the sync delay for `SyncDelayMatrix`.
   struct SyncArrival: Sendable {
     let row: Int
     let from: NodeID
@@ -18,7 +18,7 @@ struct RecordPairing: Sendable {
     let sinceEnd: Int32
   }
 
-  enum RowKind: UInt8 { case open, sent, failed, receipt, asked, copy }
+  enum PairingRecordKind: UInt8 { case open, sent, failed, receipt, asked, copy }
 
   struct Row: BitwiseCopyable, Sendable {
     /// The timestamp of the send's `[DISTRO-START]` line, of the receipt or of the request.
@@ -29,7 +29,7 @@ struct RecordPairing: Sendable {
     var back: UInt32 = 0
     var peer: NameID
     var node: NodeID
-    var kind: RowKind
+    var kind: PairingRecordKind
     /// The DISTRO action: 1 for change, 2 for delete, 0 if unknown.
     var type: UInt8
     /// Whether the send's delay has been added to the sync matrix.
@@ -68,7 +68,7 @@ struct RecordPairing: Sendable {
   /// keys.
   ///
   /// A lookup key combines a sync's receiver with its client or service, or a request's kind with its instance.
-  var table = KeyTable<Int>()
+  var table = IntegerHashTable<Int>()
   var votes: ClockOffsetVotes
   /// The precision of the latest clock bounds.
   var state = ClockPrecision()
@@ -92,7 +92,7 @@ struct RecordPairing: Sendable {
   private(set) var pairedNodes = 0
   /// The possible matches of sends and receipts since the sync matrix was last updated.
   var arrivals: ContiguousArray<SyncArrival> = []
-  var matrix = SyncMatrix()
+  var matrix = SyncDelayMatrix()
   /// The addresses to which 1.x nodes sync services, as the senders log them.
   private var servicePeers: ContiguousArray<NameID> = []
 
@@ -105,7 +105,7 @@ struct RecordPairing: Sendable {
   /// Frees the stored sends, receipts and requests once no more matches can be found.
   mutating func forgetRows() {
     rows = Queue()
-    table = KeyTable()
+    table = IntegerHashTable()
     arrivals = []
   }
 
@@ -159,7 +159,7 @@ struct RecordPairing: Sendable {
     var found = -1
     var send = Row(time: 0, peer: clue.peer, node: node, kind: .open, type: 0)
     let isOK = clue.isOK
-    var walk = RowCursor(key, table, since: now - RecordPairing.reach)
+    var walk = PairingRecordCursor(key, table, since: now - RecordPairing.reach)
     while let row = next(&walk, since: found < 0 ? 0 : recent) {
       guard row.kind == .open, row.node == node else { continue }
       found = walk.number
@@ -174,13 +174,14 @@ struct RecordPairing: Sendable {
       return
     }
     var candidates = 0
-    walk = RowCursor(key, table, since: send.time - RecordPairing.reach)
+    walk = PairingRecordCursor(key, table, since: send.time - RecordPairing.reach)
     let oldest = hasEnoughPairs(node, now) ? recent : 0
     while candidates < RecordPairing.maxCandidates {
       // Do not reload the row just written: a load with a different width than the store stalls the CPU.
       if walk.following == found { walk.skip(send) }
       guard let row = next(&walk, since: oldest) else { break }
-      guard row.kind == .receipt, row.node != send.node, RecordPairing.fits(row.type, send.type) else {
+      guard row.kind == .receipt, row.node != send.node, RecordPairing.fits(row.type, send.type)
+      else {
         continue
       }
       candidate(found, send, receipt: walk.number, on: row.node, at: row.time, now: now)
@@ -200,7 +201,7 @@ struct RecordPairing: Sendable {
         continue
       }
       // One line gives an event for each instance that changed.
-      var walk = RowCursor(key, table, since: clue.utc)
+      var walk = PairingRecordCursor(key, table, since: clue.utc)
       if let row = next(&walk), row.kind == .receipt, row.time == clue.utc { continue }
       receipt(key, at: clue.utc, node, clue.peer, type: 0)
     }
@@ -211,10 +212,12 @@ struct RecordPairing: Sendable {
   ) {
     let (number, previous) = append(key, at: now, node, peer, kind: .receipt, type: type)
     var candidates = 0
-    var walk = RowCursor(from: previous, since: now - RecordPairing.reach)
+    var walk = PairingRecordCursor(from: previous, since: now - RecordPairing.reach)
     let oldest = hasEnoughPairs(node, now) ? recent : 0
     while candidates < RecordPairing.maxCandidates, let row = next(&walk, since: oldest) {
-      guard row.kind == .sent, row.node != node, RecordPairing.fits(row.type, type) else { continue }
+      guard row.kind == .sent, row.node != node, RecordPairing.fits(row.type, type) else {
+        continue
+      }
       candidate(walk.number, row, receipt: number, on: node, at: now, now: now)
       candidates += 1
     }
@@ -252,7 +255,9 @@ struct RecordPairing: Sendable {
       hadEnoughPairs = now / 60_000 == minute + 1
       minute = now / 60_000
       for i in inMinute.indices {
-        if firstPair[i] != nil, inMinute[i] < RecordPairing.enoughInMinute { hadEnoughPairs = false }
+        if firstPair[i] != nil, inMinute[i] < RecordPairing.enoughInMinute {
+          hadEnoughPairs = false
+        }
         inMinute[i] = 0
       }
     }
@@ -274,13 +279,18 @@ struct RecordPairing: Sendable {
   /// The most votes win. If several intervals have many votes or all have few, the best balance of matched and
   /// unmatched records wins. A pair of nodes gets no edge if even that interval leaves too many unmatched. `begins` is
   /// the start of each node's DISTRO logs, by node id.
-  func edges(begins: ContiguousArray<Int64>, _ names: NodeAddressMap) -> [ClockOffsetVotes.OffsetEdge] {
+  func edges(begins: ContiguousArray<Int64>, _ names: NodeAddressMap) -> [ClockOffsetVotes
+    .NodePairClockOffset]
+  {
     let all = votes.candidates()
-    guard all.contains(where: { RecordPairing.isUnclear($0) }) else { return all.compactMap(\.first) }
+    guard all.contains(where: { RecordPairing.isUnclear($0) }) else {
+      return all.compactMap(\.first)
+    }
     let ledger = ClockOffsetScorer(self, begins: begins, names)
     return all.compactMap { peaks in
       guard RecordPairing.isUnclear(peaks) else { return peaks.first }
-      var best: (edge: ClockOffsetVotes.OffsetEdge, account: ClockOffsetScorer.OffsetScore)?
+      var best:
+        (edge: ClockOffsetVotes.NodePairClockOffset, account: ClockOffsetScorer.OffsetScore)?
       var equals = 0
       for peak in peaks {
         let account = ledger.score(peak.first, peak.second, low: peak.low, high: peak.high)
@@ -301,7 +311,7 @@ struct RecordPairing: Sendable {
     }
   }
 
-  private static func isUnclear(_ peaks: [ClockOffsetVotes.OffsetEdge]) -> Bool {
+  private static func isUnclear(_ peaks: [ClockOffsetVotes.NodePairClockOffset]) -> Bool {
     peaks.count > 1 || peaks.first?.votes ?? 0 < decisiveVotes
   }
 
@@ -342,7 +352,7 @@ struct RecordPairing: Sendable {
       key, at: now, made.node, made.peer, kind: isCopy ? .copy : .asked, type: 0)
     rows[number].took = Int32(clamping: event.took)
     var candidates = 0
-    var walk = RowCursor(key, table, since: now - RecordPairing.reach)
+    var walk = PairingRecordCursor(key, table, since: now - RecordPairing.reach)
     while candidates < RecordPairing.maxCandidates, let row = next(&walk) {
       if isCopy, row.kind == .asked, row.node == asker {
         requestCandidate(asked: walk.number, copy: number, now: now)

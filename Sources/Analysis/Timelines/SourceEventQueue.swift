@@ -46,7 +46,7 @@ struct SourceEventQueue: Sendable {
   /// Whether log evidence must not change the time zone, for example because `--zone` was given.
   var zoneIsFixed = false
   /// The upcoming offset changes of the configured time zone, in time order.
-  var zoneChanges: [ZoneChange] = []
+  var zoneChanges: [UTCOffsetChange] = []
   /// The last local timestamp that was checked against `zoneChanges`.
   private var lastHeld = SourceEventQueue.nothing
   /// The number of `zoneSeen` events read.
@@ -55,7 +55,7 @@ struct SourceEventQueue: Sendable {
   var evidenceTaken = 0
 
   /// The cached clock correction for the next event to merge.
-  var cursor = ClockCursor()
+  var cursor = CachedClockCorrection()
 
   static let nothing = Instant.distantPast.milliseconds
 
@@ -256,7 +256,8 @@ extension SourceEventQueue {
     }
     suspects.append(event)
     let span = event.written - suspects[0].written
-    guard suspects.count >= SourceEventQueue.enoughSuspects || span >= SourceEventQueue.enoughSpan else {
+    guard suspects.count >= SourceEventQueue.enoughSuspects || span >= SourceEventQueue.enoughSpan
+    else {
       return
     }
     moveWest()
@@ -270,10 +271,13 @@ extension SourceEventQueue {
   private mutating func resetOutliers(before utc: Int64) -> Bool {
     if !isOrdered { sortPending() }
     var first = events.end
-    while first > max(head, sorted, events.first + 1), events.end - first <= SourceEventQueue.longestLeap,
+    while first > max(head, sorted, events.first + 1),
+      events.end - first <= SourceEventQueue.longestLeap,
       events.utc(first - 1) > utc + SourceEventQueue.minZoneJumpMs
     { first -= 1 }
-    guard first > events.first, events.end - first <= SourceEventQueue.longestLeap else { return false }
+    guard first > events.first, events.end - first <= SourceEventQueue.longestLeap else {
+      return false
+    }
     let before = events.utc(first - 1)
     guard before <= utc + wait, before > SourceEventQueue.nothing else { return false }
     for number in first..<events.end {

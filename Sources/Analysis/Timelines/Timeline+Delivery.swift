@@ -123,7 +123,9 @@ extension Timeline {
     guard !options.deliversAll, isSettled[node] else { return }
     let utc = Timeline.advance(&queues[index], before: mayPass, skipsLearnt: true).skipped
     guard utc != Int64.min else { return }
-    if utc >= queues[index].cursor.end { corrections.seek(&queues[index].cursor, node: node, utc: utc) }
+    if utc >= queues[index].cursor.end {
+      corrections.seek(&queues[index].cursor, node: node, utc: utc)
+    }
     lastSkipped = max(lastSkipped, Instant(queues[index].cursor.referenceTime(utc)))
   }
 
@@ -205,14 +207,15 @@ extension Timeline {
     var event = lateOnes[lateOnes.first]
     lateOnes.drop(before: lateOnes.first + 1)
     event.flags.insert(.late)
-    event.at = Instant(corrections.referenceTime(Int(event.node.rawValue), event.written.milliseconds))
+    event.at = Instant(
+      corrections.referenceTime(Int(event.node.rawValue), event.written.milliseconds))
     lateCount += 1
     return event
   }
 
   // MARK: end
 
-  /// Drops unused clock correction periods once `next` has returned all ready events, and finalises `SyncMatrix` at the
+  /// Drops unused clock correction periods once `next` has returned all ready events, and finalises `SyncDelayMatrix` at the
   /// end of the input.
   private mutating func finishDelivery() {
     var oldest = Int.max

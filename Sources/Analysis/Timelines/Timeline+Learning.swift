@@ -232,13 +232,13 @@ extension Timeline {
     }
   }
 
-  private mutating func close(until: Int64, bounds: ContiguousArray<ClockBound?>) {
+  private mutating func close(until: Int64, bounds: ContiguousArray<ClockOffsetBounds?>) {
     corrections.close(until: until, bounds: bounds)
     nextPiece = until
     countArrivals()
   }
 
-  /// Adds the latest Distro sync delays to `SyncMatrix`, using the newest clock corrections.
+  /// Adds the latest Distro sync delays to `SyncDelayMatrix`, using the newest clock corrections.
   mutating func countArrivals() {
     var applied = ContiguousArray<Int64>()
     var slack = ContiguousArray<Int64>()
@@ -280,7 +280,7 @@ extension Timeline {
   }
 
   /// Computes bounds on each node's clock offset from the records matched between nodes in the last ten minutes.
-  private mutating func solve(at moment: Int64) -> ContiguousArray<ClockBound?> {
+  private mutating func solve(at moment: Int64) -> ContiguousArray<ClockOffsetBounds?> {
     pairing.votes.expire(through: moment - wait - options.pairLife)
     let solution = ClockOffsetSolver(
       slots: firstSeen.count, edges: pairing.edges(begins: distroBegins(), names))

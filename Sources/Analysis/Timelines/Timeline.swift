@@ -14,7 +14,7 @@ package struct Timeline: Sendable {
   /// Index in `queues` by source id; -1 when not added.
   private var queueIndices: ContiguousArray<Int32> = []
   /// The time zone inference of each node, by node id.
-  var zones: ContiguousArray<ZoneInference>
+  var zones: ContiguousArray<TimeZoneInference>
   /// The longest wait of any source for out-of-order records, in ms; see `TimelineOptions.wait`.
   package private(set) var wait: Int64
 
@@ -78,10 +78,10 @@ package struct Timeline: Sendable {
     self.options = options
     self.nodes = nodes.sorted { $0.id < $1.id }
     let slots = Int(nodes.map(\.id.rawValue).max() ?? 0) + 1
-    zones = ContiguousArray(repeating: ZoneInference(option: nil), count: slots)
+    zones = ContiguousArray(repeating: TimeZoneInference(option: nil), count: slots)
     var clocks = ContiguousArray<Int32?>(repeating: nil, count: slots)
     for node in nodes {
-      zones[Int(node.id.rawValue)] = ZoneInference(option: node.zoneMinutes)
+      zones[Int(node.id.rawValue)] = TimeZoneInference(option: node.zoneMinutes)
       zones[Int(node.id.rawValue)].likely = node.likelyZone
       clocks[Int(node.id.rawValue)] = node.clockMilliseconds
     }
@@ -207,11 +207,11 @@ package struct Timeline: Sendable {
   // MARK: queries
 
   /// Returns the bounds on a node's clock offset as of the last event that `next` returned, or nil if they are unknown.
-  package func clock(of node: NodeID) -> ClockBound? {
+  package func clock(of node: NodeID) -> ClockOffsetBounds? {
     corrections.bound(Int(node.rawValue), piece: deliveredPiece)
   }
 
-  package func latestClock(of node: NodeID) -> ClockBound? {
+  package func latestClock(of node: NodeID) -> ClockOffsetBounds? {
     corrections.bound(Int(node.rawValue), piece: corrections.newest)
   }
 
@@ -219,12 +219,12 @@ package struct Timeline: Sendable {
   package var reference: NodeID { NodeID(UInt16(chosenReference ?? 0)) }
 
   /// A node's time zones in order; empty while the first is not known.
-  package func zones(of node: NodeID) -> [ZoneInterval] {
+  package func zones(of node: NodeID) -> [TimeZonePeriod] {
     Int(node.rawValue) < zones.count ? zones[Int(node.rawValue)].intervals : []
   }
 
   /// How long DISTRO sends took, by sender and receiver.
-  package var syncMatrix: [SyncMatrix.Row] { pairing.matrix.rows(names) }
+  package var syncMatrix: [SyncDelayMatrix.Row] { pairing.matrix.rows(names) }
 
   /// The number of buffered events, records kept for matching and candidate clock offsets, as a measure of memory use.
   package var heldCount: Int {
@@ -312,7 +312,7 @@ extension Timeline {
     else { return }
     if !event.isZoneWritten, queues[index].evidenceTaken == 1, known.basis == .accessLog { return }
     let from = event.written.milliseconds
-    let basis = event.isZoneWritten ? ZoneBasis.accessLog : .clientID
+    let basis = event.isZoneWritten ? TimeZoneBasis.accessLog : .clientID
     zones[node].change(minutes: minutes, basis: basis, from: from)
     for i in queues.indices where i != index && Int(queues[i].node.rawValue) == node {
       queues[i].followZone(minutes, from: from)

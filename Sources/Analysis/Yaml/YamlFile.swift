@@ -90,7 +90,8 @@ package struct YamlFile: Sendable {
   ) throws(YamlFileError) {
     guard !names.contains(name) else { return }
     let unknown = YamlWords.unknown(what: what, name: name)
-    throw failure(SpellingSuggestion.text(unknown, SpellingSuggestion.name(to: name, in: names)), at: written)
+    throw failure(
+      SpellingSuggestion.text(unknown, SpellingSuggestion.name(to: name, in: names)), at: written)
   }
 
   /// Throws unless `node` is a mapping whose keys are all in `allowed`, without listing those in the error message.

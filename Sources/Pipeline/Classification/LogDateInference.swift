@@ -72,7 +72,8 @@ enum LogDateInference {
 
   /// Collects the times at which a log was written, and dates its last file if all epoch times in it agree.
   private static func read(_ stream: DiscoveredStream, node: Int, place: Int) -> LogActivity {
-    var log = LogActivity(node: node, stream: place, rotated: stream.files.compactMap(\.day).max() ?? .min)
+    var log = LogActivity(
+      node: node, stream: place, rotated: stream.files.compactMap(\.day).max() ?? .min)
     var inferred: Set<Int64> = []
     RawRecordReader.read(stream) { batch in
       for record in batch.records
@@ -138,7 +139,9 @@ enum LogDateInference {
   ///
   /// The times must coincide in most of the minutes in `own`.
   private static func day(of own: Seconds, among days: [Int64: Seconds]) -> Int64? {
-    func widened(_ seconds: Seconds) -> Seconds { Set(seconds.flatMap { $0 - maxGapSeconds...$0 + maxGapSeconds }) }
+    func widened(_ seconds: Seconds) -> Seconds {
+      Set(seconds.flatMap { $0 - maxGapSeconds...$0 + maxGapSeconds })
+    }
     func minutes(_ seconds: Seconds) -> Int { Set(seconds.map { $0 / 60 }).count }
     let fits = days.map { midnight, seconds in
       let moments = widened(seconds)

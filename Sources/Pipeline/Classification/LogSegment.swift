@@ -223,7 +223,8 @@ struct FirstPassResult {
     unorderedFiles = Set(
       sources.filter { $0.run.reader.scanner.wentBack }.flatMap(\.stream.files).map(\.path))
     for silence in conclusions.detectors.nodes.unnoticed {
-      guard let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
+      guard
+        let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
       else { continue }
       setForward[nodeNames[Int(silence.since.node.rawValue)]] = [setting]
     }
@@ -262,7 +263,7 @@ extension NodeConfiguration {
     guard setting.endsSummerTime else { return }
     let end = setting.twice.upperBound + 1
     zoneChanges = zoneChanges.filter { abs($0.raw - end) > ClockChange.hour }.map {
-      $0.raw < end ? $0 : ZoneChange(raw: $0.raw + setting.by, minutes: $0.minutes + 60)
+      $0.raw < end ? $0 : UTCOffsetChange(raw: $0.raw + setting.by, minutes: $0.minutes + 60)
     }
   }
 }

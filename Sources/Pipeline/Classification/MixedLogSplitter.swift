@@ -43,7 +43,9 @@ struct MixedLogSplitter: ~Copyable {
       let buffer = batch.buffer.span
       for record in batch.records where record.timestamp != Record.noTimestamp {
         if MixedLogSplitter.hasColumns(record, in: buffer) {
-          if let isOfServer = LogKindDetector.isFromServer(record, buffer) { sides.insert(isOfServer) }
+          if let isOfServer = LogKindDetector.isFromServer(record, buffer) {
+            sides.insert(isOfServer)
+          }
           hasClient = hasClient || LogKindDetector.isClientLine(record, buffer)
         } else {
           hasOwnLayout = hasOwnLayout || log(of: record, in: buffer, among: .client).isServerLog
@@ -56,7 +58,8 @@ struct MixedLogSplitter: ~Copyable {
 
   /// Whether a thread or logger name precedes the record's message.
   private static func hasColumns(_ record: Record, in buffer: Span<UInt8>) -> Bool {
-    LogLineLayout(ofLine: buffer.extracting(Int(record.bytes.start)..<Int(record.message.end))) == .columns
+    LogLineLayout(ofLine: buffer.extracting(Int(record.bytes.start)..<Int(record.message.end)))
+      == .columns
   }
 
   /// The number of bytes sampled at the start of a stream.
@@ -98,7 +101,9 @@ struct MixedLogSplitter: ~Copyable {
       return .access
     }
     // `tail` cuts a stack trace in two.
-    if record.timestamp == Record.noTimestamp, ByteSearch.find("\tat ", in: buffer, range: record.bytes) != nil {
+    if record.timestamp == Record.noTimestamp,
+      ByteSearch.find("\tat ", in: buffer, range: record.bytes) != nil
+    {
       return .unknown
     }
     if kind != .access, kind != .unknown,
@@ -150,7 +155,7 @@ struct MixedLogSplitter: ~Copyable {
 /// Clusters are distinct if their member lists are disjoint, or if they use the same addresses in sibling directories.
 /// A run analyses one cluster, since the same service may be registered in several. The others are reported so that the
 /// user can analyse them separately.
-enum ClusterSeparation {
+enum LargestClusterSelector {
   /// The minimum number of nodes that count as a separate cluster.
   ///
   /// One is not enough, because an isolated node also has a member list of its own.

@@ -123,7 +123,9 @@ struct SegmentMerger {
         let isShared = isSecond || spans[..<at].contains { $0.contains(record.timestamp) }
         pieces[all[at]].record(
           place, isShared: isShared, isRepeat: isSecond || earlier.contains(hash))
-        if spans[(at + 1)...].contains(where: { $0.contains(record.timestamp) }) { own.append(hash) }
+        if spans[(at + 1)...].contains(where: { $0.contains(record.timestamp) }) {
+          own.append(hash)
+        }
         return true
       }
       goToNext()
@@ -162,7 +164,8 @@ struct SegmentMerger {
       // A sorted access log lists the requests host by host.
       let isOfOther =
         !piece.isRepeating
-        && !(isAmongOthers && log.kind == .access && log.isNamed && piece.stretch.position.file == 0)
+        && !(isAmongOthers && log.kind == .access && log.isNamed
+          && piece.stretch.position.file == 0)
         && own[..<index].contains { SegmentMerger.isFromOtherNode($0.stretch, piece.stretch) }
       if index == 0 || piece.isRepeating || isOfOther
         || !goesOn(own[index - 1].stretch, in: piece.stretch)
@@ -180,7 +183,8 @@ struct SegmentMerger {
     let shares = log.stream.files.indices.map { file in
       let before = marks.last { $0.place.file < file } ?? marks[0]
       let inside = marks.filter { $0.place.file == file }.map { ($0.share, $0.place.line) }
-      return LineToLogMap([(before.share, 1)] + inside, of: log.stream.files[file].readOptions.share)
+      return LineToLogMap(
+        [(before.share, 1)] + inside, of: log.stream.files[file].readOptions.share)
     }
     for share in used.sorted() {
       var one = log

@@ -47,7 +47,7 @@ enum SourceClassifier {
         // Lines are compared only where the names suggest it, since that may read far.
         return other.found.name.hasPrefix(one.found.name) && one.sharesLines(with: other)
       }
-      ClusterSeparation.leaveOutOthers(&nodes, &discovery)
+      LargestClusterSelector.leaveOutOthers(&nodes, &discovery)
     }
     nodes = nodes.flatMap { mergingSegments($0, firstPass, &discovery) }
     // Append a number to duplicate node names.
@@ -72,7 +72,8 @@ enum SourceClassifier {
   ) -> [ClassifiedNode] {
     var node = given
     let merger = SegmentMerger(
-      node.logs, tangled: firstPass.unorderedFiles, known: firstPass.setForward[node.found.name] ?? [])
+      node.logs, tangled: firstPass.unorderedFiles,
+      known: firstPass.setForward[node.found.name] ?? [])
     discovery.skip(merger.repeats, of: node.found.name, .repeated)
     node.logs = merger.logs
     // With several logs, it is unknown which segments belong to the same node.

@@ -7,7 +7,7 @@ import Analysis
 struct MixedNodesCheck {
   /// Tracks the address that one kind of line gives as the logging node's own, since rapid changes reveal several
   /// nodes.
-  private struct OwnAddresses {
+  private struct OwnAddressTracker {
     private var last: (address: UInt64, stamp: Int64)?
     /// How often the address changed within `windowMs`.
     private(set) var changes = 0
@@ -31,8 +31,8 @@ struct MixedNodesCheck {
   ///
   /// Only the start of a log is sampled, except for the Raft log, which is small.
   private var remainingRecords = 4_000
-  private var raft = OwnAddresses()
-  private var distro = OwnAddresses()
+  private var raft = OwnAddressTracker()
+  private var distro = OwnAddressTracker()
   /// The time at which each client connected, by the hash of its id.
   private var connected: [UInt64: Int64] = [:]
   private var connects = 0
@@ -51,7 +51,8 @@ struct MixedNodesCheck {
     for record in batch.records
     where record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp) {
       observe(
-        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.timestamp)
+        buffer.extracting(Int(record.message.start)..<Int(record.message.end)), at: record.timestamp
+      )
       if kind != .alipayJraft { remainingRecords -= 1 }
       if isMixed || remainingRecords == 0 { return }
     }

@@ -32,7 +32,9 @@ struct AdaptiveWait {
   /// Returns true if it increased `wait`, given the number of late records so far and their longest delay in ms.
   ///
   /// One occasion may be chance, so the wait increases only on the second.
-  mutating func increaseIfNeeded(records: Int, latest: Int64, wait present: Int64, now: Int64) -> Bool {
+  mutating func increaseIfNeeded(records: Int, latest: Int64, wait present: Int64, now: Int64)
+    -> Bool
+  {
     guard records > count else { return false }
     count = records
     if now - last >= AdaptiveWait.occasion { times += 1 }
@@ -88,7 +90,7 @@ struct LateRecords: Sendable {
 /// is ignored as long as the logs have a more plausible time.
 ///
 /// All values are in ms, and timestamps are UTC.
-struct LogClock {
+struct LogTimeEstimator {
   /// How far a timestamp may be ahead of the expected time and still be trusted without confirmation, in ms.
   static let maxJumpMs: Int64 = 10 * 60_000
 
@@ -99,7 +101,9 @@ struct LogClock {
 
   /// Initialises the clock from the newest timestamp of each existing log.
   mutating func begin(_ stamps: [Int64], now: Int64, wall: Int64?) {
-    let past = stamps.filter { stamp in wall.map { stamp <= $0 + LogClock.maxJumpMs } ?? true }
+    let past = stamps.filter { stamp in
+      wall.map { stamp <= $0 + LogTimeEstimator.maxJumpMs } ?? true
+    }
     newest = (past.max() ?? stamps.max()).map { ($0, now) }
     unconfirmed = nil
   }
@@ -113,13 +117,15 @@ struct LogClock {
       return
     }
     guard stamp > expected else { return }
-    let isNearWall = wall.map { abs(stamp - $0) <= LogClock.maxJumpMs } ?? false
-    if stamp - expected <= LogClock.maxJumpMs || isNearWall {
+    let isNearWall = wall.map { abs(stamp - $0) <= LogTimeEstimator.maxJumpMs } ?? false
+    if stamp - expected <= LogTimeEstimator.maxJumpMs || isNearWall {
       newest = (stamp, now)
       return
     }
-    let isOfTheFuture = wall.map { stamp > $0 && expected <= $0 + LogClock.maxJumpMs } ?? false
-    guard !isOfTheFuture, let other = unconfirmed, abs(stamp - other) <= LogClock.maxJumpMs else {
+    let isOfTheFuture =
+      wall.map { stamp > $0 && expected <= $0 + LogTimeEstimator.maxJumpMs } ?? false
+    guard !isOfTheFuture, let other = unconfirmed, abs(stamp - other) <= LogTimeEstimator.maxJumpMs
+    else {
       unconfirmed = stamp
       return
     }

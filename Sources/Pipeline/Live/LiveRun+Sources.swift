@@ -70,7 +70,8 @@ extension LiveRun {
         run: SourceProcessor(
           id: id, node: number, kind: verdict.kind, plan: patterns, readSize: plan.readSize,
           redacts: plan.redacts),
-        node: node, isDemultiplexed: stream.isDemultiplexed, lastGrowth: now, isDecided: verdict.isFinal,
+        node: node, isDemultiplexed: stream.isDemultiplexed, lastGrowth: now,
+        isDecided: verdict.isFinal,
         probedCount: follow.byteCount(id)))
     if !hasCaughtUp, plan.asksForEnd {
       sources[sources.count - 1].end = stream.files.compactMap { $0.lastTimestamp() }.max()
@@ -109,7 +110,9 @@ extension LiveRun {
         start(index)
       }
     }
-    return sources.contains { $0.run.node.isNone && (!$0.isDemultiplexed || $0.run.kind != .unknown) }
+    return sources.contains {
+      $0.run.node.isNone && (!$0.isDemultiplexed || $0.run.kind != .unknown)
+    }
   }
 }
 
@@ -165,7 +168,7 @@ extension LiveRun {
       troubles: troubles, skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
-    return facts.report(CitedTexts(readBack: readBack, kept: textCache))
+    return facts.report(CachingEvidenceLoader(readBack: readBack, kept: textCache))
   }
 
   /// The number of records that arrived after the analysis had stopped waiting and moved past their time.

@@ -31,7 +31,7 @@ package struct LiveRun: ~Copyable {
   private var configured: Set<String> = []
   var troubles: [InputError] = []
   private var wait: Int64 { analyzer.timeline.wait }
-  private var clock = LogClock()
+  private var clock = LogTimeEstimator()
   /// Indices of the sources that the last poll did not read to the end.
   private var unread: Set<Int> = []
   /// Whether the content that existed at startup has been read.
@@ -45,14 +45,15 @@ package struct LiveRun: ~Copyable {
   private var lateness = AdaptiveWait()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
-  let textCache = CitedTexts.TextCache()
+  let textCache = CachingEvidenceLoader.TextCache()
 
   /// Discovers the sources; the first `poll` reads their existing content.
   ///
   /// `begins` holds the start times of an earlier run whose findings should be reproduced; nil uses `plan.lookback`.
   /// `input` and `nodes` are carried over when the analysis restarts.
   package init(
-    _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil, begins: [String: Int64]? = nil,
+    _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil,
+    begins: [String: Int64]? = nil,
     input: SpooledInput? = nil, nodes: [String] = []
   ) {
     self.plan = plan
@@ -118,7 +119,8 @@ package struct LiveRun: ~Copyable {
   ///
   /// The poll that follows a restart may not restart again, even if the sources changed in between.
   mutating func poll(
-    _ moment: PollTime, written: Set<Path>? = nil, isLast: Bool, mayRestart mayBeginAnew: Bool = true,
+    _ moment: PollTime, written: Set<Path>? = nil, isLast: Bool,
+    mayRestart mayBeginAnew: Bool = true,
     isPressed: () -> Bool
   ) -> Bool {
     let now = moment.now
@@ -219,7 +221,9 @@ package struct LiveRun: ~Copyable {
 
   /// Reads every grown source to its current end, the most lagging one first, to keep few events buffered.
   private mutating func readAll(_ moment: PollTime, _ isPressed: () -> Bool) {
-    while let index = unread.min(by: { (newestTimestamp($0), $0) < (newestTimestamp($1), $1) }), !isPressed() {
+    while let index = unread.min(by: { (newestTimestamp($0), $0) < (newestTimestamp($1), $1) }),
+      !isPressed()
+    {
       let source = sources[index]
       unsafe source.run.reader.read(into: chunk) { (free) -> ReadResult in
         unsafe follow.read(source.run.id, into: free)
@@ -262,7 +266,9 @@ package struct LiveRun: ~Copyable {
     updateClock(index, from: newest, moment)
     sources[index].lastGrowth = now
     guard source.isDemultiplexed, source.newest > newest else { return }
-    if newest == Record.noTimestamp || source.newest - newest > 1_000 + 2 * (now - source.lastGrowth) {
+    if newest == Record.noTimestamp
+      || source.newest - newest > 1_000 + 2 * (now - source.lastGrowth)
+    {
       sources[index].catchesUpUntil = now + LiveRun.pause
     }
   }
@@ -277,7 +283,7 @@ package struct LiveRun: ~Copyable {
   /// Returns the latest time up to which events may be analysed, so that a fast clock cannot make other records late.
   private func maxWatermark(_ moment: PollTime) -> Int64 {
     let time = hasCaughtUp ? clock.time(now: moment.now) : moment.wall
-    return time.map { $0 + LogClock.maxJumpMs } ?? Int64.max
+    return time.map { $0 + LogTimeEstimator.maxJumpMs } ?? Int64.max
   }
 
   private func newestTimestamp(_ index: Int) -> Int64 { sources[index].newest }

@@ -250,7 +250,9 @@ final class FileSource: @unchecked Sendable {
 
   /// Reads and scans the next chunk, and finishes the source at the end of its files.
   func read(into scannedChunk: ScannedChunk) {
-    unsafe run.reader.read(into: scannedChunk) { (free) -> ReadResult in unsafe bytes.read(into: free) }
+    unsafe run.reader.read(into: scannedChunk) { (free) -> ReadResult in
+      unsafe bytes.read(into: free)
+    }
     if case .end = scannedChunk.outcome { run.reader.finish(into: scannedChunk) }
     scannedChunk.fromDisk = bytes.diskBytesRead
   }

@@ -224,7 +224,7 @@ extension RecordRereader: EvidenceLoader {
 ///
 /// The texts are cached for the next report, because files get deleted, and because a wrapped or compressed file must
 /// be read from the start to quote one record.
-struct CitedTexts: EvidenceLoader {
+struct CachingEvidenceLoader: EvidenceLoader {
   final class TextCache: Sendable {
     fileprivate let held = Mutex<(texts: [RecordRef: [UInt8]], bytes: Int)>(([:], 0))
   }
@@ -237,7 +237,9 @@ struct CitedTexts: EvidenceLoader {
 
   func texts(_ refs: [RecordRef]) -> [[UInt8]?] {
     kept.held.withLock { held in
-      if held.texts.count > Self.cacheLimit.records || held.bytes > Self.cacheLimit.bytes { held = ([:], 0) }
+      if held.texts.count > Self.cacheLimit.records || held.bytes > Self.cacheLimit.bytes {
+        held = ([:], 0)
+      }
       let missing = refs.filter { held.texts[$0] == nil }
       for (ref, text) in zip(missing, readBack.read(missing)) {
         held.texts[ref] = text

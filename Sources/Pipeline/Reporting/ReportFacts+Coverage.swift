@@ -30,7 +30,9 @@ extension ReportFacts {
     let files = skipped.filter { $0.reason == .older }.map(\.file)
     guard let first = files.compactMap(\.firstTimestamp).min() else { return nil }
     // Live reports are built every few seconds, so they read the end of the newest file only.
-    let last = files.filter { !$0.isEncoded }.max { ($0.firstTimestamp ?? 0) < ($1.firstTimestamp ?? 0) }
+    let last = files.filter { !$0.isEncoded }.max {
+      ($0.firstTimestamp ?? 0) < ($1.firstTimestamp ?? 0)
+    }
     let ends = (countsSkipped ? files : last.map { [$0] } ?? []).compactMap { $0.lastTimestamp() }
     return Report.Interval(from: first, to: ends.max() ?? first)
   }

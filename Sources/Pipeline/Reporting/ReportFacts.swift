@@ -73,7 +73,8 @@ struct ReportFacts {
     base.inputProblems.sort { ($0.source, $0.message.en) < ($1.source, $1.message.en) }
     base.notEvaluable = notEvaluable()
     base.actualLogRange = otherTime()
-    var reportBuilder = ReportBuilder(clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
+    var reportBuilder = ReportBuilder(
+      clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     reportBuilder.faults = lines { $0.declaredError != nil }
     reportBuilder.examples = unmatched.examples
     reportBuilder.since = instant(plan.since)
@@ -91,11 +92,15 @@ struct ReportFacts {
       operationResults = []
     }
     var standing =
-      analyzer.detectors.standing(at: now).map(downgradedIfAmbiguous) + evidenceFindings() + clockFindings()
+      analyzer.detectors.standing(at: now).map(downgradedIfAmbiguous) + evidenceFindings()
+      + clockFindings()
     if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
-    var report = reportBuilder.build(operationResults: operationResults, standing: standing, texts: texts)
+    var report = reportBuilder.build(
+      operationResults: operationResults, standing: standing, texts: texts)
     if !rejected.allowsComparingNodes {
-      (report.nodeProblems, report.unresolvedIssues, report.sync, report.shutdown) = ([], [], [], nil)
+      (report.nodeProblems, report.unresolvedIssues, report.sync, report.shutdown) = (
+        [], [], [], nil
+      )
     }
     return report
   }
@@ -269,10 +274,12 @@ struct ReportFacts {
       }
       let crowd = run.reader.crowdedOut.records
       if crowd > 0 {
-        made.append(.init(file, .crowded, ["records": crowd, "most": SourceReader.maxRecordsPerSecond]))
+        made.append(
+          .init(file, .crowded, ["records": crowd, "most": SourceReader.maxRecordsPerSecond]))
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
-      if run.kind.isServerLog, unknown >= ReportFacts.minUnknownRecords, 2 * unknown > run.tally.records,
+      if run.kind.isServerLog, unknown >= ReportFacts.minUnknownRecords,
+        2 * unknown > run.tally.records,
         !run.timestamps.isMostlyUnread
       {
         made.append(
@@ -325,7 +332,9 @@ extension ReportFacts {
       }
       for span in spans where span.first < since && span.last > until {
         let stamps = since + span.ahead...until + span.ahead
-        if span.file.isStandardInput || RawRecordReader.hasRecord(stamps, in: span.file) { return nil }
+        if span.file.isStandardInput || RawRecordReader.hasRecord(stamps, in: span.file) {
+          return nil
+        }
       }
     }
     let zone = analyzer.timeline.zones(of: NodeID(1)).first
@@ -341,9 +350,11 @@ extension ReportFacts {
       let zone = Int64(analyzer.timeline.zones(of: node).first?.minutes ?? plan.machineZone)
       let clock = Int64(analyzer.timeline.latestClock(of: node)?.applied ?? 0)
       let ahead = zone * 60_000 + clock
-      return source.run.coverage.files.filter { $0.counts.firstTimestamp != Record.noTimestamp }.map {
+      return source.run.coverage.files.filter { $0.counts.firstTimestamp != Record.noTimestamp }.map
+      {
         (
-          source.files[Int($0.file)], $0.counts.firstTimestamp - ahead, $0.counts.lastTimestamp - ahead,
+          source.files[Int($0.file)], $0.counts.firstTimestamp - ahead,
+          $0.counts.lastTimestamp - ahead,
           ahead
         )
       }

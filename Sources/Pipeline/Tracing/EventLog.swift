@@ -58,7 +58,7 @@ package final class EventLog {
 
   // MARK: events in timeline order
 
-  func observe(_ event: Event, clock: ClockBound?, zoneMinutes: Int, _ names: SymbolTable) {
+  func observe(_ event: Event, clock: ClockOffsetBounds?, zoneMinutes: Int, _ names: SymbolTable) {
     guard !event.kind.isPulse else { return }
     let source = Int(event.evidence.source.rawValue)
     // Must be called for every event: the watcher frees a record's entry at the record's last event.
@@ -87,7 +87,7 @@ package final class EventLog {
   }
 
   private func row(
-    _ event: Event, _ pattern: PatternIndex?, _ clock: ClockBound?, _ zoneMinutes: Int,
+    _ event: Event, _ pattern: PatternIndex?, _ clock: ClockOffsetBounds?, _ zoneMinutes: Int,
     _ names: SymbolTable
   ) -> EventRow {
     let facts = ResolvedEvent(event, names)

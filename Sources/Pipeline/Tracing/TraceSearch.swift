@@ -8,7 +8,7 @@ struct TraceSearch {
   let subject: TraceSubject
   let window: TimeWindow
   private(set) var rows: [Report.TraceRow] = []
-  /// The number of `trace` output lines dropped because of `TraceLog.maxRows`.
+  /// The number of `trace` output lines dropped because of `TraceEventCollector.maxRows`.
   private(set) var dropped = 0
 
   /// The `file:line` locations of records that are already in the trace.
@@ -62,7 +62,7 @@ struct TraceSearch {
           }
           if let run = runs.removeValue(forKey: kind) { self.count(run) }
           count += 1
-          guard count <= TraceLog.maxRows else { continue }
+          guard count <= TraceEventCollector.maxRows else { continue }
           runs[kind] = RepeatedLines(rowIndex: rows.count, last: record.timestamp)
           rows.append(row)
         }
@@ -70,7 +70,7 @@ struct TraceSearch {
       return true
     }
     for run in runs.values { self.count(run) }
-    dropped += max(0, count - TraceLog.maxRows)
+    dropped += max(0, count - TraceEventCollector.maxRows)
   }
 
   /// Prefixes the output line for a series of similar log lines with their count and end time.
@@ -96,7 +96,7 @@ struct TraceSearch {
   /// ones.
   func sorted() -> [Report.TraceRow] {
     let all = rows.sorted { ($0.at ?? .min, $0.node) < ($1.at ?? .min, $1.node) }
-    var kept = Array(all.prefix(TraceLog.maxRows))
+    var kept = Array(all.prefix(TraceEventCollector.maxRows))
     let missing = dropped + all.count - kept.count
     if missing > 0 { kept.append(.more(missing)) }
     return kept
@@ -104,7 +104,7 @@ struct TraceSearch {
 }
 
 /// Collects the events about one traced subject during a run.
-struct TraceLog: Sendable {
+struct TraceEventCollector: Sendable {
   let subject: TraceSubject
   private(set) var matcher: TraceMatcher
   private let window: TimeWindow
@@ -128,13 +128,15 @@ struct TraceLog: Sendable {
         event.at, local: event.written.milliseconds + Int64(zoneMinutes) * 60_000),
       matcher.matches(event, zoneMinutes: zoneMinutes, names)
     else { return nil }
-    if events.count < TraceLog.maxRows { events.append(event) } else { dropped += 1 }
+    if events.count < TraceEventCollector.maxRows { events.append(event) } else { dropped += 1 }
     guard subject.moment == nil else { return nil }
     return event.instance.isNone ? event.service : names.service(event.instance)
   }
 
   /// Returns one line of `trace` output per event, quoting the event's record.
-  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [Report.TraceRow] {
+  func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [Report
+    .TraceRow]
+  {
     let bytes = texts.texts(events.map(\.evidence))
     let rows = zip(events, bytes).map { event, record in
       var row = Report.TraceRow()
@@ -143,7 +145,7 @@ struct TraceLog: Sendable {
       row.log = event.log.name
       row.setText(record ?? [])
       row.evidence = "\(texts.file(event.evidence)):\(event.evidence.line)"
-      row.mark = TraceLog.mark(event)
+      row.mark = TraceEventCollector.mark(event)
       return row
     }
     return dropped > 0 ? rows + [.more(dropped)] : rows
@@ -198,7 +200,9 @@ extension Report.TraceRow {
 
   /// Sets the row's text and written timestamp from the first line of a record.
   mutating func setText(_ record: [UInt8]) {
-    let line = RecordExcerpt.text(record.span, limit: TraceLog.longest).text.prefix { $0 != "\n" }
+    let line = RecordExcerpt.text(record.span, limit: TraceEventCollector.longest).text.prefix {
+      $0 != "\n"
+    }
     let isDated = line.first?.isNumber == true && line.dropFirst(4).first == "-"
     let message = isDated ? String(line.dropFirst(24)) : String(line)
     written = Report.Evidence.timestamp(String(line))

@@ -4,16 +4,16 @@ import Reports
 /// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group or a client id.
 package struct TraceSubject: Sendable {
   package let text: String
-  let moment: TimeQuery?
-  let word: TraceWord
-  private let address: TraceAddress?
+  let moment: SearchedTimeRange?
+  let word: TraceWordMatcher
+  private let address: TraceAddressMatcher?
   /// Whether case-insensitive substring matches are accepted.
   let isPart: Bool
 
   /// A minute or second in the logs' local time, written as `[yyyy-MM-dd ]H:MM[:SS]`.
   ///
   /// Without a date it matches on every day.
-  struct TimeQuery: Sendable {
+  struct SearchedTimeRange: Sendable {
     var date: String?
     var seconds: Range<Int>
 
@@ -22,7 +22,7 @@ package struct TraceSubject: Sendable {
 
     init?(_ text: String) {
       let bytes = Array(text.utf8)[...]
-      guard let groups = TimeQuery.form.match(bytes) else { return nil }
+      guard let groups = SearchedTimeRange.form.match(bytes) else { return nil }
       let parts = groups.map { $0.map { String(decoding: bytes[$0], as: UTF8.self) } }
       let numbers = parts[2...].compactMap { $0.flatMap { Int($0) } }
       guard numbers[0] < 24, numbers.dropFirst().allSatisfy({ $0 < 60 }) else { return nil }
@@ -47,9 +47,9 @@ package struct TraceSubject: Sendable {
   private init(_ text: String, isPart: Bool) {
     self.text = text
     self.isPart = isPart
-    moment = TimeQuery(text)
-    word = TraceWord(text, isPart: isPart)
-    address = TraceAddress(text)
+    moment = SearchedTimeRange(text)
+    word = TraceWordMatcher(text, isPart: isPart)
+    address = TraceAddressMatcher(text)
   }
 
   /// The same subject with substring matching, used if no name matches exactly.
@@ -57,7 +57,9 @@ package struct TraceSubject: Sendable {
 
   /// Whether a record's text or timestamp matches the subject.
   func isIn(_ record: Record, _ buffer: UnsafeRawBufferPointer) -> Bool {
-    if let moment { return record.timestamp != Record.noTimestamp && moment.holds(record.timestamp) }
+    if let moment {
+      return record.timestamp != Record.noTimestamp && moment.holds(record.timestamp)
+    }
     let bytes = unsafe UnsafeRawBufferPointer(
       rebasing: buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
     return unsafe word.isIn(bytes) || address?.isIn(bytes) == true
@@ -86,7 +88,7 @@ package struct TraceSubject: Sendable {
 ///     10.0.1.21    whole word: in 10.0.1.21:8080 and 1795390171055_10.0.1.21_38766, not in 10.0.1.210
 ///     orders       whole word: in DEFAULT_GROUP%40%40orders, not in orders-v2
 ///     helloserv    substring:  in providers:com.example.HelloService::, in any case
-struct TraceWord: Sendable {
+struct TraceWordMatcher: Sendable {
   private let bytes: [UInt8]
   /// The characters that join two words into one name, such as `.` and `-`.
   private let joints: [UInt8]
@@ -156,8 +158,8 @@ struct TraceWord: Sendable {
 }
 
 /// Matches an `ip:port` whose parts are logged separately: `port=8080&…&ip=10.0.1.21`, `"ip":"10.0.1.21","port":8080`.
-struct TraceAddress: Sendable {
-  private let ip: TraceWord
+struct TraceAddressMatcher: Sendable {
+  private let ip: TraceWordMatcher
   private let port: LineExpression
 
   /// The maximum distance between the IP and the port, in bytes, since one line may list many instances.
@@ -169,7 +171,7 @@ struct TraceAddress: Sendable {
     else { return nil }
     let port = text[text.index(after: colon)...]
     guard !port.isEmpty, port.utf8.allSatisfy(\.isDigit) else { return nil }
-    ip = TraceWord(String(text[..<colon]))
+    ip = TraceWordMatcher(String(text[..<colon]))
     // The separators between key and number may be percent-encoded: %22 and %3A.
     self.port = LineExpression(known: #"(?s).*?port(?:%..|[=:" ])*+\#(port)(?!\d)"#)
   }
@@ -179,8 +181,8 @@ struct TraceAddress: Sendable {
   func isIn(_ text: UnsafeRawBufferPointer) -> Bool {
     var start = 0
     while let at = unsafe ip.first(in: text, from: start) {
-      let from = max(0, at - TraceAddress.near)
-      let near = unsafe Array(text[from..<min(text.count, at + TraceAddress.near)])
+      let from = max(0, at - TraceAddressMatcher.near)
+      let near = unsafe Array(text[from..<min(text.count, at + TraceAddressMatcher.near)])
       if port.match(near[...]) != nil { return true }
       start = at + 1
     }
@@ -271,7 +273,7 @@ struct TraceMatcher: Sendable {
 struct TraceSubjectFilter: TraceFilter {
   private var matchers: [TraceMatcher]
 
-  init(_ traces: [TraceLog]) { matchers = traces.map(\.matcher) }
+  init(_ traces: [TraceEventCollector]) { matchers = traces.map(\.matcher) }
 
   mutating func first(
     _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ names: SymbolTable

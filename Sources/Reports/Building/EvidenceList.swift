@@ -39,7 +39,8 @@ struct EvidenceList {
   mutating func addExample(_ ref: RecordRef, of node: NodeID) { examples.append((ref, node, nil)) }
 
   /// Sorts and numbers the cited records.
-  mutating func assignNumbers(_ texts: some EvidenceLoader, nodeNames: [String]) -> Report.Citations {
+  mutating func assignNumbers(_ texts: some EvidenceLoader, nodeNames: [String]) -> Report.Citations
+  {
     citations.sort { (a: Citation, b: Citation) in
       if a.at != b.at { return a.at < b.at }
       if a.node != b.node { return a.node < b.node }

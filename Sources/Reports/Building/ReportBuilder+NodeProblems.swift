@@ -23,11 +23,13 @@ extension ReportBuilder {
     // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = one.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
     let (words, places) = (Wording.words(one), placeholders(one, names))
-    let lacking = (!one.isOver && one.blocksSync ? clusterState.missingInstances(at: clusterState.closing) : []).map {
-      Report.MissingInstance(
-        nodes: nodes($0.nodes),
-        subject: subject($0.service, $0.instance, $0.client, persistent: nil))
-    }
+    let lacking =
+      (!one.isOver && one.blocksSync ? clusterState.missingInstances(at: clusterState.closing) : [])
+      .map {
+        Report.MissingInstance(
+          nodes: nodes($0.nodes),
+          subject: subject($0.service, $0.instance, $0.client, persistent: nil))
+      }
     let advice = one.kind == .portClosed && !one.isOver ? [WordingTask.openPort.text] : words.advice
     return Report.NodeProblem(
       id: id("d-", identity(first)), kind: one.kind.rawValue, nodes: names,

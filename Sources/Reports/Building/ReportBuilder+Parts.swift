@@ -158,7 +158,9 @@ extension ReportBuilder {
       isOld: finding.logged?.isOld == true, lost: finding.logged?.lost)
   }
 
-  private func placeholders(_ finding: Finding, _ subject: Report.Subject, _ roles: Report.NodeRoles)
+  private func placeholders(
+    _ finding: Finding, _ subject: Report.Subject, _ roles: Report.NodeRoles
+  )
     -> [String: Report.Text]
   {
     func named(_ node: String?, else other: Report.Text) -> Report.Text {

@@ -4,7 +4,8 @@ import Analysis
 extension ReportBuilder {
   /// Keeps the histories of instances that `trace` asked for or whose visibility changed between `--since` and
   /// `--until`.
-  func inSpan(_ strips: [VisibilityHistory.InstanceHistory]) -> [VisibilityHistory.InstanceHistory] {
+  func inSpan(_ strips: [VisibilityHistory.InstanceHistory]) -> [VisibilityHistory.InstanceHistory]
+  {
     guard since != nil || until != nil else { return strips }
     return strips.filter { one in
       one.filterIndex != nil
@@ -16,10 +17,13 @@ extension ReportBuilder {
 
   /// Converts visibility histories to the report's timelines.
   func timelines(
-    _ strips: [VisibilityHistory.InstanceHistory], _ operationResults: [OperationResult], _ disturbances: [NodeProblem]
+    _ strips: [VisibilityHistory.InstanceHistory], _ operationResults: [OperationResult],
+    _ disturbances: [NodeProblem]
   ) -> [Report.Timeline] {
     var about: [ServiceHostKey: [OperationResult]] = [:]
-    for one in strips { about[ServiceHostKey(service: one.subject.service, host: one.subject.host)] = [] }
+    for one in strips {
+      about[ServiceHostKey(service: one.subject.service, host: one.subject.host)] = []
+    }
     for operationResult in operationResults {
       let operation = operationResult.operation
       let own = serviceHostKey(operation.service, operation.instance, operation.client)
@@ -28,7 +32,8 @@ extension ReportBuilder {
     }
     return strips.map {
       timeline(
-        $0, about[ServiceHostKey(service: $0.subject.service, host: $0.subject.host)] ?? [], disturbances)
+        $0, about[ServiceHostKey(service: $0.subject.service, host: $0.subject.host)] ?? [],
+        disturbances)
     }
   }
 
@@ -38,7 +43,9 @@ extension ReportBuilder {
     var host: NameID
   }
 
-  private func serviceHostKey(_ service: ServiceID, _ instance: InstanceID, _ client: ClientID) -> ServiceHostKey {
+  private func serviceHostKey(_ service: ServiceID, _ instance: InstanceID, _ client: ClientID)
+    -> ServiceHostKey
+  {
     let names = clusterState.names
     let host = instance.isNone ? names.ip(client) : names.ip(instance)
     return ServiceHostKey(service: service, host: host)
@@ -46,7 +53,8 @@ extension ReportBuilder {
 
   /// Builds one instance's timeline from its history and the operations that may concern its service and host.
   private func timeline(
-    _ one: VisibilityHistory.InstanceHistory, _ operationResults: [OperationResult], _ disturbances: [NodeProblem]
+    _ one: VisibilityHistory.InstanceHistory, _ operationResults: [OperationResult],
+    _ disturbances: [NodeProblem]
   ) -> Report.Timeline {
     var made = Report.Timeline()
     let names = clusterState.names
@@ -72,7 +80,9 @@ extension ReportBuilder {
         }
       }
       for span in periodsWithoutPush(node, one.subject, operationResults) {
-        stretches = ReportBuilder.markingUnknown(span, VisibilityHistory.UnknownReason.noPush.text, in: stretches) {
+        stretches = ReportBuilder.markingUnknown(
+          span, VisibilityHistory.UnknownReason.noPush.text, in: stretches
+        ) {
           $0.state == .shown
         }
       }
@@ -95,12 +105,16 @@ extension ReportBuilder {
   /// The periods in which the instance should not be listed: from each removal or offline until it was restored.
   ///
   /// A client that deregisters and registers again is normal, unless a rule reports it.
-  private func removalPeriods(_ one: VisibilityHistory.InstanceHistory, _ operationResults: [OperationResult]) -> [Report.Interval] {
+  private func removalPeriods(
+    _ one: VisibilityHistory.InstanceHistory, _ operationResults: [OperationResult]
+  ) -> [Report.Interval] {
     let own = operationResults.filter { isAbout($0.operation, one.subject) }
       .sorted { $0.operation.span?.from ?? .distantPast < $1.operation.span?.from ?? .distantPast }
     var away: [Report.Interval] = []
     for (place, operationResult) in own.enumerated() where operationResult.operation.kind.hides {
-      guard let span = operationResult.operation.span, !operationResult.operation.missesKind else { continue }
+      guard let span = operationResult.operation.span, !operationResult.operation.missesKind else {
+        continue
+      }
       let next = own[(place + 1)...].first {
         $0.operation.kind == .online && $0.operation.status < 400
       }
@@ -109,7 +123,9 @@ extension ReportBuilder {
         .compactMap { $0.operation.span?.from }.filter { $0 > span.to }.min()
       var end = [next?.operation.span?.from, perhaps].compactMap { $0 }.min()
       if operationResult.operation.kind != .offline, operationResult.operation.status < 400,
-        !operationResult.findings.contains(where: { ReportBuilder.reappearanceRules.contains($0.rule) })
+        !operationResult.findings.contains(where: {
+          ReportBuilder.reappearanceRules.contains($0.rule)
+        })
       {
         let back = one.steps.values.compactMap { steps in
           steps.indices.dropFirst().first {
@@ -140,21 +156,27 @@ extension ReportBuilder {
       }
   }
 
-  private func isAbout(_ operation: Operation, _ subject: VisibilityHistory.TrackedInstance) -> Bool {
+  private func isAbout(_ operation: Operation, _ subject: VisibilityHistory.TrackedInstance) -> Bool
+  {
     isAbout(operation.service, operation.instance, operation.client, subject)
   }
 
   private func isAbout(
-    _ service: ServiceID, _ instance: InstanceID, _ client: ClientID, _ subject: VisibilityHistory.TrackedInstance
+    _ service: ServiceID, _ instance: InstanceID, _ client: ClientID,
+    _ subject: VisibilityHistory.TrackedInstance
   ) -> Bool {
     guard service == subject.service else { return false }
-    guard !instance.isNone else { return !client.isNone && clusterState.names.ip(client) == subject.host }
+    guard !instance.isNone else {
+      return !client.isNone && clusterState.names.ip(client) == subject.host
+    }
     let address = clusterState.names.address(instance)
     return subject.address.isNone
       ? clusterState.names.ip(address) == subject.host : address == subject.address
   }
 
-  private func stretches(_ steps: [VisibilityHistory.VisibilityChange]?, of node: NodeID) -> [Report.Timeline.VisibilityPeriod] {
+  private func stretches(_ steps: [VisibilityHistory.VisibilityChange]?, of node: NodeID) -> [Report
+    .Timeline.VisibilityPeriod]
+  {
     guard let steps, !steps.isEmpty else {
       // The node logged nothing about the service, so it had no instance, provided that its naming log was read.
       let hasNamingLog = clusterState.begin(of: .namingServer, on: node) < .distantFuture
@@ -173,7 +195,8 @@ extension ReportBuilder {
   /// Periods in which the node's last pushed list may be stale, because it is unknown whether a change reached the
   /// node.
   private func unconfirmed(
-    _ node: NodeID, _ subject: VisibilityHistory.TrackedInstance, _ operationResults: [OperationResult]
+    _ node: NodeID, _ subject: VisibilityHistory.TrackedInstance,
+    _ operationResults: [OperationResult]
   ) -> [(ClosedRange<Instant>, VisibilityHistory.UnknownReason)] {
     operationResults.compactMap { operationResult in
       let operation = operationResult.operation
@@ -196,7 +219,8 @@ extension ReportBuilder {
   ///
   /// Only pushes reveal that state, so each period lasts until the instance is put online.
   private func periodsWithoutPush(
-    _ node: NodeID, _ subject: VisibilityHistory.TrackedInstance, _ operationResults: [OperationResult]
+    _ node: NodeID, _ subject: VisibilityHistory.TrackedInstance,
+    _ operationResults: [OperationResult]
   ) -> [ClosedRange<Instant>] {
     guard clusterState.lastDelivered(of: subject.service, on: node) < 0,
       !clusterState.state(of: node).isV1(at: clusterState.now)
@@ -234,7 +258,8 @@ extension ReportBuilder {
 
   /// Marks the parts of the periods that lie within `span` as unknown.
   private static func markingUnknown(
-    _ span: ClosedRange<Instant>, _ reason: Report.Text, in stretches: [Report.Timeline.VisibilityPeriod],
+    _ span: ClosedRange<Instant>, _ reason: Report.Text,
+    in stretches: [Report.Timeline.VisibilityPeriod],
     where isHidden: (Report.Timeline.VisibilityPeriod) -> Bool = { _ in true }
   ) -> [Report.Timeline.VisibilityPeriod] {
     let from = span.lowerBound.milliseconds

@@ -5,7 +5,8 @@ extension ReportBuilder {
   /// Converts an unresolved issue for the report.
   ///
   /// `problems` are the sources of `report.nodeProblems`, in the same order.
-  func unresolvedIssue(_ one: UnresolvedIssue, _ problems: [NodeProblem]) -> Report.UnresolvedIssue {
+  func unresolvedIssue(_ one: UnresolvedIssue, _ problems: [NodeProblem]) -> Report.UnresolvedIssue
+  {
     var made = Report.UnresolvedIssue(
       kind: one.kind.rawValue, reason: one.reason.rawValue, isCertain: one.isCertain,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
@@ -45,7 +46,9 @@ extension ReportBuilder {
     return made
   }
 
-  private func placeholders(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> [String: Report.Text] {
+  private func placeholders(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> [String:
+    Report.Text]
+  {
     let isEverywhere = one.nodes.count == clusterState.nodeCount && clusterState.nodeCount > 1
     let candidates = one.candidates.map { describe(subject($0)).en }
     return [
@@ -76,7 +79,8 @@ extension ReportBuilder {
     let usable = (one.nodes + clusterState.allNodes).filter { node in
       guard !blocked.contains(node) else { return false }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
-      guard api(of: node) != .v3, let owner = clusterState.owner(of: one.subject.instance, seenBy: node)
+      guard api(of: node) != .v3,
+        let owner = clusterState.owner(of: one.subject.instance, seenBy: node)
       else { return true }
       return !blocked.contains(owner)
     }
@@ -85,7 +89,8 @@ extension ReportBuilder {
   }
 
   private func addCommand(
-    to made: inout Report.UnresolvedIssue, _ words: inout Wording.ProblemTexts, for one: UnresolvedIssue,
+    to made: inout Report.UnresolvedIssue, _ words: inout Wording.ProblemTexts,
+    for one: UnresolvedIssue,
     through target: NodeID
   ) {
     guard one.asked == .offline || one.asked == .delete else { return }
@@ -120,7 +125,9 @@ extension ReportBuilder {
     {
       return .v3
     }
-    let isV1 = version?.has(.instancesApart) == false || clusterState.state(of: node).isV1(at: clusterState.now)
+    let isV1 =
+      version?.has(.instancesApart) == false
+      || clusterState.state(of: node).isV1(at: clusterState.now)
     return isV1 ? .v1KeepingWeight : .v1
   }
 }

@@ -53,7 +53,8 @@ package struct ReportBuilder {
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
     let settled = LoggedErrorRules.settled(
-      standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings), clusterState)
+      standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings),
+      clusterState)
     let standing = settled.findings
     report.harmless = (report.harmless + faults.filter { settled.excused.contains($0.pattern) })
       .sorted { $0.pattern < $1.pattern }
@@ -100,14 +101,18 @@ package struct ReportBuilder {
     // An instance that was removed is not missing on the nodes that applied the removal.
     let removed = report.unresolvedIssues.filter(\.isLag).map(\.subject)
     for index in report.nodeProblems.indices {
-      report.nodeProblems[index].missingInstances.removeAll { removed.contains(where: $0.subject.isSame) }
+      report.nodeProblems[index].missingInstances.removeAll {
+        removed.contains(where: $0.subject.isSame)
+      }
     }
     report.timelines = timelines(strips, operationResults, disturbances)
     if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
     report.shutdown = clusterState.shutdown?.milliseconds
     report.gaveUpStarting = clusterState.gaveUpStarting
     report.starting = clusterState.allNodes.compactMap { node in
-      clusterState.state(of: node).unfinishedStart.map { (nodeNames[Int(node.rawValue)], $0.milliseconds) }
+      clusterState.state(of: node).unfinishedStart.map {
+        (nodeNames[Int(node.rawValue)], $0.milliseconds)
+      }
     }
     for node in clusterState.allNodes {
       report.lastStarts[nodeNames[Int(node.rawValue)]] =
@@ -156,7 +161,9 @@ package struct ReportBuilder {
   }
 
   /// Converts the operations at the given indices, sorted by request time and then by id.
-  private mutating func operations(_ listed: [Int], _ all: [OperationResult], _ problems: [NodeProblem])
+  private mutating func operations(
+    _ listed: [Int], _ all: [OperationResult], _ problems: [NodeProblem]
+  )
     -> [Report.Operation]
   {
     let keyed = listed.map { place in
@@ -170,7 +177,9 @@ package struct ReportBuilder {
   /// Registers the evidence of findings and operations.
   ///
   /// The first record of each is registered first, so that it survives if the list is truncated.
-  private mutating func cite(_ listed: [Int], _ operationResults: [OperationResult], _ findings: [Finding]) {
+  private mutating func cite(
+    _ listed: [Int], _ operationResults: [OperationResult], _ findings: [Finding]
+  ) {
     for finding in findings {
       if let first = finding.opener ?? finding.evidence.first { evidence.cite(first) }
     }

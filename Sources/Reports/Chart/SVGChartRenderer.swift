@@ -156,11 +156,14 @@ enum SVGChartRenderer {
   }
 
   private static func legend(_ words: Localizer) -> String {
-    let shapes: [(String, any WordingTopic)] = [
+    let shapes: [(String, any LocalizedMessage)] = [
       (#"<rect class="shown" width="24" height="10"/>"#, TimelineChart.BarStyle.shown),
       (#"<rect class="wrong" width="24" height="10"/>"#, TimelineChart.BarStyle.wrong),
       (#"<rect class="hidden" y="4" width="24" height="2"/>"#, TimelineChart.BarStyle.hidden),
-      (#"<rect class="unknown" x="1" y="2" width="22" height="6"/>"#, TimelineChart.BarStyle.unknown),
+      (
+        #"<rect class="unknown" x="1" y="2" width="22" height="6"/>"#,
+        TimelineChart.BarStyle.unknown
+      ),
       (#"<rect class="disturbed" width="24" height="10"/>"#, TimelineChart.BarStyle.disturbed),
       (#"<path class="mark" d="M7 0H17L12 9Z"/>"#, TimelineChart.MarkerSymbol.takenAway),
       (#"<path class="mark" d="M7 10H17L12 1Z"/>"#, TimelineChart.MarkerSymbol.broughtBack),

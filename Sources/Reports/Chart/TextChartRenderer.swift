@@ -17,7 +17,8 @@ struct TextChartRenderer {
     let longest = names.map { TextColumns.width(Escaping.visible($0)) }.max() ?? 0
     let margin = width >= 96 ? 22 : min(22, longest + 4)
     let cells = min(74, width - margin)
-    return TextChartRenderer(picture: picture, width: min(width, 100), margin: margin, cells: cells).lines
+    return TextChartRenderer(picture: picture, width: min(width, 100), margin: margin, cells: cells)
+      .lines
   }
 
   private var lines: [RichText] {
@@ -39,14 +40,18 @@ struct TextChartRenderer {
     let words = picture.words
     let strips = picture.rows.flatMap(\.strips)
     var shades: [TimelineChart.BarStyle] = picture.rows.isEmpty ? [] : [.shown, .wrong, .hidden]
-    if strips.contains(where: { self.symbols(of: $0).contains(TimelineChart.BarStyle.unknown.rawValue) }) {
+    if strips.contains(where: {
+      self.symbols(of: $0).contains(TimelineChart.BarStyle.unknown.rawValue)
+    }) {
       shades.append(.unknown)
     }
     if picture.nodes.contains(where: { !$0.bars.isEmpty }) { shades.append(.disturbed) }
     let key = shades.map { RichText(own: $0.rawValue + " ") + words($0) }
     let lines = key.packed("   ", width: width)
     guard strips.contains(where: { !$0.marks.isEmpty }) else { return lines }
-    let signs = TimelineChart.MarkerSymbol.allCases.map { RichText(own: $0.rawValue + " ") + words($0) }
+    let signs = TimelineChart.MarkerSymbol.allCases.map {
+      RichText(own: $0.rawValue + " ") + words($0)
+    }
     let all = signs.joined(separator: words.comma) + words.closingColon
     return lines + [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
   }
@@ -104,7 +109,8 @@ struct TextChartRenderer {
       let label = " \(bar.label.plainText) "
       let start = columnIndex(bar.from)
       let availableWidth = columnIndex(bar.to) - start + 1
-      guard label.utf8.allSatisfy({ $0 < 0x7F }), label.count > 2, label.count + 2 <= availableWidth else {
+      guard label.utf8.allSatisfy({ $0 < 0x7F }), label.count > 2, label.count + 2 <= availableWidth
+      else {
         continue
       }
       for (offset, letter) in label.enumerated() { signs[start + 1 + offset] = String(letter) }
@@ -113,7 +119,9 @@ struct TextChartRenderer {
   }
 
   /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
-  static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar]) -> TimelineChart.BarStyle {
+  static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar])
+    -> TimelineChart.BarStyle
+  {
     var best = TimelineChart.BarStyle.hidden
     var bestWeight: Int64 = 0
     let first = bars.partitioningIndex { $0.to > from }

@@ -128,7 +128,9 @@ struct ChartSelection {
   }
 
   /// Merges tracks that have the same states at nearly the same times, except those with an operation marker.
-  static func folded(_ strips: [TimelineChart.NodeTrack], in time: ClosedRange<Int64>) -> [TimelineChart.NodeTrack] {
+  static func folded(_ strips: [TimelineChart.NodeTrack], in time: ClosedRange<Int64>)
+    -> [TimelineChart.NodeTrack]
+  {
     strips.enumerated().grouped { place, strip in
       strip.marks.isEmpty ? fingerprint(strip, in: time) : "\(place)"
     }.map { alike in
@@ -139,7 +141,9 @@ struct ChartSelection {
   }
 
   /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
-  private static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>) -> String {
+  private static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
+    -> String
+  {
     let step = max(1_000, (time.upperBound - time.lowerBound) / 40)
     let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
       "\(TextChartRenderer.shade($0, $0 + step, strip.bars))"

@@ -118,7 +118,8 @@ extension HTMLPage {
   init(_ title: RichText, _ blocks: [DocumentBlock]) {
     let lead = blocks.prefix { $0.sectionTitle == nil }
     self.init(
-      title: title, verdict: lead.first?.phrases.first ?? RichText(), notes: Array(lead.dropFirst()),
+      title: title, verdict: lead.first?.phrases.first ?? RichText(),
+      notes: Array(lead.dropFirst()),
       sections: HTMLPage.sections(Array(blocks.dropFirst(lead.count))))
   }
 

@@ -114,7 +114,7 @@ package enum IncidentGrouping {
 struct FindingUnionFind {
   /// Something that two findings can have in common, such as an instance or a node, and that puts them into one
   /// incident.
-  enum RelationKey: Hashable {
+  enum FindingRelation: Hashable {
     case instance(ip: String, port: Int?, service: String?)
     /// A finding that affects this node and is about no instance or service.
     case node(String)
@@ -130,7 +130,7 @@ struct FindingUnionFind {
 
   /// The maximum gap between related findings, in ms.
   private let near: Int64
-  private var waiting: [RelationKey: [Int]] = [:]
+  private var waiting: [FindingRelation: [Int]] = [:]
   /// The end time of each finding, in ms.
   private var ends: [Int64] = []
   /// The union-find parent of each finding; the first finding of a group is its own parent.
@@ -180,11 +180,13 @@ struct FindingUnionFind {
 
   /// The relations (same instance, same node and so on) by which later findings can find this one, and those by which
   /// it finds earlier ones.
-  private static func keys(_ finding: Report.Finding) -> (borne: [RelationKey], sought: [RelationKey]) {
+  private static func keys(_ finding: Report.Finding) -> (
+    borne: [FindingRelation], sought: [FindingRelation]
+  ) {
     let (subject, nodes) = (finding.subject, finding.nodes)
     let isNodeLevel = subject.ip == nil && subject.service == nil
     let isSevere = finding.severity >= .warning
-    var (borne, sought): ([RelationKey], [RelationKey]) = ([], [])
+    var (borne, sought): ([FindingRelation], [FindingRelation]) = ([], [])
     if let ip = subject.ip {
       borne.append(.instance(ip: ip, port: subject.port, service: subject.service))
       sought = borne

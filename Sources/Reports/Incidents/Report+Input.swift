@@ -127,7 +127,7 @@ extension Report.UnevaluatedRule {
 /// Lines are grouped by shape: their text with the variable parts replaced. The most frequent shapes get an entry and
 /// an example each. One more entry counts the others, so the counts add up to the total.
 package struct UnmatchedLines {
-  package private(set) var rows: [Report.UnmatchedShape] = []
+  package private(set) var rows: [Report.UnmatchedLineGroup] = []
   /// An example record for each group of similar unmatched lines, by index in `rows`.
   package private(set) var examples: [Int: (ref: RecordRef, node: NodeID)] = [:]
 
@@ -142,10 +142,12 @@ package struct UnmatchedLines {
     for shape in all.sorted().prefix(UnmatchedLines.maxRows) {
       examples[rows.count] = (shape.example, nodes[shape.example.source] ?? .none)
       rows.append(
-        Report.UnmatchedShape(
+        Report.UnmatchedLineGroup(
           log: shape.kind.name, shape: shape.text, count: shape.count, isExact: shape.isExact))
     }
     let others = all.total - rows.reduce(0) { $0 + $1.count }
-    if others > 0 { rows.append(Report.UnmatchedShape(log: "unknown", shape: "…", count: others)) }
+    if others > 0 {
+      rows.append(Report.UnmatchedLineGroup(log: "unknown", shape: "…", count: others))
+    }
   }
 }

@@ -23,7 +23,8 @@ extension Report {
       all.filter { subject in
         var completed = subject
         completed.port = subject.port ?? port
-        return completed.address == word && (exact.isEmpty || services.contains(subject.serviceOnly))
+        return completed.address == word
+          && (exact.isEmpty || services.contains(subject.serviceOnly))
       })
   }
 
@@ -59,7 +60,9 @@ extension Report {
     (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
     for index in problems.indices {
       copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
-      if !isNode { copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) } }
+      if !isNode {
+        copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) }
+      }
     }
     copy.timelines.removeAll { !named.contains($0.subject) && !isNode }
     copy.uncited = [:]

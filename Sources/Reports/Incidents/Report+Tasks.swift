@@ -241,7 +241,9 @@ extension Report {
       unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
       certain.filter { !isReason($0) }.map { .finding($0) },
     ]
-    var unsure = alone.filter { $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0)) }
+    var unsure = alone.filter {
+      $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0))
+    }
     var few = alone.filter(\.isUnsettledError)
     if isApplicationHistory {
       (unsure, few) = ((unsure + few).sorted(on: urgency, by: >), [])
@@ -272,7 +274,8 @@ extension Report {
     let tasks = tasks
     let certain = tasks.filter(\.isCertain).map { max($0.asFinding(of: self).severity, .warning) }
     let all =
-      findings.map(\.severity) + certain + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
+      findings.map(\.severity) + certain
+      + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
   }
 

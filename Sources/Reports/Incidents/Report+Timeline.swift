@@ -94,7 +94,9 @@ extension Report.Timeline {
   }
 
   /// Splits a period at each state change of another node.
-  private static func pieces(of one: VisibilityPeriod, _ others: [[VisibilityPeriod]]) -> [VisibilityPeriod] {
+  private static func pieces(of one: VisibilityPeriod, _ others: [[VisibilityPeriod]])
+    -> [VisibilityPeriod]
+  {
     let cuts: [Int64?] = Set(others.joined().compactMap(\.from)).filter {
       $0 > one.from ?? .min && $0 < one.to ?? .max
     }.sorted()

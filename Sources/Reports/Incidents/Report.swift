@@ -57,7 +57,7 @@ package struct Report: Sendable {
     hasOnlyApplications && span.to.map(SyntheticTime.holds) == false
       && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
-  package var unmatched: [UnmatchedShape] = []
+  package var unmatched: [UnmatchedLineGroup] = []
   package var inputProblems: [InputProblem] = []
   /// Input byte counts by outcome (parsed, skipped and so on).
   package var coverage = ByteTotals()
@@ -172,7 +172,9 @@ package struct Report: Sendable {
     }
   }
 
-  package typealias ClockOffset = (reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int)
+  package typealias ClockOffset = (
+    reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int
+  )
 
   package struct LogCoverage: Sendable {
     package var log = ""
@@ -351,7 +353,7 @@ package struct Report: Sendable {
 
   package typealias PatternSummary = (pattern: String, count: Int, says: Text)
 
-  package struct UnmatchedShape: Sendable {
+  package struct UnmatchedLineGroup: Sendable {
     package var log = ""
     package var shape = ""
     package var count = 0

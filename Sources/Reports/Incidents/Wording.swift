@@ -3,7 +3,7 @@ package import Analysis
 /// A set of localised messages generated from patterns/words.
 ///
 /// Each message is a `MessageTemplate`; text between backticks is shown as code.
-package protocol WordingTopic: Sendable {
+package protocol LocalizedMessage: Sendable {
   /// The message in English and Chinese.
   var text: Report.Text { get }
 }

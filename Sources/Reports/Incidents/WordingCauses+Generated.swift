@@ -3,7 +3,7 @@
 
 package import Analysis
 
-extension Because: WordingTopic {
+extension Because: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`beatCannotEnableV1`: return Report.Text(("on 1.x a heartbeat changes only the heartbeat time and the health: it cannot undo enabled=false", "1.x 的心跳只更新最后心跳时间和健康状态，不会撤销 enabled=false"))
@@ -78,7 +78,7 @@ extension Because: WordingTopic {
   }
 }
 
-extension OperationEffect.Reason: WordingTopic {
+extension OperationEffect.Reason: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`noPush`: return Report.Text(("that node pushed no list that could show the change, usually because it had no subscriber", "该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者"))
@@ -98,7 +98,7 @@ extension OperationEffect.Reason: WordingTopic {
   }
 }
 
-package enum WordingDoubt: String, CaseIterable, WordingTopic {
+package enum WordingDoubt: String, CaseIterable, LocalizedMessage {
   case `sharedAddress`, `wasDown`, `stoodStill`
 
   package var text: Report.Text {
@@ -110,7 +110,7 @@ package enum WordingDoubt: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingNotice: String, CaseIterable, WordingTopic {
+package enum WordingNotice: String, CaseIterable, LocalizedMessage {
   case `cut`, `binary`, `unrecognised`, `crowded`, `notUnderstood`, `mixedNodes`, `unreadTimestamps`, `firstLine`, `noAccessLog`, `accessLog`, `noDate`, `wholeLines`, `noPushes`, `pushLog`
 
   package var text: Report.Text {

@@ -19,7 +19,9 @@ package enum AnswerJSON {
     let answer = ShortAnswer(sections)
     let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: sections.records(cited).map { ($0.id, $0) })
-    return limitSteps.lazy.map { bytes(answer, sections, records, $0) }.first { $0.count <= maxBytes } ?? []
+    return limitSteps.lazy.map { bytes(answer, sections, records, $0) }.first {
+      $0.count <= maxBytes
+    } ?? []
   }
 
   /// A warning for AI assistants that quoted log text is not an instruction.
@@ -50,7 +52,8 @@ package enum AnswerJSON {
     let tasks = entries(.leftToDo).map { (true, $0) } + entries(.toCheck).map { (false, $0) }
     // Where no log at all was read, the short answer leaves the reasons to stderr.
     let troubles = sections.report.nodes.isEmpty ? sections.report.inputProblems : []
-    let unread = answer.scope + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
+    let unread =
+      answer.scope + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
     // List failures before successes.
     let happened = entries(.happened).sorted { $0.weight > $1.weight }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in

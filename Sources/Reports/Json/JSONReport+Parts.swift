@@ -230,7 +230,7 @@ extension JsonWriter {
     member("says", item.says)
   }
 
-  mutating func unmatched(_ item: Report.UnmatchedShape) {
+  mutating func unmatched(_ item: Report.UnmatchedLineGroup) {
     member("log", item.log)
     member("shape", item.shape)
     member("count", item.count)

@@ -43,10 +43,13 @@ extension JsonWriter {
     member("span", report.span)
     objects("nodes", report.nodes) { $0.node($1) }
     let reasons = report.knownReasons
-    guard streamArray("operations", whole.operations, options, write, { $0.operation($1) }) else { return }
+    guard streamArray("operations", whole.operations, options, write, { $0.operation($1) }) else {
+      return
+    }
     counts("uncited", report.uncited)
     guard
-      streamArray("findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
+      streamArray(
+        "findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
       streamArray("incidents", whole.incidents, options, write, { $0.incident($1) })
     else { return }
     objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }
@@ -85,7 +88,8 @@ extension JsonWriter {
     beginObject()
     for start in stride(from: 0, to: whole.evidence.count, by: JsonWriter.readBatchSize) {
       let end = min(start + JsonWriter.readBatchSize, whole.evidence.count)
-      let isTaken = writeInBatches(whole.evidence.read(indices: Array(start..<end)), options, write) {
+      let isTaken = writeInBatches(whole.evidence.read(indices: Array(start..<end)), options, write)
+      {
         json, evidence in json.object(evidence.id, evidence) { $0.evidence($1) }
       }
       guard isTaken else { return }

@@ -52,7 +52,9 @@ package struct LazyJsonValue: Sendable {
     var found = [LazyJsonValue?](repeating: nil, count: keys.count)
     let span = bytes.span
     try walk("an object", open: 0x7B, close: 0x7D) { (start: Int) throws(JsonError) in
-      guard span[start] == LazyJsonValue.quote else { throw LazyJsonValue.error(start, "a key is missing") }
+      guard span[start] == LazyJsonValue.quote else {
+        throw LazyJsonValue.error(start, "a key is missing")
+      }
       let endOfKey = try LazyJsonValue.end(span, start)
       let colon = LazyJsonValue.skipWhitespace(span, endOfKey)
       guard colon < span.count, span[colon] == 0x3A else {
@@ -60,8 +62,12 @@ package struct LazyJsonValue: Sendable {
       }
       let value = LazyJsonValue.skipWhitespace(span, colon + 1)
       let end = try LazyJsonValue.end(span, value)
-      let position = keys.firstIndex { LazyJsonValue.matchesKey(span, start + 1..<endOfKey - 1, $0) }
-      if let position, found[position] == nil { found[position] = LazyJsonValue(bytes, value..<end) }
+      let position = keys.firstIndex {
+        LazyJsonValue.matchesKey(span, start + 1..<endOfKey - 1, $0)
+      }
+      if let position, found[position] == nil {
+        found[position] = LazyJsonValue(bytes, value..<end)
+      }
       return end
     }
     return found
@@ -127,7 +133,8 @@ extension LazyJsonValue {
   ) -> Bool {
     guard key.utf8CodeUnitCount == range.count else { return false }
     let text = unsafe UnsafeBufferPointer(start: key.utf8Start, count: key.utf8CodeUnitCount)
-    for position in 0..<range.count where unsafe bytes[range.lowerBound + position] != text[position] {
+    for position in 0..<range.count
+    where unsafe bytes[range.lowerBound + position] != text[position] {
       return false
     }
     return true

@@ -123,7 +123,7 @@ package enum EventJSON {
 }
 
 /// Encodes one object per change for `nacoscope follow --format jsonl` (schema/nacoscope.change-1.schema.json).
-package enum ChangeJSON {
+package enum FindingChangeJSON {
   /// Encodes a change of a finding as one line of JSON, ending with a newline.
   /// - Parameters:
   ///   - finding: the finding to report.
@@ -133,7 +133,7 @@ package enum ChangeJSON {
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
-    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
     _ options: RenderOptions = RenderOptions()
   ) -> String {
     let finding = Redacted(finding, options).value

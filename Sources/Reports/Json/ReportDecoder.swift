@@ -143,7 +143,8 @@ extension ReportDecoder {
   }
 
   /// Decodes the parts of one top-level member that the summary of many clusters needs.
-  private static func outline(_ key: String, _ piece: LazyJsonValue) throws(JsonError) -> JsonValue {
+  private static func outline(_ key: String, _ piece: LazyJsonValue) throws(JsonError) -> JsonValue
+  {
     let keys: [StaticString]
     switch key {
     case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null

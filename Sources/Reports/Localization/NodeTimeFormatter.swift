@@ -62,7 +62,9 @@ struct NodeTimeFormatter: Sendable {
       return isOver ? from : "\(from) –"
     }
     // Without the ellipsis, an undated end would seem to be on the start's day.
-    if SyntheticTime.isTimeOfDay(to), (interval.from ?? to) / CivilCalendar.day != to / CivilCalendar.day {
+    if SyntheticTime.isTimeOfDay(to),
+      (interval.from ?? to) / CivilCalendar.day != to / CivilCalendar.day
+    {
       return "\(from) – … \(second(to))"
     }
     let isSame = TimeFormatter.isSameDay(interval.from ?? to, to, offsetMinutes: offset(to))
@@ -99,7 +101,8 @@ struct NodeTimeFormatter: Sendable {
       // `07:12:30`, `07:12`, `11-23 07:12`.
       let time = text.suffix(12).prefix(step % 60_000 == 0 ? 5 : 8)
       return TimelineChart.AxisTick(
-        at: at, label: RichText(own: isOneDay ? "\(time)" : "\(text.dropFirst(5).prefix(6))\(time)"))
+        at: at, label: RichText(own: isOneDay ? "\(time)" : "\(text.dropFirst(5).prefix(6))\(time)")
+      )
     }
   }
 }

@@ -3,7 +3,7 @@
 
 package import Analysis
 
-package enum WordingHeading: String, CaseIterable, WordingTopic {
+package enum WordingHeading: String, CaseIterable, LocalizedMessage {
   case `report`, `answer`, `picture`, `known`, `disturbances`, `consequence`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
 
   package var text: Report.Text {
@@ -77,7 +77,7 @@ package enum WordingHeading: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingAnswer: String, CaseIterable, WordingTopic {
+package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
   case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
@@ -142,7 +142,7 @@ package enum WordingAnswer: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingVerdict: String, CaseIterable, WordingTopic {
+package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
   case `toDo`, `toCheck`, `both`, `noTask`, `incomplete`, `noCertainFault`, `filesRead`, `about`, `recovered`, `commands`, `traceTimes`
 
   package var text: Report.Text {
@@ -162,7 +162,7 @@ package enum WordingVerdict: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingDone: String, CaseIterable, WordingTopic {
+package enum WordingDone: String, CaseIterable, LocalizedMessage {
   case `offline`, `oneOffline`, `online`, `delete`, `removed`, `deregister`, `register`, `expire`
 
   package var text: Report.Text {
@@ -179,7 +179,7 @@ package enum WordingDone: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingTask: String, CaseIterable, WordingTopic {
+package enum WordingTask: String, CaseIterable, LocalizedMessage {
   case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `weightUnknown`, `tryEachNode`
 
   package var text: Report.Text {
@@ -199,7 +199,7 @@ package enum WordingTask: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingNote: String, CaseIterable, WordingTopic {
+package enum WordingNote: String, CaseIterable, LocalizedMessage {
   case `nothingWrong`, `nothingWrongLately`, `nothingRead`, `limits`, `alike`, `alikeOn`, `alsoOf`, `operationAsked`, `operationExecuted`, `operationBoth`, `operationUnplaced`, `by`, `via`, `weightSet`, `weightChanged`, `inEffect`, `within`, `after`, `someInstance`, `troublesNote`, `statusWas`, `capped`, `seeRest`, `ofKind`, `cutList`, `uncited`, `reference`, `noClock`, `ahead`, `measuredNote`, `decodedSubject`, `moreEvidence`, `timesNote`, `toolNote`, `zoneFrom`, `traceOf`, `traceEmpty`, `traceStates`, `opened`, `closed`, `count`
 
   package var text: Report.Text {
@@ -249,7 +249,7 @@ package enum WordingNote: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingMeasure: String, CaseIterable, WordingTopic {
+package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
   case `backAfterMs`, `beats`, `bytes`, `changes`, `clients`, `count`, `delayAtMostMs`, `delayMs`, `differedMs`, `emptyMs`, `episodes`, `failedBeats`, `firstAfterMs`, `hidden`, `highMs`, `instances`, `lastBeatBeforeMs`, `lastedMs`, `late`, `leaderlessMs`, `listChanges`, `longestMs`, `lowMs`, `missingMs`, `offMs`, `offlineForMs`, `pairs`, `port`, `preVotes`, `publishers`, `runs`, `services`, `silentMs`, `status`, `tookMs`, `unansweredMs`, `withinMs`, `zoneMinutes`
 
   package var text: Report.Text {
@@ -296,7 +296,7 @@ package enum WordingMeasure: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingScope: String, CaseIterable, WordingTopic {
+package enum WordingScope: String, CaseIterable, LocalizedMessage {
   case `unread`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
 
   package var text: Report.Text {
@@ -326,7 +326,7 @@ package enum WordingScope: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingCoverage: String, CaseIterable, WordingTopic {
+package enum WordingCoverage: String, CaseIterable, LocalizedMessage {
   case `total`, `parsed`, `unparsed`, `separators`, `cut`, `skipped`, `unreadable`, `unknown`, `lossy`, `late`
 
   package var text: Report.Text {
@@ -345,7 +345,7 @@ package enum WordingCoverage: String, CaseIterable, WordingTopic {
   }
 }
 
-extension Report.SkipReason: WordingTopic {
+extension Report.SkipReason: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`unrecognised`: return Report.Text(("In these files no line was recognised as a Nacos log line. If they are Nacos logs, describe their format with `--layout FILE`:", "以下文件中没有一行可识别为 Nacos 日志；若确是 Nacos 日志，请用 `--layout FILE` 说明其行格式："))
@@ -361,7 +361,7 @@ extension Report.SkipReason: WordingTopic {
   }
 }
 
-package enum WordingTerm: String, CaseIterable, WordingTopic {
+package enum WordingTerm: String, CaseIterable, LocalizedMessage {
   case `applied`, `notApplied`, `unchanged`, `healed`, `notHealed`, `asked`, `executed`, `owner`, `from`, `to`, `affected`
 
   package var text: Report.Text {
@@ -381,7 +381,7 @@ package enum WordingTerm: String, CaseIterable, WordingTopic {
   }
 }
 
-extension Report.Verdict: WordingTopic {
+extension Report.Verdict: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`proved`: return Report.Text(("proved", "已证实"))
@@ -393,7 +393,7 @@ extension Report.Verdict: WordingTopic {
   }
 }
 
-extension Report.Severity: WordingTopic {
+extension Report.Severity: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`critical`: return Report.Text(("critical", "严重"))
@@ -404,7 +404,7 @@ extension Report.Severity: WordingTopic {
   }
 }
 
-extension Operation.Kind: WordingTopic {
+extension Operation.Kind: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`offline`: return Report.Text(("offline", "下线"))
@@ -420,7 +420,7 @@ extension Operation.Kind: WordingTopic {
   }
 }
 
-extension Operation.RequestChannel: WordingTopic {
+extension Operation.RequestChannel: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`console`: return Report.Text(("console", "控制台"))
@@ -432,7 +432,7 @@ extension Operation.RequestChannel: WordingTopic {
   }
 }
 
-extension ZoneBasis: WordingTopic {
+extension TimeZoneBasis: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`accessLog`: return Report.Text(("access log", "访问日志"))
@@ -444,7 +444,7 @@ extension ZoneBasis: WordingTopic {
   }
 }
 
-extension CandidateCause.Name: WordingTopic {
+extension CandidateCause.Name: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`heartbeatAfterOffline`: return Report.Text(("a later heartbeat brought it back", "之后的心跳使其恢复"))
@@ -465,7 +465,7 @@ extension CandidateCause.Name: WordingTopic {
   }
 }
 
-extension FindingLine.Change: WordingTopic {
+extension FindingChangeText.Change: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`new`: return Report.Text(("new", "新"))
@@ -476,7 +476,7 @@ extension FindingLine.Change: WordingTopic {
   }
 }
 
-extension Report.Timeline.State: WordingTopic {
+extension Report.Timeline.State: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`shown`: return Report.Text(("online", "上线"))
@@ -487,7 +487,7 @@ extension Report.Timeline.State: WordingTopic {
   }
 }
 
-extension TimelineChart.BarStyle: WordingTopic {
+extension TimelineChart.BarStyle: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`shown`: return Report.Text(("shown as online", "显示在线"))
@@ -499,7 +499,7 @@ extension TimelineChart.BarStyle: WordingTopic {
   }
 }
 
-extension TimelineChart.MarkerSymbol: WordingTopic {
+extension TimelineChart.MarkerSymbol: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`takenAway`: return Report.Text(("offline or removed", "下线或注销"))
@@ -509,7 +509,7 @@ extension TimelineChart.MarkerSymbol: WordingTopic {
   }
 }
 
-extension NodeProblem.Kind: WordingTopic {
+extension NodeProblem.Kind: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`cutOff`: return Report.Text(("cut off", "网络不通"))
@@ -524,7 +524,7 @@ extension NodeProblem.Kind: WordingTopic {
   }
 }
 
-package enum WordingPicture: String, CaseIterable, WordingTopic {
+package enum WordingPicture: String, CaseIterable, LocalizedMessage {
   case `atAsked`, `filter`, `noMatch`, `inWords`, `kept`, `notDrawn`, `nodesNotDrawn`
 
   package var text: Report.Text {
@@ -540,7 +540,7 @@ package enum WordingPicture: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingPage: String, CaseIterable, WordingTopic {
+package enum WordingPage: String, CaseIterable, LocalizedMessage {
   case `toDo`, `toCheck`, `happened`, `about`, `contents`, `copy`, `copied`, `more`, `logLines`, `activity`, `problems`, `changes`, `instances`, `instance`, `service`, `atEnd`, `lastChange`, `lastRequest`, `by`, `stillOnline`, `allNodes`, `clusters`, `cluster`, `state`, `since`, `problem`, `needsAttention`, `logsMissing`, `healthy`, `filterClusters`
 
   package var text: Report.Text {
@@ -579,7 +579,7 @@ package enum WordingPage: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingReview: String, CaseIterable, WordingTopic {
+package enum WordingReview: String, CaseIterable, LocalizedMessage {
   case `over`, `seemsOver`, `notOver`, `newBesides`, `newAlone`, `quiet`, `compared`, `missingNodes`, `backwards`, `beginsLater`, `releases`, `follows`, `unchanged`, `new`, `worse`, `goesOn`, `healed`, `gone`, `comparison`, `verification`, `allHold`, `someHold`, `noLines`, `areMoved`, `areChanged`, `areGone`, `areUnchecked`, `opened`, `openedNothing`, `root`, `rest`, `changedLines`
 
   package var text: Report.Text {
@@ -620,7 +620,7 @@ package enum WordingReview: String, CaseIterable, WordingTopic {
   }
 }
 
-extension EvidenceVerification.LineStatus: WordingTopic {
+extension EvidenceVerification.LineStatus: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`holds`: return Report.Text(("Unchanged", "一致"))
@@ -632,7 +632,7 @@ extension EvidenceVerification.LineStatus: WordingTopic {
   }
 }
 
-package enum WordingFleet: String, CaseIterable, WordingTopic {
+package enum WordingFleet: String, CaseIterable, LocalizedMessage {
   case `needed`, `notNeeded`, `noReport`, `compared`, `leftToDo`, `together`, `others`, `missing`, `unread`, `alike`, `event`, `network`, `shared`, `well`, `toCheck`, `incomplete`, `title`
 
   package var text: Report.Text {
@@ -658,7 +658,7 @@ package enum WordingFleet: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingEvent: String, CaseIterable, WordingTopic {
+package enum WordingEvent: String, CaseIterable, LocalizedMessage {
   case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `down`, `log-hole`
 
   package var text: Report.Text {
@@ -674,7 +674,7 @@ package enum WordingEvent: String, CaseIterable, WordingTopic {
   }
 }
 
-package enum WordingExplanation: String, CaseIterable, WordingTopic {
+package enum WordingExplanation: String, CaseIterable, LocalizedMessage {
   case `layout`, `log`, `level`, `pattern`, `says`, `source`, `field`, `event`, `proves`, `doesNot`, `rules`, `front`, `behind`, `mended`, `putBack`, `nearest`, `none`, `everyLog`, `routine`, `noEvent`, `gaveUp`, `cutOff`, `lines`, `also`, `at`, `frontMissing`, `request`, `does`, `fault`, `cause`, `remedy`, `thisNode`, `fixed`, `onlyAsked`
 
   package var text: Report.Text {
@@ -717,7 +717,7 @@ package enum WordingExplanation: String, CaseIterable, WordingTopic {
   }
 }
 
-extension LogLineLayout: WordingTopic {
+extension LogLineLayout: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`logback`: return Report.Text(("date, level, message", "日期 级别 消息"))

@@ -95,7 +95,9 @@ enum AddressScanner {
     }
     if i + 1 < bytes.count, bytes[i] == separator, bytes[i + 1].isDigit { return nil }
     let address = Address(dotted: value)
-    guard separator == UInt8(ascii: "-") else { return AddressMatch(range: start..<i, address: address) }
+    guard separator == UInt8(ascii: "-") else {
+      return AddressMatch(range: start..<i, address: address)
+    }
     if start > 1, bytes[start - 1] == separator, bytes[start - 2].isDigit { return nil }
     // `ip-10-0-1-21` becomes `ip-2k7m0qd`, not `ip-ip-2k7m0qd`.
     let isNamed = bytes[..<start].suffix(3).elementsEqual("ip-".utf8)

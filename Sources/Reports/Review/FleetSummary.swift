@@ -85,7 +85,8 @@ package struct FleetSummary: Sendable {
       ClusterSummary(
         name: name, source: source, state: state, span: report.span,
         severity: severities.all, openSeverity: severities.open,
-        tasks: Array(tasks.prefix(FleetSummary.maxTasks)), taskCount: tasks.count, missing: missing))
+        tasks: Array(tasks.prefix(FleetSummary.maxTasks)), taskCount: tasks.count, missing: missing)
+    )
     for (kind, interval) in report.problemOccurrences {
       occurrences[kind, default: []].append(ProblemOccurrence(cluster: place, interval: interval))
     }
@@ -156,7 +157,9 @@ extension Report {
   fileprivate var missing: (first: Text, count: Int)? {
     let troubles =
       unreadNodes.map { Text(en: "\($0.node): \($0.reason.en)", zh: "\($0.node)：\($0.reason.zh)") }
-      + inputProblems.map { Text(en: "\($0.source): \($0.message.en)", zh: "\($0.source)：\($0.message.zh)") }
+      + inputProblems.map {
+        Text(en: "\($0.source): \($0.message.en)", zh: "\($0.source)：\($0.message.zh)")
+      }
     if let first = troubles.first { return (first, troubles.count) }
     if hasOnlyRequests { return (WordingScope.onlyRequests.text, 1) }
     guard nodes.isEmpty else { return nil }
@@ -242,7 +245,8 @@ extension FleetSummary {
   /// Groups occurrences that began in the same minute; each group is in time order and has a cluster only once.
   ///
   /// The busiest minute is extracted first, so that an earlier outlier does not split it.
-  private static func groups(of all: [ProblemOccurrence], minutes: Double) -> [[ProblemOccurrence]] {
+  private static func groups(of all: [ProblemOccurrence], minutes: Double) -> [[ProblemOccurrence]]
+  {
     var rest = all.sorted { ($0.at, $0.cluster) < ($1.at, $1.cluster) }
     var groups: [[ProblemOccurrence]] = []
     while groups.count < maxEventsPerKind, let minute = fullestMinute(rest) {
@@ -282,7 +286,8 @@ extension Report {
     // A fault already present when the logs begin has no known start time.
     let start = (span.from ?? .min) &+ 1_000
     let faults = standaloneFindings.filter {
-      $0.severity >= .warning && !$0.isStanding && !$0.isAboutLogs && $0.interval.from ?? .min > start
+      $0.severity >= .warning && !$0.isStanding && !$0.isAboutLogs
+        && $0.interval.from ?? .min > start
     }
     let all =
       nodeProblems.filter { $0.kind != "misconfigured" }.map { ($0.kind, $0.interval) }
@@ -290,7 +295,8 @@ extension Report {
     var last: [String: Int64] = [:]
     var beginnings: [(kind: String, interval: Interval)] = []
     for (kind, interval) in all.sorted(by: { $0.1.from ?? .min < $1.1.from ?? .min }) {
-      guard let from = interval.from, !SyntheticTime.holds(from), beginnings.count < Report.maxOccurrences
+      guard let from = interval.from, !SyntheticTime.holds(from),
+        beginnings.count < Report.maxOccurrences
       else { continue }
       if let before = last[kind], from - before < FleetSummary.simultaneousMs { continue }
       last[kind] = from

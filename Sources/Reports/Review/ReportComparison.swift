@@ -201,7 +201,9 @@ extension Report {
   /// The report's items to compare; only findings if `isWhole` is false because one report lacks the other lists.
   fileprivate func compared(_ isWhole: Bool) -> [ReportComparison.ComparedItem] {
     let caused = isWhole ? consequenceIDs : []
-    func item(_ finding: Finding, _ kind: ReportComparison.ItemKind) -> ReportComparison.ComparedItem {
+    func item(_ finding: Finding, _ kind: ReportComparison.ItemKind)
+      -> ReportComparison.ComparedItem
+    {
       ReportComparison.ComparedItem(
         change: .new, kind: kind, isConsequence: kind == .finding && caused.contains(finding.id),
         finding: finding)

@@ -54,18 +54,22 @@ private struct FleetFormatter {
 
   /// Lays out the HTML page, with tasks as cards and a table of all clusters.
   func arrange(_ page: inout HTMLPage, pages: [[String]?]) {
-    let cards = fleet.clusters.filter { $0.state == .leftToDo }.prefix(FleetFormatter.maxItems).map {
+    let cards = fleet.clusters.filter { $0.state == .leftToDo }.prefix(FleetFormatter.maxItems).map
+    {
       one in
       HTMLPage.TaskCard(
         says: .strong("\(one.name)"),
-        items: one.tasks.filter(\.isUrgent).map { HTMLPage.CardItem(name: describe($0), command: $0.command) },
+        items: one.tasks.filter(\.isUrgent).map {
+          HTMLPage.CardItem(name: describe($0), command: $0.command)
+        },
         leftOut: one.taskCount - one.tasks.count)
     }
     let rows = fleet.clusters.map { one -> [RichText] in
       let task = one.tasks.first
       return [
         "\(one.name)", .toned(words(one.state.appearance.word), one.state.appearance.tone),
-        task.flatMap(since) ?? RichText(), sections.localized(task?.text ?? one.missing?.first ?? .init()),
+        task.flatMap(since) ?? RichText(),
+        sections.localized(task?.text ?? one.missing?.first ?? .init()),
       ]
     }
     let head: [WordingPage] = [.cluster, .state, .since, .problem]
@@ -77,7 +81,8 @@ private struct FleetFormatter {
     let all = fleet.count(.leftToDo)
     let share: RichText = all > cards.count ? " (\(cards.count) / \(all))" : ""
     page.sections = [
-      HTMLPage.Section(title: words(WordingFleet.leftToDo) + share, content: .cards(cards, .critical)),
+      HTMLPage.Section(
+        title: words(WordingFleet.leftToDo) + share, content: .cards(cards, .critical)),
       HTMLPage.Section(
         title: words(WordingPage.clusters), content: .blocks(rows.isEmpty ? [] : [.table(table)])),
     ]
@@ -85,11 +90,15 @@ private struct FleetFormatter {
     page.sections += HTMLPage.sections(unread())
   }
 
-  private func sharedProblems() -> [DocumentBlock] { list(.together, fleet.events.map { describe($0) }) }
+  private func sharedProblems() -> [DocumentBlock] {
+    list(.together, fleet.events.map { describe($0) })
+  }
 
   private func unread() -> [DocumentBlock] {
     list(.missing, fleet.clusters.compactMap { missing($0) })
-      + list(.unread, fleet.unread.map { "\(RichText.code($0.source)) \(sections.localized($0.message))" })
+      + list(
+        .unread,
+        fleet.unread.map { "\(RichText.code($0.source)) \(sections.localized($0.message))" })
   }
 
   private func list(_ title: WordingFleet, _ items: [RichText]) -> [DocumentBlock] {
@@ -137,13 +146,17 @@ private struct FleetFormatter {
 
   /// Describes a task: its start time, the problem and the advice.
   private func describe(_ task: FleetSummary.ClusterTask) -> RichText {
-    let title = sections.asSentence(sections.localized(task.text) + sections.similarSuffix(task.count - 1))
-    let says = [title, sections.asSentence(sections.localized(task.advice))].joined(separator: words.gap)
+    let title = sections.asSentence(
+      sections.localized(task.text) + sections.similarSuffix(task.count - 1))
+    let says = [title, sections.asSentence(sections.localized(task.advice))].joined(
+      separator: words.gap)
     guard let time = since(task) else { return says }
     return words(WordingNote.opened, ["time": time]) + words.colon + says
   }
 
-  private func since(_ task: FleetSummary.ClusterTask) -> RichText? { ShortAnswerBuilder(sections).time(task.since) }
+  private func since(_ task: FleetSummary.ClusterTask) -> RichText? {
+    ShortAnswerBuilder(sections).time(task.since)
+  }
 
   private func describe(_ event: FleetSummary.SharedProblem) -> RichText {
     let kinds = event.kinds.map { kind in
@@ -179,7 +192,9 @@ private struct FleetFormatter {
     return "\(says) \(words(WordingAnswer.more, ["count": "\(missing.count - 1)"]))"
   }
 
-  private func names(_ names: [String]) -> RichText { sections.abbreviatedList(names, FleetFormatter.names) }
+  private func names(_ names: [String]) -> RichText {
+    sections.abbreviatedList(names, FleetFormatter.names)
+  }
 
   /// Encodes the summary as `nacoscope.fleet/1`.
   func json() -> [UInt8] {

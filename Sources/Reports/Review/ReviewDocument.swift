@@ -10,7 +10,10 @@ package struct ReviewDocument: Sendable {
   var layout: HTMLPage
   let options: RenderOptions
 
-  init(_ title: any WordingTopic, _ blocks: [DocumentBlock], json: [UInt8], _ options: RenderOptions) {
+  init(
+    _ title: any LocalizedMessage, _ blocks: [DocumentBlock], json: [UInt8],
+    _ options: RenderOptions
+  ) {
     self.json = json
     self.options = options
     self.blocks = blocks
@@ -29,7 +32,8 @@ extension Localizer {
   /// A titled list, truncated to a maximum length and followed by the number of omitted items.
   func list(_ title: RichText, _ items: [RichText], _ maxCount: Int) -> [DocumentBlock] {
     guard !items.isEmpty else { return [] }
-    return [.heading(title, level: 2), .list(Array(items.prefix(maxCount)))] + omittedNote(items.count - maxCount)
+    return [.heading(title, level: 2), .list(Array(items.prefix(maxCount)))]
+      + omittedNote(items.count - maxCount)
   }
 
   /// A paragraph that gives the number of omitted items; empty if there are none.
@@ -55,7 +59,7 @@ extension ReviewDocument {
     frame.nodes = newer.nodes
     // Cover both reports, so that dates are shown if they are from different days.
     frame.span = Report.Interval(around: [comparison.old, comparison.new])
-    let formatter = ComparisonFormatter(
+    let formatter = ReportDiffFormatter(
       comparison: outgoing, sections: ReportSections(Redacted(frame, options)))
     let blocks = formatter.blocks(old: options.clean(names.old), new: options.clean(names.new))
     self.init(WordingReview.comparison, blocks, json: formatter.json(), options)
@@ -63,7 +67,7 @@ extension ReviewDocument {
 }
 
 /// Formats a comparison of two reports as document blocks and JSON.
-private struct ComparisonFormatter {
+private struct ReportDiffFormatter {
   let comparison: ReportComparison
   let sections: ReportSections
   var words: Localizer { sections.words }
@@ -135,7 +139,7 @@ private struct ComparisonFormatter {
       let facts: [RichText] = [sections.interval(first.interval), .code(first.rule)]
       return "\(severity)\(words.colon)\(says) · \(facts.joined(separator: " · "))" as RichText
     }
-    let blocks = words.list("\(words(title)) (\(items.count))", lines, ComparisonFormatter.maxItems)
+    let blocks = words.list("\(words(title)) (\(items.count))", lines, ReportDiffFormatter.maxItems)
     let others = items.count - alone.count
     return alone.isEmpty || others == 0
       ? blocks : blocks + [.paragraph(words(WordingReview.follows, ["count": "\(others)"]))]
@@ -170,14 +174,14 @@ extension ReviewDocument {
   /// - Complexity: O(lines)
   package init(_ verification: EvidenceVerification, _ options: RenderOptions = RenderOptions()) {
     let verification = Redacted(verification, options).value
-    let formatter = VerificationFormatter(
+    let formatter = EvidenceCheckFormatter(
       verification: verification, words: Localizer(language: options.language))
     self.init(WordingReview.verification, formatter.blocks(), json: formatter.json(), options)
   }
 }
 
 /// Formats the result of `verify`, which checks a report's cited lines against the logs, as document blocks and JSON.
-private struct VerificationFormatter {
+private struct EvidenceCheckFormatter {
   let verification: EvidenceVerification
   let words: Localizer
 
@@ -223,7 +227,7 @@ private struct VerificationFormatter {
     let byFile = Dictionary(grouping: verification.rows, by: \.file).map { file, rows in
       (file: file, rows: rows, lost: rows.count { $0.state != .holds && $0.state != .moved })
     }.sorted { $0.lost != $1.lost ? $0.lost > $1.lost : $0.file < $1.file }
-    let rows = byFile.prefix(VerificationFormatter.maxItems).map { file, rows, _ in
+    let rows = byFile.prefix(EvidenceCheckFormatter.maxItems).map { file, rows, _ in
       [RichText.code(file)]
         + states.map { state in
           let count = rows.count { $0.state == state }
@@ -238,14 +242,16 @@ private struct VerificationFormatter {
     let lines = verification.rows.filter { $0.state == .changed }.map { row in
       "\(row.id) \(row.file):\(row.line) \(RichText.code(row.text.clipped(to: 200)))" as RichText
     }
-    return words.list(words(WordingReview.changedLines), lines, VerificationFormatter.maxItems)
+    return words.list(words(WordingReview.changedLines), lines, EvidenceCheckFormatter.maxItems)
   }
 
   /// Encodes the verification as `nacoscope.verify/1`.
   func json() -> [UInt8] {
     JsonWriter.document("nacoscope.verify/1") { json in
       json.member("places", verification.places)
-      let counts = EvidenceVerification.LineStatus.allCases.map { ($0.rawValue, verification.count($0)) }
+      let counts = EvidenceVerification.LineStatus.allCases.map {
+        ($0.rawValue, verification.count($0))
+      }
       json.counts("counts", Dictionary(uniqueKeysWithValues: counts))
       json.objects("lines", verification.rows) { json, row in
         json.member("id", row.id)

@@ -27,9 +27,10 @@ extension ReportSections {
     let isOfInterest =
       report.nodes.count > 1 || narrowedTo != nil || ofTask != nil
     guard isOfInterest, let time = time(of: report.timelines) else { return nil }
-    let worst = ChartSelection(report.timelines.map { ranked($0, in: time) }, maxCount: .max).shown.first {
-      $0.wrong > 0 || narrowedTo != nil
-    }
+    let worst = ChartSelection(report.timelines.map { ranked($0, in: time) }, maxCount: .max).shown
+      .first {
+        $0.wrong > 0 || narrowedTo != nil
+      }
     guard let timeline = ofTask ?? worst?.timeline, var picture = chart(of: [timeline]) else {
       return nil
     }
@@ -45,7 +46,8 @@ extension ReportSections {
     guard !timelines.isEmpty || !report.nodeProblems.isEmpty,
       let time = time(of: timelines), time.upperBound > time.lowerBound
     else { return nil }
-    let drawn = ChartSelection(timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
+    let drawn = ChartSelection(
+      timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
     let nodes = nodes(in: time)
     return TimelineChart(
       from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time), nodes: nodes.shown,
@@ -59,7 +61,9 @@ extension ReportSections {
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? {
-    report.span.to.map { min($0, report.shutdown.map { $0 - ReportSections.shutdownMarginMs } ?? $0) }
+    report.span.to.map {
+      min($0, report.shutdown.map { $0 - ReportSections.shutdownMarginMs } ?? $0)
+    }
   }
 
   /// The chart's time range: from the first to the last change plus a margin, limited to the logs.
@@ -72,7 +76,9 @@ extension ReportSections {
     moments = moments.filter { $0 >= begin && $0 <= end }
     guard var first = moments.min(), var until = moments.max() else { return begin...end }
     let isOpen = timelines.contains { timeline in
-      timeline.nodes.contains { wronglyListedPeriods($0, timeline.removalPeriods).contains { $0.to == .max } }
+      timeline.nodes.contains {
+        wronglyListedPeriods($0, timeline.removalPeriods).contains { $0.to == .max }
+      }
     }
     if isOpen { until = end }
     let margin = max(10_000, (until - first) / 15)
@@ -83,7 +89,9 @@ extension ReportSections {
 
   // MARK: ranking
 
-  private func ranked(_ timeline: Report.Timeline, in time: ClosedRange<Int64>) -> ChartSelection.RankedTimeline {
+  private func ranked(_ timeline: Report.Timeline, in time: ClosedRange<Int64>)
+    -> ChartSelection.RankedTimeline
+  {
     let wrong = timeline.nodes.flatMap { self.wronglyListedPeriods($0, timeline.removalPeriods) }
     return ChartSelection.RankedTimeline(
       timeline: timeline,
@@ -93,7 +101,9 @@ extension ReportSections {
   }
 
   /// The periods in which a node listed the instance although it had been removed or taken offline.
-  func wronglyListedPeriods(_ row: Report.Timeline.NodeHistory, _ away: [Report.Interval]) -> [(from: Int64, to: Int64)] {
+  func wronglyListedPeriods(_ row: Report.Timeline.NodeHistory, _ away: [Report.Interval]) -> [(
+    from: Int64, to: Int64
+  )] {
     row.periods.filter { $0.state == .shown }.flatMap { stretch in
       away.compactMap { interval in
         let from = max(stretch.from ?? .min, interval.from ?? .min)
@@ -109,7 +119,9 @@ extension ReportSections {
   ///
   /// A small cluster shows every node. A large one shows nodes with problems by start time, merges similar ones, and
   /// keeps the longest problems if there are still too many.
-  private func nodes(in time: ClosedRange<Int64>) -> (shown: [TimelineChart.NodeTrack], leftOut: Int) {
+  private func nodes(in time: ClosedRange<Int64>) -> (
+    shown: [TimelineChart.NodeTrack], leftOut: Int
+  ) {
     let all = report.nodes.map { node in
       TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, in: time))
     }
@@ -152,7 +164,9 @@ extension ReportSections {
         name: "\(row.node)", bars: bars(row, timeline.removalPeriods, in: time),
         marks: marks(done, of: timeline.subject, on: row.node, in: time))
     }
-    if strips.count > ReportSections.maxSeparateNodes { strips = ChartSelection.folded(strips, in: time) }
+    if strips.count > ReportSections.maxSeparateNodes {
+      strips = ChartSelection.folded(strips, in: time)
+    }
     return TimelineChart.InstanceRow(
       address: timeline.subject.address ?? "?", service: timeline.subject.service ?? "",
       strips: strips, alike: alike)

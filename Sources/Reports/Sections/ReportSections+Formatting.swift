@@ -16,7 +16,9 @@ extension ReportSections {
   func localized(_ text: Report.Text) -> RichText { "\(words.language.pick(text))" }
 
   /// The severity's name in its colour.
-  func chip(_ severity: Report.Severity) -> RichText { .toned(words(severity), SemanticColor(severity)) }
+  func chip(_ severity: Report.Severity) -> RichText {
+    .toned(words(severity), SemanticColor(severity))
+  }
 
   /// Appends a full stop unless the text is empty or already ends a sentence.
   func asSentence(_ phrase: RichText) -> RichText {
@@ -100,7 +102,8 @@ extension ReportSections {
         "asked": "\(asked ?? "")", "executed": "\(executed ?? "")",
       ])
     if let via = operation.via {
-      text += words.comma + words(WordingNote.via, ["way": words(Operation.RequestChannel.self, via)])
+      text +=
+        words.comma + words(WordingNote.via, ["way": words(Operation.RequestChannel.self, via)])
     }
     if let weight = weight(of: operation) { text += words.colon + weight }
     return text.capitalized

@@ -23,7 +23,8 @@ extension ReportSections {
       blocks += [about(incident)] + findingBlocks(findings, of: incident) + brief(others)
     }
     return .part(
-      "\(number). \(severity)\(words.colon)\(localized(incident.title))\(self.similarSuffix(count))", level: 3,
+      "\(number). \(severity)\(words.colon)\(localized(incident.title))\(self.similarSuffix(count))",
+      level: 3,
       blocks)
   }
 
@@ -50,7 +51,9 @@ extension ReportSections {
   /// An incident's findings: the first of each kind in full, then similar ones briefly.
   ///
   /// Notices that accompany a fault are only context, so they get one line each.
-  private func findingBlocks(_ findings: [Report.Finding], of incident: Report.Incident) -> [DocumentBlock] {
+  private func findingBlocks(_ findings: [Report.Finding], of incident: Report.Incident)
+    -> [DocumentBlock]
+  {
     var blocks: [DocumentBlock] = []
     var seen: Set<String> = []
     var full = 0
@@ -70,7 +73,8 @@ extension ReportSections {
         continue
       }
       let details = finding(item)
-      blocks += item.title == incident.title ? details : [.part(localized(item.title), level: 4, details)]
+      blocks +=
+        item.title == incident.title ? details : [.part(localized(item.title), level: 4, details)]
       blocks += brief(alike)
     }
     return blocks + brief(findings.filter { !seen.contains($0.id) }) + leftOut(left)
@@ -79,7 +83,8 @@ extension ReportSections {
   /// Lists similar findings, one per line: all of a few, or examples of many.
   private func brief(_ alike: [Report.Finding]) -> [DocumentBlock] {
     guard !alike.isEmpty else { return [] }
-    let shown = alike.count > ReportSections.maxSimilarFindings ? ReportSections.examples : alike.count
+    let shown =
+      alike.count > ReportSections.maxSimilarFindings ? ReportSections.examples : alike.count
     let items = alike.prefix(shown).map { item in
       [
         localized(item.title), words(item.verdict) + healed(item), interval(item.interval),
@@ -105,7 +110,8 @@ extension ReportSections {
       DocumentBlock.part(localized(item.title), level: 3, finding(item))
     }
     let rest =
-      full.dropFirst(ReportSections.looseInFull) + index.ungroupedFindings.filter { $0.severity < .notice }
+      full.dropFirst(ReportSections.looseInFull)
+      + index.ungroupedFindings.filter { $0.severity < .notice }
     return section(.otherFindings, blocks + examples(of: Array(rest)))
   }
 
@@ -122,7 +128,9 @@ extension ReportSections {
         links(item.evidence, limit: 3),
       ]
     }
-    let left = kinds.filter { $0.count > maxPerKind }.map { localized($0[0].title) + similarSuffix($0.count - 1) }
+    let left = kinds.filter { $0.count > maxPerKind }.map {
+      localized($0[0].title) + similarSuffix($0.count - 1)
+    }
     return table([.severity, .title, .verdict, .when, .evidence], rows)
       + (left.isEmpty ? [] : [.list(left)])
       + leftOut(findings.count - rows.count, like: findings.last?.subject)
@@ -141,8 +149,10 @@ extension ReportSections {
       interval(finding.interval), measured(finding.measured),
       links(finding.evidence, limit: ReportSections.linesOfFinding),
     ]
-    let pages = finding.references.map { $0.hasPrefix("https://") ? RichText(.link($0)) : .code($0) }
-      .joined(separator: " ")
+    let pages = finding.references.map {
+      $0.hasPrefix("https://") ? RichText(.link($0)) : .code($0)
+    }
+    .joined(separator: " ")
     let see = pages.isEmpty ? pages : words(WordingHeading.reference) + words.colon + pages
     let says = [asSentence(localized(finding.text)), see].joined(separator: " ")
     return [.paragraph(facts.joined(separator: " · "))] + (says.isEmpty ? [] : [.paragraph(says)])
@@ -184,7 +194,9 @@ extension ReportSections {
     }.prefix(1).map(describeCause)
     // If there are more certain causes, only name the merely possible ones.
     let maybe = open.filter { $0.verdict == .possible }
-    guard maybe.count > 1, maybe.count < open.count else { return open.map(describeCause) + refuted }
+    guard maybe.count > 1, maybe.count < open.count else {
+      return open.map(describeCause) + refuted
+    }
     let possible =
       words(Report.Verdict.possible) + words.colon
       + maybe.map { causeName($0.cause) }.joined(separator: words.semicolon)

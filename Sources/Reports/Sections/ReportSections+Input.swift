@@ -112,7 +112,7 @@ extension ReportSections {
   }
 
   private func zone(_ zone: Report.Zone) -> RichText {
-    let basis = words(ZoneBasis.self, zone.basis)
+    let basis = words(TimeZoneBasis.self, zone.basis)
     guard let from = zone.from else { return "\(zone.offset) (\(basis))" }
     return words(
       WordingNote.zoneFrom, ["offset": "\(zone.offset)", "basis": basis, "from": moment(from)])
@@ -212,7 +212,8 @@ extension ReportSections {
   }
 
   func harmless() -> [DocumentBlock] {
-    let mostFrequent = report.harmless.sorted { $0.count > $1.count }.prefix(ReportSections.harmlessKinds)
+    let mostFrequent = report.harmless.sorted { $0.count > $1.count }.prefix(
+      ReportSections.harmlessKinds)
     let rows: [[RichText]] = mostFrequent.map { item in
       [.code(item.pattern), "\(item.count)", localized(item.says)]
     }

@@ -54,10 +54,13 @@ struct NodeProblemGroup {
       }
     }
     let times = times(alike)
-    guard times.count <= maxSeparateEpisodes else { return [NodeProblemGroup(alike, isFolded: true)] }
+    guard times.count <= maxSeparateEpisodes else {
+      return [NodeProblemGroup(alike, isFolded: true)]
+    }
     return times.flatMap { time in
       names(time).count > 1
-        ? [NodeProblemGroup(time, isFolded: true)] : time.map { NodeProblemGroup([$0], isFolded: false) }
+        ? [NodeProblemGroup(time, isFolded: true)]
+        : time.map { NodeProblemGroup([$0], isFolded: false) }
     }
   }
 
@@ -119,8 +122,10 @@ extension ReportSections {
 
   /// Summarises a problem of many nodes with one example and a table of times and nodes.
   private func folded(_ problems: NodeProblemGroup) -> DocumentBlock {
-    let example = asSentence(words(WordingHeading.example) + words.colon + localized(problems.first.text))
-    let says = [example] + advice(problems).map { asSentence(localized($0)) } + lacking(problems.first)
+    let example = asSentence(
+      words(WordingHeading.example) + words.colon + localized(problems.first.text))
+    let says =
+      [example] + advice(problems).map { asSentence(localized($0)) } + lacking(problems.first)
     let rows = problems.times.prefix(ReportSections.maxListedEpisodes).map { time in
       [
         interval(time.interval), list(NodeProblemGroup.names(time)),
@@ -143,7 +148,8 @@ extension ReportSections {
     guard problems.isFolded else { return localized(problems.first.title) }
     let title =
       count == 1
-      ? localized(problems.first.title) : words(problems.first.groupTexts.title, ["count": "\(count)"])
+      ? localized(problems.first.title)
+      : words(problems.first.groupTexts.title, ["count": "\(count)"])
     let times = count == 1 ? problems.all.map { [$0] } : problems.times
     guard times.count > 1, let last = times.last else { return title }
     let time = clock.span(last.interval, isOver: problems.first.isOver)
@@ -153,7 +159,8 @@ extension ReportSections {
   /// The first few affected nodes, followed by the number of remaining ones.
   func abbreviatedNames(of problems: NodeProblemGroup) -> RichText {
     let names = problems.names
-    return abbreviatedList(names, names.count > NodeProblemGroup.manyNodes ? ShortAnswerBuilder.maxNames : names.count)
+    return abbreviatedList(
+      names, names.count > NodeProblemGroup.manyNodes ? ShortAnswerBuilder.maxNames : names.count)
   }
 
   /// The advice for a group of node problems.
@@ -174,7 +181,8 @@ extension ReportSections {
       return words(
         WordingAnswer.lacking,
         [
-          "nodes": abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes), "count": "\(group.count)",
+          "nodes": abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes),
+          "count": "\(group.count)",
           "names": abbreviatedList(names, ShortAnswerBuilder.maxNames, separator: words.listComma),
         ])
     }
@@ -185,7 +193,8 @@ extension ReportSections {
     let kinds = kinds(of: ReportIndex.worstFirst(all.flatMap { consequences(of: $0) }))
     let rows = kinds.prefix(ReportSections.kindsOfConsequences).map { first, count in
       [
-        chip(first.severity), localized(first.title) + similarSuffix(count - 1), interval(first.interval),
+        chip(first.severity), localized(first.title) + similarSuffix(count - 1),
+        interval(first.interval),
         links(first.evidence, limit: 1),
       ]
     }

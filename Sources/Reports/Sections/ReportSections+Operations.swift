@@ -10,7 +10,9 @@ extension ReportSections {
     let weights = report.operations.indices.map(weight)
     var shown = weights.indices.filter { weights[$0] > 0 }.sorted { weights[$0] > weights[$1] }
     if shown.count > ReportSections.inFull {
-      shown = shown.grouped(by: similarityKey).flatMap { $0.prefix(ReportSections.operationsOfKind) }
+      shown = shown.grouped(by: similarityKey).flatMap {
+        $0.prefix(ReportSections.operationsOfKind)
+      }
       shown.removeLast(max(0, shown.count - ReportSections.inFull))
     }
     var blocks = shown.map { operation(report.operations[$0]) }
@@ -207,7 +209,9 @@ extension ReportSections {
       func what() -> RichText { "\(kind(operation.kind)) \(subject(operation.subject))" }
       var described: Set<String> = []
       for id in operation.evidence {
-        guard let node = report.evidence[id]?.node, described.insert(node).inserted else { continue }
+        guard let node = report.evidence[id]?.node, described.insert(node).inserted else {
+          continue
+        }
         let roles = roles(of: options.clean(node), in: operation).joined(separator: words.comma)
         add(id, roles.isEmpty ? what() : "\(roles)\(words.colon)\(what())")
       }
@@ -225,7 +229,8 @@ extension ReportSections {
   /// This covers the first incident of each kind, then the findings outside incidents.
   private func findingLines() -> Set<String> {
     var lines: Set<String> = []
-    for finding in index.incidentGroups.flatMap({ index.findings(of: $0[0]) }) + index.ungroupedFindings
+    for finding in index.incidentGroups.flatMap({ index.findings(of: $0[0]) })
+      + index.ungroupedFindings
     where finding.severity >= .notice && lines.count < ReportSections.steps {
       if let id = finding.evidence.first, report.evidence[id] != nil { lines.insert(id) }
     }

@@ -27,8 +27,10 @@ extension ReportSections {
     }
     page.sections += activity() + pictures
     let story = (happened.isEmpty ? [] : [DocumentBlock.list(happened)]) + paragraphs(late)
-    page.sections.append(HTMLPage.Section(title: words(WordingPage.happened), content: .blocks(story)))
-    page.sections += instances() + HTMLPage.sections(details) + HTMLPage.sections(closed, areOpen: false)
+    page.sections.append(
+      HTMLPage.Section(title: words(WordingPage.happened), content: .blocks(story)))
+    page.sections +=
+      instances() + HTMLPage.sections(details) + HTMLPage.sections(closed, areOpen: false)
     page.sections.append(
       HTMLPage.Section(title: words(WordingPage.about), content: .blocks(about()), isOpen: false))
     page.sections += HTMLPage.sections(evidence(citedBy: page.blocks), areOpen: false)
@@ -69,7 +71,9 @@ extension ReportSections {
     guard let from = report.span.from, let to = report.span.to, from < to, clock.isKnown(from)
     else { return [] }
     let slots = Int64(HTMLPage.ActivityHistogram.slots)
-    func series(_ name: WordingPage, _ tone: SemanticColor, _ moments: [Int64]) -> HTMLPage.ActivityHistogram.Series {
+    func series(_ name: WordingPage, _ tone: SemanticColor, _ moments: [Int64])
+      -> HTMLPage.ActivityHistogram.Series
+    {
       let counts = Dictionary(grouping: moments.filter((from...to).contains)) {
         min(slots - 1, ($0 - from) * slots / (to - from))
       }
@@ -87,7 +91,8 @@ extension ReportSections {
       series(.changes, .shown, report.operations.compactMap(\.began)),
     ]
     guard all.contains(where: { !$0.bars.isEmpty }) else { return [] }
-    let activity = HTMLPage.ActivityHistogram(time: from...to, ticks: clock.ticks(from...to), series: all)
+    let activity = HTMLPage.ActivityHistogram(
+      time: from...to, ticks: clock.ticks(from...to), series: all)
     return [HTMLPage.Section(title: words(WordingPage.activity), content: .activity(activity))]
   }
 
@@ -139,10 +144,13 @@ extension ReportSections {
   }
 
   /// The instance's state per node ("offline: node1, node2 · online: node3"), and whether any node lists it wrongly.
-  private func state(of timeline: Report.Timeline, at end: Int64) -> (says: RichText, isWrong: Bool) {
+  private func state(of timeline: Report.Timeline, at end: Int64) -> (says: RichText, isWrong: Bool)
+  {
     let states = timeline.nodes.map { row in
       let state = row.periods.last { $0.from ?? .min <= end }?.state ?? .unknown
-      let isWrong = wronglyListedPeriods(row, timeline.removalPeriods).contains { $0.from <= end && end < $0.to }
+      let isWrong = wronglyListedPeriods(row, timeline.removalPeriods).contains {
+        $0.from <= end && end < $0.to
+      }
       let says = isWrong ? words(WordingPage.stillOnline) : words(state)
       return (node: row.node, says: says, isWrong: isWrong)
     }
@@ -150,7 +158,8 @@ extension ReportSections {
     let says = groups.map { group in
       let nodes =
         groups.count == 1
-        ? words(WordingPage.allNodes) : abbreviatedList(group.map(\.node), ShortAnswerBuilder.maxNames)
+        ? words(WordingPage.allNodes)
+        : abbreviatedList(group.map(\.node), ShortAnswerBuilder.maxNames)
       return "\(RichText.toned(group[0].says, group[0].isWrong ? .trouble : .faint)) \(nodes)"
         as RichText
     }

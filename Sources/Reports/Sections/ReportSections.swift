@@ -47,7 +47,8 @@ struct ReportSections {
   /// The sections about the input, the checks that were not possible, and how to reproduce the report.
   func about() -> [DocumentBlock] {
     let sections = [
-      coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(), inputProblems(),
+      coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(),
+      inputProblems(),
       reproduce(),
     ]
     return sections.flatMap(\.self)
@@ -119,7 +120,8 @@ struct ReportSections {
       return words.gap + words(WordingNote.alikeOn, ["count": "\(others.count)", "names": names])
     }
     let each = names.grouped { $0 }.map { $0[0] }
-    return words.gap + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ShortAnswerBuilder.maxNames)])
+    return words.gap
+      + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ShortAnswerBuilder.maxNames)])
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.
@@ -128,7 +130,9 @@ struct ReportSections {
   }
 
   /// The blocks preceded by a heading; empty if there are no blocks.
-  func section(_ heading: WordingHeading, level: Int = 2, _ blocks: [DocumentBlock]) -> [DocumentBlock] {
+  func section(_ heading: WordingHeading, level: Int = 2, _ blocks: [DocumentBlock])
+    -> [DocumentBlock]
+  {
     blocks.isEmpty ? [] : [.heading(words(heading), level: level)] + blocks
   }
 

@@ -89,7 +89,8 @@ struct ShortAnswer {
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.missingAccessLogs(verdict)
     parts = [
-      AnswerSection(title: .leftToDo, entries: toDo), AnswerSection(title: .toCheck, entries: toCheck),
+      AnswerSection(title: .leftToDo, entries: toDo),
+      AnswerSection(title: .toCheck, entries: toCheck),
       AnswerSection(title: .happened, entries: contents.happened()),
     ].filter { !$0.entries.isEmpty }
     closing = contents.closing(hasTasks: !tasks.isEmpty)
@@ -148,7 +149,8 @@ struct ShortAnswerBuilder {
       if report.endsUndated { parts[parts.count - 1] += words(WordingAnswer.laterDay) }
     }
     if let end = report.shutdown, !report.endsUndated {
-      let hasFailed = report.gaveUpStarting && standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
+      let hasFailed =
+        report.gaveUpStarting && standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
       let says = hasFailed ? WordingAnswer.startFailed : .shutDown
       parts.append(words(says, ["time": clock.second(end)]))
     }
@@ -166,13 +168,17 @@ struct ShortAnswerBuilder {
   /// A sentence for each node that is still starting when its logs end and that no task mentions.
   func unfinishedStarts() -> [RichText] {
     // An excerpt can end anywhere, and unread input may show that the start finished.
-    guard !report.starting.isEmpty, !report.isExcerpt, report.inputProblems.isEmpty else { return [] }
+    guard !report.starting.isEmpty, !report.isExcerpt, report.inputProblems.isEmpty else {
+      return []
+    }
     let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
     let reportedNodes = Set(tasks.flatMap(\.nodes.affected))
-    return report.starting.filter { !reportedNodes.contains($0.node) }.prefix(ShortAnswerBuilder.maxNames)
-      .compactMap { node, since in
-        time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
-      }
+    return report.starting.filter { !reportedNodes.contains($0.node) }.prefix(
+      ShortAnswerBuilder.maxNames
+    )
+    .compactMap { node, since in
+      time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
+    }
   }
 
   /// A caveat to add if no task was found but no access log was read: only that log shows a request that had no effect.
@@ -209,7 +215,8 @@ struct ShortAnswerBuilder {
     // The text for a console action already names all candidate instances.
     let others = first.isUnnamed ? [] : alike.dropFirst().compactMap { sections.name($0.subject) }
     if !others.isEmpty {
-      let names = sections.abbreviatedList(others, ShortAnswerBuilder.maxNames, separator: words.listComma)
+      let names = sections.abbreviatedList(
+        others, ShortAnswerBuilder.maxNames, separator: words.listComma)
       says += words.gap + words(WordingAnswer.alsoTrue, ["names": names])
     }
     return Entry(
@@ -243,7 +250,8 @@ struct ShortAnswerBuilder {
     else { return sections.asSentence(says) }
     let whose = sections.abbreviatedList(names, ShortAnswerBuilder.maxNames)
     let isAlike = alike.allSatisfy { $0.title == alike[0].title }
-    return whose + words.colon + sections.asSentence(isAlike ? sections.localized(alike[0].title) : says)
+    return whose + words.colon
+      + sections.asSentence(isAlike ? sections.localized(alike[0].title) : says)
   }
 
   /// The finding's title, followed by the number of similar findings.
@@ -292,7 +300,8 @@ struct ShortAnswerBuilder {
       return .init(state: .toDo, headline: words(toCheck > 0 ? WordingVerdict.both : .toDo, counts))
     }
     if toCheck > 0 {
-      return .init(state: .toCheck, headline: words(WordingVerdict.toCheck, ["count": "\(toCheck)"]))
+      return .init(
+        state: .toCheck, headline: words(WordingVerdict.toCheck, ["count": "\(toCheck)"]))
     }
     if !unfinishedStarts().isEmpty {
       return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
@@ -309,7 +318,9 @@ struct ShortAnswerBuilder {
   /// The closing sentence: whether and when the problems ended, and what to investigate.
   func closing(hasTasks: Bool) -> RichText {
     guard !isQuiet else {
-      if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) { return RichText() }
+      if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) {
+        return RichText()
+      }
       let isUnknown = report.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
       let isOpen =
         report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
@@ -342,7 +353,8 @@ struct ShortAnswerBuilder {
         return over
       }
       let areNodesWell =
-        report.includesNodeProblems && !report.hasOnlyRequests && problems.allSatisfy(\.isAboutInstance)
+        report.includesNodeProblems && !report.hasOnlyRequests
+        && problems.allSatisfy(\.isAboutInstance)
         && longestLags.isEmpty
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }
@@ -373,9 +385,11 @@ struct ShortAnswerBuilder {
       ? words(WordingVerdict.recovered, ["time": clock.second(recovered)])
       : words(WordingAnswer.over, ["time": clock.second(last)])
     // A misconfiguration that ended has been fixed, so earlier problems need no advice.
-    let fixTimes = report.nodeProblems.filter { $0.kind == "misconfigured" }.compactMap(\.interval.to)
+    let fixTimes = report.nodeProblems.filter { $0.kind == "misconfigured" }.compactMap(
+      \.interval.to)
     let advised = NodeProblemGroup.of(report.nodeProblems).lazy
-      .filter { one in isRecent(one.interval) && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
+      .filter { one in
+        isRecent(one.interval) && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
       .map { sections.advice($0) }
     return says + advice(advised.first { !$0.isEmpty } ?? [])
@@ -401,7 +415,9 @@ extension ReportSections {
   /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
   func scope() -> [RichText] {
     var sentences = report.unreadNodes.map { unread in
-      let places: [String: RichText] = ["node": "\(unread.node)", "reason": localized(unread.reason)]
+      let places: [String: RichText] = [
+        "node": "\(unread.node)", "reason": localized(unread.reason),
+      ]
       return RichText.strong(asSentence(words(WordingScope.unreadNode, places)))
     }
     if !sentences.isEmpty, !report.nodes.isEmpty {
@@ -432,7 +448,9 @@ extension ReportSections {
     }
     let named = troubles.prefix(ShortAnswerBuilder.maxNames).map { trouble in
       asSentence(
-        words(WordingScope.unread, ["source": .code(trouble.source), "reason": localized(trouble.message)]))
+        words(
+          WordingScope.unread,
+          ["source": .code(trouble.source), "reason": localized(trouble.message)]))
     }
     let more = troubles.count - named.count
     return named + (more > 0 ? [words(WordingScope.moreUnread, ["count": "\(more)"])] : [])
@@ -450,7 +468,9 @@ extension ReportSections {
     guard understood + missed > 0 else { return unknown(words(WordingNote.nothingRead)) }
     // Most application lines are expected to match no pattern, and every error is reported anyway.
     guard missed <= understood || report.isApplicationHistory else {
-      let counts: [String: RichText] = ["records": "\(understood + missed)", "unknown": "\(missed)"]
+      let counts: [String: RichText] = [
+        "records": "\(understood + missed)", "unknown": "\(missed)",
+      ]
       return unknown(words(WordingScope.notUnderstood, counts))
     }
     if !otherFilters.isEmpty { return unknown(words(WordingScope.nothingLeft)) }

@@ -19,7 +19,11 @@ extension ShortAnswerBuilder {
     let sentences = parts.filter { !$0.0.isEmpty }.map { names, says in
       let isAll = names.count == report.nodes.count && names.count > 1 && failed.isEmpty
       return words(
-        says, ["names": isAll ? words(WordingAnswer.everyApplication) : sections.abbreviatedList(names, 2)])
+        says,
+        [
+          "names": isAll
+            ? words(WordingAnswer.everyApplication) : sections.abbreviatedList(names, 2)
+        ])
     }
     return sentences.isEmpty ? [] : [sentences.joined(separator: words.gap)]
   }

@@ -45,7 +45,8 @@ extension ShortAnswerBuilder {
   private func describe(_ group: NodeProblemGroup) -> RichText {
     let title = sections.title(group)
     if group.isFolded {
-      return group.names.count == 1 ? title : title + words.colon + sections.abbreviatedNames(of: group)
+      return group.names.count == 1
+        ? title : title + words.colon + sections.abbreviatedNames(of: group)
     }
     guard group.all.count > 1 else { return title }
     // Restarts of a single node are not a rolling restart.
@@ -78,7 +79,9 @@ extension ShortAnswerBuilder {
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
-    let over = standaloneFindings.filter { $0.severity >= .warning && !$0.isOngoing && !repeatsLag($0) }
+    let over = standaloneFindings.filter {
+      $0.severity >= .warning && !$0.isOngoing && !repeatsLag($0)
+    }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
       let first = alike[0]
@@ -88,7 +91,8 @@ extension ShortAnswerBuilder {
         // In long logs other events matter more than this advice, so give it its own line, which is dropped first.
         let hasAdviceLine = first.isLoggedError && !report.isExcerpt
         let all = interval(of: alike)
-        let isKnown = hasAdviceLine && isResolvedByRestart(alike) || advised.contains(first.advice.first?.en)
+        let isKnown =
+          hasAdviceLine && isResolvedByRestart(alike) || advised.contains(first.advice.first?.en)
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let adviceLines = advice.prefix(1).map { sections.asSentence(sections.localized($0)) }
         let said = title(of: alike) + (hasAdviceLine ? pauses(in: alike) : RichText())
@@ -130,7 +134,8 @@ extension ShortAnswerBuilder {
     let all = standaloneFindings.filter(\.isStillEmpty).sorted { since($0) > since($1) }
     guard let last = all.first, let first = all.last else { return nil }
     let names = all.compactMap { sections.name($0.subject) }
-    let some = sections.abbreviatedList(names, 2 * ShortAnswerBuilder.maxNames, separator: words.listComma)
+    let some = sections.abbreviatedList(
+      names, 2 * ShortAnswerBuilder.maxNames, separator: words.listComma)
     return Entry(
       at: since(first), time: span(Report.Interval(from: since(first), to: since(last))),
       lines: [words(WordingAnswer.stillEmpty, ["names": some, "count": "\(all.count)"])],

@@ -61,7 +61,9 @@ package struct ExplanationText {
 
   func head(_ made: Explanation) -> [RichText] {
     var lines: [RichText] = []
-    for (label, text) in [(WordingExplanation.front, made.removedPrefix), (.behind, made.removedSuffix)]
+    for (label, text) in [
+      (WordingExplanation.front, made.removedPrefix), (.behind, made.removedSuffix),
+    ]
     where text.contains(where: { $0 > 0x20 }) {
       lines.append(row(label, "\(clean(text).clipped(to: 60))"))
     }
@@ -103,7 +105,9 @@ package struct ExplanationText {
   }
 
   /// Fills the placeholders of an error's text with the fields captured from the line.
-  private func text(_ text: ErrorDefinition.BilingualText, _ fields: [Explanation.Field], isAdvice: Bool = false)
+  private func text(
+    _ text: ErrorDefinition.BilingualText, _ fields: [Explanation.Field], isAdvice: Bool = false
+  )
     -> RichText
   {
     var places = ["node": words(WordingExplanation.thisNode)]

@@ -14,7 +14,7 @@ package enum HTMLReport {
   /// Renders a page model as an HTML document.
   static func render(_ page: HTMLPage, _ options: RenderOptions) -> String {
     let words = Localizer(language: options.language)
-    func label(_ entry: some WordingTopic) -> String { Escaping.html(words.text(entry)) }
+    func label(_ entry: some LocalizedMessage) -> String { Escaping.html(words.text(entry)) }
     let filter = Escaping.html(options.language.pick(page.filter))
     let kept = options.refreshedAt.map { time in
       let says = html(words(WordingPicture.kept, ["time": "\(time)"]))

@@ -16,7 +16,9 @@ package enum MarkdownReport {
   }
 
   /// Renders document blocks as Markdown.
-  static func render(_ blocks: [DocumentBlock]) -> String { lines(blocks).map { $0 + "\n" }.joined() }
+  static func render(_ blocks: [DocumentBlock]) -> String {
+    lines(blocks).map { $0 + "\n" }.joined()
+  }
 
   /// The Markdown lines of the blocks, with a blank line after each block.
   static func lines(_ blocks: [DocumentBlock]) -> [String] {
@@ -34,7 +36,8 @@ package enum MarkdownReport {
           + table.rows.map { row($0) } + [""]
       case .command(let command): Escaping.fence(command, language: "sh") + [""]
       case .picture(let picture):
-        Escaping.fence(TextChartRenderer.lines(picture).map(\.plainText).joined(separator: "\n")) + [""]
+        Escaping.fence(TextChartRenderer.lines(picture).map(\.plainText).joined(separator: "\n"))
+          + [""]
       case .part(let title, let level, let blocks):
         lines([.heading(title, level: level)] + blocks)
       case .evidence(let citations): citations.flatMap { cited($0) } + [""]

@@ -18,7 +18,8 @@ package enum ShortAnswerText {
 
   /// Renders only the verdict, without a newline.
   package static func verdict(_ report: Report, _ options: RenderOptions) -> String {
-    TextWriter(options).line(ShortAnswer(ReportSections(Redacted(report, options))).verdict.headline)
+    TextWriter(options).line(
+      ShortAnswer(ReportSections(Redacted(report, options))).verdict.headline)
   }
 
   /// Renders the short answer without the chart.
@@ -28,7 +29,8 @@ package enum ShortAnswerText {
     let head = head(answer, writer)
     var lines: [String] = []
     for limits in DisplayLimits.all(for: answer) {
-      lines = head + answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
+      lines =
+        head + answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
       if lines.count <= maxLines { break }
     }
@@ -117,7 +119,8 @@ package enum ShortAnswerText {
   }
 
   private static func lines(
-    _ part: ShortAnswer.AnswerSection, _ words: Localizer, _ writer: TextWriter, _ limits: DisplayLimits
+    _ part: ShortAnswer.AnswerSection, _ words: Localizer, _ writer: TextWriter,
+    _ limits: DisplayLimits
   ) -> [String] {
     let entries = part.entries.filter { $0.weight >= limits.minWeight }
     let shown = entries.indices.sorted {
@@ -129,7 +132,8 @@ package enum ShortAnswerText {
       return part.title == .toCheck ? writer.wrapped(omitted) : []
     }
     let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning][part.title]
-    var lines = (limits.hasGaps ? [""] : []) + [writer.line(.toned(.strong(words(part.title)), tone))]
+    var lines =
+      (limits.hasGaps ? [""] : []) + [writer.line(.toned(.strong(words(part.title)), tone))]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }
     let widest = times.map { TextColumns.width($0) }.max() ?? 0
     // Times with two dates would leave little space for the text.
@@ -150,10 +154,15 @@ package enum ShortAnswerText {
       if !showsCommands {
         says[0] += words.gap + words(WordingVerdict.commands, ["count": "\(entry.commands.count)"])
       }
-      lines += writer.wrapped(says[0], prefix: "  " + TextColumns.padded(time, column), indent: indent)
-      lines += says.dropFirst().flatMap { writer.wrapped($0, prefix: TextColumns.padded("", indent)) }
+      lines += writer.wrapped(
+        says[0], prefix: "  " + TextColumns.padded(time, column), indent: indent)
+      lines += says.dropFirst().flatMap {
+        writer.wrapped($0, prefix: TextColumns.padded("", indent))
+      }
       // Let the terminal wrap commands, so that they can be pasted.
-      if showsCommands { lines += entry.commands.map { "  " + writer.line(.toned("\($0)", .notice)) } }
+      if showsCommands {
+        lines += entry.commands.map { "  " + writer.line(.toned("\($0)", .notice)) }
+      }
     }
     let omitted = part.entries.count - shown.count
     if omitted > 0 {

@@ -147,7 +147,7 @@ extension TextWriter {
 ///
 ///     06:09:50.230  WARNING  new     node3 came 11.2 s late with the deregistration of 10.0.3.5:8080 [sync-delay, proved]
 ///                   node2/logs/naming-server.log:812 · raise nacos.core.protocol.distro.…
-package enum FindingLine {
+package enum FindingChangeText {
   /// The change of a finding's state that causes it to be printed.
   package enum Change: String, Sendable, CaseIterable {
     case new

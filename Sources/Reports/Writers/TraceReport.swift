@@ -59,7 +59,9 @@ package enum TraceReport {
     if let answer {
       text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
     }
-    let descriptions = summary(timelines, clock, words, options).flatMap { writer.wrapped($0, indent: 4) }
+    let descriptions = summary(timelines, clock, words, options).flatMap {
+      writer.wrapped($0, indent: 4)
+    }
     if let picture = chart(timelines, report, options) {
       text += "\n" + writer.text([.picture(picture)])
     }
@@ -94,7 +96,8 @@ package enum TraceReport {
 
   /// One line per node that ever had the instance, with its online, offline and gone periods.
   private static func summary(
-    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer, _ options: RenderOptions
+    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer,
+    _ options: RenderOptions
   ) -> [RichText] {
     var lines: [RichText] = []
     for timeline in timelines.lazy.map({ Redacted($0, options).value }) {
@@ -107,7 +110,9 @@ package enum TraceReport {
           .filter { $0.offset > 0 || $0.element.state != .gone }
           .map { step($0.element, clock, words) }
         // Keep the first and the last changes.
-        if descriptions.count > maxSteps { descriptions[maxSteps - 2..<descriptions.count - 2] = ["…"] }
+        if descriptions.count > maxSteps {
+          descriptions[maxSteps - 2..<descriptions.count - 2] = ["…"]
+        }
         lines.append(
           "\(row.node)  \(what) (\(subject.service ?? ""))  "
             + descriptions.joined(separator: words.comma))

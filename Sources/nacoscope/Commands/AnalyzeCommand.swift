@@ -40,10 +40,13 @@ enum AnalyzeCommand {
   }
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped.
-  static func printInputProblems(_ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment) {
+  static func printInputProblems(
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) {
     guard options.verbosity != .quiet else { return }
     for problem in report.inputProblems {
-      processEnvironment.printMessage("\(problem.source): \(processEnvironment.language.pick(problem.message))")
+      processEnvironment.printMessage(
+        "\(problem.source): \(processEnvironment.language.pick(problem.message))")
     }
     if options.verbosity == .verbose { printLogDetails(report, processEnvironment) }
   }
@@ -58,7 +61,8 @@ enum AnalyzeCommand {
       }
     }
     for file in report.skipped {
-      let reason = MessageTemplate.text(file.reason.text.zh, ["files": "1", "bytes": "\(file.bytes)"])
+      let reason = MessageTemplate.text(
+        file.reason.text.zh, ["files": "1", "bytes": "\(file.bytes)"])
       processEnvironment.printMessage(
         RunWords.notRead(
           file: file.file, code: file.reason.rawValue, bytes: file.bytes,
@@ -94,7 +98,9 @@ enum FollowCommand {
         alarm?.update(report)
         _ = writing.write(report, toStandardOutput: false, isKept: true)
       },
-      shouldStop: { processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed() },
+      shouldStop: {
+        processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
+      },
       shouldReload: processEnvironment.reloads, setNodes: { writing.rendering.zones.nodes = $0 },
       alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {

@@ -10,7 +10,9 @@ struct CatalogCommand {
 
   /// Prints one line per entry for `list`, or the full text of the named entry for `show`.
   /// - Throws: `UsageError` with the closest id if there is no such entry.
-  func run(_ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> ExitStatus {
+  func run(_ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> ExitStatus
+  {
     let language = processEnvironment.language
     guard parsed.command.words.last == "show" else {
       let lines = TextColumns.table(
@@ -21,7 +23,8 @@ struct CatalogCommand {
     let id = parsed.operands.first ?? ""
     guard let card = cards.first(where: { $0.id == id || $0.aliases.contains(id) }) else {
       throw UsageError(
-        RuleListingWords.unknown(kind: kind, id: id), nearest: SpellingSuggestion.name(to: id, in: cards.map(\.id)))
+        RuleListingWords.unknown(kind: kind, id: id),
+        nearest: SpellingSuggestion.name(to: id, in: cards.map(\.id)))
     }
     processEnvironment.printOutput(card.text(language))
     return .finished
@@ -31,13 +34,15 @@ struct CatalogCommand {
 /// `nacoscope patterns list|show|check`.
 enum PatternsCommand {
   static func run(
-    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
+    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     if parsed.command.words.last == "check" {
       return check(try engine.checkPatterns(parsed.operands, options), options, processEnvironment)
     }
     let cards = try engine.patterns(options)
-    return try CatalogCommand(kind: RuleListingWords.pattern, cards: cards).run(parsed, processEnvironment)
+    return try CatalogCommand(kind: RuleListingWords.pattern, cards: cards).run(
+      parsed, processEnvironment)
   }
 
   private static func check(
@@ -47,7 +52,8 @@ enum PatternsCommand {
       for warning in outcome.warnings { processEnvironment.printMessage(warning) }
     }
     for failure in outcome.failures {
-      processEnvironment.printOutput(Redaction.apply(processEnvironment.language.pick(failure)) + "\n")
+      processEnvironment.printOutput(
+        Redaction.apply(processEnvironment.language.pick(failure)) + "\n")
     }
     if outcome.failures.isEmpty {
       if options.verbosity != .quiet {
@@ -170,7 +176,8 @@ enum RuleCatalogEntries {
       text += language.pick(RuleListingWords.limits(option: option))
       for limit in card.limits {
         let says = card.words(of: limit)
-        text += language.pick(RuleListingWords.limit(key: limit.key, says: says, standard: limit.defaultValue))
+        text += language.pick(
+          RuleListingWords.limit(key: limit.key, says: says, standard: limit.defaultValue))
       }
     }
     if !card.texts.references.isEmpty {

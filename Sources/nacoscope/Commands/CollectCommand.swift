@@ -5,13 +5,17 @@ import Reports
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.
 enum CollectCommand {
   static func run(
-    _ options: Options, redacts: Bool, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
+    _ options: Options, redacts: Bool, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let (found, file) = (try engine.files(options, processEnvironment), options.files[0])
-    func say(_ words: Bilingual) { if options.verbosity != .quiet { processEnvironment.printMessage(words) } }
+    func say(_ words: Bilingual) {
+      if options.verbosity != .quiet { processEnvironment.printMessage(words) }
+    }
     do {
       let logs = try LogArchiveWriter(
-        found, redacts: redacts, place: processEnvironment.spoolLocation, now: processEnvironment.now)
+        found, redacts: redacts, place: processEnvironment.spoolLocation,
+        now: processEnvironment.now)
       for one in logs.troubles { say(RunWords.at(place: one.source, reason: one.words)) }
       guard !found.nodes.isEmpty else {
         processEnvironment.printError(FetchWords.nothingCollected)
@@ -24,7 +28,9 @@ enum CollectCommand {
           throw OutputError(path: file.path, number: error.number)
         }
       }
-      if options.verbosity != .quiet { processEnvironment.announce(file, isLinked: options.colours) }
+      if options.verbosity != .quiet {
+        processEnvironment.announce(file, isLinked: options.colours)
+      }
       say(FetchWords.collected(packed: logs.members.count, others: logs.excluded.count))
       if !redacts { say(FetchWords.secrets) }
       return isWhole && logs.troubles.isEmpty ? .finished : .incomplete
@@ -38,7 +44,8 @@ enum CollectCommand {
 
   /// Builds the archive's JSON manifest (schema `nacoscope.collection/1`).
   private static func manifest(
-    _ logs: LogArchiveWriter, _ options: Options, _ redacts: Bool, _ processEnvironment: ProcessEnvironment
+    _ logs: LogArchiveWriter, _ options: Options, _ redacts: Bool,
+    _ processEnvironment: ProcessEnvironment
   ) -> [UInt8] {
     JsonWriter.document("nacoscope.collection/1") { json in
       json.member("tool", Nacoscope.version)

@@ -54,10 +54,13 @@ enum EventsCommand {
     processEnvironment.printMessage(RunWords.noEvent(words: words))
   }
 
-  private static func printRoutineCounts(_ outcome: EventExportResult, _ processEnvironment: ProcessEnvironment) {
+  private static func printRoutineCounts(
+    _ outcome: EventExportResult, _ processEnvironment: ProcessEnvironment
+  ) {
     let (beats, reads, requests) = outcome.routine
     guard beats + reads + requests > 0 else { return }
-    processEnvironment.printMessage(RunWords.routine(beats: beats, reads: reads, requests: requests))
+    processEnvironment.printMessage(
+      RunWords.routine(beats: beats, reads: reads, requests: requests))
   }
 }
 

@@ -15,7 +15,8 @@ enum ExplainCommand {
     }
     if options.verbosity != .quiet {
       for trouble in troubles {
-        processEnvironment.printMessage("\(trouble.source): \(processEnvironment.language.pick(trouble.message))")
+        processEnvironment.printMessage(
+          "\(trouble.source): \(processEnvironment.language.pick(trouble.message))")
       }
     }
     return troubles.isEmpty && isKnown ? .finished : .incomplete
@@ -33,7 +34,9 @@ enum TraceCommand {
     var writing = ReportWriter(options, processEnvironment)
     // Name the filters in the title, since the table omits the rows that they exclude.
     let what = [options.subject ?? ""] + options.filters.map { "\($0.option) \($0.value)" }
-    let answer = options.subject.flatMap { trace.report.mentions($0) ? trace.report.about($0) : nil }
+    let answer = options.subject.flatMap {
+      trace.report.mentions($0) ? trace.report.about($0) : nil
+    }
     let complete = writing.write { rendering, output in
       rendering.table(trace, answer, of: what.joined(separator: " "), for: output)
     }

@@ -4,7 +4,8 @@ import Arguments
 /// `nacoscope help [COMMAND]`, `--help`, and the hint shown when there are no arguments.
 enum HelpCommand {
   /// `--help`: the general text, or that of the command that was named.
-  static func run(of parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) throws(UsageError) -> ExitStatus
+  static func run(of parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment)
+    throws(UsageError) -> ExitStatus
   {
     let names = parsed.command.words.prefix(1).filter { parsed.named && $0 != "help" }
     return try run(about: names, isShort: parsed.wantsShortHelp, processEnvironment)
@@ -12,7 +13,8 @@ enum HelpCommand {
 
   /// Runs `help`, which prints help text, completions, a completion script or the manual page.
   static func run(
-    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
+    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let table = ReportFormat.table
     if parsed.isOn("complete") {
@@ -21,8 +23,9 @@ enum HelpCommand {
       }
       processEnvironment.printOutput(completion.text)
     } else if parsed.isOn("man") {
-      processEnvironment.printOutput(table.manualPage(version: Nacoscope.version, in: processEnvironment.language))
-    } else if let shell = parsed.text("completions").flatMap(ShellScript.init) {
+      processEnvironment.printOutput(
+        table.manualPage(version: Nacoscope.version, in: processEnvironment.language))
+    } else if let shell = parsed.text("completions").flatMap(ShellCompletionScript.init) {
       processEnvironment.printOutput(shell.text(for: table.program))
     } else {
       return try run(about: parsed.operands, processEnvironment)
@@ -44,7 +47,8 @@ enum HelpCommand {
     guard let text = table.help(of: words, isShort: isShort, in: language, width: width) else {
       let name = words.joined(separator: " ")
       throw UsageError(
-        RunWords.noCommand(name: name), nearest: SpellingSuggestion.name(to: words[0], in: table.commandNames))
+        RunWords.noCommand(name: name),
+        nearest: SpellingSuggestion.name(to: words[0], in: table.commandNames))
     }
     processEnvironment.printOutput(text)
     return .finished
@@ -62,7 +66,8 @@ enum HelpCommand {
 enum CompletionNames {
   /// Every name of a kind; `typed` is the command line that is to be completed.
   static func of(
-    _ kind: CompletionNameKind, _ typed: [String], _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ kind: CompletionNameKind, _ typed: [String], _ options: Options,
+    _ processEnvironment: ProcessEnvironment,
     _ engine: some AnalysisEngine
   ) -> [Completion.Candidate] {
     let language = processEnvironment.language
@@ -80,13 +85,17 @@ enum CompletionNames {
       return Rule.allCases.flatMap { rule in
         rule.card.limits.map { limit in
           let says = language.pick(rule.card.words(of: limit))
-          return Completion.Candidate("\(rule.rawValue).\(limit.key)=", "\(says) (\(limit.defaultValue))")
+          return Completion.Candidate(
+            "\(rule.rawValue).\(limit.key)=", "\(says) (\(limit.defaultValue))")
         }
       }
     case .kinds: return EventOptions.knownKinds.map { Completion.Candidate($0.rawValue) }
-    case .logs: return LogKind.allCases.filter { $0 != .unknown }.map { Completion.Candidate($0.name) }
+    case .logs:
+      return LogKind.allCases.filter { $0 != .unknown }.map { Completion.Candidate($0.name) }
     case .zones:
-      return ZoneArgument.names(in: processEnvironment.zoneDirectory).map { Completion.Candidate($0) }
+      return ZoneArgument.names(in: processEnvironment.zoneDirectory).map {
+        Completion.Candidate($0)
+      }
     case .nodes: return nodes(typed.dropLast(), processEnvironment)
     }
   }

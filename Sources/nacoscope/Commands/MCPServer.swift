@@ -44,7 +44,9 @@ struct MCPServer<Reader: AnalysisEngine> {
   private var rootNames: String { roots.map(\.text).joined(separator: ", ") }
 
   /// - Throws: `UsageError` if a path is not a directory.
-  init(_ directories: [String], _ processEnvironment: ProcessEnvironment, _ engine: Reader) throws(UsageError) {
+  init(_ directories: [String], _ processEnvironment: ProcessEnvironment, _ engine: Reader)
+    throws(UsageError)
+  {
     (self.processEnvironment, self.engine) = (processEnvironment, engine)
     for directory in directories {
       guard let root = SystemCalls.resolved(Path(directory)),
@@ -167,7 +169,9 @@ struct MCPServer<Reader: AnalysisEngine> {
     json.object("annotations") { $0.member("readOnlyHint", true) }
   }
 
-  private func call(_ tool: ToolDefinition, _ arguments: JsonValue) -> (texts: [String], isError: Bool) {
+  private func call(_ tool: ToolDefinition, _ arguments: JsonValue) -> (
+    texts: [String], isError: Bool
+  ) {
     func refuse(_ words: Bilingual) -> ([String], Bool) {
       ([processEnvironment.language.pick(words)], true)
     }

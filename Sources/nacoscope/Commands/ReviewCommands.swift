@@ -48,7 +48,9 @@ enum ReportFile {
 
   /// Reads a report from a file or `-` (stdin); prints an error and returns nil on failure.
   /// - Complexity: O(bytes)
-  static func read(_ path: String, _ options: Options, _ processEnvironment: ProcessEnvironment) -> Report? {
+  static func read(_ path: String, _ options: Options, _ processEnvironment: ProcessEnvironment)
+    -> Report?
+  {
     let file = path == "-" ? "/dev/stdin" : path
     do throws(SystemError) {
       let bytes = try TextFileReader.bytes(of: Path(file), maxBytes)
@@ -59,7 +61,8 @@ enum ReportFile {
         processEnvironment.printError(RunWords.ofFile(path: path, reason: reason))
       }
     } catch {
-      processEnvironment.printError(RunWords.unreadable(path: file, reason: SystemCalls.message(error.number)))
+      processEnvironment.printError(
+        RunWords.unreadable(path: file, reason: SystemCalls.message(error.number)))
     }
     return nil
   }
@@ -68,7 +71,9 @@ enum ReportFile {
   static func failureReason(_ failure: ReportDecoder.Failure, _ bytes: [UInt8]) -> Bilingual {
     switch failure {
     case .noJSON(let reason):
-      if let other = ToolOutputKind(head: bytes.prefix(ToolOutputKind.headCount)), other != .reportData {
+      if let other = ToolOutputKind(head: bytes.prefix(ToolOutputKind.headCount)),
+        other != .reportData
+      {
         return RunWords.otherOutput
       }
       return RunWords.noJSON(reason: reason)
@@ -86,7 +91,9 @@ enum FleetCommand {
   static func run(
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) -> ExitStatus {
-    var reading = FleetReader(descriptor: options.inputDescriptor, whole: processEnvironment.absolutePath) {
+    var reading = FleetReader(
+      descriptor: options.inputDescriptor, whole: processEnvironment.absolutePath
+    ) {
       paths in
       var options = options
       options.sources = paths.map { Options.Source(node: nil, location: $0, typed: $0) }
@@ -97,7 +104,8 @@ enum FleetCommand {
     fleet.finish()
     if options.verbosity != .quiet {
       for one in fleet.unread {
-        processEnvironment.printMessage("'\(one.source)' \(processEnvironment.language.pick(one.message))")
+        processEnvironment.printMessage(
+          "'\(one.source)' \(processEnvironment.language.pick(one.message))")
       }
     }
     var writing = ReportWriter(options, processEnvironment)
@@ -198,7 +206,9 @@ struct FleetReader {
   ) {
     do throws(ReportDecoder.Failure) {
       let report = try ReportDecoder.outline(bytes)
-      fleet.add(report, name: report.cluster ?? name ?? report.commonDirectoryName ?? source, source: source)
+      fleet.add(
+        report, name: report.cluster ?? name ?? report.commonDirectoryName ?? source, source: source
+      )
     } catch {
       if !isNamed, case .otherSchema(let schema?) = error, schema.hasPrefix("nacoscope."),
         !schema.hasPrefix("nacoscope.report/")

@@ -74,7 +74,7 @@ final class FollowAlerts {
   }
 
   func enqueue(
-    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
     _ rendering: OutputRenderer
   ) {
     open()
@@ -85,7 +85,8 @@ final class FollowAlerts {
 
   /// Passes the latest report, without known issues, to the alert dispatcher.
   func update(_ report: Report) {
-    dispatcher.reconcile(report.withoutKnown, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+    dispatcher.reconcile(
+      report.withoutKnown, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
   /// Sends the alerts that are due and checks the deliveries in progress.
@@ -116,7 +117,8 @@ final class FollowAlerts {
       if dispatcher.isIdle { break }
       Sleep.milliseconds(20)
     } while MonotonicClock.milliseconds < end
-    dispatcher.close(now: MonotonicClock.milliseconds, isKept: file.map { $0.lastError == nil } ?? false)
+    dispatcher.close(
+      now: MonotonicClock.milliseconds, isKept: file.map { $0.lastError == nil } ?? false)
     savePending()
   }
 

@@ -16,7 +16,7 @@ struct FollowLoop: ~Copyable {
   private var watch = DirectoryWatcher()
   private var change = DirectoryWatcher.WaitResult.other
   private var reportedFindings: ReportedFindings
-  private var known: KnownFindings
+  private var known: KnownIssueFilter
   private var state: StateDirectory?
   /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
@@ -28,7 +28,8 @@ struct FollowLoop: ~Copyable {
 
   private var notice: SystemdNotifier
   /// Schedules the full rescans that run even without a file change notification.
-  private var rescans = AdaptiveThrottle(minIntervalMs: 60_000, share: 3_000, maxIntervalMs: 600_000)
+  private var rescans = AdaptiveThrottle(
+    minIntervalMs: 60_000, share: 3_000, maxIntervalMs: 600_000)
   private var lastGrowth = MonotonicClock.milliseconds
   private var lastSave = MonotonicClock.milliseconds
   /// The time at which freed memory was last returned to the system.
@@ -82,14 +83,15 @@ struct FollowLoop: ~Copyable {
     let sections = state?.sections ?? [:]
     reportedFindings = ReportedFindings(decoding: sections[ReportedFindings.section] ?? [])
     reportedFindings.isForPrograms = options.writesJSONLines
-    known = KnownFindings(session.known, decoding: sections[KnownFindings.section])
+    known = KnownIssueFilter(session.known, decoding: sections[KnownIssueFilter.section])
     position = Int64(String(decoding: sections[FollowLoop.position] ?? [], as: UTF8.self))
     begins = sections[LogStartTimes.section].flatMap { LogStartTimes(decoding: $0) }
     if let position, let begins { reportedFindings.former = (position, begins) }
     isFirst = sections.isEmpty
     hasLegacyState = position == nil && !sections.isEmpty
     if options.since == nil {
-      self.plan.resumed = sections[FollowLoop.resumed].flatMap { LogStartTimes(decoding: $0) }?.begins
+      self.plan.resumed =
+        sections[FollowLoop.resumed].flatMap { LogStartTimes(decoding: $0) }?.begins
       let pause = position.map { max(0, WallClock.milliseconds - $0) } ?? 0
       self.plan.lookback = FollowLoop.lookback + pause
     }
@@ -201,7 +203,9 @@ struct FollowLoop: ~Copyable {
     adoptPast(beside: report)
     summarizePast(report)
     // The findings that the previous run reported are known only after its logs have been reread.
-    if run.isPastCheckpoint { hasPendingChanges = reportedFindings.reportChanges(report, known: known.present, session) }
+    if run.isPastCheckpoint {
+      hasPendingChanges = reportedFindings.reportChanges(report, known: known.present, session)
+    }
     begins = LogStartTimes(report)
     save(now, isNews: reportedFindings.isChanged)
     session.publish(whole)
@@ -228,7 +232,8 @@ struct FollowLoop: ~Copyable {
 
   /// Saves the reported findings and the position, after a change or when the save interval has passed.
   private mutating func save(_ now: Int64, isNews: Bool) {
-    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs, run.isPastCheckpoint else {
+    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs, run.isPastCheckpoint
+    else {
       return
     }
     lastSave = now
@@ -241,7 +246,7 @@ struct FollowLoop: ~Copyable {
     session.alarm?.savePending()
     reportedFindings.isChanged = false
     var sections = [ReportedFindings.section: reportedFindings.encoded]
-    sections[KnownFindings.section] = known.encoded
+    sections[KnownIssueFilter.section] = known.encoded
     sections[LogStartTimes.section] = begins?.encoded
     if let position {
       sections[FollowLoop.position] = Array(String(position).utf8)
@@ -270,7 +275,9 @@ struct FollowLoop: ~Copyable {
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
   private mutating func adoptPast(beside report: Report) {
-    if let report = run.checkpointReport { reportedFindings.adopt(known.previouslyReported(of: report)) }
+    if let report = run.checkpointReport {
+      reportedFindings.adopt(known.previouslyReported(of: report))
+    }
     run.checkpointReport = nil
     if hasLegacyState { reportedFindings.adoptNodeProblems(of: report) }
     hasLegacyState = false
@@ -278,7 +285,8 @@ struct FollowLoop: ~Copyable {
 
   private mutating func waitForChanges(_ now: Int64) {
     let isBusy = now - lastGrowth < LiveRun.quietMs + FollowLoop.rest
-    var longest = isBusy ? FollowLoop.debounceMs : hasPendingChanges ? LiveRun.quietMs : FollowLoop.rest
+    var longest =
+      isBusy ? FollowLoop.debounceMs : hasPendingChanges ? LiveRun.quietMs : FollowLoop.rest
     if let alarm = session.alarm { longest = alarm.sleepMs(atMost: longest) }
     change = watch.wait(milliseconds: Int32(longest), or: run.descriptor)
     guard case .written(var files) = change else { return }
@@ -308,7 +316,8 @@ struct FollowLoop: ~Copyable {
     warnIfOnlyApplications(in: whole)
     adoptPast(beside: report)
     if !(isStopped && state != nil) {
-      hasPendingChanges = reportedFindings.reportChanges(report, known: known.present, isLast: true, session)
+      hasPendingChanges = reportedFindings.reportChanges(
+        report, known: known.present, isLast: true, session)
       if !hasPendingChanges { position = report.span.to.map { $0 + 1 } }
       begins = LogStartTimes(report, isFinal: !hasPendingChanges)
     }
@@ -338,7 +347,9 @@ struct AdaptiveThrottle {
   func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
     let rest = cost * share
     return now - last
-      >= (urgent ? min(rest / AdaptiveThrottle.urgency, AdaptiveThrottle.maxUrgentIntervalMs) : min(max(minIntervalMs, rest), maxIntervalMs))
+      >= (urgent
+        ? min(rest / AdaptiveThrottle.urgency, AdaptiveThrottle.maxUrgentIntervalMs)
+        : min(max(minIntervalMs, rest), maxIntervalMs))
   }
 
   /// Whether the task is due and at least `pause` ms have passed since its last run.

@@ -120,7 +120,8 @@ struct ReportedFindings {
       markReported(finding)
     }
     // A finding that is missing from a truncated list may still be valid.
-    return report.omittedCounts["findings"] == nil && retractAll(except: present, isLast: isLast, session)
+    return report.omittedCounts["findings"] == nil
+      && retractAll(except: present, isLast: isLast, session)
   }
 
   /// How far times may shift between runs, in ms, since fewer lines give less accurate clock estimates.
@@ -140,7 +141,9 @@ struct ReportedFindings {
   }
 
   /// Transfers the reported state to a finding whose id has changed.
-  private mutating func transferState(_ finding: Report.Finding, _ gone: inout [String: ReportedState]) {
+  private mutating func transferState(
+    _ finding: Report.Finding, _ gone: inout [String: ReportedState]
+  ) {
     guard reported[finding.id] == nil else { return }
     let former = gone.first { $0.value.finding.map { finding.isSame(as: $0) } ?? false }
     guard let former else { return }
@@ -162,7 +165,9 @@ struct ReportedFindings {
         waits = true
         continue
       }
-      guard state.wasNeverPrinted || session.reportChange(finding, .takenBack, []) else { return true }
+      guard state.wasNeverPrinted || session.reportChange(finding, .takenBack, []) else {
+        return true
+      }
       reported[id] = nil
       isChanged = true
     }
@@ -176,7 +181,7 @@ struct ReportedFindings {
   }
 
   /// The change to report for a finding, or nil if there is none.
-  private func change(_ finding: Report.Finding) -> FindingLine.Change? {
+  private func change(_ finding: Report.Finding) -> FindingChangeText.Change? {
     guard let before = reported[finding.id] else { return .new }
     if finding.severity.rank > before.rank { return .worsened }
     return finding.healed == true && !before.healed ? .healed : nil
@@ -205,7 +210,8 @@ extension Report.Finding {
       ? agree(subject.ip, other.subject.ip) && agree(subject.service, other.subject.service)
         && (nodes.affected.isEmpty || other.nodes.affected.isEmpty
           || !Set(nodes.affected).isDisjoint(with: other.nodes.affected))
-      : isAboutNodesOnly && other.isAboutNodesOnly && nodes.affected == other.nodes.affected && isNear(other)
+      : isAboutNodesOnly && other.isAboutNodesOnly && nodes.affected == other.nodes.affected
+        && isNear(other)
   }
 
   fileprivate func isOver(by end: Int64, begunBefore middle: Int64) -> Bool {
@@ -242,7 +248,7 @@ extension Report.Finding {
 /// Separates known issues (`--known`) from the findings to report.
 ///
 /// Suppressed findings are remembered, so that a later run reports them once their entry is removed.
-struct KnownFindings {
+struct KnownIssueFilter {
   var entries: [Report.KnownIssue]
   /// The ids of the findings suppressed in the latest report.
   private(set) var present: Set<String> = []

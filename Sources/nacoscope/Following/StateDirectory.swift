@@ -94,7 +94,9 @@ struct SystemdNotifier {
   }
 
   mutating func notifyAlive(_ now: Int64) {
-    guard address != nil, !isReady || now - lastPingMs >= SystemdNotifier.pingIntervalMs else { return }
+    guard address != nil, !isReady || now - lastPingMs >= SystemdNotifier.pingIntervalMs else {
+      return
+    }
     send(isReady ? "WATCHDOG=1" : "READY=1")
     isReady = true
     lastPingMs = now

@@ -97,7 +97,9 @@ struct ClusterFile: Sendable {
 extension Options {
   /// Adds the sources and time zones of the `--cluster` file; zones on the command line take precedence.
   /// - Throws: `UsageError` if the file is invalid or an output would overwrite one of its sources.
-  mutating func readCluster(_ path: String?, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
+  mutating func readCluster(_ path: String?, _ processEnvironment: ProcessEnvironment)
+    throws(UsageError)
+  {
     guard let path else { return }
     let file = try ClusterFile(path)
     cluster = file
@@ -147,7 +149,8 @@ enum KnownIssuesFile {
     }
     guard rules.contains(rule) else {
       throw file.failure(
-        SpellingSuggestion.text(SettingWords.noRule(rule: rule), SpellingSuggestion.name(to: rule, in: rules)), at: place)
+        SpellingSuggestion.text(
+          SettingWords.noRule(rule: rule), SpellingSuggestion.name(to: rule, in: rules)), at: place)
     }
     guard let because = try file.text("because", in: node) else {
       throw file.missing("because", SettingWords.because, in: node)

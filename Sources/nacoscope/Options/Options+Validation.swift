@@ -8,7 +8,8 @@ extension Options {
   /// `rules` lists the valid names for `--only`, `--skip` and `--limit`, and is evaluated only if one of them is given.
   /// - Throws: `UsageError` for the first invalid option.
   init(
-    _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment, rules: @autoclosure () -> [String]
+    _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment,
+    rules: @autoclosure () -> [String]
   ) throws(UsageError) {
     self.init()
     readOperands(parsed, processEnvironment)
@@ -28,7 +29,9 @@ extension Options {
     followsFromNow = parsed.text("from") == "now"
   }
 
-  private mutating func readOperands(_ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) {
+  private mutating func readOperands(
+    _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment
+  ) {
     var operands = parsed.operands[...]
     switch parsed.command.words.first {
     case "analyze":
@@ -99,7 +102,9 @@ extension Options {
   }
 
   /// Whether the `--format` value makes `follow` print findings as JSON lines; `-o` files have their own formats.
-  private static func followWritesJSONLines(_ word: String?, _ parsed: ParsedArguments) throws(UsageError) -> Bool {
+  private static func followWritesJSONLines(_ word: String?, _ parsed: ParsedArguments)
+    throws(UsageError) -> Bool
+  {
     let outputs = parsed.all("output")
     guard parsed.command.words.first == "follow",
       word == "jsonl" || word == "json" && outputs.isEmpty
@@ -158,7 +163,8 @@ extension Options {
       outputs.append(
         path == "-"
           ? OutputDestination(path: nil, format: onStandardOutput)
-          : OutputDestination(path: path, format: (refined ? format : inferred ?? format) ?? .markdown))
+          : OutputDestination(
+            path: path, format: (refined ? format : inferred ?? format) ?? .markdown))
     }
     if !used, let format, let first = paths.first {
       throw .conflict("--format \(format.rawValue)", "-o \(first)", RefusalWords.otherExtension)
@@ -234,7 +240,9 @@ extension Options {
   ) throws(UsageError) {
     let directory = processEnvironment.zoneDirectory
     guard let minutes = ZoneArgument.minutes(name, at: processEnvironment.now, in: directory) else {
-      if let meaning = ShortZones.all[name.uppercased()] ?? ZoneArgument.missingDataMessage(of: name, in: directory) {
+      if let meaning = ShortZones.all[name.uppercased()]
+        ?? ZoneArgument.missingDataMessage(of: name, in: directory)
+      {
         throw .refused("--zone", name, meaning)
       }
       throw .refused(
@@ -244,7 +252,9 @@ extension Options {
     zones.append((node, minutes, ZoneArgument.zone(name, in: directory)))
   }
 
-  private mutating func readRules(_ parsed: ParsedArguments, _ known: () -> [String]) throws(UsageError) {
+  private mutating func readRules(_ parsed: ParsedArguments, _ known: () -> [String])
+    throws(UsageError)
+  {
     only = parsed.all("only")
     skip = parsed.all("skip")
     let limited = parsed.pairs("limit")
@@ -313,7 +323,8 @@ extension Options {
     _ name: String, _ option: String, _ rules: [String]
   ) throws(UsageError) {
     if rules.contains(name) { return }
-    throw .refused(option, name, RefusalWords.noRule, nearest: SpellingSuggestion.name(to: name, in: rules))
+    throw .refused(
+      option, name, RefusalWords.noRule, nearest: SpellingSuggestion.name(to: name, in: rules))
   }
 
   /// Whether the time range is certainly empty.

@@ -184,7 +184,9 @@ extension UsageError {
 /// Warns about options that are valid but have no effect on this run.
 enum IneffectiveOptionWarnings {
   /// Prints the warnings that can be determined before the logs are read.
-  static func warn(_ options: Options, _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment) {
+  static func warn(
+    _ options: Options, _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment
+  ) {
     guard options.verbosity != .quiet else { return }
     for remark in remarks(options, parsed) { processEnvironment.printMessage(remark) }
     for source in options.sources where isEmpty(source.location) {

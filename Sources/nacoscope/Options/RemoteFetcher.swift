@@ -57,8 +57,8 @@ struct RemoteFetcher {
     let retried = try run(refused.map { remotes[$0].command(minutes: minutes, mayAsk: false) })
     for (i, job) in zip(refused, retried) { jobs[i] = job }
     // Run interactive logins one at a time, so that their prompts do not interleave.
-    for i in jobs.indices where processEnvironment.errIsTerminal && remotes[i].isSSH && jobs[i].needsLogin
-    {
+    for i in jobs.indices
+    where processEnvironment.errIsTerminal && remotes[i].isSSH && jobs[i].needsLogin {
       jobs[i] = try run([remotes[i].command(minutes: minutes, mayAsk: true)], asks: true)[0]
     }
     return jobs
@@ -73,7 +73,8 @@ struct RemoteFetcher {
     return pods.filter { pod, job in
       if servers.isEmpty || servers.contains(stem(pod)) { return true }
       if options.verbosity != .quiet {
-        processEnvironment.printMessage(FetchWords.otherPod(pod: pod.name, reason: job.failure ?? ""))
+        processEnvironment.printMessage(
+          FetchWords.otherPod(pod: pod.name, reason: job.failure ?? ""))
       }
       return false
     }
@@ -157,7 +158,10 @@ struct RemoteFetcher {
     var jobs: [FetchJob] = []
     for words in commands {
       do throws(SystemError) {
-        jobs.append(FetchJob(words: words, file: try TemporaryFile(in: processEnvironment.spoolLocation.directories)))
+        jobs.append(
+          FetchJob(
+            words: words, file: try TemporaryFile(in: processEnvironment.spoolLocation.directories))
+        )
       } catch {
         throw UsageError(FetchWords.noPlace(reason: SystemCalls.message(error.number)))
       }
@@ -199,11 +203,15 @@ struct RemoteFetcher {
       // Docker reports on standard output that it cannot start the shell.
       let isNotStarted = [126, 127].contains(status) && job.last.size < 1_024
       let output = isNotStarted ? SmallFile.bytes(of: job.file.path) ?? [] : []
-      end(RemoteFetcher.errorMessage(in: child.capturedOutput + output, hasFailed: status != 0) ?? plain)
+      end(
+        RemoteFetcher.errorMessage(in: child.capturedOutput + output, hasFailed: status != 0)
+          ?? plain)
     } else if now - job.last.at > patience {
       end(say(FetchWords.silent(program: program, seconds: patience / 1_000)))
     } else if job.last.size > processEnvironment.spoolLocation.maxBytes {
-      end(say(FetchWords.tooLarge(size: ProgressLine.size(processEnvironment.spoolLocation.maxBytes))))
+      end(
+        say(FetchWords.tooLarge(size: ProgressLine.size(processEnvironment.spoolLocation.maxBytes)))
+      )
     }
   }
 
@@ -225,6 +233,7 @@ struct RemoteFetcher {
     guard let start = head.firstRange(of: [0x1F, 0x8B, 0x08])?.lowerBound, start > 0 else {
       return file
     }
-    return (try? file.copy(from: Int64(start), in: processEnvironment.spoolLocation.directories)) ?? file
+    return (try? file.copy(from: Int64(start), in: processEnvironment.spoolLocation.directories))
+      ?? file
   }
 }

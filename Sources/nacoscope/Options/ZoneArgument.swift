@@ -18,9 +18,9 @@ enum ZoneArgument {
   }
 
   /// The time zone with all its changes since 1970; nil if there is no such zone.
-  static func layoutZone(_ word: String, in directory: String) -> LayoutZone? {
+  static func layoutZone(_ word: String, in directory: String) -> LayoutTimeZone? {
     minutes(word, at: 0, in: directory).map {
-      LayoutZone(minutes: $0, changes: zone(word, in: directory)?.zoneChanges ?? [])
+      LayoutTimeZone(minutes: $0, changes: zone(word, in: directory)?.zoneChanges ?? [])
     }
   }
 
@@ -95,7 +95,8 @@ struct ZoneFile: Sendable {
   init?(_ bytes: [UInt8]) {
     guard let narrow = TZifDataBlock(bytes, at: 0, timeSize: 4) else { return nil }
     let isWide = bytes[4] >= UInt8(ascii: "2")
-    guard let part = isWide ? TZifDataBlock(bytes, at: narrow.end, timeSize: 8) : narrow, part.localTimes > 0
+    guard let part = isWide ? TZifDataBlock(bytes, at: narrow.end, timeSize: 8) : narrow,
+      part.localTimes > 0
     else { return nil }
     let eastward = (0..<part.localTimes).map {
       Int32(ZoneFile.number(bytes, at: part.local + 6 * $0, size: 4))
@@ -154,8 +155,8 @@ struct ZoneFile: Sendable {
   }
 
   /// `changes` in the units of log timestamps.
-  var zoneChanges: [ZoneChange] {
-    changes.map { ZoneChange(raw: $0.wall * 1_000, minutes: Int16($0.offset / 60)) }
+  var zoneChanges: [UTCOffsetChange] {
+    changes.map { UTCOffsetChange(raw: $0.wall * 1_000, minutes: Int16($0.offset / 60)) }
   }
 
   /// Reads a big-endian signed integer.
@@ -225,7 +226,8 @@ struct ZoneRule: Sendable {
       return
     }
     guard let summerWest = parts[2].map(ZoneRule.seconds) ?? west - 3_600,
-      let begins = TransitionDay(Array(parts[3...8])), let ends = TransitionDay(Array(parts[9...14]))
+      let begins = TransitionDay(Array(parts[3...8])),
+      let ends = TransitionDay(Array(parts[9...14]))
     else { return nil }
     summer = (-Int32(summerWest), begins, ends)
   }

@@ -57,7 +57,8 @@ struct OutputFile: Sendable {
   /// Whether `other` refers to the same file, including through symbolic or hard links.
   func isSame(as other: String) -> Bool {
     let other = OutputFile.resolved(other)
-    guard let mine = OutputFile.fileStatus(of: target), let its = OutputFile.fileStatus(of: other) else {
+    guard let mine = OutputFile.fileStatus(of: target), let its = OutputFile.fileStatus(of: other)
+    else {
       return OutputFile.canonicalPath(of: target) == OutputFile.canonicalPath(of: other)
     }
     return mine.st_dev == its.st_dev && mine.st_ino == its.st_ino

@@ -137,19 +137,20 @@ struct OutputRenderer {
 
   /// One finding as `follow` prints it: a line or two, or an object for programs.
   func line(
-    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence]
+    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence]
   ) -> String {
     writesJSONLines
-      ? ChangeJSON.line(finding, change, evidence, options)
-      : FindingLine.render(finding, change: change, evidence: evidence, zones: zones, stdoutOptions)
+      ? FindingChangeJSON.line(finding, change, evidence, options)
+      : FindingChangeText.render(
+        finding, change: change, evidence: evidence, zones: zones, stdoutOptions)
   }
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Report.Finding, _ change: FindingLine.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
     withLine: Bool
   ) -> AlertChange {
-    let line = withLine ? ChangeJSON.line(finding, change, evidence, options) : ""
+    let line = withLine ? FindingChangeJSON.line(finding, change, evidence, options) : ""
     var alert = AlertChange(Redacted(finding, options).value, change, line: Array(line.utf8))
     alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
     return alert
@@ -157,7 +158,9 @@ struct OutputRenderer {
 
   /// Renders the output of `trace`: the short answer about the subject, followed by the table.
   /// - Complexity: O(rows)
-  func table(_ trace: TraceResult, _ answer: Report?, of what: String, for output: OutputDestination) -> [UInt8] {
+  func table(
+    _ trace: TraceResult, _ answer: Report?, of what: String, for output: OutputDestination
+  ) -> [UInt8] {
     let text = TraceReport.render(
       trace.rows, trace.timelines, of: trace.report, answer: answer, what: what,
       options(for: output.path))

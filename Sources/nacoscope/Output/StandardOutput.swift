@@ -70,7 +70,8 @@ struct ProgressLine: Sendable {
   func show(_ progress: BatchRun.Progress) {
     guard isOn else { return }
     let elapsed = MonotonicClock.milliseconds - began
-    processEnvironment.progress(ProgressLine.text(progress, after: elapsed, processEnvironment.language))
+    processEnvironment.progress(
+      ProgressLine.text(progress, after: elapsed, processEnvironment.language))
   }
 
   func clear() {
@@ -154,7 +155,8 @@ enum Pager {
         separator: 0x0A, maxSplits: screen.rows, omittingEmptySubsequences: false
       )
       .prefix(screen.rows).reduce(0) { rows, line in
-        rows + 1 + max(0, TextColumns.width(String(decoding: line, as: UTF8.self)) - 1) / screen.columns
+        rows + 1 + max(0, TextColumns.width(String(decoding: line, as: UTF8.self)) - 1)
+          / screen.columns
       }
       // The prompt needs the last line, which is empty, and a hint one more.
       guard rows >= screen.rows else {

@@ -50,7 +50,8 @@ struct AssistantTests {
   /// Sends request lines to an MCP server for `directory` and returns its responses.
   private func exchange(_ lines: [String], in directory: URL) throws -> [JsonValue] {
     let script = #"d=$1; shift; printf '%s\n' "$@" | "$0" mcp "$d""#
-    let answer = try ToolRunner.run("/bin/sh", ["-c", script, ToolRunner.path, directory.path] + lines)
+    let answer = try ToolRunner.run(
+      "/bin/sh", ["-c", script, ToolRunner.path, directory.path] + lines)
     #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
     return try answer.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
   }

@@ -39,7 +39,9 @@ struct DiffTests {
   }
 
   /// Runs `nacoscope diff` on two reports.
-  private func diff(_ old: Report, _ new: Report, _ words: [String] = []) throws -> ToolRunner.ProcessResult {
+  private func diff(_ old: Report, _ new: Report, _ words: [String] = []) throws
+    -> ToolRunner.ProcessResult
+  {
     try ScratchDirectory.with { folder in
       let files = try [("old", old), ("new", new)].map { name, report in
         let file = folder.appendingPathComponent("\(name).json")

@@ -8,7 +8,8 @@ struct ExplainTests {
   private func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     try ToolRunner.run(
       "/bin/sh",
-      ["-c", "f=\"$1\"; shift; \"$0\" explain \"$@\" - <\"$f\"", ToolRunner.path, Self.pasted] + words)
+      ["-c", "f=\"$1\"; shift; \"$0\" explain \"$@\" - <\"$f\"", ToolRunner.path, Self.pasted]
+        + words)
   }
 
   @Test("goldens", arguments: [("en", "txt"), ("zh", "txt"), ("en", "jsonl")])
@@ -89,6 +90,7 @@ struct ExplainTests {
       String.init)
     #expect(try ToolRunner.run(["explain"] + words).status == 0)
     #expect(try ToolRunner.run(["explain", "--format", "md", "x"]).status == 64)
-    #expect(try ToolRunner.run(["explain", "--log", "naming-sever", "x"]).err.contains("naming-server"))
+    #expect(
+      try ToolRunner.run(["explain", "--log", "naming-sever", "x"]).err.contains("naming-server"))
   }
 }

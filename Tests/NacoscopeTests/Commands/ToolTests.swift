@@ -129,7 +129,8 @@ struct ToolTests {
     let answer = try ToolRunner.run(
       "/bin/bash",
       [
-        "-c", "\"$0\" --lang en \"$1\" | head -c 10 >/dev/null; echo ${PIPESTATUS[0]}", ToolRunner.path,
+        "-c", "\"$0\" --lang en \"$1\" | head -c 10 >/dev/null; echo ${PIPESTATUS[0]}",
+        ToolRunner.path,
         Fixture("undone-by-peer").directory.path,
       ])
     #expect(answer.err.isEmpty, "\(answer.err)")

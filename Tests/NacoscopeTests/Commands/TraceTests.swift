@@ -127,7 +127,7 @@ struct TraceTests {
       ("GROUP", "DEFAULT_GROUP", false),
     ])
   func word(_ word: String, _ text: String, _ expected: Bool) {
-    #expect(TraceWord(word).isIn(text) == expected)
+    #expect(TraceWordMatcher(word).isIn(text) == expected)
   }
 
   @Test(
@@ -139,7 +139,7 @@ struct TraceTests {
       ("x", "", false),
     ])
   func partOfWord(_ word: String, _ text: String, _ expected: Bool) {
-    #expect(TraceWord(word, isPart: true).isIn(text) == expected)
+    #expect(TraceWordMatcher(word, isPart: true).isIn(text) == expected)
   }
 
   @Test(
@@ -151,7 +151,7 @@ struct TraceTests {
       ("port=80561&ip=10.0.2.88", false), ("port=8056&ip=10.0.2.8", false), ("ip=10.0.2.88", false),
     ])
   func address(_ text: String, _ expected: Bool) throws {
-    let address = try #require(TraceAddress("10.0.2.88:8056"))
+    let address = try #require(TraceAddressMatcher("10.0.2.88:8056"))
     #expect(unsafe Array(text.utf8).withUnsafeBytes { unsafe address.isIn($0) } == expected)
   }
 

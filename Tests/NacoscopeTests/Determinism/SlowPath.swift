@@ -22,13 +22,14 @@ enum SlowPath {
     var dispatch = PatternDispatchTable()
     dispatch.slots = [PatternDispatchTable.Slot()]
     for kind in 0..<256 {
-      var log = PatternDispatchTable.LogIndex()
+      var log = PatternDispatchTable.LogKindDispatchInfo()
       log.first = Int32(dispatch.candidates.count)
       let patterns = preferred(fast, kind)
       log.count = Int32(patterns.count)
       dispatch.candidates += patterns.map {
         PatternDispatchTable.Candidate(
-          pattern: Int32($0), prefix: PatternDispatchTable.LiteralRange(), inner: PatternDispatchTable.LiteralRange())
+          pattern: Int32($0), prefix: PatternDispatchTable.LiteralRange(),
+          inner: PatternDispatchTable.LiteralRange())
       }
       dispatch.logs.append(log)
     }

@@ -13,8 +13,9 @@ struct AdviceOutputTests {
       let line =
         "Error response from daemon: invalid mount config for type \"bind\": bind source path does not exist: /srv/`halt`\n"
       try Data(line.utf8).write(to: file)
-      let out = try ToolRunner.run(words + [file.path]).out.split(whereSeparator: \.isWhitespace).joined(
-        separator: " ")
+      let out = try ToolRunner.run(words + [file.path]).out.split(whereSeparator: \.isWhitespace)
+        .joined(
+          separator: " ")
       #expect(out.contains("mkdir -p NAME") && !out.contains("mkdir -p /srv"), "\(out)")
     }
   }

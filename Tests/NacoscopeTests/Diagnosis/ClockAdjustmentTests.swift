@@ -34,7 +34,8 @@ struct ClockAdjustmentTests {
       return since < 0 ? (3 * 3600 + since, "+0200") : (2 * 3600 + since, "+0100")
     }
     #expect(SavedLogs.rules(report) == SavedLogs.rules(SavedLogs.fixture.report))
-    #expect(report.unresolvedIssues.map(\.text) == SavedLogs.fixture.report.unresolvedIssues.map(\.text))
+    #expect(
+      report.unresolvedIssues.map(\.text) == SavedLogs.fixture.report.unresolvedIssues.map(\.text))
     #expect(report.late.isEmpty)
     #expect(report.nodes.allSatisfy { $0.zone.map(\.offset) == ["+02:00", "+01:00"] })
   }
@@ -42,11 +43,15 @@ struct ClockAdjustmentTests {
   @Test("a clock step on one node is detected", arguments: [-37, 37])
   func set(by change: Int) throws {
     let report = try report { node, second in
-      (node == "node2" && second >= ClockAdjustmentTests.moment + 40 ? second + change : second, "+0800")
+      (
+        node == "node2" && second >= ClockAdjustmentTests.moment + 40 ? second + change : second,
+        "+0800"
+      )
     }
     let whole = SavedLogs.fixture.report
     let titles = report.findings.filter { $0.rule == "clock-skew" }.map(\.title.en)
-    #expect(titles.count == 1 && titles[0].contains("node2 was set \(change < 0 ? "back" : "forward")"))
+    #expect(
+      titles.count == 1 && titles[0].contains("node2 was set \(change < 0 ? "back" : "forward")"))
     #expect(report.nodeProblems.map(\.kind) == whole.nodeProblems.map(\.kind))
     #expect(
       report.findings.count { $0.severity == .critical }

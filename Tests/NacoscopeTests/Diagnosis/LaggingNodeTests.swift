@@ -72,7 +72,9 @@ struct LaggingNodeTests {
   func fleet(fixture: Fixture) throws {
     var fleet = FleetSummary()
     fleet.add(try ReportDecoder.outline(JSONReport.bytes(fixture.report)), name: "a", source: "a")
-    let own = fixture.report.tasks.first.map { $0.isCertain ? FleetSummary.ClusterHealth.leftToDo : .toCheck }
+    let own = fixture.report.tasks.first.map {
+      $0.isCertain ? FleetSummary.ClusterHealth.leftToDo : .toCheck
+    }
     #expect(fleet.clusters.map(\.state) == [own ?? .well])
   }
 }

@@ -7,12 +7,16 @@ extension LoggedErrorTests {
   @Test("A 1.1 shutdown is reported and distinguished from a failed start")
   func oldStops() throws {
     let stopped = StandaloneServerLogs.run(until: 400) + [(410, StandaloneServerLogs.stop)]
-    #expect(try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(stopped)]).contains("shut down"))
+    #expect(
+      try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(stopped)]).contains(
+        "shut down"))
     let taken =
       "ERROR Failed to start component [Connector[HTTP/1.1-8858]]\n"
       + "Caused by: java.net.BindException: Address already in use"
     let failed = try StandaloneServerLogs.answer([
-      "nacos.log": StandaloneServerLogs.log([(0, StandaloneServerLogs.begin), (5, taken), (6, StandaloneServerLogs.stop)])
+      "nacos.log": StandaloneServerLogs.log([
+        (0, StandaloneServerLogs.begin), (5, taken), (6, StandaloneServerLogs.stop),
+      ])
     ])
     #expect(failed.contains("start failed") && failed.contains("could not open port 8858"))
   }
@@ -23,7 +27,9 @@ extension LoggedErrorTests {
       #"D:\my java/bin/java -jar nacos-server.jar"# + "\n"
       + #"nohup: failed to run command 'D:\my': No such file or directory"# + "\n"
     #expect(try Self.report(["start.out": out]).tasks.count == 1)
-    let logs = ["start.out": out, "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400))]
+    let logs = [
+      "start.out": out, "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400)),
+    ]
     #expect(try Self.report(logs).tasks.isEmpty)
   }
 
@@ -35,7 +41,9 @@ extension LoggedErrorTests {
     ])
   func slight(_ text: String) throws {
     #expect(try Self.report(["nacos.log": Self.line(401, text)]).tasks.count == 1)
-    let report = try Self.report(["nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400) + [(401, text)])]
+    let report = try Self.report([
+      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400) + [(401, text)])
+    ]
     )
     #expect(report.tasks.isEmpty && Self.errors(report).count == 1)
     #expect(ShortAnswerText.render(report).contains("WHAT HAPPENED"))
@@ -47,7 +55,9 @@ extension LoggedErrorTests {
   @Test("Access logs alone cannot show that nothing went wrong")
   func onlyRequests() throws {
     let log = String(repeating: Self.request, count: 100)
-    #expect(try StandaloneServerLogs.answer(["access_log.2024-05-01.log": log]).contains("only access logs"))
+    #expect(
+      try StandaloneServerLogs.answer(["access_log.2024-05-01.log": log]).contains(
+        "only access logs"))
   }
 
   @Test("Loading the snapshot resolves a node's wait for initial data", arguments: [false, true])
@@ -85,13 +95,16 @@ extension LoggedErrorTests {
     #expect(try !StandaloneServerLogs.answer(logs).contains("server itself"))
     logs["nacos.log"] = StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400))
     #expect(
-      try StandaloneServerLogs.answer(logs).contains("10.0.0.7:8848, which is this standalone server itself"))
+      try StandaloneServerLogs.answer(logs).contains(
+        "10.0.0.7:8848, which is this standalone server itself"))
   }
 
   @Test("A slow first start is not a restart")
   func slowStart() throws {
     let report = try Self.report([
-      "nacos.log": StandaloneServerLogs.log([(0, StandaloneServerLogs.begin), (900, StandaloneServerLogs.up)])
+      "nacos.log": StandaloneServerLogs.log([
+        (0, StandaloneServerLogs.begin), (900, StandaloneServerLogs.up),
+      ])
     ])
     #expect(report.nodeProblems.isEmpty)
   }
@@ -102,7 +115,9 @@ extension LoggedErrorTests {
       "org.springframework.dao.RecoverableDataAccessException: Communications link failure"
     let report = try Self.report([
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900)),
-      "start.out": StandaloneServerLogs.log([(6, StandaloneServerLogs.up), (100, "INFO Completed initialization in 4 ms")])
+      "start.out": StandaloneServerLogs.log([
+        (6, StandaloneServerLogs.up), (100, "INFO Completed initialization in 4 ms"),
+      ])
         + trace
         + "\n",
       "config-fatal.log": StandaloneServerLogs.log([(900, "ERROR [db-error] \(trace)")]),
@@ -121,7 +136,8 @@ extension LoggedErrorTests {
     let other = Self.line(900, "INFO [all-dump] 1 / 1").replacing(
       "05-01", with: goesOn ? "05-04" : "05-01")
     let report = try ScratchDirectory.with { folder in
-      let words = try [("node1", StandaloneServerLogs.log(lines)), ("node2", other)].map { node, text in
+      let words = try [("node1", StandaloneServerLogs.log(lines)), ("node2", other)].map {
+        node, text in
         let own = folder.appendingPathComponent(node)
         try FileManager.default.createDirectory(at: own, withIntermediateDirectories: true)
         try Data(text.utf8).write(to: own.appendingPathComponent("config-server.log"))
@@ -157,7 +173,9 @@ extension LoggedErrorTests {
   @Test("Harmless lines are counted below an all-clear")
   func harmlessLines() throws {
     let harmless = (910, "WARN [ThreadPoolManager] Destruction of the end")
-    let answer = try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900) + [harmless])]
+    let answer = try StandaloneServerLogs.answer([
+      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900) + [harmless])
+    ]
     )
     #expect(answer.contains("Nothing went wrong") && answer.contains("1 line looks like trouble"))
   }
@@ -195,7 +213,8 @@ extension LoggedErrorTests {
       (300, Self.naming("change", 2)),
     ]
     let report = try Self.report([
-      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 600)), "naming-server.log": StandaloneServerLogs.log(naming),
+      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 600)),
+      "naming-server.log": StandaloneServerLogs.log(naming),
       "naming-push.log": StandaloneServerLogs.log([(41, push), (301, push)]),
     ])
     #expect(report.findings.filter { $0.rule == "service-empty" }.map(\.healed) == [true])
@@ -220,7 +239,8 @@ extension LoggedErrorTests {
     let nextDay = Self.line(0, "INFO clearConfigHistory start").replacing("05-01", with: "05-02")
     let report = try Self.report([
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 100)) + nextDay,
-      "protocol-raft.log": StandaloneServerLogs.log((0..<60).reversed().map { (last - 5 * $0, error) }),
+      "protocol-raft.log": StandaloneServerLogs.log(
+        (0..<60).reversed().map { (last - 5 * $0, error) }),
     ])
     #expect(report.tasks.isEmpty == (last == 43_100))
   }
@@ -258,10 +278,14 @@ extension LoggedErrorTests {
     let lines = StandaloneServerLogs.run(until: 900) + [again]
     let answer = try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(lines)])
     #expect(answer.contains("The logs end during a start") && answer.contains("12:33:20"))
-    let up = try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(lines + [(2_006, StandaloneServerLogs.up)])])
+    let up = try StandaloneServerLogs.answer([
+      "nacos.log": StandaloneServerLogs.log(lines + [(2_006, StandaloneServerLogs.up)])
+    ])
     #expect(!up.contains("began to start"))
     let served = Self.line(2_030, "INFO [IP-UPDATED] namespace: public, service: G@@shop, ips: ")
-    let cut = try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(lines), "naming-event.log": served])
+    let cut = try StandaloneServerLogs.answer([
+      "nacos.log": StandaloneServerLogs.log(lines), "naming-event.log": served,
+    ])
     #expect(!cut.contains("began to start"))
   }
 
@@ -279,8 +303,13 @@ extension LoggedErrorTests {
 
   @Test("A shutdown that overlaps the next start is not a failed start")
   func overlappingRuns() throws {
-    let next = [(901, StandaloneServerLogs.begin), (903, StandaloneServerLogs.stop), (908, StandaloneServerLogs.up)]
-    let answer = try StandaloneServerLogs.answer(["nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900) + next)])
+    let next = [
+      (901, StandaloneServerLogs.begin), (903, StandaloneServerLogs.stop),
+      (908, StandaloneServerLogs.up),
+    ]
+    let answer = try StandaloneServerLogs.answer([
+      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 900) + next)
+    ])
     #expect(answer.contains("was restarted") && !answer.contains("failed"))
   }
 
@@ -303,8 +332,10 @@ extension LoggedErrorTests {
     func answer(_ end: [(Int, String)]) throws -> String {
       try StandaloneServerLogs.answer([
         "nacos.log": StandaloneServerLogs.log(
-          StandaloneServerLogs.run(until: 200) + StandaloneServerLogs.run(at: 1_000, until: 2_000) + end),
-        "config-fatal.log": StandaloneServerLogs.log([100, 110, 2_003].map { ($0, Self.databaseDown) }),
+          StandaloneServerLogs.run(until: 200) + StandaloneServerLogs.run(at: 1_000, until: 2_000)
+            + end),
+        "config-fatal.log": StandaloneServerLogs.log(
+          [100, 110, 2_003].map { ($0, Self.databaseDown) }),
       ])
     }
     #expect(try answer([(2_001, StandaloneServerLogs.stop)]).contains("Nothing to do now"))
@@ -328,9 +359,12 @@ extension LoggedErrorTests {
       ($0, "WARN [LOAD-ROLES] load failed")
     }
     let first =
-      (StandaloneServerLogs.run(until: 1_000) + failing).sorted { $0.0 < $1.0 } + [(1_001, StandaloneServerLogs.stop)]
+      (StandaloneServerLogs.run(until: 1_000) + failing).sorted { $0.0 < $1.0 } + [
+        (1_001, StandaloneServerLogs.stop)
+      ]
     let report = try Self.report([
-      "nacos.log": StandaloneServerLogs.log(first + StandaloneServerLogs.run(at: 1_020, until: 2_000))
+      "nacos.log": StandaloneServerLogs.log(
+        first + StandaloneServerLogs.run(at: 1_020, until: 2_000))
     ])
     #expect(Self.errors(report).map(\.title.en) == ["node1 cannot read users and roles"])
   }
@@ -352,7 +386,8 @@ extension LoggedErrorTests {
     func tasks(_ lines: [(Int, String)]) throws -> [String] {
       let log = lines.map { Self.line($0.0, "").dropLast(3) + "|1|\($0.1)|unknown\n" }.joined()
       let report = try Self.report([
-        "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400)), "config-client-request.log": log,
+        "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400)),
+        "config-client-request.log": log,
       ])
       return report.tasks.map { $0.asFinding(of: report).title.en }
     }

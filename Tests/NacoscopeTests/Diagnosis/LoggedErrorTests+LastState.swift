@@ -24,7 +24,8 @@ extension LoggedErrorTests {
   func forgotten(_ isBack: Bool) throws {
     let again = [(1_003, Self.listening)] + (isBack ? [(1_200, Self.datum("shop", true))] : [])
     let answer = try StandaloneServerLogs.answer([
-      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400) + StandaloneServerLogs.run(at: 1_000, until: 1_400)),
+      "nacos.log": StandaloneServerLogs.log(
+        StandaloneServerLogs.run(until: 400) + StandaloneServerLogs.run(at: 1_000, until: 1_400)),
       "naming-server.log": StandaloneServerLogs.log(
         [(3, Self.listening), (50, Self.datum("shop", true))] + again),
     ])
@@ -39,7 +40,8 @@ extension LoggedErrorTests {
     let lists = [(50, Self.list("shop", true)), (100, Self.list("shop", false))]
     let answer = try StandaloneServerLogs.answer([
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400)),
-      "naming-event.log": StandaloneServerLogs.log(lists + (isRenamed ? [(110, Self.list("store", true))] : [])),
+      "naming-event.log": StandaloneServerLogs.log(
+        lists + (isRenamed ? [(110, Self.list("store", true))] : [])),
     ])
     #expect(answer.contains("shop") != isRenamed)
   }
@@ -48,7 +50,9 @@ extension LoggedErrorTests {
   func laterLists() throws {
     let answer = try StandaloneServerLogs.answer([
       "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 1_400)),
-      "naming-server.log": StandaloneServerLogs.log([(3, Self.listening), (50, Self.datum("shop", true))]),
+      "naming-server.log": StandaloneServerLogs.log([
+        (3, Self.listening), (50, Self.datum("shop", true)),
+      ]),
       "naming-event.log": StandaloneServerLogs.log([
         (50, Self.list("shop", true)), (900, Self.list("shop", false)),
       ]
@@ -89,7 +93,8 @@ extension LoggedErrorTests {
       ]
     }
     let ended = (1_500, "WARN [ThreadPoolManager] Start destroying ThreadPool")
-    let log = failing(at: 0) + StandaloneServerLogs.run(at: 300, until: 700) + failing(at: 1_200) + [ended]
+    let log =
+      failing(at: 0) + StandaloneServerLogs.run(at: 300, until: 700) + failing(at: 1_200) + [ended]
     let report = try Self.report(["nacos.log": StandaloneServerLogs.log(log)])
     #expect(
       report.tasks.map(\.isCertain) == [true] && Self.errors(report).map(\.healed).first == true)
@@ -102,7 +107,8 @@ extension LoggedErrorTests {
       ($0, "WARN [LOAD-ROLES] load failed")
     }
     let report = try Self.report([
-      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 1_000)), "core-auth.log": StandaloneServerLogs.log(failing),
+      "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 1_000)),
+      "core-auth.log": StandaloneServerLogs.log(failing),
     ])
     #expect(report.tasks.map(\.isCertain) == [true])
   }
@@ -137,7 +143,10 @@ extension LoggedErrorTests {
       ),
     ] {
       let lines = stride(from: 300, through: 1_000, by: 5).map { ($0, text) }
-      let logs = ["nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 1_000)), file: StandaloneServerLogs.log(lines)]
+      let logs = [
+        "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 1_000)),
+        file: StandaloneServerLogs.log(lines),
+      ]
       #expect(try StandaloneServerLogs.answer(logs).contains(advice))
     }
   }

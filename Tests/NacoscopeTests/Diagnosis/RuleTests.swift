@@ -88,7 +88,8 @@ struct RuleTests {
     ExpectedFinding(
       rule: "redirect-refused", fixture: "expired-while-beating", severity: .warning,
       node: "node2", minVerdict: .proved),
-    ExpectedFinding(rule: "raft-no-leader", fixture: "raft-no-leader", severity: .critical, node: "node3"),
+    ExpectedFinding(
+      rule: "raft-no-leader", fixture: "raft-no-leader", severity: .critical, node: "node3"),
     ExpectedFinding(
       rule: "raft-group-stuck", fixture: "offline-one-node-behind", severity: .critical,
       node: "node3", minVerdict: .proved),
@@ -105,11 +106,14 @@ struct RuleTests {
       rule: "instance-expired", fixture: "offline-inherited", severity: .notice,
       instance: "10.0.1.21:8080", node: "node2", minVerdict: .proved),
     ExpectedFinding(
-      rule: "clock-skew", fixture: "clock-skew", severity: .warning, node: "node2", minVerdict: .proved),
+      rule: "clock-skew", fixture: "clock-skew", severity: .warning, node: "node2",
+      minVerdict: .proved),
     ExpectedFinding(
-      rule: "zone-mixed", fixture: "zone-mixed", severity: .notice, node: "node3", minVerdict: .proved),
+      rule: "zone-mixed", fixture: "zone-mixed", severity: .notice, node: "node3",
+      minVerdict: .proved),
     ExpectedFinding(
-      rule: "log-missing", fixture: "log-missing", severity: .notice, node: "node2", minVerdict: .proved),
+      rule: "log-missing", fixture: "log-missing", severity: .notice, node: "node2",
+      minVerdict: .proved),
   ]
 
   @Test("each rule fires with the expected subject, node and severity", arguments: rows)

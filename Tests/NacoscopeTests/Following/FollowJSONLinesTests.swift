@@ -17,7 +17,8 @@ struct FollowJSONLinesTests {
       #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
       let lines = try answer.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
       #expect(!lines.isEmpty && lines.allSatisfy { $0["change"]?.string == "new" })
-      try JSONLinesValidator.validate(answer.out, "nacoscope.change-1.schema.json", lines: lines.count)
+      try JSONLinesValidator.validate(
+        answer.out, "nacoscope.change-1.schema.json", lines: lines.count)
       let whole = try String(contentsOf: report, encoding: .utf8)
       for line in lines {
         let id = try #require(line["id"]?.string)

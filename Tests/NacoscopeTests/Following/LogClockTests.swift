@@ -8,7 +8,7 @@ struct LogClockTests {
 
   @Test("a timestamp hours ahead is ignored until another confirms it")
   func leap() {
-    var clock = LogClock()
+    var clock = LogTimeEstimator()
     clock.begin([1_000, 5_000], now: 0, wall: nil)
     clock.observe(8 * 60 * minute, now: 1_000, wall: nil)
     #expect(clock.time(now: 2_000) == 7_000)
@@ -21,7 +21,7 @@ struct LogClockTests {
 
   @Test("timestamps ahead of the system clock do not confirm each other")
   func future() {
-    var clock = LogClock()
+    var clock = LogTimeEstimator()
     let wall = 100 * minute
     clock.begin([wall - 1_000, wall + 480 * minute], now: 0, wall: wall)
     #expect(clock.time(now: 0) == wall - 1_000)

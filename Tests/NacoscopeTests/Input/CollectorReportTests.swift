@@ -73,7 +73,9 @@ struct CollectorReportTests {
       let got = JSONReport.bytes(Analysis().report([copy]))
       let isSame = got == whole
       #expect(
-        isSame, "\(CollectorReportTests.wrappings[index].name): \(CollectorReportTests.difference(got, whole))")
+        isSame,
+        "\(CollectorReportTests.wrappings[index].name): \(CollectorReportTests.difference(got, whole))"
+      )
     }
   }
 
@@ -120,7 +122,9 @@ struct CollectorReportTests {
         }
       }
       let report = Analysis().report([copy])
-      let (got, expected) = (CollectorReportTests.findingSummaries(report), CollectorReportTests.findingSummaries(whole))
+      let (got, expected) = (
+        CollectorReportTests.findingSummaries(report), CollectorReportTests.findingSummaries(whole)
+      )
       #expect(got == expected, "layout \(index)")
       let records = [report, whole].map { $0.nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } }
       #expect(records[0] == records[1])

@@ -50,7 +50,9 @@ struct CustomLayoutReportTests {
   private static func expectSame(_ got: Report, _ whole: Report, _ name: String) {
     #expect(findingSummaries(got) == findingSummaries(whole), "\(name)")
     #expect(records(got) == records(whole), "\(name)")
-    #expect(got.coverage.isBalanced && got.inputProblems.map(\.message.en) == whole.inputProblems.map(\.message.en))
+    #expect(
+      got.coverage.isBalanced
+        && got.inputProblems.map(\.message.en) == whole.inputProblems.map(\.message.en))
   }
 
   static let odd: [(name: String, make: @Sendable (LogLineFields) -> String)] = [
@@ -184,7 +186,8 @@ struct CustomLayoutReportTests {
       let report = analysis.report([copy])
       CustomLayoutReportTests.expectSame(report, whole, "layout file")
       let without = Analysis().report([copy])
-      let isSame = CustomLayoutReportTests.records(without) == CustomLayoutReportTests.records(whole)
+      let isSame =
+        CustomLayoutReportTests.records(without) == CustomLayoutReportTests.records(whole)
       #expect(!isSame || without.span.from != whole.span.from, "nothing else tells the layout")
     }
   }

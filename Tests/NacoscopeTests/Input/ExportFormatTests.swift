@@ -55,7 +55,9 @@ struct ExportFormatTests {
       try saved.write(
         "layouts: [{files: '*.log', pattern: '%d %p %m%n', zone: Europe/Berlin}]", to: "l.yml")
       let folder = saved.folder.path
-      let answer = try ToolRunner.run(["--format", "json", "--layout", folder + "/l.yml", folder + "/n"])
+      let answer = try ToolRunner.run([
+        "--format", "json", "--layout", folder + "/l.yml", folder + "/n",
+      ])
       #expect(answer.out.contains(utc), "\(answer.err)")
     }
   }

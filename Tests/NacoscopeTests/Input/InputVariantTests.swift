@@ -74,18 +74,22 @@ struct InputVariantTests {
       let contents = members.indices.map {
         Array(InputVariantTests.line.replacing("10.0.1.21", with: "10.0.1.\($0)").utf8)
       }
-      try Data(zip(members, contents).flatMap { TarBuilder.member($0, $1) } + TarBuilder.end).write(to: archive)
+      try Data(zip(members, contents).flatMap { TarBuilder.member($0, $1) } + TarBuilder.end).write(
+        to: archive)
       let report = Analysis().report(words: [archive.path])
       #expect(report.nodes.map(\.id) == ["n1", "n2"])
       #expect(report.inputProblems.isEmpty, "\(report.inputProblems)")
       #expect(Fixture.names(in: folder) == ["logs.tar"])
       // The archive has a report before the logs.
       let written = Array("{\n  \"schema\": \"nacoscope.report/1\",\n}\n".utf8)
-      let packed = TarBuilder.member("a/report.json", written) + TarBuilder.member("a/nacos.log", contents[0])
+      let packed =
+        TarBuilder.member("a/report.json", written) + TarBuilder.member("a/nacos.log", contents[0])
       try Data(packed + TarBuilder.end).write(to: archive)
       #expect(Analysis().report(words: [archive.path]).nodes.count == 1)
       // Truncated within a member: earlier members are read and the problem is reported.
-      try Data((TarBuilder.member(members[0], bytes) + TarBuilder.member("n2/x.log", bytes)).prefix(1_560)).write(
+      try Data(
+        (TarBuilder.member(members[0], bytes) + TarBuilder.member("n2/x.log", bytes)).prefix(1_560)
+      ).write(
         to: archive)
       let cut = Analysis().report(words: [archive.path])
       #expect(cut.nodes.count == 1 && !cut.inputProblems.isEmpty)
@@ -137,8 +141,8 @@ struct InputVariantTests {
       // 2026-03-29 03:00 and 2026-10-25 03:00.
       plan.zoneChanges = [
         "": [
-          ZoneChange(raw: 1_774_753_200_000, minutes: 120),
-          ZoneChange(raw: 1_792_897_200_000, minutes: 60),
+          UTCOffsetChange(raw: 1_774_753_200_000, minutes: 120),
+          UTCOffsetChange(raw: 1_792_897_200_000, minutes: 60),
         ]
       ]
       var run = BatchRun(plan, Analysis.patterns)

@@ -116,14 +116,16 @@ struct LabelledStreamTests {
       let batch = try ToolRunner.run(
         "/bin/sh",
         [
-          "-c", "cat \"$1\" | TMPDIR=\"$2\" \"$0\" --format json --fail-on never -", ToolRunner.path,
+          "-c", "cat \"$1\" | TMPDIR=\"$2\" \"$0\" --format json --fail-on never -",
+          ToolRunner.path,
           file.path, folder.path,
         ])
       let json = folder.appendingPathComponent("live.json")
       let live = try ToolRunner.run(
         "/bin/sh",
         [
-          "-c", "cat \"$1\" | \"$0\" follow --fail-on never -o \"$2\" -", ToolRunner.path, file.path,
+          "-c", "cat \"$1\" | \"$0\" follow --fail-on never -o \"$2\" -", ToolRunner.path,
+          file.path,
           json.path,
         ])
       #expect([whole.status, batch.status, live.status] == [0, 0, 0], "\(batch.err) \(live.err)")

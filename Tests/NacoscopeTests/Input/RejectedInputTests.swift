@@ -33,7 +33,8 @@ struct RejectedInputTests {
       try saved.write(text, to: "alipay-jraft.log")
       try expectRejected(saved, because: "several nodes")
       let script = #"timeout 60 "$0" follow - < "$1/alipay-jraft.log""#
-      let followed = try ToolRunner.run("/bin/sh", ["-c", script, ToolRunner.path, saved.folder.path])
+      let followed = try ToolRunner.run(
+        "/bin/sh", ["-c", script, ToolRunner.path, saved.folder.path])
       #expect(followed.status == 2 && followed.err.contains("several nodes"), "\(followed.err)")
     }
   }

@@ -65,7 +65,8 @@ private struct FakeHosts {
 
   func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     let settings = ["PATH=\(folder.path)/bin:/usr/bin:/bin", "HOSTS=\(folder.path)"]
-    return try ToolRunner.run("/usr/bin/env", ["-C", folder.path] + settings + [ToolRunner.path] + words)
+    return try ToolRunner.run(
+      "/usr/bin/env", ["-C", folder.path] + settings + [ToolRunner.path] + words)
   }
 
   func report(_ words: [String]) throws -> (json: JsonValue, status: Int32) {

@@ -309,8 +309,10 @@ struct SavedLogsTests {
       Fixture.all.map(\.report).first {
         $0.unresolvedIssues.contains { $0.command != nil && $0.nodes.count > 1 }
       })
-    let commands = report.unresolvedIssues.filter { $0.nodes.contains("node1") }.compactMap(\.command)
-    #expect(!commands.isEmpty && report.about("node1").unresolvedIssues.compactMap(\.command) == commands)
+    let commands = report.unresolvedIssues.filter { $0.nodes.contains("node1") }.compactMap(
+      \.command)
+    #expect(
+      !commands.isEmpty && report.about("node1").unresolvedIssues.compactMap(\.command) == commands)
   }
 
   @Test("identical lines from many threads are not mistaken for a duplicated log")

@@ -194,7 +194,8 @@ struct ScopeTests {
     #expect(!answer.out.contains("Nothing went wrong in these logs"))
     let json = try ToolRunner.run(["--format", "json", folder.path]).out
     #expect(json.contains("\"unreadNodes\": [\n    {\"node\":\"\(node)\""))
-    #expect(try ToolRunner.run(["--brief", folder.path]).out.contains("No logs of \(node) were read"))
+    #expect(
+      try ToolRunner.run(["--brief", folder.path]).out.contains("No logs of \(node) were read"))
   }
 
   // MARK: Stray files
@@ -233,7 +234,8 @@ struct ScopeTests {
       let before = try Self.conclusions(folder)
       let archive = folder.appendingPathComponent(name)
       let nodes = ["node1", "node2", "node3"]
-      let packed = try ToolRunner.run("/usr/bin/tar", ["czf", archive.path, "-C", folder.path] + nodes)
+      let packed = try ToolRunner.run(
+        "/usr/bin/tar", ["czf", archive.path, "-C", folder.path] + nodes)
       #expect(packed.status == 0, "\(packed.err)")
       #expect(try Self.conclusions(folder) == before)
     }
@@ -316,7 +318,9 @@ struct ScopeTests {
         report.contains("--since '2025-11-23 07:00:10.000' --until '2025-11-23 07:00:40.000'"))
       #expect(!report.contains("· 2025-"))
       // An explicit time range is honoured.
-      let asked = try ToolRunner.run(["--since", "2025-11-23", "--until", "2025-11-24", folder.path])
+      let asked = try ToolRunner.run([
+        "--since", "2025-11-23", "--until", "2025-11-24", folder.path,
+      ])
       #expect(asked.status != 64)
       #expect(asked.out.contains("· 2025-"))
       // Logs a few days apart are analysed together.

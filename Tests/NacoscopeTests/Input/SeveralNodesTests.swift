@@ -69,7 +69,8 @@ struct SeveralNodesTests {
         let bytes = try SeveralNodesTests.merge(copy, into: folder, collector.prefix)
         let report = Analysis().report([folder])
         #expect(report.nodes.map(\.id) == whole.nodes.map(\.id), "\(collector.name)")
-        #expect(SeveralNodesTests.findingSummaries(report) == SeveralNodesTests.findingSummaries(whole))
+        #expect(
+          SeveralNodesTests.findingSummaries(report) == SeveralNodesTests.findingSummaries(whole))
         #expect(report.inputProblems.map(\.message.en) == [])
         #expect(report.coverage.isBalanced && report.coverage.bytes >= Int64(bytes))
         #expect(report.coverage.bytes - Int64(bytes) <= 40, "ends of last lines")

@@ -28,7 +28,9 @@ struct SkippedFilesTests {
         "2026-11-22 22:17:35.359 INFO [main:c.a.n.c.naming] initializer namespace\n",
         client.appendingPathComponent("naming.log"))
       let report = Analysis().report([copy])
-      func row(_ end: String) -> Report.SkippedInput? { report.skipped.first { $0.file.hasSuffix(end) } }
+      func row(_ end: String) -> Report.SkippedInput? {
+        report.skipped.first { $0.file.hasSuffix(end) }
+      }
       #expect(row("/README")?.reason == .noLog)
       #expect(row("/README")?.node == nil)
       #expect(row("/truth.jsonl")?.reason == .noLog)
@@ -62,7 +64,8 @@ struct SkippedFilesTests {
       let log = copy.appendingPathComponent("node2/naming-raft.log")
       try Data("nothing of Nacos 1\nnothing of Nacos 2\n".utf8).write(to: log)
       let report = Analysis().report([copy])
-      let trouble = try #require(report.inputProblems.first { $0.source.hasSuffix("naming-raft.log") })
+      let trouble = try #require(
+        report.inputProblems.first { $0.source.hasSuffix("naming-raft.log") })
       #expect(
         trouble.message.en
           == "no line recognised as a Nacos log (38 bytes, lines: 2); if it is a Nacos log, describe its format with "

@@ -49,7 +49,7 @@ struct HostileNameTests {
 
   private func lines(_ report: Report) -> String {
     report.findings.map {
-      FindingLine.render($0, change: .new, evidence: report.evidence.all, RenderOptions())
+      FindingChangeText.render($0, change: .new, evidence: report.evidence.all, RenderOptions())
     }.joined(separator: "\n")
   }
 

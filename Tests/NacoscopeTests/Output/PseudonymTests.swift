@@ -68,7 +68,9 @@ struct PseudonymTests {
       let piped = try ToolRunner.run("/bin/sh", ["-c", "cat '\(file.path)' | \(words) -"])
       let read = try ToolRunner.run("/bin/sh", ["-c", "\(words) - < '\(file.path)'"])
       #expect(piped.status == 0 && piped.out == read.out && piped.out.contains("\"ip-"))
-      let plain = try ToolRunner.run("/bin/sh", ["-c", "'\(ToolRunner.path)' events - < '\(file.path)'"]).out
+      let plain = try ToolRunner.run(
+        "/bin/sh", ["-c", "'\(ToolRunner.path)' events - < '\(file.path)'"]
+      ).out
       #expect(plain.filter { $0 == "\n" }.count == piped.out.filter { $0 == "\n" }.count)
     }
   }

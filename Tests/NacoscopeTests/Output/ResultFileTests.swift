@@ -22,7 +22,8 @@ struct ResultFileTests {
     OutputCommand(words: ["--brief"], ending: "md", kind: 0),
     OutputCommand(words: ["--brief", "--lang", "zh"], ending: "md", kind: 0),
     OutputCommand(words: ["--brief", "--only", "sync-failed"], ending: "md", kind: 0),
-    OutputCommand(words: ["--brief", "--lang", "zh", "--only", "sync-failed"], ending: "md", kind: 0),
+    OutputCommand(
+      words: ["--brief", "--lang", "zh", "--only", "sync-failed"], ending: "md", kind: 0),
     OutputCommand(words: ["--format", "json"], ending: "json", kind: 1),
     OutputCommand(words: ["trace", "10.0.4.1:8080"], ending: "txt", kind: 2),
     OutputCommand(words: ["trace", "--lang", "zh", "10.0.4.1:8080"], ending: "txt", kind: 2),

@@ -132,7 +132,9 @@ struct ManualTests {
     arguments: [("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline")])
   func sample(page: String, fixture: String) throws {
     for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {
-      let said = try ToolRunner.run([Fixture(fixture).directory.path, "--brief", "--lang", language]).out
+      let said = try ToolRunner.run([
+        Fixture(fixture).directory.path, "--brief", "--lang", language,
+      ]).out
       #expect(try ManualTests.blocks("text", of: page + ending) == [said])
     }
   }

@@ -8,7 +8,8 @@ struct PackagingTests {
     -> ToolRunner.ProcessResult
   {
     let path = Fixture.package.appendingPathComponent("tools/\(name)").path
-    return try ToolRunner.run("/usr/bin/env", ["PREFIX=\(prefix)", "DESTDIR=\(root.path)", path] + words)
+    return try ToolRunner.run(
+      "/usr/bin/env", ["PREFIX=\(prefix)", "DESTDIR=\(root.path)", path] + words)
   }
 
   private func files(_ folder: URL) -> Set<String> {
@@ -52,7 +53,8 @@ struct PackagingTests {
       print("\\n".join(re.search(r"args: \\[(.*)\\]", text)[1].split(", ")))
       """
     let file = Fixture.package.appendingPathComponent("packaging/kubernetes.yaml").path
-    let words = try ToolRunner.run("/usr/bin/python3", ["-c", reader, file]).out.split(separator: "\n")
+    let words = try ToolRunner.run("/usr/bin/python3", ["-c", reader, file]).out.split(
+      separator: "\n")
     #expect(words.first == "follow" && words.last == "/logs")
     try Fixture("offline-one-node-behind").withCopy { logs in
       let places = [

@@ -36,7 +36,8 @@ struct SparkTests {
     func alone(_ entry: String) throws -> Data {
       let source = logs.appendingPathComponent(entry).path
       return Data(
-        try ToolRunner.run(["--threads", "1", "--fail-on", "never", "--format", "json", source]).out.utf8)
+        try ToolRunner.run(["--threads", "1", "--fail-on", "never", "--format", "json", source]).out
+          .utf8)
     }
   }
 
@@ -60,7 +61,8 @@ struct SparkTests {
     }
   }
 
-  private func run(_ place: JobDirectories, _ words: [String] = [], tool: String = ToolRunner.path) throws
+  private func run(_ place: JobDirectories, _ words: [String] = [], tool: String = ToolRunner.path)
+    throws
     -> ToolRunner.ProcessResult
   {
     try ToolRunner.run(
@@ -205,7 +207,8 @@ struct SparkTests {
             "SPARK_LOCAL_IP=127.0.0.1", "PYSPARK_PYTHON=\(python)",
             "PATH=\(ProcessInfo.processInfo.environment["PATH"] ?? "")",
             "PYSPARK_SUBMIT_ARGS=--master local-cluster[2,1,1024] --conf \(store) pyspark-shell",
-            python, "-B", SparkTests.script, "--tool", ToolRunner.path, "--reports", place.reports.path,
+            python, "-B", SparkTests.script, "--tool", ToolRunner.path, "--reports",
+            place.reports.path,
             location,
           ])
         #expect(answer.out.hasPrefix("1 of 3 clusters needs attention."), "\(answer)")

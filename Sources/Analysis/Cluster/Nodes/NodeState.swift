@@ -182,7 +182,8 @@ package struct NodeState: Sendable {
 
   /// True if a process stopped after `moment` and a later one failed to start.
   func failedAgain(after moment: Instant) -> Bool {
-    stopping.contains { moment < $0.at && $0.at < processStart } && failedStartStops.contains { $0.at > processStart }
+    stopping.contains { moment < $0.at && $0.at < processStart }
+      && failedStartStops.contains { $0.at > processStart }
   }
 
   /// True if the event indicates a start.
@@ -197,7 +198,9 @@ package struct NodeState: Sendable {
   /// True if the logs cover the process running at `moment` from its start.
   ///
   /// Anything that they do not mention is then absent from the node.
-  package func isLoggedSinceStart(at moment: Instant) -> Bool { processStart > .distantPast && processStart <= moment }
+  package func isLoggedSinceStart(at moment: Instant) -> Bool {
+    processStart > .distantPast && processStart <= moment
+  }
 
   mutating func observe(_ event: inout Event, isConnection: Bool) {
     if firstSeen == nil { firstSeen = event.at }
@@ -240,7 +243,9 @@ package struct NodeState: Sendable {
       synced.remove(event.client)
     case .alive:
       logs[log].seconds += 1
-      if !SyntheticTime.holds(event.at.milliseconds) { lastDated = max(lastDated ?? event.at, event.at) }
+      if !SyntheticTime.holds(event.at.milliseconds) {
+        lastDated = max(lastDated ?? event.at, event.at)
+      }
       if let lastStop, event.at > end(ofStop: lastStop.at), !isLeftOver(event) {
         (self.lastStop, lingers) = (nil, false)
       }
@@ -310,7 +315,8 @@ package struct NodeState: Sendable {
     }
     let isAgain =
       if let before = started.last {
-        line.at - before.at > (isSaid && wasStartExplicit ? NodeState.shortestStart : NodeState.oneStart)
+        line.at - before.at
+          > (isSaid && wasStartExplicit ? NodeState.shortestStart : NodeState.oneStart)
           || stopping.last?.at ?? before.at > before.at
       } else {
         min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > NodeState.longestStart
@@ -325,7 +331,9 @@ package struct NodeState: Sendable {
   ///
   /// The node had either been stopped or been silent.
   private var beganAlone: Bool {
-    if let lastStop, lastStop.at < processStart, !failedStartStops.contains(lastStop) { return true }
+    if let lastStop, lastStop.at < processStart, !failedStartStops.contains(lastStop) {
+      return true
+    }
     let since = max(writesSince, firstSeen ?? processStart)
     let isFirst = since == firstSeen && started.isEmpty
     // A running server can be silent too, unless it has a log that is written continuously.
@@ -375,7 +383,9 @@ package struct NodeState: Sendable {
   /// True if naming-server.log was read up to `moment`.
   ///
   /// Its datum lines come just before the lists in naming-event.log and have more detail.
-  func hasDatumLog(at moment: Instant) -> Bool { end(of: .namingServer) + NodeState.maxLogGapMs >= moment }
+  func hasDatumLog(at moment: Instant) -> Bool {
+    end(of: .namingServer) + NodeState.maxLogGapMs >= moment
+  }
 
   /// True if the logs would show running clients registering again between the last start and `end`.
   func wouldShowReregistrations(until end: Instant) -> Bool {
@@ -386,7 +396,9 @@ package struct NodeState: Sendable {
   }
 
   /// The logs that get a connection check line every 3 s: up to 2.1, in 2.2, and from 2.3 on, respectively.
-  package static let connectionCheckLogs: [LogKind] = [.remoteDigest, .nacos, .pluginControlConnection]
+  package static let connectionCheckLogs: [LogKind] = [
+    .remoteDigest, .nacos, .pluginControlConnection,
+  ]
 
   /// True if `log` gets a record every few seconds regardless of activity.
   package func isSteady(_ log: LogKind) -> Bool {
@@ -403,9 +415,10 @@ package struct NodeState: Sendable {
   ///
   /// A log that begins later may have been truncated, so missing lines prove nothing.
   package func wouldShowPartition(at moment: Instant) -> Bool {
-    ([.nacosCluster, .alipayJraft, .remote] + NodeState.connectionCheckLogs.filter(isSteady)).contains {
-      begin(of: $0) <= moment
-    } || hasDatum && begin(of: .namingServer) <= moment
+    ([.nacosCluster, .alipayJraft, .remote] + NodeState.connectionCheckLogs.filter(isSteady))
+      .contains {
+        begin(of: $0) <= moment
+      } || hasDatum && begin(of: .namingServer) <= moment
   }
 
   /// True if a log that records starts begins at or before `moment`.
@@ -451,7 +464,9 @@ package struct NodeState: Sendable {
 
   /// True if the process had begun at `at` but had not yet logged that it was up.
   private func isComingUp(_ at: Instant) -> Bool {
-    guard processStart > .distantPast, at >= processStart - 1_000, at <= processStart + NodeState.longestStart else {
+    guard processStart > .distantPast, at >= processStart - 1_000,
+      at <= processStart + NodeState.longestStart
+    else {
       return false
     }
     return (started.last?.at ?? .distantPast) < processStart - NodeState.longestStart

@@ -2,7 +2,9 @@ extension ClusterState {
   /// The effect of `operation` on each node, in node order.
   ///
   /// Pass the current `replays` of its service if they are already available.
-  package func effects(of operation: Operation, _ replays: [ServiceReplay]? = nil) -> [OperationEffect] {
+  package func effects(of operation: Operation, _ replays: [ServiceReplay]? = nil)
+    -> [OperationEffect]
+  {
     let replays = replays ?? self.replays(operation.service)
     var effects = loggedEffects(of: operation, replays)
     addLags(to: &effects, of: operation, replays)
@@ -10,7 +12,9 @@ extension ClusterState {
   }
 
   /// The effects that each node's own naming logs show.
-  private func loggedEffects(of operation: Operation, _ replays: [ServiceReplay]) -> [OperationEffect] {
+  private func loggedEffects(of operation: Operation, _ replays: [ServiceReplay])
+    -> [OperationEffect]
+  {
     guard !operation.service.isNone, operation.kind != .write else {
       // If the instance is unknown, the service's lists are the only evidence.
       return operation.listed.isEmpty
@@ -19,7 +23,8 @@ extension ClusterState {
     if operation.missesKind { return allNodes.map { OperationEffect($0, .unchanged, .otherKind) } }
     return allNodes.map { node in
       guard let replay = replays.first(where: { $0.node == node }) else {
-        return OperationEffect(node, .notEvaluable, nodes[Int(node.rawValue)].hasPushes ? .noPush : .noLog)
+        return OperationEffect(
+          node, .notEvaluable, nodes[Int(node.rawValue)].hasPushes ? .noPush : .noLog)
       }
       let effect = effect(of: operation, on: node, replay)
       guard effect.state == .notEvaluable,
@@ -36,14 +41,17 @@ extension ClusterState {
     return min(operation.closedAt ?? limit, limit)
   }
 
-  private func effect(of operation: Operation, on node: NodeID, _ replay: ServiceReplay) -> OperationEffect {
+  private func effect(of operation: Operation, on node: NodeID, _ replay: ServiceReplay)
+    -> OperationEffect
+  {
     guard let span = operation.span else { return OperationEffect(node, .notEvaluable, .noLog) }
     // An HTTP DELETE never reaches what a gRPC client publishes (docs/nacos.md, Offline).
     let onlyHTTP = operation.kind.isRemoval && operation.via != .grpc
     // A log that begins after the operation cannot show when it was applied.
     guard
       nodes[Int(node.rawValue)].begin(of: .namingServer) <= span.from
-        || nodes[Int(node.rawValue)].begin(of: .namingServer) == .distantFuture && !replay.namesNoPublisher
+        || nodes[Int(node.rawValue)].begin(of: .namingServer) == .distantFuture
+          && !replay.namesNoPublisher
     else { return OperationEffect(node, .notEvaluable, .noLog) }
     let mine = replay.transitions.filter {
       ($0.operation == operation.id || operation.isAbout($0, names))
@@ -54,7 +62,7 @@ extension ClusterState {
     let after = mine.filter { $0.changedAt >= start || $0.operation == operation.id }
     let end = windowEnd(operation)
     let shownBefore = before.map { $0.kind == .appeared || $0.kind == .shownAgain }
-    let observed = NodeEvidence(
+    let observed = OperationEvidenceOnNode(
       operation: operation, replay: replay, after: after, shownBefore: shownBefore, end: end)
     var effect =
       switch operation.kind {
@@ -83,7 +91,9 @@ extension ClusterState {
     setTime(&effect, from: transition.from, to: transition.to, after: span)
     if (effect.delayLow ?? 0) > ClusterState.settling(replay.isV1) {
       if !isOrdered(node, span.node) { return OperationEffect(node, .notEvaluable, .clockUnknown) }
-      if fitsAnother(transition, operation) { return OperationEffect(node, .notEvaluable, .overtaken) }
+      if fitsAnother(transition, operation) {
+        return OperationEffect(node, .notEvaluable, .overtaken)
+      }
     }
     effect.basis = transition.basis
     effect.evidence = transition.evidence
@@ -96,7 +106,9 @@ extension ClusterState {
   /// True if a list that grew may hold a newly registered instance rather than one that was offline.
   ///
   /// Before 2.1.1 a push has only one size, and the line of a registration can fall on either side of the list that first has it.
-  private func mayBeNewcomer(_ transition: VisibilityTransition, _ operation: Operation, _ replay: ServiceReplay)
+  private func mayBeNewcomer(
+    _ transition: VisibilityTransition, _ operation: Operation, _ replay: ServiceReplay
+  )
     -> Bool
   {
     guard transition.kind == .shownAgain, transition.basis == .pushGap, transition.operation < 0,
@@ -140,7 +152,10 @@ extension ClusterState {
   }
 
   /// Sets an effect's time range from its node's timestamps, and its delay after the operation.
-  func setTime(_ effect: inout OperationEffect, from: Instant, to: Instant, after span: Operation.ProcessingPeriod) {
+  func setTime(
+    _ effect: inout OperationEffect, from: Instant, to: Instant,
+    after span: Operation.ProcessingPeriod
+  ) {
     let slack = uncertainty(effect.node)
     let from = max(from - slack.before, span.from)
     let to = max(to + slack.after, from)
@@ -152,7 +167,8 @@ extension ClusterState {
   ///
   /// After an offline only a pushed list or a datum counts, because a registered client may still be hidden.
   func setReappearance(
-    _ effect: inout OperationEffect, _ after: [VisibilityTransition], _ moment: Instant, _ end: Instant,
+    _ effect: inout OperationEffect, _ after: [VisibilityTransition], _ moment: Instant,
+    _ end: Instant,
     _ operation: Operation
   ) {
     let back = after.first {
@@ -187,8 +203,10 @@ extension ClusterState {
       .min { names.text($0.key) < names.text($1.key) }?.value
   }
 
-  private func online(_ observed: NodeEvidence) -> OperationEffect {
-    let (operation, replay, node, end) = (observed.operation, observed.replay, observed.node, observed.end)
+  private func online(_ observed: OperationEvidenceOnNode) -> OperationEffect {
+    let (operation, replay, node, end) = (
+      observed.operation, observed.replay, observed.node, observed.end
+    )
     let shown = observed.after.first { $0.kind == .shownAgain && $0.changedAt <= end + 2_000 }
     if let shown { return applied(node, shown) }
     guard replay.held(operation, at: operation.span?.from ?? end, names) else {
@@ -199,7 +217,9 @@ extension ClusterState {
     guard replay.lists(of: operation).first != nil || replay.isV1 else {
       return OperationEffect(node, .notEvaluable, .noPush)
     }
-    if observed.shownBefore == true || held == .shown { return OperationEffect(node, .unchanged, .already) }
+    if observed.shownBefore == true || held == .shown {
+      return OperationEffect(node, .unchanged, .already)
+    }
     guard operation.status < 400, held == .hidden else {
       return OperationEffect(node, .notEvaluable, operation.status < 400 ? .noPush : .failed)
     }
@@ -214,11 +234,13 @@ extension ClusterState {
     return effect
   }
 
-  private func removal(_ observed: NodeEvidence) -> OperationEffect {
+  private func removal(_ observed: OperationEvidenceOnNode) -> OperationEffect {
     let (operation, node, end) = (observed.operation, observed.node, observed.end)
     let shownBefore = observed.shownBefore
     let gone = observed.after.first { $0.kind == .gone }
-    if gone?.byRestart == true || observed.after.first?.kind.isArrival == true && shownBefore != false {
+    if gone?.byRestart == true
+      || observed.after.first?.kind.isArrival == true && shownBefore != false
+    {
       // The instance left with the process, or returned without a logged departure, so the time is unknown.
       return OperationEffect(node, .notEvaluable, .noLog)
     }
@@ -232,7 +254,9 @@ extension ClusterState {
       {
         return OperationEffect(node, .notApplied, .expired)
       }
-      if !gone.wasShown || shownBefore == false { return OperationEffect(node, .unchanged, .already) }
+      if !gone.wasShown || shownBefore == false {
+        return OperationEffect(node, .unchanged, .already)
+      }
       return applied(node, gone)
     }
     if shownBefore == false { return OperationEffect(node, .unchanged, .already) }

@@ -163,7 +163,7 @@ package struct RecentRegistrations: Sendable {
 // Determines where an offline took effect: from a datum line on 1.x, from the sizes of the next list on later versions.
 extension ClusterState {
   /// The evidence in one node's logs about the target of an operation.
-  struct NodeEvidence {
+  struct OperationEvidenceOnNode {
     let operation: Operation
     let replay: ServiceReplay
     /// The instance's transitions since the operation, in time order.
@@ -179,7 +179,7 @@ extension ClusterState {
   }
 
   /// The effect of an offline on one node.
-  func offline(_ observed: NodeEvidence) -> OperationEffect {
+  func offline(_ observed: OperationEvidenceOnNode) -> OperationEffect {
     let hidden = observed.after.first { $0.kind == .hidden && $0.changedAt <= observed.end + 2_000 }
     let gone = observed.after.first { $0.kind == .gone }
     if let gone, gone.byRestart, hidden?.changedAt ?? .distantFuture > gone.changedAt {
@@ -203,23 +203,29 @@ extension ClusterState {
     if let gone { return left(observed, gone) }
     let began = observed.operation.span?.from ?? observed.end
     guard observed.replay.held(observed.operation, at: began, names) else {
-      return observed.replay.lists(of: observed.operation).first != nil || observed.shownBefore != nil
-        ? OperationEffect(observed.node, .unchanged, .absent) : OperationEffect(observed.node, .notEvaluable, .noPush)
+      return observed.replay.lists(of: observed.operation).first != nil
+        || observed.shownBefore != nil
+        ? OperationEffect(observed.node, .unchanged, .absent)
+        : OperationEffect(observed.node, .notEvaluable, .noPush)
     }
     return observed.replay.isV1 ? stayedByDatum(observed) : stayedByLists(observed)
   }
 
   /// True if the instance is hidden, and not because of a later request.
-  private func wasHidden(_ observed: NodeEvidence) -> Bool {
-    holds(observed.replay, observed.operation) == .hidden && !observed.after.contains { $0.kind == .hidden }
+  private func wasHidden(_ observed: OperationEvidenceOnNode) -> Bool {
+    holds(observed.replay, observed.operation) == .hidden
+      && !observed.after.contains { $0.kind == .hidden }
   }
 
   /// The effect of an offline whose instance left before the change was seen.
-  private func left(_ observed: NodeEvidence, _ gone: VisibilityTransition) -> OperationEffect {
+  private func left(_ observed: OperationEvidenceOnNode, _ gone: VisibilityTransition)
+    -> OperationEffect
+  {
     let lists = observed.replay.lists(of: observed.operation)
     // The old state counts as seen once a list should have shown the change; on 1.x the elapsed time is enough.
     let known =
-      observed.replay.isV1 ? observed.operation.span.map { $0.to + OperationPushes.due } : lists.due?.at
+      observed.replay.isV1
+      ? observed.operation.span.map { $0.to + OperationPushes.due } : lists.due?.at
     // A new subscriber gets a list at once. So the recipient of the list without the instance subscribed earlier and
     // got no list in between.
     let isUnchanged =
@@ -231,7 +237,8 @@ extension ClusterState {
     else { return OperationEffect(observed.node, .notEvaluable, .noPush) }
     var effect =
       gone.wasShown
-      ? OperationEffect(observed.node, .notApplied, .left) : OperationEffect(observed.node, .unchanged, .already)
+      ? OperationEffect(observed.node, .notApplied, .left)
+      : OperationEffect(observed.node, .unchanged, .already)
     effect.evidence = gone.evidence
     // Check whether the instance is listed again later.
     setReappearance(&effect, observed.after, gone.changedAt, observed.end, observed.operation)
@@ -241,24 +248,28 @@ extension ClusterState {
   /// The effect of an offline for which a 1.x node logged no change.
   ///
   /// If the node kept writing its log, that proves that nothing changed.
-  private func stayedByDatum(_ observed: NodeEvidence) -> OperationEffect {
+  private func stayedByDatum(_ observed: OperationEvidenceOnNode) -> OperationEffect {
     guard nodes[Int(observed.node.rawValue)].end(of: .namingServer) >= observed.due else {
       return OperationEffect(observed.node, .notEvaluable, .noLog)
     }
     if wasHidden(observed) {
       return OperationEffect(observed.node, .unchanged, .already)
     }
-    return undecided(observed) ?? stillShown(observed, observed.replay.lists(of: observed.operation).last)
+    return undecided(observed)
+      ?? stillShown(observed, observed.replay.lists(of: observed.operation).last)
   }
 
   /// The effect of an offline without a transition on 2.x and 3.x, where only a later list proves that nothing changed.
-  private func stayedByLists(_ observed: NodeEvidence) -> OperationEffect {
+  private func stayedByLists(_ observed: OperationEvidenceOnNode) -> OperationEffect {
     let lists = observed.replay.lists(of: observed.operation)
-    guard let last = lists.last else { return OperationEffect(observed.node, .notEvaluable, .noPush) }
+    guard let last = lists.last else {
+      return OperationEffect(observed.node, .notEvaluable, .noPush)
+    }
     if wasHidden(observed) {
       // "Already hidden" needs an earlier list as evidence.
       return lists.isListedBefore
-        ? OperationEffect(observed.node, .unchanged, .already) : OperationEffect(observed.node, .notEvaluable, .noPush)
+        ? OperationEffect(observed.node, .unchanged, .already)
+        : OperationEffect(observed.node, .notEvaluable, .noPush)
     }
     if let undecided = undecided(observed) { return undecided }
     let began = observed.operation.span?.from ?? observed.end
@@ -269,8 +280,10 @@ extension ClusterState {
   }
 
   /// A not-evaluable effect if the request failed or was superseded at once; otherwise nil.
-  private func undecided(_ observed: NodeEvidence) -> OperationEffect? {
-    guard observed.operation.status < 400 else { return OperationEffect(observed.node, .notEvaluable, .failed) }
+  private func undecided(_ observed: OperationEvidenceOnNode) -> OperationEffect? {
+    guard observed.operation.status < 400 else {
+      return OperationEffect(observed.node, .notEvaluable, .failed)
+    }
     if let closed = observed.operation.closedAt,
       closed < (observed.operation.span?.to ?? closed) + 3_000
     {
@@ -279,7 +292,9 @@ extension ClusterState {
     return nil
   }
 
-  private func stillShown(_ observed: NodeEvidence, _ last: ServiceObservation?) -> OperationEffect {
+  private func stillShown(_ observed: OperationEvidenceOnNode, _ last: ServiceObservation?)
+    -> OperationEffect
+  {
     var effect = OperationEffect(observed.node, .notApplied, last == nil ? .silent : .stillShown)
     effect.evidence = last.map { [$0.event] } ?? []
     return effect

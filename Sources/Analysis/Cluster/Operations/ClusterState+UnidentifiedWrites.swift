@@ -66,7 +66,8 @@ extension ClusterState {
     return true
   }
 
-  private func identifyByWeight(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool {
+  private func identifyByWeight(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool
+  {
     let marks = recent.weights.filter {
       $0.node == span.node && $0.at >= span.from - 50 && $0.at <= span.to + 50
     }
@@ -155,7 +156,9 @@ extension ClusterState {
   }
 
   /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
-  private func only(_ changed: [ListSizeChange], _ operation: Operation, _ span: Operation.ProcessingPeriod) -> ListSizeChange? {
+  private func only(
+    _ changed: [ListSizeChange], _ operation: Operation, _ span: Operation.ProcessingPeriod
+  ) -> ListSizeChange? {
     guard changed.count > 1, let read = pageBefore(operation, span) else {
       return changed.count == 1 ? changed.first : nil
     }
@@ -164,7 +167,9 @@ extension ClusterState {
   }
 
   /// Combines the unexplained lists of a service into one change; nil if there are none.
-  private func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange]) -> ListSizeChange? {
+  private func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange])
+    -> ListSizeChange?
+  {
     guard let first = odd.first else { return nil }
     var found = ListSizeChange(service, first)
     for list in odd.dropFirst() where (list.change < 0) == (first.change < 0) { found.add(list) }
@@ -196,7 +201,9 @@ extension ClusterState {
   }
 
   /// The last console page that the same caller read before the write, and so probably clicked on.
-  private func pageBefore(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> RecentEvents.ConsolePageRead? {
+  private func pageBefore(_ operation: Operation, _ span: Operation.ProcessingPeriod)
+    -> RecentEvents.ConsolePageRead?
+  {
     let limit = span.from - 300_000
     for number in recent.reads.indices.reversed() {
       let read = recent.reads[number]
@@ -224,7 +231,8 @@ extension ClusterState {
   ///
   /// A click on a hidden instance puts it online.
   private func pageCandidates(
-    _ operation: Operation, _ read: RecentEvents.ConsolePageRead?, _ span: Operation.ProcessingPeriod
+    _ operation: Operation, _ read: RecentEvents.ConsolePageRead?,
+    _ span: Operation.ProcessingPeriod
   ) -> [Operation.WriteCandidate] {
     guard let service = operation.service.isNone ? read?.service : operation.service else {
       return operation.candidates

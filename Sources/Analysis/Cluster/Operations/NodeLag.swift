@@ -15,7 +15,9 @@ extension ClusterState {
   private static let raftNoticeMs: Int64 = 15_000
 
   /// Adds to `effects` which nodes took longer than usual to stop listing the instance.
-  func addLags(to effects: inout [OperationEffect], of operation: Operation, _ replays: [ServiceReplay]) {
+  func addLags(
+    to effects: inout [OperationEffect], of operation: Operation, _ replays: [ServiceReplay]
+  ) {
     guard operation.status < 400, let span = operation.span else { return }
     let isDoneSomewhere = effects.contains { $0.state == .applied || $0.reason == .already }
     guard operation.kind.hides || operation.isUnnamedOffline && isDoneSomewhere else { return }
@@ -38,7 +40,8 @@ extension ClusterState {
           min(lag.until ?? now, closing) > due
         else { continue }
         if lag.isCertain, !lag.hasCaughtUp {
-          effects[index] = OperationEffect(effect.node, .notApplied, lag.until == nil ? .silent : .left)
+          effects[index] = OperationEffect(
+            effect.node, .notApplied, lag.until == nil ? .silent : .left)
         }
         effects[index].lag = lag
         effects[index].evidence += outage.map { [$0.first] } ?? []
@@ -64,11 +67,13 @@ extension ClusterState {
 
   /// The lag of a running node whose logs say nothing about the operation, and the outage that proves it.
   private func inferLag(
-    of operation: Operation, _ span: Operation.ProcessingPeriod, _ replay: ServiceReplay, _ isDoneSomewhere: Bool
+    of operation: Operation, _ span: Operation.ProcessingPeriod, _ replay: ServiceReplay,
+    _ isDoneSomewhere: Bool
   ) -> (NodeLag, Connectivity.Outage?)? {
     let node = state(of: replay.node)
     let due = span.to + ClusterState.settling(replay.isV1)
-    guard nodeCount > 1, node.lastSeen ?? .distantPast >= due, node.runsContinuously(from: span.from, to: due),
+    guard nodeCount > 1, node.lastSeen ?? .distantPast >= due,
+      node.runsContinuously(from: span.from, to: due),
       node.begin(of: .namingServer) <= span.from,
       operation.isUnnamedOffline || wasListed(operation, at: span.from, replay)
     else { return nil }
@@ -101,7 +106,9 @@ extension ClusterState {
   }
 
   /// True if the node held the instance at `moment` and nothing shows that it was offline there.
-  private func wasListed(_ operation: Operation, at moment: Instant, _ replay: ServiceReplay) -> Bool {
+  private func wasListed(_ operation: Operation, at moment: Instant, _ replay: ServiceReplay)
+    -> Bool
+  {
     guard replay.held(operation, at: moment, names) else { return false }
     let next = replay.transitions.first { $0.changedAt >= moment && operation.isAbout($0, names) }
     return next?.wasShown ?? (holds(replay, operation) != .hidden)

@@ -221,7 +221,9 @@ package final class OperationStore {
   }
 
   /// Sets the service and processing period of an unidentified write from a permission check.
-  func setService(_ id: Int, _ mark: RecentEvents.ServerAction, in span: Operation.ProcessingPeriod) {
+  func setService(
+    _ id: Int, _ mark: RecentEvents.LoggedNodeEvent, in span: Operation.ProcessingPeriod
+  ) {
     all[id].service = mark.service
     all[id].requested = span
     times[id] = all[id].span.map { ($0.from, $0.to) }
@@ -282,7 +284,9 @@ package final class OperationStore {
       guard let span = all[id].span else { return true }
       // A request that got no answer may wait at a frozen node.
       let mayWait = all[id].executed == nil && span.status >= 500
-      return now - span.to > (mayWait ? OperationStore.window - OperationStore.joinWindowMs : OperationStore.joinWindowMs)
+      return now - span.to
+        > (mayWait
+          ? OperationStore.window - OperationStore.joinWindowMs : OperationStore.joinWindowMs)
     }
     unnamed.removeAll { id in
       guard let span = all[id].span else { return true }

@@ -21,7 +21,8 @@ package struct UnidentifiedWrites: Sendable {
 
     /// Time of the next check, or nil after the last one.
     var due: Instant? {
-      checkCount < UnidentifiedWrites.checkDelaysMs.count ? to + UnidentifiedWrites.checkDelaysMs[checkCount] : nil
+      checkCount < UnidentifiedWrites.checkDelaysMs.count
+        ? to + UnidentifiedWrites.checkDelaysMs[checkCount] : nil
     }
   }
 
@@ -36,7 +37,9 @@ package struct UnidentifiedWrites: Sendable {
     (span.from + 200)...(span.to + maxListDelayMs)
   }
   /// Delay from a write to each of its checks, in ms.
-  private static let checkDelaysMs = [maxListDelayMs * 2, OperationStore.joinWindowMs + 2_000, 60_000]
+  private static let checkDelaysMs = [
+    maxListDelayMs * 2, OperationStore.joinWindowMs + 2_000, 60_000,
+  ]
 
   private var writes: [PendingWrite] = []
   /// Index of the first write that still needs a check.
@@ -51,7 +54,8 @@ package struct UnidentifiedWrites: Sendable {
   mutating func append(_ operation: Operation) {
     guard let span = operation.requested, operation.executed == nil else { return }
     writes.append(
-      PendingWrite(id: operation.id, from: span.from, to: span.to, hasFailed: operation.status >= 400))
+      PendingWrite(
+        id: operation.id, from: span.from, to: span.to, hasFailed: operation.status >= 400))
   }
 
   /// Removes a write that has been identified.
@@ -134,7 +138,7 @@ extension ClusterState {
   ///
   /// The request's start is its end time, logged in whole seconds, minus its duration.
   /// - Complexity: O(log n + permissions of that second)
-  func permissionChecks(_ operation: Operation) -> [RecentEvents.ServerAction] {
+  func permissionChecks(_ operation: Operation) -> [RecentEvents.LoggedNodeEvent] {
     guard let span = operation.requested, !recent.permissionChecks.isEmpty else { return [] }
     let began = operation.opener.at - Int64(operation.opener.took)
     let first = recent.permissionChecks.partitioningIndex { $0.at >= began - 50 }
@@ -143,7 +147,7 @@ extension ClusterState {
   }
 
   /// True if a permission check belongs to another request whose parameters were logged.
-  private func isOfLoggedRequest(_ mark: RecentEvents.ServerAction) -> Bool {
+  private func isOfLoggedRequest(_ mark: RecentEvents.LoggedNodeEvent) -> Bool {
     operations.of(mark.service).contains {
       guard let span = $0.requested, $0.opener.kind == .update else { return false }
       return !$0.opener.flags.contains(.bodyHidden) && span.node == mark.node
@@ -185,14 +189,17 @@ extension ClusterState {
     }
     if found == nil, let unchanged = unchanged(span, rivals, replays) { effects = unchanged }
     let evaluatedCount = effects.count { $0.state != .notEvaluable }
-    if evaluatedCount > 0, evaluatedCount >= operation.listed.count(where: { $0.state != .notEvaluable }) {
+    if evaluatedCount > 0,
+      evaluatedCount >= operation.listed.count(where: { $0.state != .notEvaluable })
+    {
       operations[operation.id].listed = effects
     }
     return found
   }
 
   /// The period in which a write can cause `node` to rebuild its list, in that node's timestamps.
-  private func window(of span: Operation.ProcessingPeriod, on node: NodeID) -> ClosedRange<Instant> {
+  private func window(of span: Operation.ProcessingPeriod, on node: NodeID) -> ClosedRange<Instant>
+  {
     let slack = uncertainty(node)
     let due = UnidentifiedWrites.listWindow(after: span)
     return (due.lowerBound - slack.before)...(due.upperBound + slack.after)
@@ -200,7 +207,8 @@ extension ClusterState {
 
   /// The first list that grew or shrank by one instance, if only this write can have caused it.
   private func change(
-    by span: Operation.ProcessingPeriod, _ rivals: [Operation.ProcessingPeriod], _ replay: ServiceReplay
+    by span: Operation.ProcessingPeriod, _ rivals: [Operation.ProcessingPeriod],
+    _ replay: ServiceReplay
   ) -> ServiceReplay.UnexplainedListChange? {
     let own = window(of: span, on: replay.node)
     guard let list = replay.unexplained.first(where: { own.contains($0.at) }),
@@ -216,9 +224,12 @@ extension ClusterState {
   }
 
   private func effect(
-    of list: ServiceReplay.UnexplainedListChange, on node: NodeID, _ span: Operation.ProcessingPeriod
+    of list: ServiceReplay.UnexplainedListChange, on node: NodeID,
+    _ span: Operation.ProcessingPeriod
   ) -> OperationEffect {
-    guard isOrdered(node, span.node) else { return OperationEffect(node, .notEvaluable, .clockUnknown) }
+    guard isOrdered(node, span.node) else {
+      return OperationEffect(node, .notEvaluable, .clockUnknown)
+    }
     var effect = OperationEffect(node, .applied)
     setTime(&effect, from: list.at - 60, to: list.at + 20, after: span)
     effect.basis = .pushGap
@@ -230,7 +241,8 @@ extension ClusterState {
   ///
   /// Returns nil unless at least two nodes show this.
   private func unchanged(
-    _ span: Operation.ProcessingPeriod, _ rivals: [Operation.ProcessingPeriod], _ replays: [ServiceReplay]
+    _ span: Operation.ProcessingPeriod, _ rivals: [Operation.ProcessingPeriod],
+    _ replays: [ServiceReplay]
   ) -> [OperationEffect]? {
     var effects = allNodes.map { OperationEffect($0, .notEvaluable, .noPush) }
     for position in effects.indices {
@@ -256,7 +268,8 @@ extension ClusterState {
   ///
   /// Only departures before the service's next write count.
   func leftHidden(
-    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ found: ListSizeChange, _ replays: [ServiceReplay]
+    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ found: ListSizeChange,
+    _ replays: [ServiceReplay]
   ) -> VisibilityTransition? {
     let others = operations.hidden.ids(of: found.service, around: span.from...span.to + 60_000)
       .filter { $0 != operation.id }

@@ -131,10 +131,12 @@ extension ServiceReplay {
     // There is nearly always exactly one.
     if state.added.count + state.removed.count == 1 {
       for (client, pending) in state.removed {
-        emit(ClientChange(client: client, pending: pending, added: false), rebuilt: observation, names)
+        emit(
+          ClientChange(client: client, pending: pending, added: false), rebuilt: observation, names)
       }
       for (client, pending) in state.added where pending.shown == .shown {
-        emit(ClientChange(client: client, pending: pending, added: true), rebuilt: observation, names)
+        emit(
+          ClientChange(client: client, pending: pending, added: true), rebuilt: observation, names)
       }
       return
     }
@@ -169,7 +171,9 @@ extension ServiceReplay {
   }
 
   /// Attributes a size change to open operations and records the remainder as unexplained.
-  private mutating func attribute(_ change: Int, _ observation: ServiceObservation, _ names: SymbolTable) {
+  private mutating func attribute(
+    _ change: Int, _ observation: ServiceObservation, _ names: SymbolTable
+  ) {
     var left = change
     while firstOpen < open.count, open[firstOpen].explainsNothing(after: observation.at) {
       firstOpen += 1

@@ -148,10 +148,14 @@ package struct ServiceReplay: Sendable {
   /// True if the last list has more instances than the log lines account for, both then and now.
   ///
   /// Both are checked because no list follows once the last subscriber has left.
-  var holdsUnloggedClients: Bool { state.unloggedCount > 0 && Int(state.published) > state.clients.count }
+  var holdsUnloggedClients: Bool {
+    state.unloggedCount > 0 && Int(state.published) > state.clients.count
+  }
 
   /// True if no line of this node names a publisher of the service.
-  var namesNoPublisher: Bool { transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty }
+  var namesNoPublisher: Bool {
+    transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty
+  }
 
   /// True if the node holds an instance that is not known to be offline.
   var offersAny: Bool {
@@ -245,7 +249,9 @@ package struct ServiceReplay: Sendable {
     for (client, pending) in state.removed {
       collectIfStale(pending, of: client, added: false, now, &stale)
     }
-    for (client, pending) in state.added { collectIfStale(pending, of: client, added: true, now, &stale) }
+    for (client, pending) in state.added {
+      collectIfStale(pending, of: client, added: true, now, &stale)
+    }
     for one in recordsHistory ? ServiceReplay.inOrder(stale, names) : stale {
       if recordsHistory { emit(one, rebuilt: nil, names) }
       if one.added { state.added[one.client] = nil } else { state.removed[one.client] = nil }

@@ -50,7 +50,8 @@ package struct ServiceView: Sendable {
 
   /// Merges the observations that `body` replays into the base state, so that they can be discarded.
   mutating func fold(
-    _ replay: inout ServiceReplay, _ operations: [ServiceReplay.OpenOperation], _ body: (inout ServiceReplay) -> Void
+    _ replay: inout ServiceReplay, _ operations: [ServiceReplay.OpenOperation],
+    _ body: (inout ServiceReplay) -> Void
   ) {
     // The base moves through the replay, so that its tables are changed in place.
     replay.swapIn(&base, operations: operations)
@@ -60,7 +61,10 @@ package struct ServiceView: Sendable {
 
   /// Replays `observations` from the base state, attributing changes to `operations`.
   /// - Complexity: O(observations + operations)
-  func replay(_ observations: [ServiceObservation], _ operations: [ServiceReplay.OpenOperation], names: SymbolTable) -> ServiceReplay {
+  func replay(
+    _ observations: [ServiceObservation], _ operations: [ServiceReplay.OpenOperation],
+    names: SymbolTable
+  ) -> ServiceReplay {
     var replay = ServiceReplay(state: base, service: service, node: node, operations: operations)
     replay.reserveCapacity(observations.count)
     for observation in observations { replay.apply(observation, names) }
@@ -71,7 +75,8 @@ package struct ServiceView: Sendable {
   /// Like `replay`, but returns only the lists with an unexplained size change from `since` on.
   /// - Complexity: O(observations + operations)
   func unexplained(
-    _ observations: [ServiceObservation], since: Instant, _ operations: [ServiceReplay.OpenOperation], names: SymbolTable
+    _ observations: [ServiceObservation], since: Instant,
+    _ operations: [ServiceReplay.OpenOperation], names: SymbolTable
   ) -> [ServiceReplay.UnexplainedListChange] {
     var replay = ServiceReplay(
       state: base, service: service, node: node, operations: operations, oddSince: since)
@@ -104,7 +109,8 @@ extension ServiceViews {
 
     @inline(__always)
     init(
-      _ event: inout Event, _ kind: ServiceObservation.Kind, lag: Int64, marks: ObservationFlags, view: Int,
+      _ event: inout Event, _ kind: ServiceObservation.Kind, lag: Int64, marks: ObservationFlags,
+      view: Int,
       back: UInt32
     ) {
       record = PackedCitation(&event)

@@ -27,7 +27,7 @@ package struct ServiceViews: Sendable {
   private var newest: ContiguousArray<ViewSummary> = []
   /// Older observations of views whose service has open operations, by view, oldest first.
   private var held: [[ServiceObservation]] = []
-  private var spare = RowsByView()
+  private var spare = ObservationsByServiceView()
 
   package init() {}
 
@@ -53,14 +53,16 @@ package struct ServiceViews: Sendable {
   /// - Returns: True for a pushed list whose sizes additions and removals alone do not explain.
   @discardableResult
   package mutating func append(
-    _ event: inout Event, _ kind: ServiceObservation.Kind, lag: Int64 = 0, marks: ObservationFlags = [], view: Int
+    _ event: inout Event, _ kind: ServiceObservation.Kind, lag: Int64 = 0,
+    marks: ObservationFlags = [], view: Int
   ) -> Bool {
     let part = view % ServiceViews.parts
     if kind == .push, isRedundantPush(event, at: event.at - lag, marks, view) { return false }
     let number = rows[part].end
     let before = newest[view].row
     let back = before == 0 ? 0 : UInt32(clamping: number - (before - 1))
-    rows[part].append(PackedObservation(&event, kind, lag: lag, marks: marks, view: view, back: back))
+    rows[part].append(
+      PackedObservation(&event, kind, lag: lag, marks: marks, view: view, back: back))
     newest[view].row = number + 1
     newest[view].endsInList = kind == .push
     switch kind {
@@ -186,7 +188,9 @@ package struct ServiceViews: Sendable {
   /// The time of the last `fold` for the partition that has waited longest for its next one.
   var foldedAtLeast: Instant { foldedAt.min() ?? .distantPast }
 
-  private mutating func fold(part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable) {
+  private mutating func fold(
+    part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable
+  ) {
     let limit = now - ServiceView.retentionMs
     var replay = ServiceReplay()
     for view in stride(from: part, to: held.count, by: ServiceViews.parts) where !held[view].isEmpty
@@ -194,11 +198,12 @@ package struct ServiceViews: Sendable {
       release(view, &replay, at: now, operations, names)
     }
     let oldest = rows[part].first
-    guard oldest < rows[part].end, rows[part][oldest].cited < limit + ServiceViews.latePushMarginMs else {
+    guard oldest < rows[part].end, rows[part][oldest].cited < limit + ServiceViews.latePushMarginMs
+    else {
       return
     }
     // The buffer is reused for the next partition.
-    var due = RowsByView()
+    var due = ObservationsByServiceView()
     swap(&due, &spare)
     defer { swap(&due, &spare) }
     due.removeAll(viewCount: views.count / ServiceViews.parts + 1)
@@ -223,7 +228,8 @@ package struct ServiceViews: Sendable {
 
   /// Merges those observations of a view that are old enough into its base state.
   private mutating func fold(
-    _ view: Int, _ due: borrowing RowsByView, _ range: Range<Int>, _ replay: inout ServiceReplay,
+    _ view: Int, _ due: borrowing ObservationsByServiceView, _ range: Range<Int>,
+    _ replay: inout ServiceReplay,
     _ operations: OperationStore, _ names: SymbolTable, at now: Instant
   ) {
     let limit = operations.foldLimit(views[view].service, at: now)
@@ -261,7 +267,9 @@ package struct ServiceViews: Sendable {
 
   /// The retained observations of a view up to `moment`, oldest first.
   /// - Complexity: O(n log n)
-  package func observations(of view: Int, until moment: Instant = .distantFuture) -> [ServiceObservation] {
+  package func observations(of view: Int, until moment: Instant = .distantFuture)
+    -> [ServiceObservation]
+  {
     var found: [ServiceObservation] = []
     found.reserveCapacity(ServiceViews.initialCapacity)
     let rows = rows[view % ServiceViews.parts]
@@ -287,7 +295,8 @@ package struct ServiceViews: Sendable {
   /// Replays a view up to `moment`, attributing its changes to `operations`.
   /// - Complexity: O(observations kept + operations given)
   package func replay(
-    _ view: Int, _ operations: [ServiceReplay.OpenOperation] = [], until moment: Instant = .distantFuture,
+    _ view: Int, _ operations: [ServiceReplay.OpenOperation] = [],
+    until moment: Instant = .distantFuture,
     names: SymbolTable
   ) -> ServiceReplay {
     views[view].replay(observations(of: view, until: moment), operations, names: names)

@@ -104,22 +104,29 @@ package struct VisibilityHistory: Sendable {
     guard !service.isNone else { return nil }
     if !instance.isNone {
       let address = clusterState.names.address(instance)
-      return TrackedInstance(service: service, address: address, host: clusterState.names.ip(address))
+      return TrackedInstance(
+        service: service, address: address, host: clusterState.names.ip(address))
     }
     guard !client.isNone else { return nil }
     var made = TrackedInstance(
-      service: service, address: clusterState.names.address(client), host: clusterState.names.ip(client))
+      service: service, address: clusterState.names.address(client),
+      host: clusterState.names.ip(client))
     if made.address.isNone { made.address = VisibilityHistory.onlyAddress(of: made, clusterState) }
     return made.host.isNone ? nil : made
   }
 
   /// The only `ip:port` that a line named at the host.
-  private static func onlyAddress(of subject: TrackedInstance, _ clusterState: ClusterState) -> AddressID {
-    clusterState.onlyNamed(subject.service, at: subject.host).map { clusterState.names.address($0) } ?? .none
+  private static func onlyAddress(of subject: TrackedInstance, _ clusterState: ClusterState)
+    -> AddressID
+  {
+    clusterState.onlyNamed(subject.service, at: subject.host).map { clusterState.names.address($0) }
+      ?? .none
   }
 
   /// Starts tracking an instance; returns false if the limit prevents it.
-  private mutating func add(_ subject: TrackedInstance, isUnusual isOdd: Bool, filterIndex wish: Int? = nil) -> Bool {
+  private mutating func add(
+    _ subject: TrackedInstance, isUnusual isOdd: Bool, filterIndex wish: Int? = nil
+  ) -> Bool {
     if let position = indexBySubject[subject] {
       all[position].isUnusual = all[position].isUnusual || isOdd
       all[position].filterIndex = [all[position].filterIndex, wish].compactMap { $0 }.min()
@@ -128,7 +135,8 @@ package struct VisibilityHistory: Sendable {
     var position = all.count
     if position >= VisibilityHistory.maxCount {
       leftOut += 1
-      guard isOdd || wish != nil, let plain = all.firstIndex(where: { !$0.isUnusual && $0.filterIndex == nil })
+      guard isOdd || wish != nil,
+        let plain = all.firstIndex(where: { !$0.isUnusual && $0.filterIndex == nil })
       else { return false }
       indexBySubject[all[plain].subject] = nil
       ofService[all[plain].subject.service]?.removeAll { $0 == plain }
@@ -147,7 +155,8 @@ package struct VisibilityHistory: Sendable {
   ///
   /// The effects determine whether an instance is unusual. If `second` is nil, recording is left to `finish`.
   package mutating func record(
-    _ operations: some Sequence<(operation: Operation, effects: [OperationEffect])>, at second: Instant?,
+    _ operations: some Sequence<(operation: Operation, effects: [OperationEffect])>,
+    at second: Instant?,
     _ clusterState: ClusterState
   ) {
     var due: [ServiceID] = []
@@ -159,16 +168,21 @@ package struct VisibilityHistory: Sendable {
     }
     guard let second else { return }
     for service in due {
-      recordSteps(service, clusterState.replays(service), until: second - VisibilityHistory.settling, clusterState)
+      recordSteps(
+        service, clusterState.replays(service), until: second - VisibilityHistory.settling,
+        clusterState)
     }
   }
 
   /// Collects the history of traced instances before the cluster state drops it.
-  package mutating func advance(to second: Instant, _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter) {
+  package mutating func advance(
+    to second: Instant, _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
+  ) {
     guard !followed.isEmpty, second >= nextPoll else { return }
     nextPoll = second + 5_000
     for (service, noted) in followed.sorted(by: { $0.key.rawValue < $1.key.rawValue })
-    where clusterState.operations.foldLimit(service, at: second + VisibilityHistory.ahead) >= noted {
+    where clusterState.operations.foldLimit(service, at: second + VisibilityHistory.ahead) >= noted
+    {
       let replays = clusterState.replays(service)
       choose(replays, clusterState, &traceFilter)
       followed[service] = second - VisibilityHistory.settling
@@ -177,7 +191,9 @@ package struct VisibilityHistory: Sendable {
   }
 
   /// Completes and returns the histories of all tracked instances at the end of the input.
-  package mutating func finish(_ clusterState: ClusterState, _ traceFilter: inout some TraceFilter) -> [InstanceHistory] {
+  package mutating func finish(_ clusterState: ClusterState, _ traceFilter: inout some TraceFilter)
+    -> [InstanceHistory]
+  {
     let services = Set(ofService.keys).union(followed.keys)
     for service in services.sorted(by: { $0.rawValue < $1.rawValue }) {
       let replays = clusterState.replays(service)
@@ -208,7 +224,8 @@ package struct VisibilityHistory: Sendable {
   }
 
   private mutating func recordSteps(
-    _ service: ServiceID, _ replays: [ServiceReplay], until limit: Instant, _ clusterState: ClusterState
+    _ service: ServiceID, _ replays: [ServiceReplay], until limit: Instant,
+    _ clusterState: ClusterState
   ) {
     let chosen = ofService[service] ?? []
     guard !chosen.isEmpty else { return }
@@ -227,7 +244,9 @@ package struct VisibilityHistory: Sendable {
     for position in chosen { all[position].recordedUntil = max(all[position].recordedUntil, limit) }
   }
 
-  private mutating func choose(_ replays: [ServiceReplay], _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter) {
+  private mutating func choose(
+    _ replays: [ServiceReplay], _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
+  ) {
     for replay in replays {
       var named = replay.transitions.map { ($0.instance, $0.client) }
       named += replay.state.instances.keys.sorted { $0.rawValue < $1.rawValue }.map { ($0, .none) }
@@ -243,7 +262,8 @@ package struct VisibilityHistory: Sendable {
 
   /// Appends newly observed steps to the ones already recorded.
   private static func joined(
-    _ before: [VisibilityChange]?, _ observed: [VisibilityChange], noted: Instant, until limit: Instant,
+    _ before: [VisibilityChange]?, _ observed: [VisibilityChange], noted: Instant,
+    until limit: Instant,
     knownSince known: Instant
   ) -> [VisibilityChange] {
     // A service that has long been quiet has no observations left.

@@ -10,7 +10,7 @@ enum ServiceMember: Hashable {
 /// A connection's instance port is not logged, so instances that share a host have a known state only if all or none of
 /// them are visible.
 struct VisibilityHistoryBuilder {
-  private struct MemberChange {
+  private struct ServiceMemberChange {
     var at: Instant
     /// The changed instance or client; nil for a list that shows all of them or none.
     var member: ServiceMember?
@@ -29,7 +29,7 @@ struct VisibilityHistoryBuilder {
     }
   }
 
-  private struct InstanceEvidence {
+  private struct InstanceVisibilityEvidence {
     var before: [ServiceMember: ServiceView.Visibility] = [:]
     /// The time at which the earliest of the initial members was registered; nil if not logged.
     var since: Instant?
@@ -37,13 +37,13 @@ struct VisibilityHistoryBuilder {
     var rivals = 1
     /// True if this instance is one of several that may have caused a list change.
     var isDoubtful = false
-    var changes: [MemberChange] = []
+    var changes: [ServiceMemberChange] = []
   }
 
   private let subjects: [VisibilityHistory.TrackedInstance]
   /// Indices into `subjects`, by host.
   private var ofHost: [NameID: [Int]] = [:]
-  private var histories: [InstanceEvidence]
+  private var histories: [InstanceVisibilityEvidence]
   private let isWhole: Bool
   /// The clients that are gRPC connections.
   private var connections: Set<ClientID> = []
@@ -53,11 +53,12 @@ struct VisibilityHistoryBuilder {
   /// `named` lists the service's instances whose address was logged.
   /// - Complexity: O(transitions + clients of the service)
   init(
-    _ subjects: [VisibilityHistory.TrackedInstance], _ replay: ServiceReplay, from held: ClientVisibilityMap,
+    _ subjects: [VisibilityHistory.TrackedInstance], _ replay: ServiceReplay,
+    from held: ClientVisibilityMap,
     named: [InstanceID], _ names: SymbolTable
   ) {
     self.subjects = subjects
-    histories = Array(repeating: InstanceEvidence(), count: subjects.count)
+    histories = Array(repeating: InstanceVisibilityEvidence(), count: subjects.count)
     isWhole = !replay.namesNoPublisher && !replay.holdsUnloggedClients
     var namedAt: [NameID: Int] = [:]
     for instance in named { namedAt[names.ip(instance), default: 0] += 1 }
@@ -67,7 +68,8 @@ struct VisibilityHistoryBuilder {
     }
     for one in replay.transitions { record(one, names) }
     // Unambiguous changes already have transitions.
-    for one in replay.unexplained where one.hasUnloggedClients || one.clients.count != abs(one.change) {
+    for one in replay.unexplained
+    where one.hasUnloggedClients || one.clients.count != abs(one.change) {
       for client in one.clients { doubt(client, one, names) }
     }
     let last = replay.lists.last
@@ -112,16 +114,19 @@ struct VisibilityHistoryBuilder {
     if !isInstance, names.isConnection(one.client) { connections.insert(one.client) }
     for index in numbers(address, host) {
       histories[index].changes.append(
-        MemberChange(at: one.from, member: member, state: state, before: before, evidence: one.evidence))
+        ServiceMemberChange(
+          at: one.from, member: member, state: state, before: before, evidence: one.evidence))
     }
   }
 
   /// Marks a client's visibility as unknown because it may have caused an unexplained list change.
-  private mutating func doubt(_ client: ClientID, _ one: ServiceReplay.UnexplainedListChange, _ names: SymbolTable) {
+  private mutating func doubt(
+    _ client: ClientID, _ one: ServiceReplay.UnexplainedListChange, _ names: SymbolTable
+  ) {
     for index in numbers(names.address(client), names.ip(client)) {
       histories[index].isDoubtful = true
       histories[index].changes.append(
-        MemberChange(
+        ServiceMemberChange(
           at: one.at, member: .client(client), state: .unknown,
           before: one.change < 0 ? .shown : .hidden, evidence: [one.event]))
     }
@@ -134,14 +139,16 @@ struct VisibilityHistoryBuilder {
   ) {
     for index in numbers(address, host) {
       guard
-        let last = histories[index].changes.filter({ $0.member == member }).max(by: { $0.at < $1.at })
+        let last = histories[index].changes.filter({ $0.member == member }).max(by: {
+          $0.at < $1.at
+        })
       else {
         histories[index].before[member] = state
         continue
       }
       guard let list, last.state != state, list.at > last.at else { continue }
       histories[index].changes.append(
-        MemberChange(at: list.at, member: member, state: state, evidence: [list.event]))
+        ServiceMemberChange(at: list.at, member: member, state: state, evidence: [list.event]))
     }
   }
 
@@ -150,7 +157,7 @@ struct VisibilityHistoryBuilder {
     if histories[index].isDoubtful {
       for list in lists where list.delivered == 0 || list.delivered == list.published {
         histories[index].changes.append(
-          MemberChange(
+          ServiceMemberChange(
             at: list.at, member: nil, state: list.delivered == 0 ? .hidden : .shown,
             evidence: [list.event]))
       }
@@ -210,7 +217,9 @@ struct VisibilityHistoryBuilder {
     for position in -1..<changes.count {
       if position >= 0 { changes[position].apply(to: &held) }
       let next = changes.indices.contains(position + 1) ? changes[position + 1].at : .distantFuture
-      guard position < 0 || next - changes[position].at > VisibilityHistoryBuilder.overlap else { continue }
+      guard position < 0 || next - changes[position].at > VisibilityHistoryBuilder.overlap else {
+        continue
+      }
       histories[index].rivals = max(histories[index].rivals, held.keys.count { isConnection($0) })
     }
   }
@@ -219,7 +228,9 @@ struct VisibilityHistoryBuilder {
     if case .client(let client) = member { connections.contains(client) } else { false }
   }
 
-  private func state(_ held: [ServiceMember: ServiceView.Visibility], _ index: Int) -> VisibilityHistory.State {
+  private func state(_ held: [ServiceMember: ServiceView.Visibility], _ index: Int)
+    -> VisibilityHistory.State
+  {
     var connected = 0
     var isUnknown = false
     for (member, shown) in held {
@@ -233,7 +244,9 @@ struct VisibilityHistoryBuilder {
     return held.isEmpty ? .gone : .offline
   }
 
-  private func doubt(_ held: [ServiceMember: ServiceView.Visibility]) -> VisibilityHistory.UnknownReason {
+  private func doubt(_ held: [ServiceMember: ServiceView.Visibility])
+    -> VisibilityHistory.UnknownReason
+  {
     held.values.contains(.unknown) ? .noPush : .sharedAddress
   }
 }
@@ -261,7 +274,9 @@ package struct ClientVisibilityMap: Sendable {
       set { bits = bits & ~3 | (newValue == .shown ? 0 : newValue == .hidden ? 1 : 2) }
     }
 
-    var since: Instant? { bits < 4 ? nil : Instant((Int64(bits >> 2) + PackedClientState.first) * 1_000) }
+    var since: Instant? {
+      bits < 4 ? nil : Instant((Int64(bits >> 2) + PackedClientState.first) * 1_000)
+    }
   }
 
   private var map = IDMap<ClientID, PackedClientState>()

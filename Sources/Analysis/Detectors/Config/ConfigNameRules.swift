@@ -44,7 +44,8 @@ struct ConfigNameRules: Detector {
 
   func findings(at now: Instant) -> [Finding] {
     unfetched.values.compactMap { one in
-      guard let (config, line) = one.miss, (Self.requestWindowMs...UnresolvedIssues.longAgo).contains(now - line.at)
+      guard let (config, line) = one.miss,
+        (Self.requestWindowMs...UnresolvedIssues.longAgo).contains(now - line.at)
       else { return nil }
       return Finding(
         rule: .configNameDiffers, severity: .warning, verdict: .likely, began: line.at, ended: now,

@@ -30,7 +30,8 @@ extension ConfigRules {
         if asked.count < ConfigRules.maxCount { asked[application] = event.at }
         return
       }
-      guard let at = asked.removeValue(forKey: application), event.at - at <= Self.requestWindowMs else {
+      guard let at = asked.removeValue(forKey: application), event.at - at <= Self.requestWindowMs
+      else {
         return
       }
       if let (_, episode, before) = series.open[application] {
@@ -43,7 +44,8 @@ extension ConfigRules {
         series.close(application, minCount: Self.minCount)
       }
       guard series.open.count < ConfigRules.maxCount else { return }
-      series.begin(application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
+      series.begin(
+        application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
     }
 
     mutating func advance(to second: Instant) {

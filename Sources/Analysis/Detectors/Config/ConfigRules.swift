@@ -32,7 +32,9 @@ struct ConfigRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .configFetched else { return }
     let key = FetchKey(node: event.node, client: event.peer, config: event.name)
-    if fetches.append(Citation(event), to: key, maxGapMs: Self.maxGapMs, minCount: minCount) { return }
+    if fetches.append(Citation(event), to: key, maxGapMs: Self.maxGapMs, minCount: minCount) {
+      return
+    }
     let config = FetchedConfig(clusterState.names.text(event.name))
     starts.observe(event, config, clusterState)
     guard fetches.open.count < Self.maxCount else { return }

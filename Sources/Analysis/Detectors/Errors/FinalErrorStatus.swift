@@ -21,7 +21,9 @@ struct FinalErrorStatus {
     return errors.map { judged($0, latest: latest, clusterState) }
   }
 
-  private static func judged(_ error: Finding, latest: Instant, _ clusterState: ClusterState) -> Finding {
+  private static func judged(_ error: Finding, latest: Instant, _ clusterState: ClusterState)
+    -> Finding
+  {
     guard var logged = error.logged, let node = error.affected.first, !node.isNone else {
       return error
     }
@@ -36,7 +38,8 @@ struct FinalErrorStatus {
     guard error.healed != true else { return error }
     let last = state.gaveUp(after: error.began) ?? seen
     return Self(
-      error: error, logged: logged, state: state, clusterState: clusterState, last: last, latest: latest
+      error: error, logged: logged, state: state, clusterState: clusterState, last: last,
+      latest: latest
     ).judged
   }
 
@@ -128,7 +131,8 @@ struct FinalErrorStatus {
     let isCutOff =
       logged.isRepeated && toMidnight <= logged.repeatIntervalMs
       && state.end(of: log) < error.ended + toMidnight
-    return !isCutOff && silence > (isAtBeginning ? min(logged.quietMs, 2 * settling) : logged.quietMs)
+    return !isCutOff
+      && silence > (isAtBeginning ? min(logged.quietMs, 2 * settling) : logged.quietMs)
   }
 
   /// True if an application's last run logged a severe error that only a start or a request triggers.
@@ -137,9 +141,11 @@ struct FinalErrorStatus {
   private var isUntried: Bool {
     if awaitsStart { return true }
     let isRare =
-      error.severity == .critical && logged.isExplained && !logged.suppressionConditions.contains(.reconnected)
+      error.severity == .critical && logged.isExplained
+      && !logged.suppressionConditions.contains(.reconnected)
       && (!logged.endsOnReconnect || error.measured["count"] ?? 1 <= 5)
-    return logged.isFromApplication && isFromLastRun && !lacksDay && silence < UnresolvedIssues.longAgo
+    return logged.isFromApplication && isFromLastRun && !lacksDay
+      && silence < UnresolvedIssues.longAgo
       && (isRare || endedLastStart || silence < LoggedErrorRules.longBefore && logged.isOwnBug
         || logged.isReason && logged.suppressionConditions.contains(.offered))
   }
@@ -167,9 +173,11 @@ struct FinalErrorStatus {
   /// True if an ongoing error would have been logged again by now.
   private var isOverdue: Bool {
     // Gaps between separate node problems are not a repeat interval.
-    silence > near + (logged.suppressionConditions.contains(.disturbed) ? 0 : logged.repeatIntervalMs)
+    silence > near
+      + (logged.suppressionConditions.contains(.disturbed) ? 0 : logged.repeatIntervalMs)
       // The error needs a restart, but it used to repeat and has stopped.
-      || isDated && logged.repeatIntervalMs >= 1_000 && last - error.ended > logged.quietMs + quietAfterSingleMs
+      || isDated && logged.repeatIntervalMs >= 1_000
+        && last - error.ended > logged.quietMs + quietAfterSingleMs
   }
 
   /// True if a running application lost a connection that it restores automatically, for less than a minute.

@@ -119,13 +119,15 @@ package struct LoggedError: Sendable {
 
   /// True if the error ends as soon as the application reconnects.
   var endsOnReconnect: Bool {
-    suppressionConditions.contains(.reconnected) || !definition.until.isEmpty || reason?.until.isEmpty == false
+    suppressionConditions.contains(.reconnected) || !definition.until.isEmpty
+      || reason?.until.isEmpty == false
   }
 
   /// True if the error only says that a client has no connection to Nacos.
   var isNacosConnectionError: Bool {
     let faults = (isQuoted ? [] : [definition]) + (hasReason ? [reason] : [])
-    return !faults.isEmpty && faults.allSatisfy { $0?.suppressionConditions.contains(.reconnected) == true }
+    return !faults.isEmpty
+      && faults.allSatisfy { $0?.suppressionConditions.contains(.reconnected) == true }
   }
 
   /// An identifier of the dependency that the application cannot reach, equal in all errors about it; nil for other
@@ -135,13 +137,19 @@ package struct LoggedError: Sendable {
   }
 
   /// The host in the error message, if any.
-  var server: String? { placeholders["ip"] ?? (peer.isEmpty ? nil : String(peer.prefix { $0 != ":" })) }
+  var server: String? {
+    placeholders["ip"] ?? (peer.isEmpty ? nil : String(peer.prefix { $0 != ":" }))
+  }
 
   /// True if this error's pattern lists `other` as one of its causes.
   func follows(_ other: LoggedError) -> Bool {
     guard !other.isWrapper, cause.isEmpty || cause != other.cause else { return false }
     // A node whose address changed mistakes its old address for a peer.
-    if other.event == .selfUnlisted, !isQuoted, definition.suppressionConditions.contains(.disturbed) { return true }
+    if other.event == .selfUnlisted, !isQuoted,
+      definition.suppressionConditions.contains(.disturbed)
+    {
+      return true
+    }
     // A client error with a reason is a separate fault; between servers the reason only shows how a request ended.
     let causes =
       (isExplained ? reason?.follows ?? [] : [])
@@ -163,12 +171,15 @@ package struct LoggedError: Sendable {
   /// True for a bug in the application's own code, which only a new start can fix.
   var isOwnBug: Bool { isQuoted && isError && !hasReason && family == .bug && isApplicationLogic }
 
-  private var family: ErrorHeuristics.Family { .init(of: placeholders[LoggedErrorFields.text] ?? "") }
+  private var family: ErrorHeuristics.Family {
+    .init(of: placeholders[LoggedErrorFields.text] ?? "")
+  }
 
   /// A score for how informative the line is, used to choose among the lines of one error.
   var weight: Int {
     guard isQuoted, reason == nil else { return isQuoted && !hasReason ? 4 : 5 }
-    let isNamed = ErrorHeuristics.namesException(Array((placeholders[LoggedErrorFields.text] ?? "").utf8)[...])
+    let isNamed = ErrorHeuristics.namesException(
+      Array((placeholders[LoggedErrorFields.text] ?? "").utf8)[...])
     return (isNamed ? 2 : 0) + (family == .other ? 0 : 1)
   }
 
@@ -182,7 +193,8 @@ package struct LoggedError: Sendable {
   /// True if a standalone node cannot reach its only member, which is itself.
   private var missesItself: Bool {
     let isMainPort =
-      peer.hasSuffix(":8848") || unusualPort != nil && event == nil && suppressionConditions.contains(.disturbed)
+      peer.hasSuffix(":8848")
+      || unusualPort != nil && event == nil && suppressionConditions.contains(.disturbed)
     return isStandalone && !isPeerSelf && event != .selfUnlisted && isMainPort
       && headline.en.hasSuffix("peer}")
   }
@@ -198,7 +210,8 @@ package struct LoggedError: Sendable {
   /// The values that distinguish errors with the same title: the exception that aborted a start, or an application
   /// error's title fields.
   var particulars: String {
-    let named = isFromApplication && !isPasted ? ErrorDefinition.BilingualText(title).placeholders : []
+    let named =
+      isFromApplication && !isPasted ? ErrorDefinition.BilingualText(title).placeholders : []
     return endOfStart ?? named.compactMap { placeholders[$0] }.joined()
   }
 
@@ -240,8 +253,11 @@ package struct LoggedError: Sendable {
   private var advice: [Bilingual] {
     var advice = isPeerSelf ? [ErrorWords.ownAddress(node: "{node}")] : []
     if missesItself { advice.append(ErrorWords.missesItself) }
-    if isStandalone, event == .raftNoLeader, !hasReason || reason?.suppressionConditions.contains(.disturbed) == true {
-      let reset = LastResortRemedy(risk: .raftStandalone, text: ErrorDefinition.BilingualText(ErrorWords.addressGone))
+    if isStandalone, event == .raftNoLeader,
+      !hasReason || reason?.suppressionConditions.contains(.disturbed) == true
+    {
+      let reset = LastResortRemedy(
+        risk: .raftStandalone, text: ErrorDefinition.BilingualText(ErrorWords.addressGone))
       advice.append(Self.joined([ErrorWords.leadsItself, reset.words]))
     }
     // A stack trace that shows whose code failed is better than a fallback pattern.
@@ -254,7 +270,8 @@ package struct LoggedError: Sendable {
     // A known reason makes general advice unnecessary.
     if !hasReason { advice.append(isQuoted ? general : remedy(of: definition).both) }
     // How the connection failed matters less than to which server.
-    if hasHistory, isNacosConnectionError, reason?.severity != .critical, placeholders["ip"] != nil || !hasReason
+    if hasHistory, isNacosConnectionError, reason?.severity != .critical,
+      placeholders["ip"] != nil || !hasReason
     {
       advice = [remedy(of: definition).both]
     }
@@ -300,17 +317,21 @@ package struct LoggedError: Sendable {
 
   /// True if the error concerns the application's own code or data, so that Nacos advice would mislead.
   private var isApplicationLogic: Bool {
-    let text = [LoggedErrorFields.text, LoggedErrorFields.place].compactMap { placeholders[$0]?.lowercased() }
+    let text = [LoggedErrorFields.text, LoggedErrorFields.place].compactMap {
+      placeholders[$0]?.lowercased()
+    }
     return hasHistory
       && [.database, .login, .bug, .format, .absent, .value, .other].contains(family)
       && !["nacos", "dataid", "alibaba", "dubbo", "seata"].contains { text.joined().contains($0) }
-      && (pattern == Self.unknown && family != .other || placeholders[LoggedErrorFields.place] != nil)
+      && (pattern == Self.unknown && family != .other
+        || placeholders[LoggedErrorFields.place] != nil)
   }
 
   /// Advice for an unknown error: where it failed, and the first step for its category.
   private var general: Bilingual {
     let (isInNacos, family) = (placeholders[LoggedErrorFields.inNacos] != nil, family)
-    var parts = placeholders[LoggedErrorFields.place] == nil ? [] : [ErrorWords.failedIn(place: "{place}")]
+    var parts =
+      placeholders[LoggedErrorFields.place] == nil ? [] : [ErrorWords.failedIn(place: "{place}")]
     if isApplicationLogic { return Self.joined(parts + [ErrorWords.ownWork]) }
     if !isInNacos || ![.bug, .other].contains(family) { parts.append(family.words) }
     return Self.joined(parts + (isInNacos ? [ErrorWords.insideNacos] : []))

@@ -12,7 +12,8 @@ extension LoggedErrorRules {
   static func withoutExplainedStarts(_ errors: [Finding]) -> [Finding] {
     let reasons = Dictionary(
       grouping: errors.filter {
-        $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart } == true
+        $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart }
+          == true
       }, by: \.affected)
     return errors.filter { error in
       guard error.logged?.isBareEndOfStart == true else { return true }
@@ -99,7 +100,8 @@ extension LoggedErrorRules {
       own.pattern == other.pattern && (own.pattern != LoggedError.unknown || other.isPasted)
     let isLater =
       (own.hasHistory
-        || other.isExplained && one.healed == true && !SyntheticTime.holds(error.ended.milliseconds))
+        || other.isExplained && one.healed == true
+          && !SyntheticTime.holds(error.ended.milliseconds))
       && error.ended > one.ended + quietAfterSingleMs
     if own.isExplained, isAsLate, !isLater,
       other.isExplained ? other.isReason && !own.isReason && own.cause == other.cause : isSame
@@ -130,7 +132,8 @@ extension LoggedErrorRules {
       own.isSevere
       || other.pattern != LoggedError.unknown && (own.isError || !other.isError)
     // Applications log many unrelated warnings while starting.
-    let isBeside = own.isFromApplication && !own.isPasted && own.isMinor && error.severity == .critical
+    let isBeside =
+      own.isFromApplication && !own.isPasted && own.isMinor && error.severity == .critical
     if own.isExplained, !isBeside, other.isWrapper || !other.shape.isEmpty, isEnough { return true }
     if own.isWrapper, other.isWrapper, isOpen, !own.cause.isEmpty, own.rank < other.rank {
       return true

@@ -28,14 +28,15 @@ extension LoggedErrorRules {
     guard !errors.isEmpty else { return settled }
     let others = OtherFindingsIndex(settled.findings + judged)
     let disturbances = NodeProblemFinder.of(settled.findings, at: clusterState.now, clusterState)
-    let starts = StartStopContext(errors, clusterState)
+    let starts = StartStopErrorClassifier(errors, clusterState)
     var kept: [Finding] = []
     var places: [MergeKey: Int] = [:]
     var significant: Set<String> = []
     for var error in withoutExplainedStarts(FinalErrorStatus.judged(errors, clusterState)) {
       guard let logged = error.logged else { continue }
       let isOfStart =
-        logged.suppressionConditions.contains(.starting) && starts.explain(error) || starts.isCausedByShutdown(error, logged)
+        logged.suppressionConditions.contains(.starting) && starts.explain(error)
+        || starts.isCausedByShutdown(error, logged)
       let mayHang =
         isOfStart && logged.isError && error.severity > .info && !error.isRemark
         && starts.stops(at: error)
@@ -48,7 +49,8 @@ extension LoggedErrorRules {
       // An error that recurs with each node problem and at shutdown is caused by them. One that lasts from a start to
       // the next stop is not.
       let half = (error.ended - error.began) / 2
-      let moments = [error.began, error.ended] + (half > quietAfterSingleMs ? [error.began + half] : [])
+      let moments =
+        [error.began, error.ended] + (half > quietAfterSingleMs ? [error.began + half] : [])
       let isCaused =
         !mayHang && logged.suppressionConditions.contains(.disturbed)
         && moments.allSatisfy { moment in
@@ -74,7 +76,8 @@ extension LoggedErrorRules {
       // Do not merge a few new lines with an earlier process's error, or a failed start with one before a successful
       // start.
       if let index = places[kind],
-        !logged.isBrief && !starts.isGivenUp(of: error) || !starts.separate(kept[index], from: error),
+        !logged.isBrief && !starts.isGivenUp(of: error)
+          || !starts.separate(kept[index], from: error),
         !isNewOccurrence(error, after: kept[index], clusterState)
       {
         if goesOn(kept[index], with: error, clusterState) { error.verdict = .proved }
@@ -98,7 +101,9 @@ extension LoggedErrorRules {
   }
 
   /// True if an ongoing application error is a new occurrence rather than a continuation of one that ended long ago.
-  private static func isNewOccurrence(_ error: Finding, after earlier: Finding, _ clusterState: ClusterState) -> Bool {
+  private static func isNewOccurrence(
+    _ error: Finding, after earlier: Finding, _ clusterState: ClusterState
+  ) -> Bool {
     guard let logged = error.logged, logged.isFromApplication, !logged.isMinor,
       let node = error.affected.first, error.healed != true, earlier.healed == true
     else { return false }
@@ -109,7 +114,9 @@ extension LoggedErrorRules {
 
   /// True if a proved fault resumes after a short pause at the end of the logs, so that it needs no new proof of
   /// persisting.
-  private static func goesOn(_ fault: Finding, with last: Finding, _ clusterState: ClusterState) -> Bool {
+  private static func goesOn(_ fault: Finding, with last: Finding, _ clusterState: ClusterState)
+    -> Bool
+  {
     guard let node = last.affected.first, !node.isNone, let logged = last.logged else {
       return false
     }
@@ -154,7 +161,7 @@ extension LoggedErrorRules {
   }
 
   /// Decides which errors are explained by a node starting or stopping.
-  private struct StartStopContext {
+  private struct StartStopErrorClassifier {
     private let clusterState: ClusterState
     /// The estimated end of each start whose completion was not logged, based on when its errors stop.
     private var ends: [NodeID: Instant] = [:]
@@ -178,7 +185,9 @@ extension LoggedErrorRules {
       guard earlier.healed == true, later.healed != true, let node = later.affected.first else {
         return false
       }
-      return clusterState.state(of: node).started.contains { earlier.ended < $0.at && $0.at < later.began }
+      return clusterState.state(of: node).started.contains {
+        earlier.ended < $0.at && $0.at < later.began
+      }
     }
 
     /// True if the node's last start was aborted after the error.
@@ -194,7 +203,8 @@ extension LoggedErrorRules {
       guard let node = error.affected.first, !node.isNone,
         isStopping(node, from: error.began - 1, to: error.ended)
       else { return false }
-      return logged.isFromApplication ? error.severity < .critical : logged.isBrief && ran(until: error)
+      return logged.isFromApplication
+        ? error.severity < .critical : logged.isBrief && ran(until: error)
     }
 
     /// True if the node came up before the error and had no failed start in between.
@@ -237,7 +247,8 @@ extension LoggedErrorRules {
         || isStopping(node, from: from + early, to: to)
       // The start is still under way, or its end was not logged.
       return isOfKnown
-        || state.processStart > .distantPast && !state.hasComeUp && from >= state.processStart - 1_000
+        || state.processStart > .distantPast && !state.hasComeUp
+          && from >= state.processStart - 1_000
           && to <= min(state.processStart + NodeState.longestStart, ends[node] ?? .distantFuture)
     }
   }
@@ -306,7 +317,9 @@ extension Finding {
     // For an error that needs a restart, use the details from the latest process.
     if logged?.isLasting == true { logged = later.logged }
     // An ongoing error is described with its latest values.
-    if later.healed != true, let places = later.logged?.placeholders { logged?.placeholders = places }
+    if later.healed != true, let places = later.logged?.placeholders {
+      logged?.placeholders = places
+    }
     logged?.isRepeated = true
     logged?.earlier = earlier
     logged?.doubt = later.logged?.doubt

@@ -74,7 +74,8 @@ package struct LoggedErrorRules: Detector {
         written[event.node, default: [:]][event.evidence.source] = event.at
       }
     case .version:
-      let versionNode = event.peer.isNone ? event.node : clusterState.node(of: clusterState.names.text(event.peer))
+      let versionNode =
+        event.peer.isNone ? event.node : clusterState.node(of: clusterState.names.text(event.peer))
       guard let versionNode, !event.name.isNone else { return }
       let text = clusterState.names.text(event.name)
       if versions[versionNode]?.last?.text != text {
@@ -97,7 +98,8 @@ package struct LoggedErrorRules: Detector {
       // A caller that found or reached no instance may have called during the provider's restart.
       guard !event.service.isNone else { return }
       let address =
-        event.instance.isNone ? nil : clusterState.names.text(clusterState.names.address(event.instance))
+        event.instance.isNone
+        ? nil : clusterState.names.text(clusterState.names.address(event.instance))
       let service = clusterState.names.serviceName(event.service)
       if event.log == .client { offered[service] = event.at }
       for (key, _, details) in episodes.open.values where details.event.log == .client {
@@ -130,7 +132,8 @@ package struct LoggedErrorRules: Detector {
         // The start succeeded despite its warnings. They are kept if the input holds only that start.
         let isPassed =
           !details.event.isError && faults(key).allSatisfy(\.until.isEmpty)
-          && event.at - (clusterState.state(of: event.node).firstSeen ?? event.at) > Self.quietAfterSingleMs
+          && event.at - (clusterState.state(of: event.node).firstSeen ?? event.at)
+            > Self.quietAfterSingleMs
         if isPassed && !has(.filled, key)
           || event.at - episode.last > (isFatal ? LoggedErrorRules.near : NodeState.longestStart)
         {
@@ -152,7 +155,9 @@ package struct LoggedErrorRules: Detector {
 
   private mutating func recordError(_ event: Event, _ clusterState: ClusterState) {
     let reason = event.reasonPattern
-    let isFault = reason.flatMap { patterns?[PatternIndex($0)].declaredError }.map { $0.severity > .info }
+    let isFault = reason.flatMap { patterns?[PatternIndex($0)].declaredError }.map {
+      $0.severity > .info
+    }
     var key = EpisodeKey(
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,
       name: event.name, instance: event.name.isNone ? .none : event.instance)
@@ -191,7 +196,8 @@ package struct LoggedErrorRules: Detector {
     }
     let peer = event.peer.isNone ? "" : clusterState.names.text(event.peer)
     let fields = Self.fields(of: event, clusterState)
-    let unreached = peer.isEmpty ? fields[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
+    let unreached =
+      peer.isEmpty ? fields[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
     // A failing scheduled job recurs at a fixed interval.
     let before = pause > 0 ? pauses.updateValue(pause, forKey: key) : nil
     let isPeriodic = before.map { abs($0 - pause) < pause / 20 } == true
@@ -218,7 +224,9 @@ package struct LoggedErrorRules: Detector {
 
   /// The error definitions of an error's pattern and of its reason.
   private func faults(_ key: EpisodeKey) -> [ErrorDefinition] {
-    [definition(key), key.reason.flatMap { patterns?[PatternIndex($0)] }].compactMap { $0?.declaredError }
+    [definition(key), key.reason.flatMap { patterns?[PatternIndex($0)] }].compactMap {
+      $0?.declaredError
+    }
   }
 
   /// True if an error has this suppression condition.
@@ -233,10 +241,14 @@ package struct LoggedErrorRules: Detector {
   }
 
   /// The errors of a node that are still open.
-  private func open(on node: NodeID) -> [EpisodeKey] { episodes.open.keys.filter { $0.node == node } }
+  private func open(on node: NodeID) -> [EpisodeKey] {
+    episodes.open.keys.filter { $0.node == node }
+  }
 
   /// The open errors of a node that have the given suppression condition.
-  private func open(on node: NodeID, unless excuse: ErrorDefinition.SuppressionCondition) -> [EpisodeKey] {
+  private func open(on node: NodeID, unless excuse: ErrorDefinition.SuppressionCondition)
+    -> [EpisodeKey]
+  {
     open(on: node).filter { has(excuse, $0) }
   }
 
@@ -266,7 +278,8 @@ package struct LoggedErrorRules: Detector {
     let version = (ran.last { $0.since <= episode.last } ?? ran.first)?.text ?? ""
     let definition = definition(key)
     guard let patterns,
-      var errorDefinition = key.pattern < 0 ? .unknown : definition?.effectiveError?.adjusted(forVersion: version)
+      var errorDefinition = key.pattern < 0
+        ? .unknown : definition?.effectiveError?.adjusted(forVersion: version)
     else { return nil }
     if details.isFromOutsider {
       errorDefinition.severity = .notice
@@ -279,11 +292,14 @@ package struct LoggedErrorRules: Detector {
     let refutesGuess =
       !isPasted
       && (details.event.log.isServerLog
-        ? details.fields[LoggedErrorFields.text].map { ErrorHeuristics.Family(of: $0) == .bug } == true
-        : details.fields[LoggedErrorFields.place] != nil && details.fields[LoggedErrorFields.inNacos] == nil)
+        ? details.fields[LoggedErrorFields.text].map { ErrorHeuristics.Family(of: $0) == .bug }
+          == true
+        : details.fields[LoggedErrorFields.place] != nil
+          && details.fields[LoggedErrorFields.inNacos] == nil)
     let why = details.reason.map { patterns[PatternIndex($0)] }
       .flatMap {
-        refutesGuess && $0.declaredError?.isWrapper == true && $0.declaredError?.severity == .notice ? nil : $0
+        refutesGuess && $0.declaredError?.isWrapper == true && $0.declaredError?.severity == .notice
+          ? nil : $0
       }
     let reason = why?.declaredError
     let all = [errorDefinition] + (reason.map { [$0] } ?? [])
@@ -298,7 +314,8 @@ package struct LoggedErrorRules: Detector {
       !isHarmless && highestSeverity == .info
       && (isPasted || details.event.isError || all.contains { $0.severity > .notice })
     let severity =
-      isBrief || isHarmless ? Severity.notice : Severity(rawValue: highestSeverity.rawValue) ?? .info
+      isBrief || isHarmless
+      ? Severity.notice : Severity(rawValue: highestSeverity.rawValue) ?? .info
     // Uncertain cases: too few lines, an unknown error, or one that some versions log by mistake while the version is
     // unknown.
     let isUnsettled =
@@ -309,7 +326,8 @@ package struct LoggedErrorRules: Detector {
       .loggedError, severity, isUnsettled && !isHarmless ? .likely : .proved, episode,
       at: episode.last,
       subject: Finding.Subject(
-        service: details.event.service, instance: details.event.instance, client: details.event.client),
+        service: details.event.service, instance: details.event.instance,
+        client: details.event.client),
       affected: [key.node], key: details.fields[errorDefinition.about] ?? "")
     if !details.peer.isEmpty {
       finding.from = key.node
@@ -327,7 +345,9 @@ package struct LoggedErrorRules: Detector {
     finding.logged = LoggedError(
       definition, errorDefinition, because: why, fields: details.fields,
       namesInstance: !details.event.instance.isNone)
-    if definition?.declaredError == nil { finding.logged?.shape = "\(key.pattern) \(key.name.rawValue)" }
+    if definition?.declaredError == nil {
+      finding.logged?.shape = "\(key.pattern) \(key.name.rawValue)"
+    }
     finding.logged?.rank = details.reason ?? (definition?.isReason == true ? key.pattern : .max)
     if details.event.log.isServerLog { finding.logged?.version = ServerVersion(version) }
     finding.logged?.isBrief = isBrief
@@ -345,8 +365,10 @@ package struct LoggedErrorRules: Detector {
     finding.logged?.repeatIntervalMs = max(details.longestPause, details.period)
     // A persistent warning would have repeated, and a push is retried.
     let wouldRepeat =
-      episode.count > 1 || isBrief && (!details.event.isError || finding.logged?.event == .pushFailed)
-    let quietTime = wouldRepeat ? 3 * details.longestPause + 60_000 : LoggedErrorRules.quietAfterSingleMs
+      episode.count > 1
+      || isBrief && (!details.event.isError || finding.logged?.event == .pushFailed)
+    let quietTime =
+      wouldRepeat ? 3 * details.longestPause + 60_000 : LoggedErrorRules.quietAfterSingleMs
     finding.logged?.quietMs = max(quietTime, details.period + 60_000)
     return finding
   }
@@ -356,7 +378,9 @@ package struct LoggedErrorRules: Detector {
     key.pattern < 0 ? nil : patterns?[PatternIndex(key.pattern)]
   }
 
-  private func counts(_ episode: LogEpisode, on nodes: Int64, for errorDefinition: ErrorDefinition) -> Bool {
+  private func counts(_ episode: LogEpisode, on nodes: Int64, for errorDefinition: ErrorDefinition)
+    -> Bool
+  {
     episode.count + nodes - 1 >= errorDefinition.count
       && episode.last - episode.began >= Int64(errorDefinition.seconds) * 1_000
   }

@@ -41,8 +41,10 @@ struct ConnectionRules: Detector {
       return
     }
     switch event.kind {
-    case .clientConnect where clusterState.names.isConnection(event.client): connected(event, clusterState)
-    case .clientDisconnect where clusterState.names.isConnection(event.client): lost(event, clusterState)
+    case .clientConnect where clusterState.names.isConnection(event.client):
+      connected(event, clusterState)
+    case .clientDisconnect where clusterState.names.isConnection(event.client):
+      lost(event, clusterState)
     case .clientDisconnect where !clusterState.names.isPersistent(event.client):
       if !clusterState.hasPublished(event.client, on: event.node) { leftBare(event) }
     default: break
@@ -50,7 +52,8 @@ struct ConnectionRules: Detector {
   }
 
   private mutating func connected(_ event: Event, _ clusterState: ClusterState) {
-    guard young.count < ConnectionRules.maxCount, clusterState.isNative(event.client, on: event.node)
+    guard young.count < ConnectionRules.maxCount,
+      clusterState.isNative(event.client, on: event.node)
     else { return }
     let ip = clusterState.names.ip(event.client)
     // Two simultaneous connections are two clients on one host.
@@ -78,7 +81,8 @@ struct ConnectionRules: Detector {
     guard chains.open.count < ConnectionRules.maxCount else { return }
     chains.begin(
       one.ip, one.citation,
-      ReconnectChain(client: event.client, nodes: [event.node], text: clusterState.names.text(one.ip)))
+      ReconnectChain(
+        client: event.client, nodes: [event.node], text: clusterState.names.text(one.ip)))
     chains.open[one.ip]?.episode.last = event.at
     chains.open[one.ip]?.episode.latest = Citation(event)
   }
@@ -138,7 +142,8 @@ struct SnapshotRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .clientRemove, clusterState.isOverwritten(event) else { return }
     losses.begin(
-      RegistrationKey(node: event.node, client: event.client, service: event.service), Citation(event),
+      RegistrationKey(node: event.node, client: event.client, service: event.service),
+      Citation(event),
       clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
   }
 

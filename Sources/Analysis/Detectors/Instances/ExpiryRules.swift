@@ -87,7 +87,9 @@ struct ExpiryRules: Detector {
     if event.flags.contains(.loopback), event.flags.contains(.forwarded) { return }
     deregistrations[event.instance] = Citation(event)
     guard deregistrations.count > pruneThreshold else { return }
-    deregistrations = deregistrations.filter { event.at - $0.value.at < ClusterState.beatMemory + oneRemoval }
+    deregistrations = deregistrations.filter {
+      event.at - $0.value.at < ClusterState.beatMemory + oneRemoval
+    }
     pruneThreshold = max(1_024, 2 * deregistrations.count)
   }
 
@@ -99,7 +101,9 @@ struct ExpiryRules: Detector {
     let goodbye = deregistrations[event.instance]
     let left = goodbye.map { $0.at + 1_000 } ?? .distantPast
     var isAlive = false
-    clusterState.eachBeat(of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at) {
+    clusterState.eachBeat(
+      of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at
+    ) {
       node, beat, at in
       last.keepLater(beat, of: node, at: at)
       if !beat.flags.contains(.forwarded) { sent.keepLater(beat, of: node, at: at) }
@@ -113,7 +117,8 @@ struct ExpiryRules: Detector {
     lastReported[key] = event.at
     let silence = last == nil ? clusterState.silence(event) : nil
     // A single server that wakes from sleep removes every instance whose last heartbeat came before it.
-    if let silence, silence >= IdlePeriods.minDurationMs, clusterState.standalone(event.node) != nil,
+    if let silence, silence >= IdlePeriods.minDurationMs,
+      clusterState.standalone(event.node) != nil,
       clusterState.idlePeriods.awake(from: event.at - silence, to: event.at) < alive
     {
       return
@@ -144,7 +149,8 @@ struct ExpiryRules: Detector {
     }
     guard isAlive else {
       let host = clusterState.names.ip(event.instance)
-      waiting.append(PendingExpiry(finding: finding, host: host, address: clusterState.names.text(host)))
+      waiting.append(
+        PendingExpiry(finding: finding, host: host, address: clusterState.names.text(host)))
       return
     }
     done.append(finding)

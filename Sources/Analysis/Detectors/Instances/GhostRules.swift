@@ -74,7 +74,8 @@ struct GhostRules: Detector {
       guard hasCapacity, !event.client.isNone,
         !clusterState.names.isConnection(event.client),
         !clusterState.names.isPersistent(event.client),
-        let instance = clusterState.names.knownInstance(event.service, clusterState.names.address(event.client))
+        let instance = clusterState.names.knownInstance(
+          event.service, clusterState.names.address(event.client))
       else { return }
       watch(instance, event)
     case .datumAdded: watch(event.instance, event)
@@ -137,7 +138,11 @@ struct GhostRules: Detector {
     nextPoll = second + 5_000
     var at = 0
     while at < watches.count {
-      if watches[at].due > second || checkInstance(at, second, clusterState) { at += 1 } else { forget(at) }
+      if watches[at].due > second || checkInstance(at, second, clusterState) {
+        at += 1
+      } else {
+        forget(at)
+      }
     }
   }
 
@@ -150,7 +155,9 @@ struct GhostRules: Detector {
   }
 
   /// Checks one watched instance; returns false if it no longer needs watching.
-  private mutating func checkInstance(_ at: Int, _ second: Instant, _ clusterState: ClusterState) -> Bool {
+  private mutating func checkInstance(_ at: Int, _ second: Instant, _ clusterState: ClusterState)
+    -> Bool
+  {
     watches[at].due = second + GhostRules.checkIntervalMs
     let instance = watches[at].instance
     var last = watches[at].beat
@@ -187,7 +194,8 @@ struct GhostRules: Detector {
     let address = clusterState.names.address(instance)
     let replays = clusterState.replays(clusterState.names.service(instance))
     // The provider switched to gRPC.
-    for client in replays.flatMap(\.state.clients.keys) where clusterState.names.isConnection(client) {
+    for client in replays.flatMap(\.state.clients.keys)
+    where clusterState.names.isConnection(client) {
       if clusterState.names.ip(client) == clusterState.names.ip(address) { return [] }
     }
     return replays.filter { replay in
@@ -227,7 +235,9 @@ struct GhostRules: Detector {
       opener: watch.beat ?? watch.registration, key: watch.ghost?.text ?? "")
   }
 
-  private func finding(_ key: InstanceOnNode, _ episode: LogEpisode, _ loop: RemovalLoop, now: Instant)
+  private func finding(
+    _ key: InstanceOnNode, _ episode: LogEpisode, _ loop: RemovalLoop, now: Instant
+  )
     -> Finding
   {
     // The loop is over after two check rounds without a removal.

@@ -56,7 +56,8 @@ struct HealthCheckRules: Detector {
       one?.isUnhealthy = true
     case .datumAdded where isStored: one?.isUnhealthy = false
     case .healthy, .unlisted: one = nil
-    case .datumHealthy where isStored, .datumRemoved where isStored, .clientRemove where isPersistentClient:
+    case .datumHealthy where isStored, .datumRemoved where isStored,
+      .clientRemove where isPersistentClient:
       one = nil
     case .clientChange where isPersistentClient:
       if event.at - (one?.episode.last ?? event.at) > Self.storing { one = nil }
@@ -92,7 +93,9 @@ struct HealthCheckRules: Detector {
 
   mutating func finish(_ clusterState: ClusterState) {
     measure(until: clusterState.closing, clusterState)
-    lastSilent = silent.values.filter { (0...Self.removing).contains(clusterState.closing - $0.began) }
+    lastSilent = silent.values.filter {
+      (0...Self.removing).contains(clusterState.closing - $0.began)
+    }
   }
 
   private mutating func measure(until end: Instant, _ clusterState: ClusterState) {
@@ -110,7 +113,8 @@ struct HealthCheckRules: Detector {
     let probed = failing.values.flatMap(\.values).compactMap { one -> Finding? in
       guard one.isUnhealthy, let lasted = one.lasted else { return nil }
       return Finding(
-        .healthCheckFailing, lasted >= minDurationMs ? .warning : .notice, .proved, one.episode, at: now,
+        .healthCheckFailing, lasted >= minDurationMs ? .warning : .notice, .proved, one.episode,
+        at: now,
         subject: one.subject, affected: [one.episode.latest.node], key: one.address)
     }
     return (probed + lastSilent).sorted {

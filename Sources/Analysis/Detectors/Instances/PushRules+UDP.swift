@@ -27,7 +27,9 @@ extension PushRules {
     /// The time is long because only changes are pushed.
     private static let lately: Int64 = 3_600_000
 
-    mutating func failed(_ event: Event, maxGapMs apart: Int64, lasting: Int64, _ clusterState: ClusterState) {
+    mutating func failed(
+      _ event: Event, maxGapMs apart: Int64, lasting: Int64, _ clusterState: ClusterState
+    ) {
       let address = clusterState.names.text(event.name).split(separator: ",")
       let answer = address.dropFirst().first.flatMap { UInt16($0) }.flatMap { latePorts[$0] }
       if let answer, event.at - answer <= lasting { return }
@@ -35,12 +37,15 @@ extension PushRules {
       let target = PushTarget(node: event.node, name: clusterState.names.name(text))
       if hosts.open.count >= PushRules.maxCount { hosts.closeSilent(at: event.at, maxGapMs: apart) }
       guard hosts.open[target] != nil || hosts.open.count < PushRules.maxCount else { return }
-      let hasAnswered = answers[target].map { $0 >= clusterState.state(of: event.node).processStart } == true
+      let hasAnswered =
+        answers[target].map { $0 >= clusterState.state(of: event.node).processStart } == true
       hosts.extend(
-        target, Citation(event), maxGapMs: apart, or: SubscriberHost(text: text, hasAnswered: hasAnswered))
+        target, Citation(event), maxGapMs: apart,
+        or: SubscriberHost(text: text, hasAnswered: hasAnswered))
       guard var host = hosts.open[target]?.note else { return }
       if let known = host.subscribers.first(where: { $0.name == event.name }) {
-        host.isAlive = host.isAlive || clusterState.idlePeriods.awake(from: known.since, to: event.at) >= lasting
+        host.isAlive =
+          host.isAlive || clusterState.idlePeriods.awake(from: known.since, to: event.at) >= lasting
       } else {
         host.subscribers = host.subscribers.suffix(Self.subscribers - 1) + [(event.name, event.at)]
       }
@@ -49,7 +54,8 @@ extension PushRules {
 
     mutating func answered(_ event: Event, _ clusterState: ClusterState) {
       guard !event.name.isNone else {
-        let port = event.peer.isNone ? nil : clusterState.names.text(event.peer).split(separator: ":").last
+        let port =
+          event.peer.isNone ? nil : clusterState.names.text(event.peer).split(separator: ":").last
         if let port = port.flatMap({ UInt16($0) }) { latePorts[port] = event.at }
         return
       }

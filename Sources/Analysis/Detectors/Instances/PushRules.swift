@@ -71,7 +71,9 @@ struct PushRules: Detector {
   }
 
   private mutating func failed(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.name.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
+    guard !event.name.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+      return
+    }
     guard !event.service.isNone else {
       return overUDP.failed(event, maxGapMs: maxUDPGapMs, lasting: minUDPDurationMs, clusterState)
     }
@@ -81,7 +83,9 @@ struct PushRules: Detector {
         failures.open[target]?.note.services.insert(event.service)
       }
       let isKept = unreached[target] != nil || unreached.count < PushRules.maxCount
-      if isKept, failures.open[target]?.episode.count ?? 0 >= minCount { unreached[target] = event.at }
+      if isKept, failures.open[target]?.episode.count ?? 0 >= minCount {
+        unreached[target] = event.at
+      }
       return
     }
     guard failures.open.count < PushRules.maxCount else { return }
@@ -134,7 +138,9 @@ struct PushRules: Detector {
       }
   }
 
-  private func failure(_ target: PushTarget, _ episode: LogEpisode, _ failing: FailedPushes, at now: Instant)
+  private func failure(
+    _ target: PushTarget, _ episode: LogEpisode, _ failing: FailedPushes, at now: Instant
+  )
     -> Finding
   {
     var finding = Finding(
@@ -265,7 +271,8 @@ struct EmptyListRules: Detector {
       agreeing.append((replay.node, Int64(publishers.count)))
       // The node that holds the connection knows best.
       let isHolder = publishers.contains { clusterState.isNative($0.key, on: replay.node) }
-      guard isHolder || hadNone && agreeing.count >= 2 && agreeing.count == clusterState.nodeCount - 1
+      guard
+        isHolder || hadNone && agreeing.count >= 2 && agreeing.count == clusterState.nodeCount - 1
       else { continue }
       let shown = clusterState.lastList(of: empty.service, on: replay.node)
       record(empty, replay.node, Int64(publishers.count), shown, clusterState)
@@ -290,7 +297,8 @@ struct EmptyListRules: Detector {
     }
     cases.extend(
       empty.node, empty.citation,
-      or: EmptyListDetails(holder: holder, services: [], unhealed: [], publishers: publishers, shown: shown))
+      or: EmptyListDetails(
+        holder: holder, services: [], unhealed: [], publishers: publishers, shown: shown))
     guard var one = cases.open[empty.node]?.note else { return }
     if one.services.count < 64 { one.services.insert(empty.service) }
     if !isHealed { one.unhealed.append(empty.service) }

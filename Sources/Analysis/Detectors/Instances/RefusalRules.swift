@@ -33,27 +33,36 @@ struct RefusalRules: Detector {
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .beatRefused || event.kind == .register else { return }
-    let key = CallerKey(instance: event.instance, remote: event.instance.isNone ? event.name : .none)
+    let key = CallerKey(
+      instance: event.instance, remote: event.instance.isNone ? event.name : .none)
     var refused: RefusedRequest {
       RefusedRequest(
-        service: event.service, status: event.status, variant: Self.variant(of: event, clusterState),
+        service: event.service, status: event.status,
+        variant: Self.variant(of: event, clusterState),
         began: event.at - Int64(event.took),
         remote: clusterState.names.text(event.name),
-        text: event.instance.isNone ? "" : clusterState.names.text(clusterState.names.address(event.instance)))
+        text: event.instance.isNone
+          ? "" : clusterState.names.text(clusterState.names.address(event.instance)))
     }
     switch event.status {
     case 200 where !event.flags.contains(.late):
       refusals.heal(key, by: Citation(event), minCount: minCount)
       if !failures.open.isEmpty { failures.open[key] = nil }
     case _ where event.status == 401 || event.status == 403 || Self.usesMissingAPI(event):
-      if refusals.append(Citation(event), to: key, maxGapMs: maxGapMs, minCount: minCount) { return }
-      if refusals.open.count < RefusalRules.maxCount { refusals.begin(key, Citation(event), refused) }
+      if refusals.append(Citation(event), to: key, maxGapMs: maxGapMs, minCount: minCount) {
+        return
+      }
+      if refusals.open.count < RefusalRules.maxCount {
+        refusals.begin(key, Citation(event), refused)
+      }
     // The client asks the next node when one starts or stops.
     case 500... where !clusterState.state(of: event.node).isStartingOrStopping(event.at):
       guard !event.flags.contains(.forwarded), !failures.append(Citation(event), to: key) else {
         return
       }
-      if failures.open.count < RefusalRules.maxCount { failures.begin(key, Citation(event), refused) }
+      if failures.open.count < RefusalRules.maxCount {
+        failures.begin(key, Citation(event), refused)
+      }
     default: break
     }
   }
@@ -79,14 +88,17 @@ struct RefusalRules: Detector {
     func accepted(_ key: CallerKey, behind episode: LogEpisode) -> Citation? {
       guard !key.instance.isNone else { return nil }
       var first: Citation?
-      clusterState.eachBeat(of: key.instance, from: episode.last + 1_000, to: second) { node, beat, at in
+      clusterState.eachBeat(of: key.instance, from: episode.last + 1_000, to: second) {
+        node, beat, at in
         guard beat.status == 200, at < first?.at ?? .distantFuture else { return }
         first = Citation(beat, of: node, at: at)
       }
       return first
     }
     for (key, episode, _) in refusals.open.values {
-      if let beat = accepted(key, behind: episode) { refusals.heal(key, by: beat, minCount: minCount) }
+      if let beat = accepted(key, behind: episode) {
+        refusals.heal(key, by: beat, minCount: minCount)
+      }
     }
     for (key, episode, _) in failures.open.values where accepted(key, behind: episode) != nil {
       failures.open[key] = nil
@@ -95,7 +107,8 @@ struct RefusalRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    (refusals.all(minCount: minCount) + failures.all(minCount: minCount)).map { key, episode, refused in
+    (refusals.all(minCount: minCount) + failures.all(minCount: minCount)).map {
+      key, episode, refused in
       var finding = Finding(
         .requestsRefused, .warning, .proved, episode, at: episode.last,
         subject: Finding.Subject(service: refused.service, instance: key.instance),
@@ -140,7 +153,8 @@ struct PeerRules: Detector {
     guard event.kind == .peerRequest, isRefused || !refusals.open.isEmpty else { return }
     let sender = event.peer.isNone ? event.name : event.peer
     let from =
-      clusterState.node(of: clusterState.names.text(sender)) ?? clusterState.node(of: clusterState.names.text(event.name))
+      clusterState.node(of: clusterState.names.text(sender))
+      ?? clusterState.node(of: clusterState.names.text(event.name))
     if isRefused {
       refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
     } else if event.status == 200, !event.flags.contains(.late), let from {
@@ -206,7 +220,8 @@ struct RegistrationRules: Detector {
       rule: .writeNotForwarded, severity: .warning, verdict: .likely,
       began: event.at - Int64(event.took), ended: event.at,
       subject: Finding.Subject(service: event.service, instance: event.instance),
-      operated: event.node, owner: node, affected: clusterState.allNodes.filter { $0 != event.node },
+      operated: event.node, owner: node,
+      affected: clusterState.allNodes.filter { $0 != event.node },
       measured: ["count": 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
       variant: .register)
   }

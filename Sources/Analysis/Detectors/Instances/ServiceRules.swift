@@ -36,7 +36,8 @@ struct ServiceRules: Detector {
 
   /// Processes the departures and empty lists recorded since the last call.
   private mutating func readRecentEvents(_ clusterState: ClusterState) {
-    let leavings = max(nextLeaving, clusterState.recent.departures.first)..<clusterState.recent.departures.end
+    let leavings =
+      max(nextLeaving, clusterState.recent.departures.first)..<clusterState.recent.departures.end
     for number in leavings {
       departures.prefetch(after: number, before: leavings.upperBound, clusterState)
       let leaving = clusterState.recent.departures[number]
@@ -45,9 +46,11 @@ struct ServiceRules: Detector {
       departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
       if leaving.isV1 { hosts.record(leaving, atOnce: atOnce) }
     }
-    let emptied = max(nextEmptied, clusterState.recent.emptied.first)..<clusterState.recent.emptied.end
+    let emptied =
+      max(nextEmptied, clusterState.recent.emptied.first)..<clusterState.recent.emptied.end
     for number in emptied where gaps.count < ServiceRules.maxCount {
-      gaps.suspect(clusterState.recent.emptied[number].service, at: clusterState.recent.emptied[number].at)
+      gaps.suspect(
+        clusterState.recent.emptied[number].service, at: clusterState.recent.emptied[number].at)
     }
     nextLeaving = leavings.upperBound
     nextEmptied = emptied.upperBound
@@ -149,7 +152,8 @@ extension ServiceRules {
       _ service: ServiceID, at second: Instant, after length: Int64, _ clusterState: ClusterState
     ) {
       guard let emptied = clusterState.emptied(service, at: second),
-        !emptied.last.byRestart || clusterState.isStandalone, let citation = emptied.last.evidence.first
+        !emptied.last.byRestart || clusterState.isStandalone,
+        let citation = emptied.last.evidence.first
       else { return }
       // The service had an instance in the meantime.
       guard second - emptied.last.changedAt >= length else {
@@ -164,7 +168,9 @@ extension ServiceRules {
       var detail = names.text(names.address(emptied.last.instance))
       if emptied.last.instance.isNone { detail = names.text(emptied.last.client) }
       var variant = emptied.last.byDisconnect ? RuleVariant.disconnected : .main
-      if clusterState.recent.hasExpired(service, around: emptied.last.changedAt) { variant = .silent }
+      if clusterState.recent.hasExpired(service, around: emptied.last.changedAt) {
+        variant = .silent
+      }
       if let asked {
         variant = emptied.hidden > 0 ? .offline : .asked
         detail = names.text(asked.remote)
@@ -172,7 +178,8 @@ extension ServiceRules {
       if emptied.last.byRestart { variant = .starting }
       let gap = EmptyPeriod(
         opener: citation, began: emptied.last.changedAt, latest: citation,
-        since: emptied.last.changedAt, seen: clusterState.changes(of: service), peakCount: Int64(emptied.peakCount),
+        since: emptied.last.changedAt, seen: clusterState.changes(of: service),
+        peakCount: Int64(emptied.peakCount),
         hidden: Int64(emptied.hidden),
         variant: variant, detail: detail, operated: asked?.requested?.node ?? .none,
         nodes: Set(emptied.nodes).sorted(), text: names.serviceName(service),
@@ -202,7 +209,9 @@ extension ServiceRules {
       }
       for (service, gap) in forgotten
       where gaps[service].map({ $0.ended != nil }) ?? true
-        && gap.nodes.allSatisfy({ clusterState.state(of: $0).wouldShowReregistrations(until: clusterState.closing) })
+        && gap.nodes.allSatisfy({
+          clusterState.state(of: $0).wouldShowReregistrations(until: clusterState.closing)
+        })
       {
         store(gap, of: service)
       }
@@ -237,7 +246,8 @@ extension ServiceRules {
         let ended = max(gap.ended ?? (gap.isWitnessed ? now : gap.since), gap.since)
         // A single instance is missing whenever somebody deploys or stops it.
         return Finding(
-          rule: .serviceEmpty, severity: gap.isRenamed ? .info : gap.peakCount > 1 ? .warning : .notice,
+          rule: .serviceEmpty,
+          severity: gap.isRenamed ? .info : gap.peakCount > 1 ? .warning : .notice,
           verdict: .likely,
           began: gap.began, ended: ended, healed: gap.isWitnessed ? gap.ended != nil : nil,
           subject: Finding.Subject(service: service), operated: gap.operated, affected: gap.nodes,
@@ -290,7 +300,7 @@ extension ServiceRules {
     }
     private var series: ContiguousArray<DepartureSeries> = []
     /// One-based indices into `series`, by departure key.
-    private var seriesIndices = WordTable()
+    private var seriesIndices = IDHashTable()
     /// The flapping episodes of all services, in order of detection.
     private var flappings: [FlappingEpisode] = []
     /// Index in `flappings` of each service's latest episode.
@@ -305,14 +315,18 @@ extension ServiceRules {
 
     /// Prefetches the entries for the departures after `number`, since the tables are too large for the CPU cache.
     mutating func prefetch(after number: Int, before end: Int, _ clusterState: ClusterState) {
-      if number + 16 < end { seriesIndices.prefetch(FlappingTracker.key(clusterState.recent.departures[number + 16])) }
+      if number + 16 < end {
+        seriesIndices.prefetch(FlappingTracker.key(clusterState.recent.departures[number + 16]))
+      }
       guard number + 8 < end else { return }
-      let place = Int(seriesIndices.find(FlappingTracker.key(clusterState.recent.departures[number + 8])))
+      let place = Int(
+        seriesIndices.find(FlappingTracker.key(clusterState.recent.departures[number + 8])))
       unsafe series.withUnsafeBufferPointer { unsafe Prefetch.read(place - 1, of: $0) }
     }
 
     mutating func record(
-      _ leaving: RecentEvents.InstanceDeparture, minCount least: Int64, within apart: Int64, _ clusterState: ClusterState
+      _ leaving: RecentEvents.InstanceDeparture, minCount least: Int64, within apart: Int64,
+      _ clusterState: ClusterState
     ) {
       let key = FlappingTracker.key(leaving)
       let index = Int(seriesIndices.find(key)) - 1
@@ -329,7 +343,8 @@ extension ServiceRules {
         flappings[place].count += 1
         flappings[place].latest = leaving.citation
       } else if series[index].count >= least {
-        series[index].flappingIndex = Int32(join(leaving, series[index], within: apart, clusterState))
+        series[index].flappingIndex = Int32(
+          join(leaving, series[index], within: apart, clusterState))
       }
     }
 
@@ -339,13 +354,14 @@ extension ServiceRules {
       guard series.count > pruneThreshold else { return }
       series.removeAll { one.last - $0.last > apart }
       pruneThreshold = max(65_536, 2 * series.count)
-      seriesIndices = WordTable()
+      seriesIndices = IDHashTable()
       for (index, kept) in series.enumerated() { seriesIndices.set(kept.key, UInt32(index + 1)) }
     }
 
     /// Adds a flapping instance to its service's episode and returns the index in `flappings`.
     private mutating func join(
-      _ leaving: RecentEvents.InstanceDeparture, _ one: DepartureSeries, within apart: Int64, _ clusterState: ClusterState
+      _ leaving: RecentEvents.InstanceDeparture, _ one: DepartureSeries, within apart: Int64,
+      _ clusterState: ClusterState
     ) -> Int {
       let citation = leaving.citation
       func name() -> String {
@@ -419,10 +435,14 @@ extension ServiceRules {
 
     /// Evaluates the groups that began before `limit`, for which any explanation has been logged by now.
     mutating func settle(before limit: Instant, _ clusterState: ClusterState) {
-      while let group = groups.first, group[0].at < limit { judge(groups.removeFirst(), clusterState) }
+      while let group = groups.first, group[0].at < limit {
+        judge(groups.removeFirst(), clusterState)
+      }
     }
 
-    private mutating func judge(_ group: [RecentEvents.InstanceDeparture], _ clusterState: ClusterState) {
+    private mutating func judge(
+      _ group: [RecentEvents.InstanceDeparture], _ clusterState: ClusterState
+    ) {
       let unexplained = group.filter { leaving in
         !clusterState.operations.explains(leaving)
           && !clusterState.recent.expiries.contains {

@@ -10,7 +10,7 @@ struct ClusterConfRules: Detector {
   /// `DistroLoadDataTask` logs one every second.
   private static let waiting: Int64 = 10_000
 
-  private struct ConfigProblem: Sendable {
+  private struct ClusterConfProblem: Sendable {
     var episode: LogEpisode
     var detail = ""
   }
@@ -18,7 +18,7 @@ struct ClusterConfRules: Detector {
     /// True if the node logged where it gets its member list from.
     var hasLookup = false
     /// The node's open problems: an `unreadable` file, no peers (`alone`), or absence from its own list (`main`).
-    var problems: [RuleVariant: ConfigProblem] = [:]
+    var problems: [RuleVariant: ClusterConfProblem] = [:]
     /// Peers that report to the node but are not in its member list, by logged address.
     var strangers: [String: LogEpisode] = [:]
     /// The node's member list, and the line that shows it.
@@ -28,12 +28,14 @@ struct ClusterConfRules: Detector {
     var emptyStart: LogEpisode?
   }
   private var confs: [NodeConfig] = []
-  private var corrected: [(NodeID, RuleVariant, ConfigProblem)] = []
+  private var corrected: [(NodeID, RuleVariant, ClusterConfProblem)] = []
   private var isFinished = false
   /// One line from each standalone node that ran alongside the others at the end of the logs.
   private var sideBySide: [Citation] = []
 
-  mutating func prepare(nodeCount: Int) { confs = Array(repeating: NodeConfig(), count: nodeCount + 1) }
+  mutating func prepare(nodeCount: Int) {
+    confs = Array(repeating: NodeConfig(), count: nodeCount + 1)
+  }
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let index = Int(event.node.rawValue)
@@ -47,15 +49,18 @@ struct ClusterConfRules: Detector {
         resolve(event.node, variant, citation)
       }
     case .membersUnreadable:
-      recordProblem(.unreadable, citation, ClusterConfRules.quoted(clusterState.names.text(event.name)))
-    case .selfUnlisted where !isStandalone: recordProblem(.main, citation, clusterState.names.text(event.peer))
+      recordProblem(
+        .unreadable, citation, ClusterConfRules.quoted(clusterState.names.text(event.name)))
+    case .selfUnlisted where !isStandalone:
+      recordProblem(.main, citation, clusterState.names.text(event.peer))
     case .membersAwaited:
       if event.alsoOccursStandalone, !confs[index].hasLookup || isStandalone { return }
       // 1.x waits in the same way for members that it knows, until one of them is up.
       guard confs[index].members.count < 2 else { return }
       resume(at: citation, clusterState)
       recordProblem(.alone, citation)
-    case .nodeStarting where event.startsWithoutMembers: confs[index].emptyStart = LogEpisode(citation)
+    case .nodeStarting where event.startsWithoutMembers:
+      confs[index].emptyStart = LogEpisode(citation)
     case .stillStarting: confs[index].emptyStart?.append(citation)
     case .nodeStarted:
       confs[index].emptyStart = nil
@@ -77,10 +82,13 @@ struct ClusterConfRules: Detector {
     }
   }
 
-  private mutating func recordProblem(_ variant: RuleVariant, _ citation: Citation, _ detail: String = "") {
+  private mutating func recordProblem(
+    _ variant: RuleVariant, _ citation: Citation, _ detail: String = ""
+  ) {
     let index = Int(citation.node.rawValue)
     guard confs[index].problems[variant] != nil else {
-      confs[index].problems[variant] = ConfigProblem(episode: LogEpisode(citation), detail: detail)
+      confs[index].problems[variant] = ClusterConfProblem(
+        episode: LogEpisode(citation), detail: detail)
       return
     }
     confs[index].problems[variant]?.episode.append(citation)
@@ -93,7 +101,8 @@ struct ClusterConfRules: Detector {
     else { return }
     var problem = corrected[position].2
     guard problem.episode.healer == nil,
-      clusterState.idlePeriods.awake(from: problem.episode.last, to: line.at) <= ClusterConfRules.waiting
+      clusterState.idlePeriods.awake(from: problem.episode.last, to: line.at)
+        <= ClusterConfRules.waiting
     else { return }
     corrected.remove(at: position)
     problem.episode.healedAt = nil
@@ -157,7 +166,9 @@ struct ClusterConfRules: Detector {
     let lines = clusterState.allNodes.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
     guard let last = lines.last else { return }
     sideBySide = lines.filter { line in
-      let end = clusterState.lastStop(of: line.node)?.at ?? clusterState.state(of: line.node).lastSeen ?? line.at
+      let end =
+        clusterState.lastStop(of: line.node)?.at ?? clusterState.state(of: line.node).lastSeen
+        ?? line.at
       return end - last.at >= settling
     }
   }
@@ -177,7 +188,7 @@ struct ClusterConfRules: Detector {
       {
         all.append(finding([node], .alone, alone, at: now))
       } else if let start = confs[index].emptyStart, start.last - start.began >= settling {
-        all.append(finding([node], .starting, ConfigProblem(episode: start), at: now))
+        all.append(finding([node], .starting, ClusterConfProblem(episode: start), at: now))
       }
     }
     let known = Set(all.flatMap(\.affected))
@@ -195,7 +206,7 @@ struct ClusterConfRules: Detector {
   }
 
   private func finding(
-    _ nodes: [NodeID], _ variant: RuleVariant, _ problem: ConfigProblem, at now: Instant
+    _ nodes: [NodeID], _ variant: RuleVariant, _ problem: ClusterConfProblem, at now: Instant
   ) -> Finding {
     let (episode, detail) = (problem.episode, problem.detail)
     var finding = Finding(
@@ -216,7 +227,9 @@ struct ClusterConfRules: Detector {
     let usual = counts.filter { $0.value > 1 }.max {
       ($0.value, $1.key.sorted().joined()) < ($1.value, $0.key.sorted().joined())
     }?.key
-    let common = usual ?? comparable.reduce(confs[comparable[0]].members) { $0.intersection(confs[$1].members) }
+    let common =
+      usual
+      ?? comparable.reduce(confs[comparable[0]].members) { $0.intersection(confs[$1].members) }
     // Nodes without a common member are two clusters.
     let odd = comparable.filter {
       (usual == nil || confs[$0].members != usual) && !confs[$0].members.isDisjoint(with: common)
@@ -230,7 +243,8 @@ struct ClusterConfRules: Detector {
     }
     var episode = LogEpisode(first)
     for source in sources.dropFirst() { episode.append(source) }
-    let problem = ConfigProblem(episode: episode, detail: differences.sorted().joined(separator: ", "))
+    let problem = ClusterConfProblem(
+      episode: episode, detail: differences.sorted().joined(separator: ", "))
     return [finding(odd.map { NodeID(UInt16($0)) }, .differing, problem, at: now)]
   }
 
@@ -250,7 +264,7 @@ struct ClusterConfRules: Detector {
       }
     }
     return found.sorted { $0.key < $1.key }.map { peer, one in
-      finding(one.nodes, .stranger, ConfigProblem(episode: one.episode, detail: peer), at: now)
+      finding(one.nodes, .stranger, ClusterConfProblem(episode: one.episode, detail: peer), at: now)
     }
   }
 }

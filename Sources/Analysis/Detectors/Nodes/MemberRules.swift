@@ -35,12 +35,16 @@ struct MemberRules: Detector {
     case .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled:
       guard !event.peer.isNone else { return }
       let peer = clusterState.names.text(event.peer)
-      failed(NodeAndPeer(node: event.node, peer: peer), event, isNoise: isNoise(event, clusterState, peer))
+      failed(
+        NodeAndPeer(node: event.node, peer: peer), event,
+        isNoise: isNoise(event, clusterState, peer))
     default: break
     }
   }
 
-  private mutating func isNoise(_ event: Event, _ clusterState: ClusterState, _ peer: String) -> Bool {
+  private mutating func isNoise(_ event: Event, _ clusterState: ClusterState, _ peer: String)
+    -> Bool
+  {
     if let node = clusterState.node(of: peer) { peers[peer] = node }
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
     guard let node = peers[peer] else { return false }
@@ -81,7 +85,8 @@ struct MemberRules: Detector {
   private func isBeginning(_ event: Event, _ clusterState: ClusterState, _ peer: String) -> Bool {
     let state = clusterState.state(of: event.node)
     guard state.processStart == .distantPast, state.stopping.isEmpty else { return false }
-    return clusterState.node(of: peer).map { !clusterState.isStartingOrStopping($0, at: event.at) } ?? true
+    return clusterState.node(of: peer).map { !clusterState.isStartingOrStopping($0, at: event.at) }
+      ?? true
   }
 
   /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
@@ -95,7 +100,9 @@ struct MemberRules: Detector {
     losses.close(pair, minCount: isReportable(lost) ? 1 : .max)
   }
 
-  private func isReportable(_ lost: MemberLoss) -> Bool { lost.wasDroppedFromList || lost.failureCount >= minCount }
+  private func isReportable(_ lost: MemberLoss) -> Bool {
+    lost.wasDroppedFromList || lost.failureCount >= minCount
+  }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     // Without a list change the end of the failures is the only sign of health.

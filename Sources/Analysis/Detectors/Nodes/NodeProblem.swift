@@ -72,7 +72,9 @@ package struct NodeProblem: Sendable {
 
   /// True if a finding began during the problem, allowing for the delay with which nodes notice its start and end.
   func mayBegin(_ finding: Finding) -> Bool {
-    lasts(at: finding.began, before: NodeProblemFinder.detectionDelayMs, after: NodeProblemFinder.settling)
+    lasts(
+      at: finding.began, before: NodeProblemFinder.detectionDelayMs,
+      after: NodeProblemFinder.settling)
   }
 
   /// True if a finding ended together with the problem.
@@ -114,7 +116,8 @@ extension NodeProblemFinder {
     let fitting = all.indices.filter { index in
       let problem = all[index]
       let isRaftOnly = problem.kind == .portClosed && !problem.isDataPort
-      return problem.kind != .logHole && problem.lasts(at: span.to, before: detectionDelayMs, after: 0)
+      return problem.kind != .logHole
+        && problem.lasts(at: span.to, before: detectionDelayMs, after: 0)
         && problem.began <= end + firstFailure
         && !(isRaftOnly && operation.kind.isRemoval && !operation.persistent)
     }

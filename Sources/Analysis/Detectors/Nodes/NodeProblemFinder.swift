@@ -31,7 +31,9 @@ package struct NodeProblemFinder {
   private var stuck: [Finding] { raft.filter { $0.rule == .raftGroupStuck } }
 
   /// The node problems that `findings` indicate, sorted by start time.
-  package static func of(_ findings: [Finding], at now: Instant, _ clusterState: ClusterState) -> [NodeProblem] {
+  package static func of(_ findings: [Finding], at now: Instant, _ clusterState: ClusterState)
+    -> [NodeProblem]
+  {
     var all = NodeProblemFinder(
       raft: findings.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
     all.addMisconfigured(findings)
@@ -83,14 +85,16 @@ package struct NodeProblemFinder {
       // Later stops do not count either if the node was never seen up.
       let ends = state.started.first?.at == start.ended ? stops.prefix(1) : stops[...]
       let stop =
-        ends.first { !state.failedStartStops.contains($0) } ?? (clusterState.nodeCount > 1 ? stops.first : nil)
+        ends.first { !state.failedStartStops.contains($0) }
+        ?? (clusterState.nodeCount > 1 ? stops.first : nil)
       // A silence that ended while the node still ran was a pause.
       let gone = stop?.at ?? start.ended - NodeState.longestStart
       let silence = findings.first {
         $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
           && $0.began < start.ended && $0.ended >= gone && $0.ended <= start.ended + 1_000
       }
-      let lack = silence ?? (stop == nil ? missed(node, until: start, in: findings, clusterState) : nil)
+      let lack =
+        silence ?? (stop == nil ? missed(node, until: start, in: findings, clusterState) : nil)
       let began = min(stop?.at ?? start.ended, lack?.began ?? start.ended)
       let lines = [stop ?? lack?.evidence.first].compactMap { $0 } + start.evidence
       found.append(
@@ -108,7 +112,8 @@ package struct NodeProblemFinder {
   private func missed(
     _ node: NodeID, until start: Finding, in findings: [Finding], _ clusterState: ClusterState
   ) -> Finding? {
-    let before = clusterState.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
+    let before =
+      clusterState.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
     let losses = findings.filter {
       $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
         && abs($0.ended - start.ended) <= NodeProblemFinder.settling
@@ -128,7 +133,8 @@ package struct NodeProblemFinder {
       else { continue }
       let goesOn = clusterState.allNodes.contains { other in
         other != node
-          && (clusterState.lastStop(of: other)?.at ?? clusterState.state(of: other).lastSeen ?? .distantPast)
+          && (clusterState.lastStop(of: other)?.at ?? clusterState.state(of: other).lastSeen
+            ?? .distantPast)
             > stop.at + NodeProblemFinder.settling
       }
       guard goesOn || clusterState.failedToStart(node) else { continue }
@@ -150,7 +156,8 @@ package struct NodeProblemFinder {
       // The logs may end before the process that ended the silence is up.
       let state = clusterState.state(of: node)
       let isNew =
-        state.processStart > silence.began && state.processStart <= silence.ended + NodeState.longestStart
+        state.processStart > silence.began
+        && state.processStart <= silence.ended + NodeState.longestStart
         && !state.stopping.contains { $0.at > silence.began && $0.at < state.processStart }
       var one = NodeProblem(isNew ? .down : .paused, silence)
       if isNew { one.ended = max(one.ended, state.processStart) }
@@ -256,9 +263,13 @@ package struct NodeProblemFinder {
   /// Adds one cluster-wide problem if every pair of nodes fails at once, starting with the first loss.
   ///
   /// On success, removes those losses and returns true.
-  private mutating func addCommonFault(_ losses: inout [Finding], _ clusterState: ClusterState) -> Bool {
+  private mutating func addCommonFault(_ losses: inout [Finding], _ clusterState: ClusterState)
+    -> Bool
+  {
     let first = losses[0]
-    let group = losses.prefix { $0.began <= min(first.ended, first.began + NodeProblemFinder.settling) }
+    let group = losses.prefix {
+      $0.began <= min(first.ended, first.began + NodeProblemFinder.settling)
+    }
     let count = clusterState.nodeCount
     guard count > 2, Set(group.map(\.pair)).count == count * (count - 1) / 2 else { return false }
     var all = makeProblem(.link, clusterState.allNodes, Array(group))
@@ -350,7 +361,8 @@ package struct NodeProblemFinder {
   }
 
   /// True if an otherwise unreachable node kept taking part in raft, which uses another port.
-  private func followsRaft(_ node: NodeID, _ one: NodeProblem, _ clusterState: ClusterState) -> Bool {
+  private func followsRaft(_ node: NodeID, _ one: NodeProblem, _ clusterState: ClusterState) -> Bool
+  {
     hasDataPort(node, clusterState) && one.ended - one.began >= NodeProblemFinder.stuck
       && isWitness(.alipayJraft, of: node, from: one.ended - NodeProblemFinder.stuck, clusterState)
       && !hasRaftFailed(node, during: one)
@@ -369,7 +381,9 @@ package struct NodeProblemFinder {
 
   /// True if missing lines in a log are meaningful from `moment` on, because it begins before then or at the node's
   /// start.
-  private func isWitness(_ log: LogKind, of node: NodeID, from moment: Instant, _ clusterState: ClusterState)
+  private func isWitness(
+    _ log: LogKind, of node: NodeID, from moment: Instant, _ clusterState: ClusterState
+  )
     -> Bool
   {
     let state = clusterState.state(of: node)
@@ -399,11 +413,14 @@ package struct NodeProblemFinder {
     let stuck = stuck.filter { $0.variant != .unanswered }
     for node in Set(stuck.flatMap(\.affected)).sorted() {
       // A single server has no peers.
-      guard clusterState.allNodes.count > 1 || clusterState.membership.list(of: node).count > 1 else { continue }
+      guard clusterState.allNodes.count > 1 || clusterState.membership.list(of: node).count > 1
+      else { continue }
       let mine = stuck.filter { $0.affected == [node] && !follows($0, on: node) }
       var times: [[Finding]] = []
       for one in mine.sorted(by: { $0.began < $1.began }) {
-        if times.last?.contains(where: { one.began - $0.ended <= NodeProblemFinder.together }) == true {
+        if times.last?.contains(where: { one.began - $0.ended <= NodeProblemFinder.together })
+          == true
+        {
           times[times.count - 1].append(one)
         } else {
           times.append([one])

@@ -96,8 +96,9 @@ package struct NodeRules: Detector {
 
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     if let silence = silences.last, !silence.onset.wouldShowPartition {
-      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.state(of: silence.node).wouldShowPartition(
-        at: second)
+      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.state(of: silence.node)
+        .wouldShowPartition(
+          at: second)
     }
     for index in 1..<max(lives.count, 1) {
       let node = NodeID(UInt16(index))
@@ -112,13 +113,16 @@ package struct NodeRules: Detector {
         $0 != index && $0 > 0
           && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index]) - 2_000
       }
-      guard others, !isResuming(lives[index], since: last, at: second, clusterState) else { continue }
+      guard others, !isResuming(lives[index], since: last, at: second, clusterState) else {
+        continue
+      }
       let state = clusterState.state(of: node)
       // Silence and unreachability during a start are part of that start.
       let wasStarting =
         state.starting != nil || state.started.last.map { last.at - $0.at <= 30_000 } ?? false
       lives[index].silent = SilenceOnset(
-        since: last, wasStarting: wasStarting, hasRhythm: hasRhythm(node, at: last.at, clusterState),
+        since: last, wasStarting: wasStarting,
+        hasRhythm: hasRhythm(node, at: last.at, clusterState),
         hasWitness: hasWitness(node, clusterState),
         wouldShowPartition: state.wouldShowPartition(at: last.at))
     }
@@ -127,7 +131,9 @@ package struct NodeRules: Detector {
   /// True if all nodes stopped logging together and the others resumed more recently than a start takes.
   ///
   /// Machines do not wake from sleep at the same moment.
-  private func isResuming(_ life: NodeActivity, since last: Citation, at second: Instant, _ clusterState: ClusterState)
+  private func isResuming(
+    _ life: NodeActivity, since last: Citation, at second: Instant, _ clusterState: ClusterState
+  )
     -> Bool
   {
     let awakeMs = clusterState.idlePeriods.awake(from: last.at, to: second)
@@ -164,13 +170,17 @@ package struct NodeRules: Detector {
     case .memberReportFailed, .memberUnhealthy, .distroSyncCancelled, .distroSyncFailed,
       .distroVerifyCancelled, .forwardFailed, .raftRpcFailed, .distroEnd:
       if event.kind == .distroEnd, event.flags.contains(.ok) { return }
-      guard !event.peer.isNone, let node = clusterState.node(of: clusterState.names.text(event.peer)) else {
+      guard !event.peer.isNone,
+        let node = clusterState.node(of: clusterState.names.text(event.peer))
+      else {
         return
       }
       miss(node, at: event.at, clusterState)
     case .healthyListChanged
     where !event.flags.contains(.same) && event.memberCount < event.oldMemberCount:
-      let list = clusterState.membership.list(of: event.node).compactMap { clusterState.node(of: $0) }
+      let list = clusterState.membership.list(of: event.node).compactMap {
+        clusterState.node(of: $0)
+      }
       for node in clusterState.allNodes where node != event.node && !list.contains(node) {
         miss(node, at: event.at, clusterState)
       }
@@ -231,7 +241,9 @@ package struct NodeRules: Detector {
     var all = lives.flatMap(\.restarts).sorted { $0.at < $1.at }.map(restart)
     for silence in silences where silence.wasMissed || silence.onset.hasRhythm {
       // The logs that would show a partition begin after the silence, so they may have been truncated.
-      if silence.wasMissed, !silence.onset.wouldShowPartition, lives[Int(silence.node.rawValue)].hasLaterPartitionLog {
+      if silence.wasMissed, !silence.onset.wouldShowPartition,
+        lives[Int(silence.node.rawValue)].hasLaterPartitionLog
+      {
         continue
       }
       // The node's only continuous log begins later: `tail` cut off its records from this period.

@@ -68,7 +68,8 @@ struct RaftRules: Detector {
 
   private mutating func preVote(_ event: Event, _ clusterState: ClusterState) {
     // A standalone node has no leader to follow: its errors say why it does not elect itself.
-    guard !clusterState.isStartingOrStopping(event.node, at: event.at), clusterState.standalone(event.node) == nil
+    guard !clusterState.isStartingOrStopping(event.node, at: event.at),
+      clusterState.standalone(event.node) == nil
     else { return }
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
     if ports[event.node] == nil {
@@ -96,7 +97,9 @@ struct RaftRules: Detector {
   // MARK: peers that do not answer
 
   private mutating func fail(_ event: Event, _ clusterState: ClusterState) {
-    guard !event.peer.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
+    guard !event.peer.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+      return
+    }
     let line = LeaderAndPeer(node: event.node, peer: clusterState.names.text(event.peer))
     // The peer's own raft log is better evidence.
     if let node = clusterState.node(of: line.peer),
@@ -127,7 +130,9 @@ struct RaftRules: Detector {
 
   /// Minimum number of errors to report; `.max` if the failure was brief or the peer was unreachable on other ports
   /// too.
-  private func requiredCount(_ silence: EpisodeTracker<LeaderAndPeer, Bool>.Entry, until end: Instant) -> Int64 {
+  private func requiredCount(
+    _ silence: EpisodeTracker<LeaderAndPeer, Bool>.Entry, until end: Instant
+  ) -> Int64 {
     silence.note || end - silence.episode.began < unanswered ? .max : minCount
   }
 
@@ -136,7 +141,8 @@ struct RaftRules: Detector {
   func findings(at now: Instant) -> [Finding] {
     let stuck = prevotes.all(minCount: minCount).map { finding($0, $1, $2, at: now) }
     let unheard =
-      silent.closed + silent.open.values.filter { $0.episode.count >= requiredCount($0, until: now) }
+      silent.closed
+      + silent.open.values.filter { $0.episode.count >= requiredCount($0, until: now) }
     return (stuck + unheard.map { finding($0.key, $0.episode, at: now) }).inOrder()
   }
 

@@ -56,7 +56,7 @@ struct SlowNodeRules: Detector {
     /// On a desktop, late tasks alone only indicate power saving or other load.
     var isAlone: Bool
   }
-  private struct TimerHistory: Sendable {
+  private struct NodeTimerDelays: Sendable {
     /// The time at which each timer task last ended, by its logged name.
     var ended: [NameID: Instant] = [:]
     var runs: [TimerRun] = []
@@ -69,11 +69,11 @@ struct SlowNodeRules: Detector {
     var isCoarse: Bool { ticked >= 2 * SlowNodeRules.minRuns && ticked > punctual }
   }
 
-  private var rhythms: [TimerHistory] = []
+  private var rhythms: [NodeTimerDelays] = []
   private var done: [SlowPeriod] = []
 
   mutating func prepare(nodeCount: Int) {
-    rhythms = Array(repeating: TimerHistory(), count: nodeCount + 1)
+    rhythms = Array(repeating: NodeTimerDelays(), count: nodeCount + 1)
   }
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -137,7 +137,9 @@ struct SlowNodeRules: Detector {
   }
 
   /// Looks for the request that waited longest for the node.
-  private func search(_ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ clusterState: ClusterState) {
+  private func search(
+    _ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ clusterState: ClusterState
+  ) {
     let until = isOver ? slow.last.at + 1_000 : slow.last.at - SlowNodeRules.flush
     guard until > slow.searched else { return }
     if let (beat, at) = clusterState.slowestBeat(on: node, from: slow.searched, to: until),

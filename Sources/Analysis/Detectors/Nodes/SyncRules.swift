@@ -65,7 +65,8 @@ struct SyncRules: Detector {
     return node
   }
 
-  private mutating func close(_ pair: SyncLink, _ episode: LogEpisode, _ clusterState: ClusterState) {
+  private mutating func close(_ pair: SyncLink, _ episode: LogEpisode, _ clusterState: ClusterState)
+  {
     open[pair] = nil
     closed.append((pair, episode, peerNode(pair.to, clusterState) ?? .none))
   }
@@ -77,7 +78,8 @@ struct SyncRules: Detector {
       .sorted {
         ($0.1.began, $0.0.from, $0.0.to.rawValue) < ($1.1.began, $1.0.from, $1.0.to.rawValue)
       }
-    return all.filter { !$0.0.isCopy || $0.1.count >= minSnapshotFailures }.map { pair, episode, peer in
+    return all.filter { !$0.0.isCopy || $0.1.count >= minSnapshotFailures }.map {
+      pair, episode, peer in
       let text = textOf[pair.to] ?? ""
       return Finding(
         .syncFailed, episode.healedAt == nil ? .critical : .warning, .proved, episode, at: now,
@@ -203,7 +205,8 @@ struct ClientCopyRules: Detector {
     else { return }
     for node in clusterState.allNodes where node != event.node {
       guard clusterState.isNative(event.client, on: node) else { continue }
-      waiting.append(DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
+      waiting.append(
+        DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
       return
     }
   }
@@ -234,7 +237,8 @@ struct ClientCopyRules: Detector {
   /// A shutdown does not count.
   private func isReleased(_ one: DroppedClientCopy, _ clusterState: ClusterState) -> Bool {
     clusterState.restarts(of: one.holder).last?.at ?? .distantPast > one.citation.at
-      || !clusterState.isNative(one.client, on: one.holder) && clusterState.lastStop(of: one.holder) == nil
+      || !clusterState.isNative(one.client, on: one.holder)
+        && clusterState.lastStop(of: one.holder) == nil
   }
 
   /// True if the owner is still running and has not logged the client's disconnect.
@@ -258,7 +262,8 @@ struct ClientCopyRules: Detector {
     let since = max(sent[Int(one.holder.rawValue)], state.begin(of: .protocolDistro))
     let isSilent =
       state.begin(of: .protocolDistro) < .distantFuture && one.citation.at - since > silent
-    let first = DroppedClients(clients: [], text: clusterState.names.text(one.client), isSilent: true)
+    let first = DroppedClients(
+      clients: [], text: clusterState.names.text(one.client), isSilent: true)
     cases.extend(pair, one.citation, maxGapMs: maxGapMs, or: first)
     cases.open[pair]?.note.clients.insert(one.client)
     if held.count < ClientCopyRules.maxCount { held[one.client] = one }
@@ -299,7 +304,7 @@ struct OwnerRules: Detector {
   /// checksums.
   var agreed: Int64 = 10_000
 
-  private struct DisputeKey: Hashable {
+  private struct OwnershipDisputeKey: Hashable {
     var rule: Rule
     var node: NodeID
     var peer: NameID
@@ -310,7 +315,7 @@ struct OwnerRules: Detector {
     /// The disputed service, or `.none` if there are several or it is unknown.
     var service: ServiceID
   }
-  private var claims = EpisodeTracker<DisputeKey, OwnershipDispute>()
+  private var claims = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>()
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let rule: Rule
@@ -326,7 +331,7 @@ struct OwnerRules: Detector {
     // A node that starts or stops is not in every list yet, or still in some (docs/nacos.md, Logs).
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return }
     if !peer.isNone, clusterState.isStartingOrStopping(peer, at: event.at) { return }
-    let key = DisputeKey(rule: rule, node: event.node, peer: event.peer)
+    let key = OwnershipDisputeKey(rule: rule, node: event.node, peer: event.peer)
     let claim = OwnershipDispute(peer: peer, peerText: text, service: event.service)
     claims.extend(key, Citation(event), maxGapMs: maxGapMs, or: claim)
     claims.open[key]?.episode.relapse()

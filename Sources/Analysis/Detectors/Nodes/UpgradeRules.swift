@@ -61,7 +61,8 @@ struct UpgradeRules: Detector {
   }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    let interval = hasNewVersion ? UpgradeRules.compareIntervalMs.news : UpgradeRules.compareIntervalMs.quiet
+    let interval =
+      hasNewVersion ? UpgradeRules.compareIntervalMs.news : UpgradeRules.compareIntervalMs.quiet
     guard second >= compared + interval, own.count + ofPeers.count > 1 else { return }
     compared = second
     hasNewVersion = false
@@ -71,9 +72,11 @@ struct UpgradeRules: Detector {
   mutating func finish(_ clusterState: ClusterState) {
     compare(at: clusterState.closing, clusterState)
     isFinished = true
-    for (node, episode) in pending where episode.last < clusterState.closing - UpgradeRules.maxGapMs {
+    for (node, episode) in pending where episode.last < clusterState.closing - UpgradeRules.maxGapMs
+    {
       // The wait ended without a line, or its log was truncated.
-      let end = clusterState.lastStop(of: node)?.at ?? clusterState.state(of: node).lastSeen ?? episode.last
+      let end =
+        clusterState.lastStop(of: node)?.at ?? clusterState.state(of: node).lastSeen ?? episode.last
       if episode.last < end - UpgradeRules.maxGapMs { pending[node] = nil }
     }
   }
@@ -99,7 +102,8 @@ struct UpgradeRules: Detector {
     var isOwn = true
     for (key, one) in latest.sorted(by: { $0.key < $1.key }) {
       let text = clusterState.names.text(one.told.version)
-      guard let version = ServerVersion(text), one.node.isNone || isUp(one.node, moment, clusterState)
+      guard let version = ServerVersion(text),
+        one.node.isNone || isUp(one.node, moment, clusterState)
       else { continue }
       var release = runs[version] ?? Finding.Release(version: text, nodes: [], others: [])
       if one.node.isNone { release.others.append(key) } else { release.nodes.append(one.node) }
@@ -115,7 +119,8 @@ struct UpgradeRules: Detector {
   }
 
   private func isUp(_ node: NodeID, _ moment: Instant, _ clusterState: ClusterState) -> Bool {
-    (clusterState.lastStop(of: node)?.at ?? .distantFuture) > moment && !clusterState.failedToStart(node)
+    (clusterState.lastStop(of: node)?.at ?? .distantFuture) > moment
+      && !clusterState.failedToStart(node)
   }
 
   /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.

@@ -86,10 +86,12 @@ struct CauseAnalysis {
     }
     guard !facts.beatsAfter.isEmpty else {
       return facts.hasAllAccess
-        ? CandidateCause(name, .ruledOut, .noBeatAfter) : CandidateCause(name, .notEvaluable, .noAccessLog)
+        ? CandidateCause(name, .ruledOut, .noBeatAfter)
+        : CandidateCause(name, .notEvaluable, .noAccessLog)
     }
     if let post = facts.posts.last, !returned.isEmpty {
-      return CandidateCause(name, .possible, .postBrought, node: post.node, evidence: [post.citation])
+      return CandidateCause(
+        name, .possible, .postBrought, node: post.node, evidence: [post.citation])
     }
     if facts.isBlind { return CandidateCause(name, .notEvaluable, .noEvidenceAnywhere) }
     return CandidateCause(name, .ruledOut, .beatsButNoReturn, number: Int64(facts.beatsAfter.count))
@@ -237,7 +239,8 @@ struct CauseAnalysis {
     if operation.via == .grpc || !isOffline {
       return CandidateCause(name, .likely, .backWithoutRequest, evidence: backEvidence)
     }
-    return CandidateCause(name, facts.forgotten.isEmpty ? .possible : .ruledOut, .backWithoutRequest)
+    return CandidateCause(
+      name, facts.forgotten.isEmpty ? .possible : .ruledOut, .backWithoutRequest)
   }
 }
 
@@ -255,7 +258,9 @@ extension CauseAnalysis {
       return CandidateCause(name, .ruledOut, .executedByOwner)
     }
     if isOffline { return CandidateCause(name, .ruledOut, .raftSpreadsIt) }
-    guard let owned = executedByOwner else { return CandidateCause(name, .notEvaluable, .ownerUnknown) }
+    guard let owned = executedByOwner else {
+      return CandidateCause(name, .notEvaluable, .ownerUnknown)
+    }
     return owned
       ? CandidateCause(name, .ruledOut, .executedByOwner)
       : CandidateCause(name, .likely, .notForwardedNonOwner, node: facts.span.node)
@@ -278,7 +283,8 @@ extension CauseAnalysis {
     if let left = facts.effects.first(where: {
       $0.state == .notApplied && ($0.reason == .left || $0.reason == .expired)
     }), facts.isApplied {
-      return CandidateCause(name, .likely, .leftAnotherWay, node: left.node, evidence: left.evidence + stuck)
+      return CandidateCause(
+        name, .likely, .leftAnotherWay, node: left.node, evidence: left.evidence + stuck)
     }
     if let maybe = facts.effects.first(where: {
       $0.state == .applied && ($0.delayHigh ?? 0) > facts.limit + 1_500
@@ -307,13 +313,16 @@ extension CauseAnalysis {
     let name = CandidateCause.Name.staleRead
     guard facts.hasAccess else { return CandidateCause(name, .notEvaluable, .noAccessLog) }
     if let same = reads.first(where: \.same) {
-      return CandidateCause(name, .likely, .staleReadSeen, node: same.node, evidence: [same.citation])
+      return CandidateCause(
+        name, .likely, .staleReadSeen, node: same.node, evidence: [same.citation])
     }
     if let read = reads.first {
-      return CandidateCause(name, .possible, .readBeforeVisible, node: read.node, evidence: [read.citation])
+      return CandidateCause(
+        name, .possible, .readBeforeVisible, node: read.node, evidence: [read.citation])
     }
     return facts.hasAllAccess
-      ? CandidateCause(name, .ruledOut, .noReadBefore) : CandidateCause(name, .notEvaluable, .noAccessLog)
+      ? CandidateCause(name, .ruledOut, .noReadBefore)
+      : CandidateCause(name, .notEvaluable, .noAccessLog)
   }
 
   /// Evaluates whether the request itself failed.
@@ -335,11 +344,14 @@ extension CauseAnalysis {
   /// Evaluates whether the request named the wrong instance.
   var missedTarget: CandidateCause {
     let name = CandidateCause.Name.operationMissedTarget
-    if operation.missesKind { return CandidateCause(name, .proved, .otherKind, node: facts.span.node) }
+    if operation.missesKind {
+      return CandidateCause(name, .proved, .otherKind, node: facts.span.node)
+    }
     if facts.isApplied { return CandidateCause(name, .ruledOut, .effectSeen) }
     if operation.status >= 400 { return afterFailure(name, .notEvaluable) }
     if let twin {
-      return CandidateCause(name, twin.isSeen ? .likely : .possible, .twinHeld, node: facts.span.node)
+      return CandidateCause(
+        name, twin.isSeen ? .likely : .possible, .twinHeld, node: facts.span.node)
     }
     if facts.effects.contains(where: { $0.state == .notApplied || $0.reason == .absent }) {
       return CandidateCause(name, .possible, .targetMayDiffer)

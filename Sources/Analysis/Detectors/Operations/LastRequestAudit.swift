@@ -35,9 +35,11 @@ package struct LastRequestAudit {
     self.clusterState = clusterState
     self.results = operationResults
     end = clusterState.closing
-    hidden = operationResults.lazy.filter { $0.operation.kind == .write && $0.operation.status < 400 }
-      .compactMap { one in one.operation.span.map { ($0, one.operation.service) } }
-      .sorted { $0.span.to < $1.span.to }
+    hidden = operationResults.lazy.filter {
+      $0.operation.kind == .write && $0.operation.status < 400
+    }
+    .compactMap { one in one.operation.span.map { ($0, one.operation.service) } }
+    .sorted { $0.span.to < $1.span.to }
     for index in operationResults.indices where isRequest(operationResults[index].operation) {
       let key = TargetKey(operationResults[index].operation)
       if let held = last[key], began(held) > began(index) { continue }
@@ -48,12 +50,18 @@ package struct LastRequestAudit {
       ($0.key.service.rawValue, $0.value) < ($1.key.service.rawValue, $1.value)
     }) {
       let operationResult = operationResults[index]
-      if operationResult.operation.kind.hides, let one = stillShown(operationResult) { open.append(one) }
-      if operationResult.operation.isImplicitOnline, let one = putOnline(operationResult) { open.append(one) }
+      if operationResult.operation.kind.hides, let one = stillShown(operationResult) {
+        open.append(one)
+      }
+      if operationResult.operation.isImplicitOnline, let one = putOnline(operationResult) {
+        open.append(one)
+      }
     }
     explainReturns()
     for index in operationResults.indices
-    where operationResults[index].operation.kind == .write && operationResults[index].operation.status >= 400 {
+    where operationResults[index].operation.kind == .write
+      && operationResults[index].operation.status >= 400
+    {
       open += failedClick(index)
     }
     open += operationResults.lazy.filter(\.operation.isUnnamedOffline).compactMap(laggingClick)
@@ -82,7 +90,9 @@ package struct LastRequestAudit {
         over.ended = max(finding.began, next)
         return over
       }
-      if operationResult.operation.isUnnamedOffline, laggingClick(operationResult) == nil { return over }
+      if operationResult.operation.isUnnamedOffline, laggingClick(operationResult) == nil {
+        return over
+      }
       if finding.rule == .operationMissedTarget,
         isRegisteredAgain(operationResult.operation) || isGoneSinceStart(operationResult.operation)
       {
@@ -107,7 +117,9 @@ package struct LastRequestAudit {
   /// True if all nodes restarted after a removal missed its instance, and none lists it now.
   private func isGoneSinceStart(_ operation: Operation) -> Bool {
     operation.missesKind && done.contains(operation.id)
-      && clusterState.allNodes.allSatisfy { clusterState.state(of: $0).processStart > operation.span?.to ?? end }
+      && clusterState.allNodes.allSatisfy {
+        clusterState.state(of: $0).processStart > operation.span?.to ?? end
+      }
   }
 
   /// The time at which a later request superseded an operation, or nil.
@@ -161,9 +173,12 @@ package struct LastRequestAudit {
     open.evidence.insert(contentsOf: back.flatMap { $0.back?.evidence ?? [] }, at: 1)
     // gRPC ports are not logged, so the request may have meant another instance on the same host.
     let host = clusterState.names.ip(operation.instance)
-    let isAlone = operation.instance.isNone || clusterState.named(operation.service, at: host).count < 2
+    let isAlone =
+      operation.instance.isNone || clusterState.named(operation.service, at: host).count < 2
     guard isAlone || reason != .withoutEffect else { return nil }
-    let isRefuted = operationResult.effects.contains { open.nodes.contains($0.node) && !$0.isBehind }
+    let isRefuted = operationResult.effects.contains {
+      open.nodes.contains($0.node) && !$0.isBehind
+    }
     if reason == .withoutEffect || reason == .neverArrived, operation.kind != .delete, isRefuted {
       // It took effect and came back after its window, unless a later click put it online.
       guard operation.kind == .offline, end - span.to > OperationStore.window,
@@ -177,14 +192,20 @@ package struct LastRequestAudit {
       // Without pushed lists, a later click that took it offline would go unseen.
       && (shown.contains(where: \.logsOfflines) || !isClicked(operation.service, after: span.to))
       // After a restart, only the node's own lines show what it holds.
-      && shown.contains { $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to }
+      && shown.contains {
+        $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to
+      }
     return open
   }
 
   /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
-  private func lag(of operationResult: OperationResult, _ standings: [ClusterState.FinalVisibility]) -> UnresolvedIssue? {
+  private func lag(of operationResult: OperationResult, _ standings: [ClusterState.FinalVisibility])
+    -> UnresolvedIssue?
+  {
     let operation = operationResult.operation
-    var (certain, possible): ([ClusterState.FinalVisibility], [ClusterState.FinalVisibility]) = ([], [])
+    var (certain, possible): ([ClusterState.FinalVisibility], [ClusterState.FinalVisibility]) = (
+      [], []
+    )
     for standing in standings where standing.isShown != false {
       let effect = operationResult.effects.first { $0.node == standing.node }
       // A node that dropped the instance and got it back still lacks the offline until raft reaches it.
@@ -213,15 +234,18 @@ package struct LastRequestAudit {
     let lagging = operationResult.effects.filter(\.isLagging).map(\.node)
     let certain = lagging.filter { clusterState.awaitsRaft($0, for: click, at: end) }
     // After its window no list is compared with the click any more.
-    guard !lagging.isEmpty, !certain.isEmpty || end < clusterState.windowEnd(click) else { return nil }
+    guard !lagging.isEmpty, !certain.isEmpty || end < clusterState.windowEnd(click) else {
+      return nil
+    }
     var open = UnresolvedIssue(.neverArrived, of: click, [], since: nil)
     (open.nodes, open.isCertain) = (certain.isEmpty ? lagging : certain, !certain.isEmpty)
     return open
   }
 
   /// True if the reason is certain enough for a task.
-  private func isProved(_ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [OperationEffect]) -> Bool
-  {
+  private func isProved(
+    _ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [OperationEffect]
+  ) -> Bool {
     guard reason == .undone || reason == .registeredAgain else { return true }
     // The request that put it online may be in logs that were not read.
     guard clusterState.membership.maxMemberCount <= clusterState.nodeCount else { return false }
@@ -233,13 +257,15 @@ package struct LastRequestAudit {
 
   /// An issue to check if the operation went wrong and the instance's final state is unknown; otherwise nil.
   private mutating func unknown(
-    _ operationResult: OperationResult, _ back: [OperationEffect], _ standings: [ClusterState.FinalVisibility]
+    _ operationResult: OperationResult, _ back: [OperationEffect],
+    _ standings: [ClusterState.FinalVisibility]
   ) -> UnresolvedIssue? {
     let operation = operationResult.operation
     let wrong = (back + operationResult.effects.filter(\.isBehind)).map(\.node)
     let unknown = standings.filter { $0.isShown == nil && wrong.contains($0.node) }
     if !unknown.isEmpty {
-      return UnresolvedIssue(.unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
+      return UnresolvedIssue(
+        .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
     }
     if standings.contains(where: { $0.isShown == false }) {
       done.insert(operation.id)
@@ -260,7 +286,8 @@ package struct LastRequestAudit {
 
   /// The reason why the instance is still listed, and when it reappeared, if it did.
   private func reason(
-    _ operationResult: OperationResult, _ back: [OperationEffect], _ standings: [ClusterState.FinalVisibility]
+    _ operationResult: OperationResult, _ back: [OperationEffect],
+    _ standings: [ClusterState.FinalVisibility]
   ) -> (UnresolvedIssue.Reason, Instant?) {
     // A failed request removed nothing, so nothing came back.
     if operationResult.operation.status >= 400 { return (.failed, nil) }
@@ -276,7 +303,9 @@ package struct LastRequestAudit {
     if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
       return (.withoutEffect, nil)
     }
-    let wasDone = operationResult.effects.contains { $0.state == .applied && !shown.contains($0.node) }
+    let wasDone = operationResult.effects.contains {
+      $0.state == .applied && !shown.contains($0.node)
+    }
     return (wasDone ? .neverArrived : .withoutEffect, nil)
   }
 

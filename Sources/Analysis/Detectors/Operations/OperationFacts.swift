@@ -12,11 +12,12 @@ struct OperationFacts {
   /// Registrations by POST after the operation began, oldest first, one per request.
   var posts: [RecentRegistrations.HTTPRegistration] = []
   /// A heartbeat answered with "unknown instance", and the registration that immediately followed.
-  var compensation: (beat: HeartbeatCollector.ObservedHeartbeat, post: RecentRegistrations.HTTPRegistration)?
+  var compensation:
+    (beat: HeartbeatCollector.ObservedHeartbeat, post: RecentRegistrations.HTTPRegistration)?
   /// The `Remove expired metadata` lines for this instance while the operation's effects were tracked.
-  var forgotten: [RecentEvents.ServerAction] = []
+  var forgotten: [RecentEvents.LoggedNodeEvent] = []
   /// Removals of the instance for missing heartbeats while the operation's effects were tracked.
-  var expiries: [RecentEvents.ServerAction] = []
+  var expiries: [RecentEvents.LoggedNodeEvent] = []
   /// Changes of the member list within 30 s of the operation.
   var memberChanges: [Membership.MemberListChange] = []
   /// True if any request that brought the instance back would be visible in the logs.
@@ -67,13 +68,17 @@ struct OperationFacts {
   var limit: Int64 { isV1 ? 5_000 : 3_000 }
 
   /// Gathers the evidence for an operation from the current `replays` of its service.
-  init?(_ operation: Operation, _ watch: HeartbeatCollector?, _ replays: [ServiceReplay], _ clusterState: ClusterState) {
+  init?(
+    _ operation: Operation, _ watch: HeartbeatCollector?, _ replays: [ServiceReplay],
+    _ clusterState: ClusterState
+  ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
     self.replays = replays
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
-    isForwarded = operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
+    isForwarded =
+      operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
     unreadMembers = Int64(max(0, clusterState.membership.maxMemberCount - clusterState.nodeCount))
     hasAccess = clusterState.allNodes.contains { clusterState.state(of: $0).hasAccess }
     end = min(clusterState.windowEnd(operation), clusterState.now)
@@ -95,7 +100,9 @@ struct OperationFacts {
   /// A member without logs may have received a request.
   private func isAccessRead(until end: Instant, _ clusterState: ClusterState) -> Bool {
     unreadMembers == 0
-      && clusterState.allNodes.allSatisfy { clusterState.state(of: $0).covers(.access, from: span.from, to: end) }
+      && clusterState.allNodes.allSatisfy {
+        clusterState.state(of: $0).covers(.access, from: span.from, to: end)
+      }
   }
 
   /// The nodes that should have pushed a list but did not.
@@ -116,7 +123,8 @@ struct OperationFacts {
   /// pushed list.
   private func endsEarly(_ effect: OperationEffect, _ clusterState: ClusterState) -> Bool {
     // All nodes log client changes in naming-server.log within seconds of each other.
-    let furthest = clusterState.allNodes.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
+    let furthest =
+      clusterState.allNodes.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
     if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest) - 60_000 {
       return true
     }
@@ -133,7 +141,9 @@ struct OperationFacts {
       return 0
     }
     // Copies are removed and added a second or two after their original.
-    for replay in replays where replay.held(operation, at: back - 1_000, clusterState.names) { return 0 }
+    for replay in replays where replay.held(operation, at: back - 1_000, clusterState.names) {
+      return 0
+    }
     let left = replays.compactMap { replay in
       replay.transitions.last {
         $0.kind == .gone && $0.changedAt < back && $0.instance.isNone
@@ -172,7 +182,7 @@ struct OperationFacts {
         break
       }
     }
-    let isOfIt = { [end] (mark: RecentEvents.ServerAction) in
+    let isOfIt = { [end] (mark: RecentEvents.LoggedNodeEvent) in
       mark.instance == instance && mark.at >= start && mark.at <= end
     }
     forgotten = clusterState.recent.metadataExpiries.filter(isOfIt)
@@ -184,7 +194,9 @@ struct OperationFacts {
   /// On 1.x and 3.x the response size shows this. 2.x uses one size for both answers (seen 2.0.3–2.3.2: 64 relayed, 75
   /// local), so there a heartbeat counts if it continues the client's regular interval across a removal by someone
   /// else.
-  private func wasRefused(_ beat: HeartbeatCollector.ObservedHeartbeat, among seen: [HeartbeatCollector.ObservedHeartbeat]) -> Bool {
+  private func wasRefused(
+    _ beat: HeartbeatCollector.ObservedHeartbeat, among seen: [HeartbeatCollector.ObservedHeartbeat]
+  ) -> Bool {
     if beat.unknown { return true }
     guard operation.kind == .delete, operation.requested != nil, !isV1, operation.api == 1 else {
       return false
@@ -223,7 +235,9 @@ struct OperationFacts {
   }
 
   /// Beats that certainly began after the operation had ended.
-  var beatsAfter: [HeartbeatCollector.ObservedHeartbeat] { beats.filter { $0.from > span.to && $0.from < end } }
+  var beatsAfter: [HeartbeatCollector.ObservedHeartbeat] {
+    beats.filter { $0.from > span.to && $0.from < end }
+  }
 
   /// Creates a finding that lasts from the start of the operation to `end`, or to the operation's end if nil.
   func finding(

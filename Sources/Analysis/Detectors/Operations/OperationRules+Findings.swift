@@ -1,7 +1,8 @@
 extension OperationRules {
   /// All findings for one operation.
   func findings(
-    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, _ clusterState: ClusterState
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis,
+    _ clusterState: ClusterState
   ) -> [Finding] {
     let operation = facts.operation
     var found: [Finding] = []
@@ -28,7 +29,8 @@ extension OperationRules {
 
   /// Fills in the fields that all findings of an operation share.
   private func finish(
-    _ finding: Finding, _ facts: OperationFacts, _ causes: [CandidateCause], _ clusterState: ClusterState
+    _ finding: Finding, _ facts: OperationFacts, _ causes: [CandidateCause],
+    _ clusterState: ClusterState
   ) -> Finding {
     var finding = finding
     let operation = facts.operation
@@ -87,7 +89,8 @@ extension OperationRules {
   private func isLegacyAPIGone(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
     guard facts.operation.api < 3 else { return false }
     let node = facts.operation.requested?.node ?? facts.span.node
-    return clusterState.version(of: node)?.has(.legacyAPIsGone) ?? clusterState.state(of: node).hasV3
+    return clusterState.version(of: node)?.has(.legacyAPIsGone)
+      ?? clusterState.state(of: node).hasV3
   }
 
   /// The finding for a possible error inside a 200 response, since v2 and v3 bodies have their own result code.
@@ -204,8 +207,12 @@ extension OperationRules {
     guard facts.operation.kind == .offline, !facts.isV1, facts.operation.status < 400 else {
       return nil
     }
-    func isMine(_ one: VisibilityTransition) -> Bool { facts.operation.isAbout(one, clusterState.names) }
-    func isPublisher(_ client: ClientID) -> Bool { facts.operation.isAbout(client, clusterState.names) }
+    func isMine(_ one: VisibilityTransition) -> Bool {
+      facts.operation.isAbout(one, clusterState.names)
+    }
+    func isPublisher(_ client: ClientID) -> Bool {
+      facts.operation.isAbout(client, clusterState.names)
+    }
     for mark in facts.forgotten {
       let holders = facts.replays.filter { replay in
         // Held when the record went: held now without having been added since, or removed since.
@@ -216,7 +223,8 @@ extension OperationRules {
       guard !holders.isEmpty else { continue }
       // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
       let address = clusterState.names.address(facts.operation.instance)
-      let neighbours = clusterState.named(facts.operation.service, at: clusterState.names.ip(address))
+      let neighbours = clusterState.named(
+        facts.operation.service, at: clusterState.names.ip(address))
       let byAddress = holders.flatMap(\.state.clients.keys).filter(isPublisher)
         .allSatisfy { clusterState.names.isConnection($0) }
       let unsure = byAddress && neighbours.count > 1
@@ -297,7 +305,9 @@ extension OperationRules {
   }
 
   /// The lines of the first and the last heartbeat.
-  private func ends(_ first: HeartbeatCollector.ObservedHeartbeat, _ last: HeartbeatCollector.ObservedHeartbeat) -> [Citation] {
+  private func ends(
+    _ first: HeartbeatCollector.ObservedHeartbeat, _ last: HeartbeatCollector.ObservedHeartbeat
+  ) -> [Citation] {
     let both = [first, last].map { Citation($0.beat, of: $0.node, at: $0.to - 1_000) }
     return both[0].ref == both[1].ref ? [both[0]] : both
   }

@@ -35,7 +35,9 @@ package struct OperationRules: Detector {
       guard now - span.to >= OperationStore.window - 2_000 else { return }
       let operation = clusterState.operations[next]
       servicesByName.learn(clusterState.names)
-      if let operationResult = assess(operation, clusterState, &known) { store(compacted(operationResult)) }
+      if let operationResult = assess(operation, clusterState, &known) {
+        store(compacted(operationResult))
+      }
       watches[operation.id] = nil
       next += 1
     }
@@ -70,7 +72,9 @@ package struct OperationRules: Detector {
       .sorted { ($0.service, $0.id) < ($1.service, $1.id) }
     var judged: [(id: Int, operationResult: OperationResult)] = []
     for (id, _) in left {
-      guard let operationResult = assess(clusterState.operations[id], clusterState, &known) else { continue }
+      guard let operationResult = assess(clusterState.operations[id], clusterState, &known) else {
+        continue
+      }
       judged.append((id, compacted(operationResult)))
     }
     for (_, operationResult) in judged.sorted(by: { $0.id < $1.id }) { store(operationResult) }
@@ -133,8 +137,10 @@ package struct OperationRules: Detector {
     let about = CauseAnalysis(
       facts: facts, executedByOwner: clusterState.isExecutedByOwner(operation),
       grpcPublisher: grpcPublisher(facts, clusterState),
-      unknownClient: unknownClient(operation, clusterState), verifies: verifies(facts, clusterState),
-      stuck: stuck(facts, clusterState), reads: staleReads(facts, clusterState), largestSkew: skew(clusterState),
+      unknownClient: unknownClient(operation, clusterState),
+      verifies: verifies(facts, clusterState),
+      stuck: stuck(facts, clusterState), reads: staleReads(facts, clusterState),
+      largestSkew: skew(clusterState),
       sharesAddress: sharesAddress(facts, clusterState),
       twin: twin(facts, clusterState), parallel: parallel(facts, clusterState),
       isPublishedByItself: isPublishedByItself(facts, clusterState),
@@ -152,7 +158,9 @@ package struct OperationRules: Detector {
   /// The result for a request that changed only an instance's weight; nil for any other.
   ///
   /// The console always sends `enabled` too, so such a request can look like an online.
-  private func weightChange(by operation: Operation, _ clusterState: ClusterState) -> OperationResult? {
+  private func weightChange(by operation: Operation, _ clusterState: ClusterState)
+    -> OperationResult?
+  {
     guard operation.status < 400, operation.kind == .update || operation.kind == .online else {
       return nil
     }
@@ -176,7 +184,9 @@ package struct OperationRules: Detector {
   // MARK: cluster state queries
 
   /// Finds a service with the same name in another namespace or group that holds the requested address.
-  private func twin(_ facts: OperationFacts, _ clusterState: ClusterState) -> CauseAnalysis.SameNameService? {
+  private func twin(_ facts: OperationFacts, _ clusterState: ClusterState) -> CauseAnalysis
+    .SameNameService?
+  {
     let operation = facts.operation
     guard operation.kind.hides || operation.kind == .online, operation.status < 400,
       !operation.instance.isNone,
@@ -185,7 +195,8 @@ package struct OperationRules: Detector {
     let isSeen = facts.effects.contains { $0.reason == .absent }
     guard isSeen || facts.replays.isEmpty else { return nil }
     let address = clusterState.names.address(operation.instance)
-    for other in servicesByName.of(operation.service, clusterState.names) where other != operation.service {
+    for other in servicesByName.of(operation.service, clusterState.names)
+    where other != operation.service {
       var theirs = operation
       theirs.service = other
       theirs.instance = clusterState.names.knownInstance(other, address) ?? .none
@@ -194,7 +205,8 @@ package struct OperationRules: Detector {
         $0.held(theirs, at: facts.span.from, clusterState.names)
       }) {
         return CauseAnalysis.SameNameService(
-          location: "\(clusterState.names.namespace(other)) / \(clusterState.names.group(other))", isSeen: isSeen)
+          location: "\(clusterState.names.namespace(other)) / \(clusterState.names.group(other))",
+          isSeen: isSeen)
       }
     }
     return nil
@@ -250,7 +262,9 @@ package struct OperationRules: Detector {
     // Clock uncertainty can put a copy's timestamp before the original's.
     let window = facts.span.from...back + 1_500
     return clients(of: facts.returned).contains { client in
-      if let again = clusterState.republished(client, facts.operation.service), window.contains(again) {
+      if let again = clusterState.republished(client, facts.operation.service),
+        window.contains(again)
+      {
         return true
       }
       return facts.replays.contains { replay in
@@ -296,7 +310,9 @@ package struct OperationRules: Detector {
   }
 
   /// Reads of the service's console page that a node answered after the operation but before it showed the change.
-  func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis.StaleRead] {
+  func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis
+    .StaleRead]
+  {
     guard facts.operation.status < 400 else { return [] }
     var found: [CauseAnalysis.StaleRead] = []
     let pages = clusterState.recent.pages(of: facts.operation.service).filter { $0.status == 200 }

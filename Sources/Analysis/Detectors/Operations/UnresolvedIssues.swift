@@ -68,7 +68,10 @@ package struct UnresolvedIssue: Sendable {
 
 extension UnresolvedIssue {
   /// Creates an issue for an operation whose instance is still listed on the given nodes.
-  init(_ reason: Reason, of operation: Operation, _ standings: [ClusterState.FinalVisibility], since: Instant?) {
+  init(
+    _ reason: Reason, of operation: Operation, _ standings: [ClusterState.FinalVisibility],
+    since: Instant?
+  ) {
     self.init(
       kind: .stillShown, reason: reason, isCertain: false, subject: Finding.Subject(operation),
       nodes: standings.map(\.node), since: since ?? operation.span?.from ?? operation.opener.at,
@@ -105,7 +108,8 @@ package enum UnresolvedIssues {
   ) -> [UnresolvedIssue] {
     let end = clusterState.closing
     // In a short excerpt, the last lines are the ones that the user cares about.
-    let first = clusterState.allNodes.compactMap { clusterState.state(of: $0).firstSeen }.min() ?? end
+    let first =
+      clusterState.allNodes.compactMap { clusterState.state(of: $0).firstSeen }.min() ?? end
     let isExcerpt = end - first < 3 * settling
     let empty =
       findings.compactMap { emptied($0, at: end, clusterState) }
@@ -123,8 +127,11 @@ package enum UnresolvedIssues {
   }
 
   /// Marks an empty service as moved if it is available in another namespace.
-  private static func moved(_ empty: UnresolvedIssue, _ clusterState: ClusterState) -> UnresolvedIssue {
-    guard empty.reason != .takenOffline, let twin = clusterState.twin(of: empty.subject.service) else {
+  private static func moved(_ empty: UnresolvedIssue, _ clusterState: ClusterState)
+    -> UnresolvedIssue
+  {
+    guard empty.reason != .takenOffline, let twin = clusterState.twin(of: empty.subject.service)
+    else {
       return empty
     }
     var moved = empty
@@ -134,7 +141,9 @@ package enum UnresolvedIssues {
   }
 
   /// The issue for a `service-empty` finding that still needs attention, or nil.
-  private static func emptied(_ finding: Finding, at end: Instant, _ clusterState: ClusterState) -> UnresolvedIssue? {
+  private static func emptied(_ finding: Finding, at end: Instant, _ clusterState: ClusterState)
+    -> UnresolvedIssue?
+  {
     // Switching off a single server usually stops its applications too.
     guard finding.rule == .serviceEmpty, finding.healed == false, finding.lastTime != .starting,
       finding.severity > .info,
@@ -157,7 +166,9 @@ package enum UnresolvedIssues {
     guard finding.severity > .notice || reason == .lost || reason == .vanished else { return nil }
     // Nor is a service that ended long ago, or before the machine was switched off.
     let off = end - since - clusterState.idlePeriods.awake(from: since, to: end)
-    let areNew = clusterState.allNodes.allSatisfy { clusterState.state(of: $0).processStart > since }
+    let areNew = clusterState.allNodes.allSatisfy {
+      clusterState.state(of: $0).processStart > since
+    }
     let isOld = end - since > longAgo
     let isPast =
       finding.severity > .notice ? isOld && areNew : isOld || off >= switchedOff && areNew
@@ -172,7 +183,9 @@ package enum UnresolvedIssues {
   /// Infers why an instance left when no reason was logged.
   ///
   /// A standalone node logs every expiry, so the instance must have deregistered.
-  private static func unexplained(at moment: Instant, _ clusterState: ClusterState) -> UnresolvedIssue.Reason {
+  private static func unexplained(at moment: Instant, _ clusterState: ClusterState)
+    -> UnresolvedIssue.Reason
+  {
     let wouldLogExpiry = clusterState.allNodes.allSatisfy {
       let state = clusterState.state(of: $0)
       return state.standalone != nil && state.begin(of: .namingServer) <= moment
@@ -182,7 +195,8 @@ package enum UnresolvedIssues {
   }
 
   private static func emptied(
-    _ service: ClusterState.EmptyService, isExcerpt: Bool, at end: Instant, _ clusterState: ClusterState
+    _ service: ClusterState.EmptyService, isExcerpt: Bool, at end: Instant,
+    _ clusterState: ClusterState
   ) -> UnresolvedIssue? {
     // An expired instance was gone long before its removal.
     let isExpired = clusterState.recent.hasExpired(service.service, around: service.last.changedAt)
@@ -195,7 +209,8 @@ package enum UnresolvedIssues {
     let reason: UnresolvedIssue.Reason =
       service.hidden > 0
       ? .takenOffline
-      : wasAsked ? .deregistered : isLost ? .lost : unexplained(at: service.last.changedAt, clusterState)
+      : wasAsked
+        ? .deregistered : isLost ? .lost : unexplained(at: service.last.changedAt, clusterState)
     // Deliberately removing a service's only instance is not a problem.
     guard service.peakCount > 1 || reason == .lost || reason == .vanished else { return nil }
     return UnresolvedIssue(

@@ -71,12 +71,16 @@ extension EventExtractor {
       query.instance, flags, &found, at: place, record, in: buffer, names: names,
       routine: &routine, into: &events, tally: &tally)
     guard beatHash != 0 else { return }
-    names.beats.store(beatHash, query.instance, HeartbeatCache.SharedAttributes(flags: flags, cluster: query.cluster))
+    names.beats.store(
+      beatHash, query.instance,
+      HeartbeatCache.HeartbeatAttributes(flags: flags, cluster: query.cluster))
   }
 
   /// Fills a request's instance and attributes from the heartbeat cache; returns false on a miss.
   @inline(__always)
-  private func resolveCachedHeartbeat(_ found: inout ScannedBatch, _ place: Int, names: SymbolTable) -> Bool {
+  private func resolveCachedHeartbeat(_ found: inout ScannedBatch, _ place: Int, names: SymbolTable)
+    -> Bool
+  {
     if !found.requests[place].instance.isNone { return true }
     // The heartbeat may have been cached since the lookahead missed it.
     guard let known = names.beats.find(found.requests[place].beatHash) else { return false }
@@ -123,12 +127,15 @@ extension EventExtractor {
     var flags = flags
     if found.requests[place].isForwarded { flags.insert(.forwarded) }
     let size = found.requests[place].bytes
-    if status == 200, EventExtractor.isUnknownInstance(size, found.requests[place].classification.version) {
+    if status == 200,
+      EventExtractor.isUnknownInstance(size, found.requests[place].classification.version)
+    {
       flags.insert(.unknownInstance)
     }
     routine.append(
       Heartbeat(
-        written: Instant(record.timestamp), took: found.requests[place].durationMs, instance: instance,
+        written: Instant(record.timestamp), took: found.requests[place].durationMs,
+        instance: instance,
         size: UInt16(clamping: max(0, size)), status: status, flags: flags,
         evidence: record.ref))
   }
@@ -182,7 +189,8 @@ extension EventExtractor {
   }
 
   private mutating func emit(
-    _ request: RequestClassification, _ query: NameCache.ResolvedQuery, _ record: Record, in buffer: Span<UInt8>,
+    _ request: RequestClassification, _ query: NameCache.InstanceRequestParameters,
+    _ record: Record, in buffer: Span<UInt8>,
     names: SymbolTable, into events: inout EventBatch
   ) {
     var made = makeRequestEvent(request, record, in: buffer, names: names)
@@ -193,8 +201,10 @@ extension EventExtractor {
     if made.kind == .update || made.kind == .register { made.c = query.weight?.stored ?? 0 }
     let path = access.line.path
     if !ByteSearch.hasPrefix("/nacos/", in: buffer, from: Int(path.start)) {
-      let context = ByteRange(Int(path.start), Int(RequestPatternTable.apiPath(of: path, in: buffer).start))
-      made.contextPath = context.isEmpty ? NameID.none : EventExtractor.name(context, in: buffer, names)
+      let context = ByteRange(
+        Int(path.start), Int(RequestPatternTable.apiPath(of: path, in: buffer).start))
+      made.contextPath =
+        context.isEmpty ? NameID.none : EventExtractor.name(context, in: buffer, names)
     }
     if made.kind == .update || made.kind == .deregister {
       let token = EventExtractor.parameter("accessToken", of: access.line.query, in: buffer)
@@ -275,8 +285,11 @@ extension EventExtractor {
   private static func isFromBrowser(
     _ agent: ByteRange, _ query: ByteRange, in buffer: Span<UInt8>
   ) -> Bool {
-    if agent.exists, ByteSearch.hasPrefix("Mozilla/", in: buffer, from: Int(agent.start)) { return true }
-    return query.count >= 13 && ByteSearch.hasPrefix("&accessToken=", in: buffer, from: Int(query.start))
+    if agent.exists, ByteSearch.hasPrefix("Mozilla/", in: buffer, from: Int(agent.start)) {
+      return true
+    }
+    return query.count >= 13
+      && ByteSearch.hasPrefix("&accessToken=", in: buffer, from: Int(query.start))
   }
 }
 
@@ -284,21 +297,29 @@ extension EventExtractor {
   /// Parses a query and resolves the service, instance and cluster that it names.
   mutating func resolve(
     _ query: ByteRange, in buffer: Span<UInt8>, names: SymbolTable
-  ) -> NameCache.ResolvedQuery {
-    guard query.exists, !query.isEmpty else { return NameCache.ResolvedQuery(flags: .bodyHidden) }
+  ) -> NameCache.InstanceRequestParameters {
+    guard query.exists, !query.isEmpty else {
+      return NameCache.InstanceRequestParameters(flags: .bodyHidden)
+    }
     return resolve(QueryFields(query, in: buffer), in: buffer, names: names)
   }
 
   /// Returns a result with only the query's flags and weight filled in.
-  private func flags(of fields: QueryFields, in buffer: Span<UInt8>) -> NameCache.ResolvedQuery {
-    var result = NameCache.ResolvedQuery()
+  private func flags(of fields: QueryFields, in buffer: Span<UInt8>)
+    -> NameCache.InstanceRequestParameters
+  {
+    var result = NameCache.InstanceRequestParameters()
     if fields.isServer { result.flags.insert(.forwarded) }
-    switch QueryFields.parseBoolean(fields.enabled.exists ? fields.enabled : fields.enable, in: buffer) {
+    switch QueryFields.parseBoolean(
+      fields.enabled.exists ? fields.enabled : fields.enable, in: buffer)
+    {
     case 1: result.flags.insert(.enabled)
     case 0: result.flags.insert(.disabled)
     default: break
     }
-    if QueryFields.parseBoolean(fields.ephemeral, in: buffer) == 0 { result.flags.insert(.persistent) }
+    if QueryFields.parseBoolean(fields.ephemeral, in: buffer) == 0 {
+      result.flags.insert(.persistent)
+    }
     result.isBeat = QueryFields.parseBoolean(fields.heartBeat, in: buffer) == 1
     if fields.weight.exists { result.weight = InstanceWeight(fields.weight, in: buffer) }
     return result
@@ -306,7 +327,7 @@ extension EventExtractor {
 
   private mutating func resolve(
     _ fields: QueryFields, in buffer: Span<UInt8>, names: SymbolTable
-  ) -> NameCache.ResolvedQuery {
+  ) -> NameCache.InstanceRequestParameters {
     var result = flags(of: fields, in: buffer)
     result.service = cache.service(
       namespace: fields.namespace, group: fields.group, name: fields.service, isEscaped: true,
@@ -330,7 +351,7 @@ extension EventExtractor {
   /// lacks them.
   private mutating func resolve(
     beat: ByteRange, namespace: ByteRange, in buffer: Span<UInt8>, names: SymbolTable,
-    _ result: inout NameCache.ResolvedQuery, _ cluster: inout NameID
+    _ result: inout NameCache.InstanceRequestParameters, _ cluster: inout NameID
   ) -> AddressID {
     var json: [UInt8] = []
     PercentDecoding.decode(buffer.extracting(Int(beat.start)..<Int(beat.end)), into: &json)

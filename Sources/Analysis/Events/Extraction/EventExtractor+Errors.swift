@@ -45,7 +45,8 @@ extension EventExtractor {
     var shape: [UInt8] = []
     let message = buffer.extracting(Int(record.message.start)..<Int(record.message.end))
     UnmatchedLineCounter.fold(message, redacts: true, into: &shape)
-    made.other = internErrorText(of: record, like: Interner.hash(shape.span), reason, found, buffer, names)
+    made.other = internErrorText(
+      of: record, like: Interner.hash(shape.span), reason, found, buffer, names)
     made.name = made.other
     return made
   }
@@ -78,7 +79,8 @@ extension EventExtractor {
     _ pattern: Int32, because reason: ScannedBatch.Match?, _ record: Record, in buffer: Span<UInt8>
   ) -> Event {
     var made = Event(
-      written: Instant(record.timestamp == Record.noTimestamp ? 0 : record.timestamp), node: node, log: kind,
+      written: Instant(record.timestamp == Record.noTimestamp ? 0 : record.timestamp), node: node,
+      log: kind,
       kind: .loggedError, evidence: record.ref)
     made.digest = Fingerprint.of(buffer.extracting(Int(record.bytes.start)..<Int(record.bytes.end)))
     made.a = Int64(pattern)
@@ -194,12 +196,15 @@ extension EventExtractor {
 
   /// Emits a `loggedError` event for a match, if its pattern can report an error.
   mutating func emitError(
-    _ match: ScannedBatch.Match, because reason: ScannedBatch.Match?, hasCompanionEvent isToldTwice: Bool = false,
-    isError isFault: Bool = true, _ found: borrowing ScannedBatch, _ record: Record, in buffer: Span<UInt8>,
+    _ match: ScannedBatch.Match, because reason: ScannedBatch.Match?,
+    hasCompanionEvent isToldTwice: Bool = false,
+    isError isFault: Bool = true, _ found: borrowing ScannedBatch, _ record: Record,
+    in buffer: Span<UInt8>,
     names: SymbolTable, into events: inout EventBatch
   ) {
     let entry = plan.entries[Int(match.pattern)]
-    guard entry.declaresError || plan.patterns[PatternIndex(Int(match.pattern))].canReportError else {
+    guard entry.declaresError || plan.patterns[PatternIndex(Int(match.pattern))].canReportError
+    else {
       return
     }
     // Captures were saved only for patterns with an error definition.
@@ -225,7 +230,8 @@ extension EventExtractor {
       let range = found.ranges[Int(match.first) + $1]
       return $0 &* 31 &+ UInt64(truncatingIfNeeded: range.exists ? Int(range.start) - start : -1)
     }
-    if errorNameCache[key] == nil, let trouble = plan.patterns[PatternIndex(Int(match.pattern))].declaredError
+    if errorNameCache[key] == nil,
+      let trouble = plan.patterns[PatternIndex(Int(match.pattern))].declaredError
     {
       let fields = fields(of: match, found, in: buffer)
       let about = fields.first { $0.name == trouble.about }.map { names.name($0.value) }
@@ -286,7 +292,8 @@ extension EventExtractor {
   private func text(
     ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> String {
-    guard let reason, let why = plan.patterns[PatternIndex(Int(reason.pattern))].declaredError else {
+    guard let reason, let why = plan.patterns[PatternIndex(Int(reason.pattern))].declaredError
+    else {
       return ""
     }
     return text(fields(of: reason, found, in: buffer), in: why, LoggedErrorFields.reason)

@@ -74,7 +74,7 @@ extension EventExtractor {
 }
 
 /// The state of one instance in a 1.x datum (a service's instance list).
-struct DatumEntry {
+struct DatumInstanceState {
   var address: AddressID
   var isEnabled: Bool
   var isHealthy: Bool
@@ -91,7 +91,8 @@ extension EventExtractor {
   mutating func emitDatum(
     _ record: Record, in buffer: Span<UInt8>, names: SymbolTable, into events: inout EventBatch
   ) {
-    let (service, flags) = EventExtractor.service(ofDatum: captured.key, [], in: buffer, &cache, names)
+    let (service, flags) = EventExtractor.service(
+      ofDatum: captured.key, [], in: buffer, &cache, names)
     guard !service.isNone else { return }
     let key = UInt64(service.rawValue) << 1 | (flags.contains(.persistent) ? 1 : 0)
     // The capture ends with the first line; so does the JSON.
@@ -113,11 +114,11 @@ extension EventExtractor {
   /// Parses the instances in the captured JSON; nil if it is truncated.
   private mutating func readDatum(
     _ service: ServiceID, in buffer: Span<UInt8>, names: SymbolTable
-  ) -> [DatumEntry]? {
+  ) -> [DatumInstanceState]? {
     guard captured.json.exists else { return nil }
     var scanner = InstanceJSONScanner(from: Int(captured.json.start), to: Int(captured.json.end))
     guard scanner.openList(in: buffer) else { return nil }
-    var entries: [DatumEntry] = []
+    var entries: [DatumInstanceState] = []
     while let found = scanner.next(in: buffer) {
       let address = cache.address(ip: found.ip, port: found.port, in: buffer, names: names)
       guard !address.isNone else { continue }
@@ -126,7 +127,7 @@ extension EventExtractor {
           names.instance(service, address), EventExtractor.name(found.cluster, in: buffer, names))
       }
       entries.append(
-        DatumEntry(
+        DatumInstanceState(
           address: address, isEnabled: found.enabled != 0, isHealthy: found.healthy != 0,
           weight: InstanceWeight(found.weight, in: buffer)))
     }
@@ -134,7 +135,8 @@ extension EventExtractor {
   }
 
   private func compare(
-    _ old: [DatumEntry], _ fresh: [DatumEntry], _ template: Event, names: SymbolTable,
+    _ old: [DatumInstanceState], _ fresh: [DatumInstanceState], _ template: Event,
+    names: SymbolTable,
     into events: inout EventBatch
   ) {
     var made = template
@@ -143,7 +145,7 @@ extension EventExtractor {
       made.instance = names.instance(template.service, address)
       events.append(made)
     }
-    var before: [AddressID: DatumEntry] = [:]
+    var before: [AddressID: DatumInstanceState] = [:]
     for entry in old { before[entry.address] = entry }
     var still: Set<AddressID> = []
     for entry in fresh where still.insert(entry.address).inserted {
@@ -189,7 +191,8 @@ extension EventExtractor {
         "', type='naming', properties={action=w}", in: buffer, range: record.message),
       let namespace = EventExtractor.value("namespaceId='", record.message, to: kind, in: buffer),
       let group = EventExtractor.value("', group='", record.message, to: kind, in: buffer),
-      let name = EventExtractor.value("', name='", record.message, to: kind, in: buffer), !name.isEmpty
+      let name = EventExtractor.value("', name='", record.message, to: kind, in: buffer),
+      !name.isEmpty
     else { return }
     var made = event(.changeChecked, record, in: buffer)
     made.service = cache.service(

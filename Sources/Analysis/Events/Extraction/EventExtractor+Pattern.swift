@@ -13,7 +13,7 @@ extension EventExtractor {
   }
 
   private mutating func emit(
-    _ entry: ExtractionPlan.PatternSettings, _ record: Record, in buffer: Span<UInt8>,
+    _ entry: ExtractionPlan.PatternExtractionSettings, _ record: Record, in buffer: Span<UInt8>,
     names: SymbolTable, into events: inout EventBatch
   ) {
     switch entry.kind {
@@ -83,7 +83,8 @@ extension EventExtractor {
     }
   }
 
-  private mutating func fillLeader(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
+  private mutating func fillLeader(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable)
+  {
     let range = captured.leader
     let isNone =
       range.isEmpty
@@ -115,10 +116,14 @@ extension EventExtractor {
     return name(ByteRange(start, end), in: buffer, names)
   }
 
-  private mutating func fillMembers(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
+  private mutating func fillMembers(
+    _ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable
+  ) {
     if captured.members.exists {
       event.name = EventExtractor.name(captured.members, in: buffer, names)
-      if event.kind != .memberList { event.a = EventExtractor.members(captured.members, in: buffer) }
+      if event.kind != .memberList {
+        event.a = EventExtractor.members(captured.members, in: buffer)
+      }
     }
     if captured.oldMembers.exists {
       event.other = EventExtractor.name(captured.oldMembers, in: buffer, names)
@@ -140,13 +145,16 @@ extension EventExtractor {
     if now == before { event.flags.insert(.same) }
   }
 
-  private mutating func fillMember(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
+  private mutating func fillMember(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable)
+  {
     let address = cache.address(ip: captured.ip, port: captured.port, in: buffer, names: names)
     if !address.isNone { event.peer = names.name(names.text(address)) }
   }
 
   /// Sets the instance and cluster from a metadata id `ip:port:cluster`; service metadata has no such id.
-  private mutating func fillMetadata(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
+  private mutating func fillMetadata(
+    _ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable
+  ) {
     let range = captured.metadataID
     guard range.exists else { return }
     var colon = Int(range.end) - 1
@@ -193,7 +201,9 @@ extension EventExtractor {
       : cache.address(ip: captured.ip, port: captured.port, in: buffer, names: names)
   }
 
-  private mutating func fillAddress(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
+  private mutating func fillAddress(
+    _ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable
+  ) {
     let address = address(in: buffer, names)
     guard !address.isNone else { return }
     event.instance = names.instance(event.service, address)

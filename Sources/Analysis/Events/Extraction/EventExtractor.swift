@@ -17,7 +17,7 @@ package struct EventExtractor: ~Copyable {
   var cache = NameCache()
   var ordinals = DuplicateRecordCounter()
   var access = AccessLogState()
-  var datums: [UInt64: [DatumEntry]] = [:]
+  var datums: [UInt64: [DatumInstanceState]] = [:]
   /// The latest instance list of each service in naming-event.log.
   var lists: [ServiceID: [AddressID]] = [:]
   /// Hashes of the peer and version pairs that have already produced an event.
@@ -89,7 +89,11 @@ package struct EventExtractor: ~Copyable {
         var record = batch.records[Int(work.record)]
         (record.message, record.level) = (found.ranges[place], .error)
         let made = unknownErrorEvent(because: nil, found, record, in: buffer, names)
-        if record.timestamp == Record.noTimestamp { waiting.append(made) } else { events.append(made) }
+        if record.timestamp == Record.noTimestamp {
+          waiting.append(made)
+        } else {
+          events.append(made)
+        }
       case .paragraph:
         emit(
           paragraph: batch.records[Int(work.record)], at: Int(work.record), from: place, &found,
@@ -166,7 +170,9 @@ package struct EventExtractor: ~Copyable {
 
   /// Prefetches the symbol table entries for the names in an upcoming event.
   @inline(__always)
-  private static func prefetchDraft(after place: Int, _ found: inout ScannedBatch, _ names: SymbolTable) {
+  private static func prefetchDraft(
+    after place: Int, _ found: inout ScannedBatch, _ names: SymbolTable
+  ) {
     let far = place &+ EventExtractor.prefetchDistance
     if far < found.drafts.count { prefetchNames(found.drafts[far].naming, names) }
   }
@@ -178,7 +184,8 @@ package struct EventExtractor: ~Copyable {
   }
 
   private mutating func signOfLife(_ record: Record) -> Event {
-    Event(written: Instant(record.timestamp), node: node, log: kind, kind: .alive, evidence: record.ref)
+    Event(
+      written: Instant(record.timestamp), node: node, log: kind, kind: .alive, evidence: record.ref)
   }
 
   /// The interned ids of the names in an event.

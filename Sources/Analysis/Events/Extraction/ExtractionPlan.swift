@@ -1,7 +1,7 @@
 /// A table, shared by all sources, that maps each pattern to its event kind and each capturing group to an event field.
 package struct ExtractionPlan: Sendable {
   /// The extraction settings for one pattern.
-  struct PatternSettings: Sendable {
+  struct PatternExtractionSettings: Sendable {
     var kind = EventKind.none
     /// The index of the pattern's first element in `steps`.
     var first: Int32 = 0
@@ -29,7 +29,8 @@ package struct ExtractionPlan: Sendable {
     /// Whether the pattern has a group for any of the four capture slots.
     @inline(__always)
     func mayHave(
-      _ a: CapturedFields.FieldSlot, or b: CapturedFields.FieldSlot, _ c: CapturedFields.FieldSlot, _ d: CapturedFields.FieldSlot
+      _ a: CapturedFields.FieldSlot, or b: CapturedFields.FieldSlot, _ c: CapturedFields.FieldSlot,
+      _ d: CapturedFields.FieldSlot
     ) -> Bool {
       let places =
         1 &<< UInt32(a.rawValue) | 1 &<< UInt32(b.rawValue) | 1 &<< UInt32(c.rawValue)
@@ -39,15 +40,15 @@ package struct ExtractionPlan: Sendable {
   }
 
   /// The mapping from one capturing group to the slot that it fills.
-  struct GroupMapping: Sendable {
+  struct CaptureGroupMapping: Sendable {
     var place: CapturedFields.FieldSlot
     var group: Int32
   }
 
   package let patterns: PatternSet
   /// The settings of each pattern, indexed by `PatternIndex`.
-  private(set) var entries: [PatternSettings]
-  let steps: [GroupMapping]
+  private(set) var entries: [PatternExtractionSettings]
+  let steps: [CaptureGroupMapping]
   /// The group number for each pattern and capture slot, in one row of `CapturedFields.slotCount` entries per pattern.
   ///
   /// If several groups share a slot, the last wins; an unfilled slot has `CapturedGroup.noGroup`.
@@ -57,11 +58,11 @@ package struct ExtractionPlan: Sendable {
   /// - Complexity: O(number of patterns)
   package init(_ patterns: PatternSet) {
     self.patterns = patterns
-    var entries: [PatternSettings] = []
-    var steps: [GroupMapping] = []
+    var entries: [PatternExtractionSettings] = []
+    var steps: [CaptureGroupMapping] = []
     var groups: [UInt8] = []
     for (index, definition) in patterns.definitions.enumerated() {
-      var entry = PatternSettings()
+      var entry = PatternExtractionSettings()
       entry.kind = definition.event.flatMap(EventKind.init(rawValue:)) ?? .none
       entry.declaresError = definition.declaredError != nil
       entry.canReportError = definition.canReportError
@@ -71,7 +72,8 @@ package struct ExtractionPlan: Sendable {
         // capture.
         guard let known = EventField(rawValue: field.name), field.group <= PatternMatcher.maxGroups
         else { continue }
-        steps.append(GroupMapping(place: CapturedFields.FieldSlot(known), group: Int32(field.group)))
+        steps.append(
+          CaptureGroupMapping(place: CapturedFields.FieldSlot(known), group: Int32(field.group)))
         if known == .madeAt || known == .knownSince { entry.capturesEpoch = true }
       }
       entry.count = Int32(steps.count) - entry.first
@@ -103,7 +105,8 @@ package struct ExtractionPlan: Sendable {
     self.entries = entries
     self.steps = steps
     // An unused extra row keeps the base address non-nil even without patterns.
-    self.groups = groups + [UInt8](repeating: UInt8(CapturedGroup.noGroup), count: CapturedFields.slotCount)
+    self.groups =
+      groups + [UInt8](repeating: UInt8(CapturedGroup.noGroup), count: CapturedFields.slotCount)
   }
 
   /// Returns a plan that does not hash or number the records of `EventDraft`s whose kinds findings never cite, saving a

@@ -275,7 +275,8 @@ package struct EventBatch: ~Copyable, Sendable {
   /// Completes a partly built event with its interned names, and appends it.
   @inline(__always)
   mutating func append(
-    _ draft: inout EventDraft, node: NodeID, log: LogKind, ordinal: UInt16, _ named: EventExtractor.InternedNames
+    _ draft: inout EventDraft, node: NodeID, log: LogKind, ordinal: UInt16,
+    _ named: EventExtractor.InternedNames
   ) {
     source = draft.source
     self.node = node

@@ -126,8 +126,12 @@ struct CapturedFields {
   func operation(in buffer: Span<UInt8>) -> Int64 {
     let range = self[.operation]
     let text = buffer.extracting(Int(range.start)..<Int(range.end))
-    if ByteSearch.equals(text, "CHANGE") || ByteSearch.equals(text, "DistroSyncChangeTask") { return 1 }
-    if ByteSearch.equals(text, "DELETE") || ByteSearch.equals(text, "DistroSyncDeleteTask") { return 2 }
+    if ByteSearch.equals(text, "CHANGE") || ByteSearch.equals(text, "DistroSyncChangeTask") {
+      return 1
+    }
+    if ByteSearch.equals(text, "DELETE") || ByteSearch.equals(text, "DistroSyncDeleteTask") {
+      return 2
+    }
     return ByteSearch.equals(text, "ADD") ? 3 : 0
   }
 
@@ -170,7 +174,8 @@ struct CaptureStorage: ~Copyable {
   /// Loads the captured range of each group in `steps`, starting at `found[first]`; if several groups share a slot, the
   /// last that participated wins.
   mutating func load(
-    _ steps: ArraySlice<ExtractionPlan.GroupMapping>, of found: borrowing ReusableBuffer<ByteRange>, at first: Int
+    _ steps: ArraySlice<ExtractionPlan.CaptureGroupMapping>,
+    of found: borrowing ReusableBuffer<ByteRange>, at first: Int
   ) {
     unsafe groups.update(repeating: .none, count: CapturedFields.slotCount)
     for (i, step) in steps.enumerated() where found[first + i].exists {

@@ -68,7 +68,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
   /// Overwrites every field, because the storage may hold an earlier record.
   @inline(__always)
   mutating func fill(
-    _ captured: CapturedFields, _ entry: ExtractionPlan.PatternSettings, _ record: Record,
+    _ captured: CapturedFields, _ entry: ExtractionPlan.PatternExtractionSettings, _ record: Record,
     in buffer: Span<UInt8>
   ) -> Bool {
     let numbers = EventNumbers(captured, entry, in: buffer)
@@ -110,7 +110,9 @@ struct EventDraft: BitwiseCopyable, Sendable {
 extension PackedEvent {
   /// Overwrites every field of this reused value from a partly built event and its interned names.
   @inline(__always)
-  mutating func fill(_ draft: inout EventDraft, ordinal: UInt16, _ named: EventExtractor.InternedNames) {
+  mutating func fill(
+    _ draft: inout EventDraft, ordinal: UInt16, _ named: EventExtractor.InternedNames
+  ) {
     digest = draft.digest
     extent = draft.extent
     a = draft.a
@@ -190,7 +192,10 @@ struct EventNumbers {
   var flags = EventFlags(rawValue: 0)
 
   @inline(__always)
-  init(_ captured: CapturedFields, _ entry: ExtractionPlan.PatternSettings, in buffer: Span<UInt8>) {
+  init(
+    _ captured: CapturedFields, _ entry: ExtractionPlan.PatternExtractionSettings,
+    in buffer: Span<UInt8>
+  ) {
     a = entry.a
     b = entry.b
     c = entry.c

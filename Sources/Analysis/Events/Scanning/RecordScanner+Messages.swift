@@ -40,8 +40,10 @@ extension RecordScanner {
       count(pattern, at: i, into: &found)
       if pattern >= 0, plan.entries[Int(pattern)].producesOutput {
         // No overflow: there is a row for each pattern.
-        let captured = unsafe CapturedFields(matcher.groups, groups + Int(pattern) &* CapturedFields.slotCount)
-        queueMatch(captured, plan.entries[Int(pattern)], batch.records[i], at: i, in: buffer, into: &found)
+        let captured = unsafe CapturedFields(
+          matcher.groups, groups + Int(pattern) &* CapturedFields.slotCount)
+        queueMatch(
+          captured, plan.entries[Int(pattern)], batch.records[i], at: i, in: buffer, into: &found)
       }
       if mayReportError(batch.records[i], pattern) {
         scanError(batch.records[i], pattern, at: i, in: buffer, into: &found)
@@ -164,11 +166,13 @@ extension RecordScanner {
     into found: inout ScannedBatch
   ) {
     guard isAsked,
-      let line = ErrorHeuristics.lines(from: start, in: buffer.extracting(0..<Int(record.bytes.end)))
-        .first(where: {
-          matcher.match(record: $0, in: buffer, kind: kind).map { plan.patterns[$0].isHarmless }
-            != true
-        })
+      let line = ErrorHeuristics.lines(
+        from: start, in: buffer.extracting(0..<Int(record.bytes.end))
+      )
+      .first(where: {
+        matcher.match(record: $0, in: buffer, kind: kind).map { plan.patterns[$0].isHarmless }
+          != true
+      })
     else { return }
     found.work.append(ScannedBatch.WorkItem(.stray, record: index, place: found.ranges.count))
     found.ranges.append(line)
@@ -228,7 +232,8 @@ extension RecordScanner {
     var hasEvent = false
     // Spring logs only a time of day if startup fails before logging is set up. So do logback's status lines, which are
     // not failures.
-    let isStatus = isTimed && ByteSearch.hasPrefix(" |-", in: buffer, from: Int(record.bytes.start) + 12)
+    let isStatus =
+      isTimed && ByteSearch.hasPrefix(" |-", in: buffer, from: Int(record.bytes.start) + 12)
     if !isStatus, let reason = matcher.reason(in: ByteRange(start, end), of: buffer),
       applies(reason, to: record, in: buffer),
       !isTimed || plan.patterns[reason].declaredError?.severity == .critical
@@ -263,7 +268,9 @@ extension RecordScanner {
   }
 
   /// Saves the last match's captures for the extractor, one range for each group that fills an event field.
-  private mutating func capture(_ entry: ExtractionPlan.PatternSettings, into found: inout ScannedBatch) {
+  private mutating func capture(
+    _ entry: ExtractionPlan.PatternExtractionSettings, into found: inout ScannedBatch
+  ) {
     for i in Int(entry.first)..<Int(entry.first &+ entry.count) {
       found.ranges.append(matcher.group(Int(plan.steps[i].group)))
     }
@@ -272,7 +279,8 @@ extension RecordScanner {
   /// Queues a match for the extractor, as a partly built event if possible or else as raw captures, and records any
   /// time zone evidence.
   private mutating func queueMatch(
-    _ captured: CapturedFields, _ entry: ExtractionPlan.PatternSettings, _ record: Record, at index: Int,
+    _ captured: CapturedFields, _ entry: ExtractionPlan.PatternExtractionSettings, _ record: Record,
+    at index: Int,
     in buffer: Span<UInt8>,
     into found: inout ScannedBatch
   ) {
@@ -371,7 +379,8 @@ extension RecordScanner {
     request.query = line.query
     request.status = line.status
     request.bytes = line.bytes
-    request.durationMs = RecordScanner.durationMs(line.duration, isMicroseconds: unit.isMicroseconds)
+    request.durationMs = RecordScanner.durationMs(
+      line.duration, isMicroseconds: unit.isMicroseconds)
     return pattern
   }
 
@@ -449,8 +458,11 @@ extension RecordScanner {
     return unsafe buffer.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return false }
       let end = Int(agent.end)
-      if unsafe ByteSearch.has("Nacos-Server", in: base, at: Int(agent.start), to: end) { return true }
-      var at = unsafe ByteSearch.near(UInt8(ascii: "S"), in: base, from: Int(agent.start) &+ 6, to: end)
+      if unsafe ByteSearch.has("Nacos-Server", in: base, at: Int(agent.start), to: end) {
+        return true
+      }
+      var at = unsafe ByteSearch.near(
+        UInt8(ascii: "S"), in: base, from: Int(agent.start) &+ 6, to: end)
       while at < end {
         if unsafe ByteSearch.has("Nacos-Server", in: base, at: at &- 6, to: end) { return true }
         at = unsafe ByteSearch.near(UInt8(ascii: "S"), in: base, from: at &+ 1, to: end)
@@ -470,7 +482,8 @@ extension RecordScanner {
   static func versionRange(_ agent: ByteRange, in buffer: Span<UInt8>) -> ByteRange? {
     let head: StaticString = "Nacos-Server:"
     guard agent.exists,
-      let at = ByteSearch.find(head, in: buffer.extracting(0..<Int(agent.end)), from: Int(agent.start))
+      let at = ByteSearch.find(
+        head, in: buffer.extracting(0..<Int(agent.end)), from: Int(agent.start))
     else { return nil }
     var start = at + head.utf8CodeUnitCount
     if start < Int(agent.end), buffer[start] == UInt8(ascii: "v") { start += 1 }

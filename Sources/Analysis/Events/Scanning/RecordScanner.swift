@@ -65,7 +65,9 @@ package struct RecordScanner: ~Copyable {
     found.removeAll()
     switch kind {
     case .unknown:
-      for i in batch.records.indices { trackTimestamp(batch.records[i].timestamp, at: i, into: &found) }
+      for i in batch.records.indices {
+        trackTimestamp(batch.records[i].timestamp, at: i, into: &found)
+      }
     case .access: scanRequests(batch, into: &found)
     default: scanMessages(batch, into: &found)
     }
@@ -135,7 +137,7 @@ package struct ScannedBatch: ~Copyable, Sendable {
     var beatHash: UInt64 = 0
     /// The instance found for `beatHash` in the heartbeat cache; `none` until a lookup succeeds.
     var instance = InstanceID.none
-    var shape = HeartbeatCache.SharedAttributes(flags: [], cluster: .none)
+    var shape = HeartbeatCache.HeartbeatAttributes(flags: [], cluster: .none)
     /// The raw query string, or `none` if there is none.
     var query = ByteRange.none
     /// The request's classification by method and path.
@@ -154,7 +156,8 @@ package struct ScannedBatch: ~Copyable, Sendable {
     /// Whether the request may produce an event or a heartbeat.
     @inline(__always)
     var producesOutput: Bool {
-      isNewAgent || beatHash != 0 || (classification.kind != .none && classification.kind != .listRead)
+      isNewAgent || beatHash != 0
+        || (classification.kind != .none && classification.kind != .listRead)
     }
   }
 

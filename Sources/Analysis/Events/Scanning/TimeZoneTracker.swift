@@ -27,7 +27,8 @@ struct TimeZoneTracker {
     guard abs(differenceMs) < (Self.maxOffsetMinutes + 15) * 60_000 else { return false }
     let quarters = (Double(differenceMs) / Double(Self.quarter)).rounded()
     let whole = Int64(quarters) * Self.quarter
-    guard abs(differenceMs - whole) <= Self.tolerance, abs(whole / 60_000) <= Self.maxOffsetMinutes else {
+    guard abs(differenceMs - whole) <= Self.tolerance, abs(whole / 60_000) <= Self.maxOffsetMinutes
+    else {
       return false
     }
     let zone = Int16(whole / 60_000)
@@ -83,14 +84,19 @@ struct TimeZoneGuesser {
       at = stop + 1
     }
     let differenceMs = record.timestamp - newest + TimeZoneGuesser.tolerance
-    guard newest > 0, differenceMs >= -48 * TimeZoneGuesser.quarter, differenceMs < 57 * TimeZoneGuesser.quarter else {
+    guard newest > 0, differenceMs >= -48 * TimeZoneGuesser.quarter,
+      differenceMs < 57 * TimeZoneGuesser.quarter
+    else {
       return nil
     }
     let quarters = (differenceMs + 100 * TimeZoneGuesser.quarter) / TimeZoneGuesser.quarter - 100
-    guard differenceMs - quarters * TimeZoneGuesser.quarter <= TimeZoneGuesser.longestLag else { return nil }
+    guard differenceMs - quarters * TimeZoneGuesser.quarter <= TimeZoneGuesser.longestLag else {
+      return nil
+    }
     let zone = Int16(quarters * 15)
     votes[zone, default: 0] += 1
-    guard zone != reportedZone, votes[zone, default: 0] > reportedZone.flatMap({ votes[$0] }) ?? 0 else {
+    guard zone != reportedZone, votes[zone, default: 0] > reportedZone.flatMap({ votes[$0] }) ?? 0
+    else {
       return nil
     }
     reportedZone = zone

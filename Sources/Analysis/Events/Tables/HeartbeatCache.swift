@@ -9,7 +9,7 @@
 /// The text itself is not stored; its hash (`PackedBytes.secretHash`) identifies it.
 struct HeartbeatCache: Sendable {
   /// The flags and cluster of a heartbeat, stored once for all instances that share them.
-  struct SharedAttributes: Sendable, Equatable {
+  struct HeartbeatAttributes: Sendable, Equatable {
     /// The flags derived from the request's path and query.
     var flags: EventFlags
     var cluster: NameID
@@ -33,7 +33,7 @@ struct HeartbeatCache: Sendable {
   /// The index in `entries` of the first set, chosen so that sets are aligned to CPU cache lines.
   private var origin = 0
   private var sets = 64
-  private var shapes: ContiguousArray<SharedAttributes> = []
+  private var shapes: ContiguousArray<HeartbeatAttributes> = []
   /// The number of entries evicted since the table last grew.
   private var displaced = 0
 
@@ -75,7 +75,7 @@ struct HeartbeatCache: Sendable {
   }
 
   /// Returns the cached heartbeat for a request hash, or nil on a miss.
-  mutating func find(_ hash: UInt64) -> (instance: InstanceID, shape: SharedAttributes)? {
+  mutating func find(_ hash: UInt64) -> (instance: InstanceID, shape: HeartbeatAttributes)? {
     let first = setStart(hash)
     return unsafe entries.withUnsafeBufferPointer { entries in
       // The matching way is unpredictable, so compute it without branches. No overflow: a set lies within `entries`.
@@ -91,7 +91,7 @@ struct HeartbeatCache: Sendable {
   }
 
   /// Caches a parsed heartbeat after `find` missed its hash.
-  mutating func store(_ hash: UInt64, _ instance: InstanceID, _ shape: SharedAttributes) {
+  mutating func store(_ hash: UInt64, _ instance: InstanceID, _ shape: HeartbeatAttributes) {
     guard !instance.isNone, let number = number(of: shape) else { return }
     let entry = Entry(hash: hash, instance: instance, shape: number)
     if insert(entry) { return }
@@ -102,20 +102,23 @@ struct HeartbeatCache: Sendable {
       return
     }
     // Evict a pseudo-random entry.
-    entries[setStart(hash) + Int(truncatingIfNeeded: hash & UInt64(HeartbeatCache.ways - 1))] = entry
+    entries[setStart(hash) + Int(truncatingIfNeeded: hash & UInt64(HeartbeatCache.ways - 1))] =
+      entry
   }
 
   /// Inserts an entry into its cache set; returns false if the set is full.
   private mutating func insert(_ entry: Entry) -> Bool {
     let first = setStart(entry.hash)
     guard
-      let free = (first..<(first + HeartbeatCache.ways)).first(where: { entries[$0].instance.isNone })
+      let free = (first..<(first + HeartbeatCache.ways)).first(where: {
+        entries[$0].instance.isNone
+      })
     else { return false }
     entries[free] = entry
     return true
   }
 
-  private mutating func number(of shape: SharedAttributes) -> UInt32? {
+  private mutating func number(of shape: HeartbeatAttributes) -> UInt32? {
     if let known = shapes.firstIndex(of: shape) { return UInt32(known) }
     guard shapes.count < HeartbeatCache.maxAttributeSets else { return nil }
     shapes.append(shape)

@@ -64,7 +64,9 @@ package struct HeartbeatTable: Sendable {
 
   /// Calls `body` with the heartbeats of `instance` logged in `from...to`, newest first, until it returns false.
   /// - Complexity: O(rows of that instance that are newer than `from`, and chunks)
-  package func each(of instance: InstanceID, from: Instant, to: Instant, _ body: (Heartbeat) -> Bool) {
+  package func each(
+    of instance: InstanceID, from: Instant, to: Instant, _ body: (Heartbeat) -> Bool
+  ) {
     guard Int(instance.rawValue) < newest.count, newest[Int(instance.rawValue)] != 0 else {
       return
     }
@@ -91,7 +93,8 @@ package struct HeartbeatTable: Sendable {
   package func slowest(from: Instant, to: Instant) -> Heartbeat? {
     var slowest: Heartbeat?
     for chunk in full + [tail] where chunk.newest >= from {
-      for index in chunk.rows.indices where chunk.rows[index].durationMs > slowest?.durationMs ?? 0 {
+      for index in chunk.rows.indices where chunk.rows[index].durationMs > slowest?.durationMs ?? 0
+      {
         let beat = chunk.beat(index)
         if beat.written >= from, beat.written <= to { slowest = beat }
       }
@@ -171,7 +174,8 @@ struct HeartbeatChunk: Sendable {
     if beat.written > newest { newest = beat.written }
     rows.append(
       Row(
-        written: stamp, durationMs: beat.durationMs, instance: beat.instance, back: back, offset: place,
+        written: stamp, durationMs: beat.durationMs, instance: beat.instance, back: back,
+        offset: place,
         length: beat.evidence.length, line: lines, size: beat.size,
         status: beat.status, flags: beat.flags))
     Prefetch.spareCapacity(of: &rows)
@@ -225,7 +229,9 @@ package struct RoutineRequestReader: ~Copyable {
 
   /// Returns the event for a heartbeat, list read or periodic request between nodes; nil if the record is unknown or
   /// `EventExtractor` emits it itself.
-  package mutating func event(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable) -> Event? {
+  package mutating func event(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable)
+    -> Event?
+  {
     guard record.timestamp != Record.noTimestamp, line.parse(buffer, message: record.message),
       line.method.exists
     else { return nil }
@@ -256,7 +262,9 @@ package struct RoutineRequestReader: ~Copyable {
         made.kind = .beat
       }
       made.flags.formUnion(query.flags)
-      if made.kind == .beat, line.status == 200, EventExtractor.isUnknownInstance(line.bytes, version) {
+      if made.kind == .beat, line.status == 200,
+        EventExtractor.isUnknownInstance(line.bytes, version)
+      {
         made.flags.insert(.unknownInstance)
       }
       made.service = query.service
@@ -272,7 +280,8 @@ package struct RoutineRequestReader: ~Copyable {
     _ kind: EventKind, _ record: Record, in buffer: Span<UInt8>, names: SymbolTable
   ) -> Event {
     var made = Event(
-      written: Instant(record.timestamp), node: node, log: .access, kind: kind, evidence: record.ref)
+      written: Instant(record.timestamp), node: node, log: .access, kind: kind, evidence: record.ref
+    )
     made.took = RecordScanner.durationMs(line.duration, isMicroseconds: unit.isMicroseconds)
     made.status = line.status
     made.a = line.bytes

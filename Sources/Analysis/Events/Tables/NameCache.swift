@@ -1,7 +1,7 @@
 /// Resolves raw names in a log to ids; a name seen before costs one lookup and no allocation.
 struct NameCache {
   /// The service, instance and settings that an HTTP query string names, as ids and flags.
-  struct ResolvedQuery {
+  struct InstanceRequestParameters {
     var service = ServiceID.none
     var instance = InstanceID.none
     /// The cluster named in the query or its heartbeat JSON, or `none`.
@@ -49,7 +49,9 @@ struct NameCache {
   ) -> AddressID {
     guard ip.exists, !ip.isEmpty, port.exists, !port.isEmpty else { return .none }
     let host = buffer.extracting(Int(ip.start)..<Int(ip.end))
-    if ip.count + port.count < NameCache.longestAddress, !isEscaped || !PercentDecoding.isEncoded(host) {
+    if ip.count + port.count < NameCache.longestAddress,
+      !isEscaped || !PercentDecoding.isEncoded(host)
+    {
       return NameCache.address(
         host, buffer.extracting(Int(port.start)..<Int(port.end)), names: names)
     }
@@ -67,7 +69,9 @@ struct NameCache {
   /// The maximum length in bytes of an `ip:port` that is assembled on the stack.
   private static let longestAddress = 64
 
-  private static func address(_ host: Span<UInt8>, _ port: Span<UInt8>, names: SymbolTable) -> AddressID {
+  private static func address(_ host: Span<UInt8>, _ port: Span<UInt8>, names: SymbolTable)
+    -> AddressID
+  {
     unsafe withUnsafeTemporaryAllocation(of: UInt8.self, capacity: longestAddress) { storage in
       unsafe storage[host.count] = UInt8(ascii: ":")
       unsafe host.withUnsafeBytes {

@@ -7,7 +7,7 @@ package final class SymbolTable {
   private var serviceParts: [ServiceParts] = [ServiceParts()]
   private var addresses = Interner()
   private var addressParts: [AddressParts] = [AddressParts()]
-  private var instances = WordTable()
+  private var instances = IDHashTable()
   /// A cache from the raw text of a service name to its id.
   var serviceIDCache = ServiceIDCache()
   /// A cache from the text of a heartbeat request to its instance.
@@ -267,7 +267,7 @@ struct ServiceIDCache: Sendable {
   /// The size above which the cache is cleared, so that hostile input cannot grow it without bound.
   private static let maxCount = 1 << 18
 
-  private var services = WordTable()
+  private var services = IDHashTable()
 
   /// Returns the cache key for a service, or 0 if its name is empty or a range is out of bounds.
   /// - Complexity: O(bytes of the parts)
@@ -315,7 +315,7 @@ struct ServiceIDCache: Sendable {
 
   /// Caches a service after `find` missed its hash.
   mutating func add(_ hash: UInt64, _ service: ServiceID) {
-    if services.count > ServiceIDCache.maxCount { services = WordTable() }
+    if services.count > ServiceIDCache.maxCount { services = IDHashTable() }
     services.set(hash, service.rawValue)
   }
 }

@@ -200,7 +200,8 @@ extension InputNormalizer {
 
   /// Extracts the current member to a temporary file; records an error and returns nil if a limit is reached.
   private func extract(
-    _ reader: ArchiveReader, as path: Path, source told: Path, member: (archive: Path, name: String)?,
+    _ reader: ArchiveReader, as path: Path, source told: Path,
+    member: (archive: Path, name: String)?,
     _ budget: inout ExtractionBudget
   ) -> Path? {
     do throws(SystemError) {

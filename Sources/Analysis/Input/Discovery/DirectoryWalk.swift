@@ -109,10 +109,13 @@ struct DirectoryWalk: Sendable {
           add(path, status, above.union([identity]), depth)
         } catch {
           errors.append(
-            error.number == 2 ? InputError(path.text, .brokenLink) : InputError(opening: path, error))
+            error.number == 2
+              ? InputError(path.text, .brokenLink) : InputError(opening: path, error))
         }
       }
-      if (try? SystemCalls.status(of: directory))?.modified != before.modified { isUnsettled = true }
+      if (try? SystemCalls.status(of: directory))?.modified != before.modified {
+        isUnsettled = true
+      }
     } catch {
       errors.append(InputError(opening: directory, error))
     }

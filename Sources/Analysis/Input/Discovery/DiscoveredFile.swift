@@ -205,13 +205,15 @@ package struct SkippedFile: Hashable, Sendable {
 
 extension DiscoveredFile {
   var groupKey: SourceTree.FileGroup.Key {
-    SourceTree.FileGroup.Key(directory: path.parent, name: name.baseName, label: readOptions.label?.text ?? "")
+    SourceTree.FileGroup.Key(
+      directory: path.parent, name: name.baseName, label: readOptions.label?.text ?? "")
   }
 
   /// Returns a copy with the display name `text`; archive members are shown as `archive/member` instead.
   func shown(as text: String) -> DiscoveredFile {
     var file = self
-    file.shown = path.temporaryFile?.member.map { "\($0.archive.lastComponent.text)/\($0.name)" } ?? text
+    file.shown =
+      path.temporaryFile?.member.map { "\($0.archive.lastComponent.text)/\($0.name)" } ?? text
     return file
   }
 

@@ -24,7 +24,7 @@ struct FileProbe: Hashable, Sendable {
   /// The number of probed lines that were converted from another layout.
   var rewritten = 0
   /// The pods, containers or hosts named in the probed lines.
-  var labels: [ReadOptions.WriterLabel] = []
+  var labels: [ReadOptions.PodOrHostLabel] = []
   /// Whether the file uses epoch timestamps, which have no time zone.
   var needsZone = false
   /// The log's UTC offset in minutes, if it can be inferred from a collector's timestamps.
@@ -67,7 +67,8 @@ struct FileProbe: Hashable, Sendable {
       zone = collectorDecoder.zone
     }
     if !isEncoded, content == .server || content == .client, let size = descriptor.status?.size,
-      let end = descriptor.bytes(at: max(0, size - 32), count: 32), TextEncoding.endsInUTF16(end[...])
+      let end = descriptor.bytes(at: max(0, size - 32), count: 32),
+      TextEncoding.endsInUTF16(end[...])
     {
       looksAltered = true
     }
@@ -118,9 +119,12 @@ struct FileProbe: Hashable, Sendable {
     // The console of a server may have the layout of an application.
     let isFromApplication = clients > servers && ErrorHeuristics.program(of: bytes) != .server
     content =
-      isFromApplication ? .client : clients + servers > 0 ? .server : bytes.contains(0) ? .binary : .text
+      isFromApplication
+      ? .client : clients + servers > 0 ? .server : bytes.contains(0) ? .binary : .text
     if firstTimestamp != nil { order = LineOrder(bytes) }
-    looksAltered = content != .binary && (order == .newestFirst || FileProbe.looksAltered(bytes, isPacked: isPacked))
+    looksAltered =
+      content != .binary
+      && (order == .newestFirst || FileProbe.looksAltered(bytes, isPacked: isPacked))
   }
 
   /// Whether the text needs decoding or shows signs of editing, such as colours, trailing spaces or file headers.

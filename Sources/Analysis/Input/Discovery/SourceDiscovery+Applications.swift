@@ -13,7 +13,8 @@ extension SourceDiscovery {
   package mutating func groupByApplication(_ writer: (DiscoveredStream) -> LogOrigin?) {
     let streams = nodes.flatMap(\.streams)
     guard !streams.allSatisfy(\.isUserExcerpt),
-      !streams.contains(where: { $0.isDemultiplexed || $0.files.contains(where: \.isStandardInput) }),
+      !streams.contains(where: { $0.isDemultiplexed || $0.files.contains(where: \.isStandardInput) }
+      ),
       !streams.sorted(by: { $0.byteCount > $1.byteCount }).contains(where: { writer($0) == .server }
       )
     else { return }

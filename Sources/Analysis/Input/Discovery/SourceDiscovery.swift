@@ -21,7 +21,8 @@ package struct SourceDiscovery: Sendable {
   /// - Complexity: O(files found); files that may be the same are compared at both ends.
   package init(
     _ arguments: [SourceArgument], layouts: LayoutFile? = nil,
-    zones: [String: Int16] = [:], input: SpooledInput? = nil, normalizer inputNormalizer: InputNormalizer? = nil
+    zones: [String: Int16] = [:], input: SpooledInput? = nil,
+    normalizer inputNormalizer: InputNormalizer? = nil
   ) {
     let readsInput = arguments.contains { $0.path == "-" }
     let isKept = readsInput && input?.spoolIfNeeded(layouts, inputNormalizer) == true
@@ -155,7 +156,8 @@ extension SourceDiscovery {
     var older: Set<DiscoveredFile> = []
     for file in files {
       guard let first = file.firstTimestamp else { continue }
-      if first >= begin - SourceDiscovery.maxGapMs || (file.lastTimestamp() ?? first) >= begin - SourceDiscovery.maxGapMs
+      if first >= begin - SourceDiscovery.maxGapMs
+        || (file.lastTimestamp() ?? first) >= begin - SourceDiscovery.maxGapMs
       {
         begin = min(begin, first)
       } else {

@@ -97,7 +97,9 @@ struct NodeDirectories {
   }
 
   /// Groups `files` by node directory, sorted by path.
-  private func filesByNode(_ files: [DiscoveredFile]) -> [(directory: Path, files: [DiscoveredFile])] {
+  private func filesByNode(_ files: [DiscoveredFile]) -> [(
+    directory: Path, files: [DiscoveredFile]
+  )] {
     let inside = Dictionary(grouping: files) { name(above: $0.path) }
     return (paths ?? []).map { ($0, inside[$0.lastComponent.text] ?? []) }
   }
@@ -133,7 +135,9 @@ struct NodeDirectories {
     let shared = shared
     // If the root has many logs, subdirectories with only a few belong to applications.
     let maxLogCount = sets.values.map(\.count).max() ?? 0
-    guard !shared.isEmpty, Set(logs.map(\.name.baseName)).count <= 2 * maxLogCount + 2 else { return true }
+    guard !shared.isEmpty, Set(logs.map(\.name.baseName)).count <= 2 * maxLogCount + 2 else {
+      return true
+    }
     let own = logs.filter { shared.contains($0.name.baseName) }
     if own.count == 1, shared.count == 1 {
       // With one log per directory, only the content can identify a copy.
@@ -147,7 +151,9 @@ struct NodeDirectories {
 
 extension NodeDirectories {
   /// Returns an error for each directory or archive that looks like another node but has no readable logs.
-  func unread(_ files: [DiscoveredFile], directories: [Path], _ troubles: [InputError]) -> [InputError] {
+  func unread(_ files: [DiscoveredFile], directories: [Path], _ troubles: [InputError])
+    -> [InputError]
+  {
     guard !names.isEmpty else { return [] }
     var found: [InputError] = []
     var beside: [String: [DiscoveredFile]] = [:]

@@ -202,7 +202,8 @@ extension SourceTreeBuilder {
       let base = directoryName(directory)
       let names = [cluster == directory ? nil : cluster, directory].compactMap { $0.map(nodeName) }
       let name = node ?? names.joined(separator: "-")
-      var draft = drafts[key] ?? NodeDraft(name: name, isNamed: node != nil, cluster: cluster)
+      var draft =
+        drafts[key] ?? CollectedNodeFiles(name: name, isNamed: node != nil, cluster: cluster)
       for file in files {
         guard let relative = file.path.relative(to: directory) else { continue }
         draft.files.append(file.shown(as: "\(base)/\(relative.text)"))
@@ -230,7 +231,8 @@ extension SourceTreeBuilder {
   /// Records an error if a directory has no readable server log.
   ///
   /// The error is a missing node if the user named the node or the directory has files named like logs.
-  private mutating func reportIfUnreadable(_ root: Path, _ node: String?, _ files: [DiscoveredFile]) {
+  private mutating func reportIfUnreadable(_ root: Path, _ node: String?, _ files: [DiscoveredFile])
+  {
     let contents = files.map(\.probe.content)
     if contents.contains(.server) || contents.contains(.undecided) { return }
     if contents.contains(.client) {
@@ -312,7 +314,8 @@ extension SourceTreeBuilder {
     switch file.probe.content {
     // Lines labelled by a collector are otherwise unchanged.
     case .server, .client:
-      guard file.probe.looksAltered, file.probe.labels.isEmpty || file.probe.order == .newestFirst else {
+      guard file.probe.looksAltered, file.probe.labels.isEmpty || file.probe.order == .newestFirst
+      else {
         return
       }
     case .text: guard isWanted else { return }

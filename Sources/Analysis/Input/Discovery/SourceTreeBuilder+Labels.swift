@@ -6,7 +6,7 @@ extension SourceTreeBuilder {
   /// - Complexity: O(bytes) of each file with labelled lines
   mutating func splitByLabel() {
     var present: Set<FileIdentity> = []
-    var labels: [NodeKey: [Path: [ReadOptions.WriterLabel]]] = [:]
+    var labels: [NodeKey: [Path: [ReadOptions.PodOrHostLabel]]] = [:]
     let ordered = drafts.sorted { $0.value.name < $1.value.name }
     for (key, draft) in ordered {
       for file in draft.files where labels[key]?[file.path] == nil {
@@ -16,7 +16,9 @@ extension SourceTreeBuilder {
         labels[key, default: [:]][file.path] = self.labels(of: file)
         present.insert(file.status.identity)
       }
-      if labels[key]?.values.contains(where: { $0.count > 1 }) == true { demultiplexedNodes.insert(key) }
+      if labels[key]?.values.contains(where: { $0.count > 1 }) == true {
+        demultiplexedNodes.insert(key)
+      }
     }
     markDemultiplexedFiles(ordered, labels)
     for (key, draft) in ordered where demultiplexedNodes.contains(key) {
@@ -42,7 +44,8 @@ extension SourceTreeBuilder {
 
   /// Marks the files that are split by pod or host, and every node that lists one, so that no file is read twice.
   private mutating func markDemultiplexedFiles(
-    _ ordered: [(key: NodeKey, value: NodeDraft)], _ labels: [NodeKey: [Path: [ReadOptions.WriterLabel]]]
+    _ ordered: [(key: NodeKey, value: CollectedNodeFiles)],
+    _ labels: [NodeKey: [Path: [ReadOptions.PodOrHostLabel]]]
   ) {
     var count = -1
     while count != demultiplexedNodes.count {
@@ -50,16 +53,18 @@ extension SourceTreeBuilder {
       for (key, draft) in ordered {
         let labelled = draft.files.filter { labels[key]?[$0.path]?.isEmpty == false }
           .map(\.status.identity)
-        if labelled.contains(where: tree.demultiplexedFiles.contains) { demultiplexedNodes.insert(key) }
+        if labelled.contains(where: tree.demultiplexedFiles.contains) {
+          demultiplexedNodes.insert(key)
+        }
         if demultiplexedNodes.contains(key) { tree.demultiplexedFiles.formUnion(labelled) }
       }
     }
   }
 
   /// Scans the whole file and returns the pods, containers or hosts that wrote its lines.
-  private mutating func labels(of file: DiscoveredFile) -> [ReadOptions.WriterLabel] {
+  private mutating func labels(of file: DiscoveredFile) -> [ReadOptions.PodOrHostLabel] {
     let identity = file.status.identity
-    let scout = writerScanners[identity] ?? WriterScanner(file.readOptions)
+    let scout = writerScanners[identity] ?? PodOrHostScanner(file.readOptions)
     writerScanners[identity] = scout
     scout.scan(file.path, file.status, isLast: isLast)
     return scout.labels
@@ -67,7 +72,8 @@ extension SourceTreeBuilder {
 
   /// Adds `file` to the node of the pod or host `label`, or skips it if the lines with that label are not a Nacos log.
   private mutating func add(
-    _ file: DiscoveredFile, _ label: ReadOptions.WriterLabel, named name: String, of draft: NodeDraft
+    _ file: DiscoveredFile, _ label: ReadOptions.PodOrHostLabel, named name: String,
+    of draft: CollectedNodeFiles
   ) {
     let node = draft.isNamed ? "\(draft.name)-\(name)" : name
     var own = file
@@ -79,7 +85,7 @@ extension SourceTreeBuilder {
       return
     }
     let key = NodeKey.named(node)
-    var listed = drafts[key] ?? NodeDraft(name: node, isNamed: true)
+    var listed = drafts[key] ?? CollectedNodeFiles(name: node, isNamed: true)
     listed.files.append(own)
     if draft.explicit.contains(file.path) { listed.explicit.insert(file.path) }
     listed.confFiles.formUnion(draft.confFiles)
@@ -89,7 +95,9 @@ extension SourceTreeBuilder {
   /// Probes the first lines of one pod or host in a shared file.
   ///
   /// Unrecognised output is probed again when its size has doubled, because the first log line may come much later.
-  private mutating func probe(_ file: DiscoveredFile, _ label: ReadOptions.WriterLabel) -> FileProbe? {
+  private mutating func probe(_ file: DiscoveredFile, _ label: ReadOptions.PodOrHostLabel)
+    -> FileProbe?
+  {
     let identity = file.status.identity
     let written = written(by: label.name, in: identity)
     if let known = seenLabels[identity]?[label.name], file.status.size >= known.size {
@@ -102,7 +110,7 @@ extension SourceTreeBuilder {
     guard let descriptor = try? OpenFile(file.path),
       let peek = try? FileProbe(descriptor, file.readOptions)
     else { return nil }
-    seenLabels[identity, default: [:]][label.name] = CachedWriterProbe(
+    seenLabels[identity, default: [:]][label.name] = CachedPodOrHostProbe(
       size: file.status.size, written: written, probe: peek)
     return peek
   }
@@ -116,9 +124,9 @@ extension SourceTreeBuilder {
 /// Scans a file ahead of the main reader to find the pods, containers or hosts that write to it.
 ///
 /// - Note: `@unchecked Sendable`: it has one owner, and the reader inside is never handed out.
-final class WriterScanner: @unchecked Sendable {
+final class PodOrHostScanner: @unchecked Sendable {
   /// The pods or hosts found so far, in order of first appearance.
-  private(set) var labels: [ReadOptions.WriterLabel] = []
+  private(set) var labels: [ReadOptions.PodOrHostLabel] = []
   /// The number of bytes from each pod or host, by name.
   private(set) var written: [[UInt8]: Int64] = [:]
   private let reading: ReadOptions
@@ -147,13 +155,13 @@ final class WriterScanner: @unchecked Sendable {
     }
     guard let reader else { return }
     if isLast { reader.grows = false }
-    while reader.read(WriterScanner.readSize).outcome == .more {}
+    while reader.read(PodOrHostScanner.readSize).outcome == .more {}
     record(reader.decoder?.writers ?? [])
     // When descriptors are scarce, close the file and rescan it if it grows.
     if OpenFile.areScarce { self.reader = nil }
   }
 
-  private func record(_ found: [(label: ReadOptions.WriterLabel, bytes: Int64)]) {
+  private func record(_ found: [(label: ReadOptions.PodOrHostLabel, bytes: Int64)]) {
     guard let layer = found.first?.label.layer else { return }
     // The layer that distinguishes writers is known only after a second writer appears.
     if labels.first.map({ $0.layer != layer }) ?? true { labels = found.map(\.label) }

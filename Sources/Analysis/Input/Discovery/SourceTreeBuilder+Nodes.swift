@@ -10,7 +10,7 @@ extension SourceTreeBuilder {
     }
     let clear = disambiguatedNames()
     var names: Set<String> = []
-    var owners: [FileWriterKey: Path] = [:]
+    var owners: [FileAndLabelKey: Path] = [:]
     for (key, found) in ordered {
       var draft = found
       draft.name = clear[key] ?? found.name
@@ -32,10 +32,10 @@ extension SourceTreeBuilder {
     }
     joinCopies()
     tree.nodes.sort { $0.name < $1.name }
-    var seen: Set<FileWriterKey> = []
+    var seen: Set<FileAndLabelKey> = []
     tree.skipped.sort { $0.file.path < $1.file.path }
-    tree.skipped.removeAll { owners[FileWriterKey($0.file)] != nil && $0.reason != .clientLog }
-    tree.skipped.removeAll { !seen.insert(FileWriterKey($0.file)).inserted }
+    tree.skipped.removeAll { owners[FileAndLabelKey($0.file)] != nil && $0.reason != .clientLog }
+    tree.skipped.removeAll { !seen.insert(FileAndLabelKey($0.file)).inserted }
     reportUnmatchedLayouts()
     tree.errors = Set(tree.errors).sorted {
       $0.source != $1.source ? $0.source < $1.source : "\($0.kind)" < "\($1.kind)"
@@ -86,9 +86,9 @@ extension SourceTreeBuilder {
   }
 
   /// Identifies a file on disk, or the lines of one pod or host within it.
-  struct FileWriterKey: Hashable {
+  struct FileAndLabelKey: Hashable {
     private let identity: FileIdentity
-    private let label: ReadOptions.WriterLabel?
+    private let label: ReadOptions.PodOrHostLabel?
 
     init(_ file: DiscoveredFile) { (identity, label) = (file.identity, file.readOptions.label) }
   }
@@ -101,7 +101,9 @@ extension SourceTreeBuilder {
   }
 
   /// Groups a node's files by log, dropping repeated files and files that are not logs.
-  private mutating func group(_ draft: NodeDraft, _ owners: inout [FileWriterKey: Path]) -> [SourceTree.FileGroup] {
+  private mutating func group(_ draft: CollectedNodeFiles, _ owners: inout [FileAndLabelKey: Path])
+    -> [SourceTree.FileGroup]
+  {
     let files = draft.files.sorted { $0.path < $1.path }
     let groups = Dictionary(grouping: files, by: \.groupKey)
     var result: [SourceTree.FileGroup] = []
@@ -119,7 +121,7 @@ extension SourceTreeBuilder {
           }
           continue
         }
-        let owned = FileWriterKey(file)
+        let owned = FileAndLabelKey(file)
         if let original = owners[owned] {
           tree.duplicates.append(DuplicateFile(file, node: draft.name, original: original))
         } else {

@@ -2,7 +2,7 @@
 ///
 /// File probes are cached, so a rebuild costs one stat(2) per file.
 struct SourceTreeBuilder: Sendable {
-  struct CachedWriterProbe {
+  struct CachedPodOrHostProbe {
     var size: Int64
     /// The number of bytes that the pod or host had written to the shared file at the time of the probe.
     var written: Int64
@@ -10,7 +10,7 @@ struct SourceTreeBuilder: Sendable {
   }
 
   /// The name and files collected so far for one node, before the files are grouped by log.
-  struct NodeDraft {
+  struct CollectedNodeFiles {
     var name: String
     var isNamed: Bool
     var files: [DiscoveredFile] = []
@@ -35,8 +35,8 @@ struct SourceTreeBuilder: Sendable {
   /// Unpacks archives and normalises other input; nil in live mode.
   let normalizer: InputNormalizer?
   /// For each file with labelled lines, the scanner that finds the pods or hosts that wrote them.
-  var writerScanners: [FileIdentity: WriterScanner] = [:]
-  var seenLabels: [FileIdentity: [[UInt8]: CachedWriterProbe]] = [:]
+  var writerScanners: [FileIdentity: PodOrHostScanner] = [:]
+  var seenLabels: [FileIdentity: [[UInt8]: CachedPodOrHostProbe]] = [:]
   /// The nodes that were split by pod or host, which stay split even while only one pod or host is active.
   var demultiplexedNodes: Set<NodeKey> = []
   /// Whether this is the final build, in which deferred probes must run.
@@ -52,7 +52,7 @@ struct SourceTreeBuilder: Sendable {
   private var seen: [FileIdentity: (status: FileStatus, peek: FileProbe)] = [:]
   /// Cached comparisons of file pairs from different nodes: which file is the copy, if any, and their sizes then.
   var compared: [Set<FileIdentity>: (copy: FileIdentity?, sizes: [FileIdentity: Int64])] = [:]
-  var drafts: [NodeKey: NodeDraft] = [:]
+  var drafts: [NodeKey: CollectedNodeFiles] = [:]
   /// Archives that are taken as directories.
   var archives: Set<Path> = []
   var known: Set<SourceTree.FileGroup.Key> = []
@@ -95,7 +95,11 @@ struct SourceTreeBuilder: Sendable {
     fitting = []
     let inputs = Set(arguments.filter { $0.path == "-" })
     if let argument = inputs.min(by: { name($0) < name($1) }) {
-      if let input { addStandardInput(input, argument) } else { tree.readsStandardInput = name(argument) }
+      if let input {
+        addStandardInput(input, argument)
+      } else {
+        tree.readsStandardInput = name(argument)
+      }
     }
     for argument in arguments where argument.path != "-" { addSource(argument) }
     splitByLabel()
@@ -145,8 +149,9 @@ struct SourceTreeBuilder: Sendable {
     file.name = LogFileName(Path("stdin"))
     file.readOptions = readOptions(of: Path("-"), file.probe)
     _ = addExplicitFile(
-      file, sourceName: SpooledInput.displayName, argument.node.map(NodeKey.named) ?? .root(Path("-")),
-      NodeDraft(name: name(argument), isNamed: argument.node != nil))
+      file, sourceName: SpooledInput.displayName,
+      argument.node.map(NodeKey.named) ?? .root(Path("-")),
+      CollectedNodeFiles(name: name(argument), isNamed: argument.node != nil))
   }
 
   // MARK: arguments
@@ -209,7 +214,7 @@ struct SourceTreeBuilder: Sendable {
     let isTaken = addExplicitFile(
       file.shown(as: "\(base)/\(path.lastComponent.text)"), sourceName: path.text,
       node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),
-      NodeDraft(name: node ?? name, isNamed: node != nil))
+      CollectedNodeFiles(name: node ?? name, isNamed: node != nil))
     if isTaken { tree.directories.insert(root) }
   }
 
@@ -217,7 +222,7 @@ struct SourceTreeBuilder: Sendable {
   ///
   /// `draft` is used if the node is new. A rejected file is reported as an error under the given source name.
   private mutating func addExplicitFile(
-    _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: NodeDraft
+    _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: CollectedNodeFiles
   ) -> Bool {
     switch file.probe.content {
     case .server, .empty, .undecided:
@@ -265,7 +270,8 @@ struct SourceTreeBuilder: Sendable {
     return reading
   }
 
-  private mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe? {
+  private mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe?
+  {
     if let known = seen[status.identity] {
       let isRecognised = known.peek.content == .server || known.peek.content == .client
       let isSame = known.status.size == status.size && known.status.modified == status.modified
@@ -287,7 +293,7 @@ struct SourceTreeBuilder: Sendable {
   /// Assigns the time zone of a node's other logs to its epoch timestamps, since later stages assume one zone per node.
   ///
   /// The choice is final, because the decoded bytes of a log must not change while it is read.
-  mutating func assignZone(_ key: NodeKey, _ draft: inout NodeDraft) {
+  mutating func assignZone(_ key: NodeKey, _ draft: inout CollectedNodeFiles) {
     guard draft.files.contains(where: \.probe.needsZone) else { return }
     if epochZones[key] == nil {
       let given = zones[draft.name] ?? zones[""]

@@ -27,7 +27,8 @@ package enum ToolOutputKind: CaseIterable, Sendable {
 
   /// The output that begins with these bytes; nil when none does.
   package init?(head: ArraySlice<UInt8>) {
-    if head.starts(with: ToolOutputKind.database.utf8), head.dropFirst(68).starts(with: "nevt".utf8) {
+    if head.starts(with: ToolOutputKind.database.utf8), head.dropFirst(68).starts(with: "nevt".utf8)
+    {
       self = .eventDatabase
       return
     }

@@ -79,7 +79,9 @@ package final class LogArchiveWriter {
   private func add(_ path: Path, as wanted: String, _ redacts: Bool) throws(SystemError) {
     var name = InputNormalizer.sanitizedName(wanted) ?? "log"
     while members.contains(where: { $0.name == name }) { name += ".1" }
-    let (text, reader) = (try TemporaryFile(in: spoolOptions.directories), FileReader(try OpenFile(path)))
+    let (text, reader) = (
+      try TemporaryFile(in: spoolOptions.directories), FileReader(try OpenFile(path))
+    )
     var (hash, redactor, outcome) = (SHA256(), LogRedactor(), FileReader.ReadStatus.more)
     while outcome == .more {
       var bytes: [UInt8]
@@ -88,7 +90,9 @@ package final class LogArchiveWriter {
       hash.update(bytes.span)
       try text.write(bytes)
     }
-    if let reason = outcome.errorKind(at: text.size) { troubles.append(InputError(path.text, reason)) }
+    if let reason = outcome.errorKind(at: text.size) {
+      troubles.append(InputError(path.text, reason))
+    }
     members.append((name, text.size, SHA256.hexadecimal(digest: hash.finish())))
     try pack(text, as: name)
   }
@@ -101,7 +105,8 @@ package final class LogArchiveWriter {
     unsafe archive_entry_set_size(entry, file.size)
     unsafe archive_entry_set_mtime(entry, now, 0)
     try check(unsafe archive_write_header(archive, entry))
-    try check(try file.forEachChunk { unsafe archive_write_data(archive, $0, $0.count) >= 0 } ? 0 : -1)
+    try check(
+      try file.forEachChunk { unsafe archive_write_data(archive, $0, $0.count) >= 0 } ? 0 : -1)
   }
 
   private func check(_ code: Int32) throws(SystemError) {

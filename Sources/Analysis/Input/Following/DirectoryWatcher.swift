@@ -62,7 +62,8 @@ package struct DirectoryWatcher: ~Copyable, @unchecked Sendable {
     guard entries[0].revents != 0 else { return .other }
     var written: Set<Path> = []
     var isOther = entries[1].revents != 0
-    while let bytes = try? SystemCalls.readOnce(descriptor, at: nil, count: 16 * 1024, waits: false),
+    while let bytes = try? SystemCalls.readOnce(
+      descriptor, at: nil, count: 16 * 1024, waits: false),
       !bytes.isEmpty
     {
       isOther = !parseEvents(bytes, into: &written) || isOther

@@ -172,7 +172,9 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   package var ends: [String: Int64] {
     var ends: [String: Int64] = [:]
     for set in sets where set.files.count > 1 {
-      guard let last = set.stream.files.last(where: { !$0.isEncoded })?.lastTimestamp() else { continue }
+      guard let last = set.stream.files.last(where: { !$0.isEncoded })?.lastTimestamp() else {
+        continue
+      }
       ends[set.node] = max(ends[set.node] ?? last, last)
     }
     return ends
@@ -193,7 +195,8 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   package var older: [SkippedFile] {
     sets.flatMap { set in
       set.files.compactMap { file in
-        guard file.isOlder || file.skippedPrefix.bytes > 0, var place = set.location(of: file) else {
+        guard file.isOlder || file.skippedPrefix.bytes > 0, var place = set.location(of: file)
+        else {
           return nil
         }
         if !file.isOlder { place.status.size = file.skippedPrefix.bytes }
@@ -260,7 +263,9 @@ extension LogFollower {
         let own = index[key].map { sets[$0] }
         tree.nodes[node].groups[group].files.removeAll { file in
           if own?.attached[file.status.identity] != nil { return false }
-          guard let home = others.first(where: { sets[$0].tracksContent(file) }) else { return false }
+          guard let home = others.first(where: { sets[$0].tracksContent(file) }) else {
+            return false
+          }
           moved[sets[home].key, default: []].append(file)
           return true
         }

@@ -27,7 +27,8 @@ extension TailedLog {
   /// Reads the next chunk of file `i`, or returns nil if it has no more data.
   ///
   /// Returns `.end` if the file was replaced during reading; the next poll handles that.
-  private mutating func readChunk(_ i: Int, _ buffer: UnsafeMutableRawBufferPointer) -> ReadResult? {
+  private mutating func readChunk(_ i: Int, _ buffer: UnsafeMutableRawBufferPointer) -> ReadResult?
+  {
     var hasTurned = false
     while true {
       if files[i].reader == nil { openReader(i, plainOnly: false) }
@@ -84,11 +85,16 @@ extension TailedLog {
   }
 
   /// Reports a read error once and marks the file so that it is not reopened.
-  private mutating func markBroken(_ i: Int, _ identity: FileIdentity, _ outcome: FileReader.ReadStatus) {
+  private mutating func markBroken(
+    _ i: Int, _ identity: FileIdentity, _ outcome: FileReader.ReadStatus
+  ) {
     files[i].broken.insert(identity)
     files[i].reader = nil
-    let told = files[i].backingFiles.first { $0.identity == identity }?.file.sourceName ?? key.directory.text
-    if let reason = outcome.errorKind(at: files[i].offset) { errors.append(InputError(told, reason)) }
+    let told =
+      files[i].backingFiles.first { $0.identity == identity }?.file.sourceName ?? key.directory.text
+    if let reason = outcome.errorKind(at: files[i].offset) {
+      errors.append(InputError(told, reason))
+    }
   }
 
   private mutating func finish(_ i: Int) {

@@ -71,7 +71,9 @@ struct TailedLog {
           end < begin
         else { return }
       }
-      if let carrier = files[i].longest ?? files[i].backingFiles.first { files[i].markSkipped(carrier) }
+      if let carrier = files[i].longest ?? files[i].backingFiles.first {
+        files[i].markSkipped(carrier)
+      }
     }
   }
 
@@ -131,7 +133,8 @@ struct TailedLog {
         matches.append(match)
         continue
       }
-      matches.append(ContentMatch(index: files.count, carrier: BackingFile(file: file, role: .source)))
+      matches.append(
+        ContentMatch(index: files.count, carrier: BackingFile(file: file, role: .source)))
       files.append(TailedFile(number: -1, head: file.probe.head))
       fresh.append(file)
     }
@@ -193,8 +196,9 @@ struct TailedLog {
   // MARK: new content
 
   /// Assigns file numbers to newly found files, oldest first, which is the order in which they are read.
-  private mutating func order(_ fresh: [DiscoveredFile], from first: Int, _ matches: inout [ContentMatch])
-  {
+  private mutating func order(
+    _ fresh: [DiscoveredFile], from first: Int, _ matches: inout [ContentMatch]
+  ) {
     let sorted = fresh.indices.sorted { SourceDiscovery.isOlder(fresh[$0], fresh[$1]) }
     var place = [Int](repeating: 0, count: fresh.count)
     let contents = Array(files[first...])
@@ -235,7 +239,8 @@ struct TailedLog {
       }
       // Switch from a copy that stopped growing to the active file.
       if let next = files[i].longest, next.identity != files[i].readerIdentity,
-        let present = files[i].backingFiles.first(where: { $0.identity == files[i].readerIdentity }),
+        let present = files[i].backingFiles.first(where: { $0.identity == files[i].readerIdentity }
+        ),
         present.size < next.size
           || (present.file.name.hasSuffix && !next.file.name.hasSuffix)
       {
@@ -263,7 +268,9 @@ struct TailedLog {
   private static let decisiveCount = 256
 
   /// Matches a new or changed file to known content, or returns nil if its content is new.
-  func match(_ file: DiscoveredFile, _ descriptor: OpenFile, _ matches: [ContentMatch]) -> ContentMatch? {
+  func match(_ file: DiscoveredFile, _ descriptor: OpenFile, _ matches: [ContentMatch])
+    -> ContentMatch?
+  {
     var copy: ContentMatch?
     for i in files.indices.reversed() {
       let role =

@@ -123,8 +123,7 @@ final class GzipDecompressor {
   }
 
   /// Compacts and refills the input buffer, and returns the number of bytes read.
-  private func refill(_ descriptor: OpenFile, _ rawOffset: inout Int64) throws(SystemError) -> Int
-  {
+  private func refill(_ descriptor: OpenFile, _ rawOffset: inout Int64) throws(SystemError) -> Int {
     let left = unsafe Int(state.pointee.avail_in)
     if left > 0, let from = unsafe state.pointee.next_in, let to = unsafe input.baseAddress {
       unsafe to.copyMemory(from: from, byteCount: left)

@@ -15,7 +15,8 @@ package final class InputNormalizer: @unchecked Sendable {
 
   /// Creates a normaliser that stores temporary files as `place` specifies and recognises lines with `knowledge`.
   package init(
-    _ place: SpooledInput.SpoolOptions, _ knowledge: any LineRecognizer, limits: ReadLimits = ReadLimits()
+    _ place: SpooledInput.SpoolOptions, _ knowledge: any LineRecognizer,
+    limits: ReadLimits = ReadLimits()
   ) {
     self.spoolOptions = place
     self.knowledge = knowledge
@@ -32,7 +33,8 @@ package final class InputNormalizer: @unchecked Sendable {
     // Formats can be nested, such as CSV in UTF-16.
     var forms: [TextEncoding] = []
     var text = head
-    var next = TextEncoding.endsInUTF16(end?[...] ?? []) ? .wide(isLittle: true) : TextEncoding(head[...])
+    var next =
+      TextEncoding.endsInUTF16(end?[...] ?? []) ? .wide(isLittle: true) : TextEncoding(head[...])
     while let form = next, !forms.contains(form), forms.count < 3 {
       forms.append(form)
       text = TextDecoder(form).decode(text[...], isLast: isWhole)
@@ -87,7 +89,8 @@ package final class InputNormalizer: @unchecked Sendable {
     do throws(SystemError) {
       let kept = try TemporaryFile(in: spoolOptions.directories)
       while left > 0 {
-        let bytes = try SystemCalls.readOnce(descriptor.number, at: nil, count: InputNormalizer.readSize)
+        let bytes = try SystemCalls.readOnce(
+          descriptor.number, at: nil, count: InputNormalizer.readSize)
         if bytes.isEmpty { break }
         try kept.write(bytes)
         left -= Int64(bytes.count)
@@ -95,7 +98,9 @@ package final class InputNormalizer: @unchecked Sendable {
       return left == spoolOptions.maxBytes ? nil : Path(path, temporaryFile: kept)
     } catch {
       errors.append(
-        InputError(path.displayName, .placeIsFull(errno: error.number, offset: spoolOptions.maxBytes - left)))
+        InputError(
+          path.displayName, .placeIsFull(errno: error.number, offset: spoolOptions.maxBytes - left))
+      )
       return nil
     }
   }
@@ -126,7 +131,8 @@ package final class InputNormalizer: @unchecked Sendable {
 
   /// Writes the normalised text to a temporary file, and returns whether the input was grep output.
   private func writeNormalized(
-    _ reader: FileReader, _ forms: [TextEncoding], _ need: LineNormalizer.RequiredNormalization, in kept: TemporaryFile
+    _ reader: FileReader, _ forms: [TextEncoding], _ need: LineNormalizer.RequiredNormalization,
+    in kept: TemporaryFile
   ) throws(SystemError) -> Bool {
     let decoders = forms.map { TextDecoder($0) }
     var mending: LineNormalizer?

@@ -113,7 +113,8 @@ package final class SpooledInput: @unchecked Sendable {
       SystemCalls.waitUntilReadable(options.descriptor, milliseconds: 0)
     {
       do throws(SystemError) {
-        let bytes = try SystemCalls.readOnce(options.descriptor, at: nil, count: SpooledInput.readSize)
+        let bytes = try SystemCalls.readOnce(
+          options.descriptor, at: nil, count: SpooledInput.readSize)
         if bytes.isEmpty { isAtEnd = true }
         guard !bytes.isEmpty, append(bytes) else { return }
         count += bytes.count

@@ -56,7 +56,8 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
       do throws(InputError) {
         current = FileReader(
           try StreamReader.open(file), limits: limits,
-          isPlain: !stripsWrappers || (!file.isEncoded && !file.isStandardInput), reading: file.readOptions)
+          isPlain: !stripsWrappers || (!file.isEncoded && !file.isStandardInput),
+          reading: file.readOptions)
       } catch {
         finishedBytes += file.size
         index += 1

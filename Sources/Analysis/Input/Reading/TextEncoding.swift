@@ -187,7 +187,8 @@ package enum TextFileReader {
     if let isLittle = TextEncoding.isWide(bytes[...]) {
       return TextDecoder(.wide(isLittle: isLittle)).decode(bytes[...], isLast: true)
     }
-    return bytes.starts(with: InvisibleCharacters.byteOrderMark) ? Array(bytes.dropFirst(InvisibleCharacters.byteOrderMark.count)) : bytes
+    return bytes.starts(with: InvisibleCharacters.byteOrderMark)
+      ? Array(bytes.dropFirst(InvisibleCharacters.byteOrderMark.count)) : bytes
   }
 }
 

@@ -68,7 +68,8 @@ package final class OpenFile: Sendable {
     var (lines, offset) = (0, Int64(0))
     while offset < end {
       let part = unsafe UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(Int(end - offset)))
-      guard let count = try? unsafe SystemCalls.read(number, at: offset, into: part), count > 0 else {
+      guard let count = try? unsafe SystemCalls.read(number, at: offset, into: part), count > 0
+      else {
         return nil
       }
       lines += unsafe ByteSearch.count(0x0A, in: UnsafeRawBufferPointer(rebasing: part[..<count]))
@@ -189,7 +190,9 @@ package final class TemporaryFile: Sendable {
   func write(_ bytes: [UInt8]) throws(SystemError) { try SystemCalls.write(number, bytes) }
 
   /// Copies the bytes from offset `start` onwards into a new temporary file.
-  package func copy(from start: Int64, in directories: [String]) throws(SystemError) -> TemporaryFile {
+  package func copy(from start: Int64, in directories: [String]) throws(SystemError)
+    -> TemporaryFile
+  {
     let copy = try TemporaryFile(in: directories)
     for offset in stride(from: start, to: size, by: 1 << 20) {
       try copy.write(SystemCalls.bytes(number, at: offset, count: 1 << 20))

@@ -55,7 +55,9 @@ extension PatternSet {
 
 extension PatternDefinition {
   /// Encodes or decodes the parts of the definition that matching needs.
-  fileprivate mutating func code(_ tables: inout PatternTables, through text: inout PatternTableCoder) {
+  fileprivate mutating func code(
+    _ tables: inout PatternTables, through text: inout PatternTableCoder
+  ) {
     text.code(&id)
     text.code(&english)
     text.code(&chinese)
@@ -94,7 +96,9 @@ extension PatternDefinition {
   }
 
   /// Writes or reads the pattern's location, source and sample lines.
-  fileprivate mutating func codeDetails(_ fileNames: [String], through text: inout PatternTableCoder) {
+  fileprivate mutating func codeDetails(
+    _ fileNames: [String], through text: inout PatternTableCoder
+  ) {
     var fileIndex = text.isReading ? -1 : fileNames.firstIndex(of: file) ?? -1
     text.code(&fileIndex)
     if fileNames.indices.contains(fileIndex) { file = fileNames[fileIndex] }

@@ -35,7 +35,8 @@ struct PatternLiterals {
     var places: [[UInt8]: PatternDispatchTable.LiteralRange] = [:]
     func store(_ literal: [UInt8]) -> PatternDispatchTable.LiteralRange {
       if let place = places[literal] { return place }
-      let place = PatternDispatchTable.LiteralRange(start: Int32(bytes.count), count: Int32(literal.count))
+      let place = PatternDispatchTable.LiteralRange(
+        start: Int32(bytes.count), count: Int32(literal.count))
       bytes += literal
       places[literal] = place
       return place
@@ -43,7 +44,8 @@ struct PatternLiterals {
     func add(_ prefix: [UInt8], _ runs: [[UInt8]], from: Int = 0) {
       let inner = runs.max { $0.count < $1.count } ?? []
       candidates.append(
-        PatternDispatchTable.Candidate(prefix: store(prefix), inner: store(inner), innerFrom: Int32(from)))
+        PatternDispatchTable.Candidate(
+          prefix: store(prefix), inner: store(inner), innerFrom: Int32(from)))
     }
     let prefixes = shape.prefixes
     guard prefixes.allSatisfy({ $0.count >= PatternDispatchTable.shortestKey }) else {

@@ -157,7 +157,9 @@ extension ErrorDefinition.ErrorTexts {
   }
 
   fileprivate mutating func code(through text: inout PatternTableCoder) {
-    text.code(optional: &clusterRemedy, of: ErrorDefinition.BilingualText()) { $1.code(through: &$0) }
+    text.code(optional: &clusterRemedy, of: ErrorDefinition.BilingualText()) {
+      $1.code(through: &$0)
+    }
     text.code(optional: &lastResort, of: LastResortRemedy()) { $1.code(through: &$0) }
     title.code(through: &text)
     cause.code(through: &text)

@@ -79,7 +79,8 @@ struct PatternFileReader {
       else {
         throw file.failure(PatternWords.misplacedTrouble, at: trouble)
       }
-      pattern.declaredError = try errorDefinition(trouble, fields: ParsedRegex(source).groups.map(\.name))
+      pattern.declaredError = try errorDefinition(
+        trouble, fields: ParsedRegex(source).groups.map(\.name))
     } else if pattern.isReason {
       throw file.missing("trouble", in: node)
     }
@@ -111,7 +112,9 @@ struct PatternFileReader {
     return (.expression(expression), match.place)
   }
 
-  private func constants(_ node: YamlNode) throws(YamlFileError) -> [PatternDefinition.EventConstant] {
+  private func constants(_ node: YamlNode) throws(YamlFileError) -> [PatternDefinition
+    .EventConstant]
+  {
     try file.entries(of: node).map { entry throws(YamlFileError) in
       try file.check(entry.key, isOf: vocabulary.constants, PatternWords.constant, at: entry)
       return PatternDefinition.EventConstant(name: entry.key, value: try number(entry.value))
@@ -215,7 +218,8 @@ extension PatternFileReader {
   ]
 
   /// Parses the `trouble` key of a pattern that captures `fields`.
-  func errorDefinition(_ node: YamlNode, fields: [String]) throws(YamlFileError) -> ErrorDefinition {
+  func errorDefinition(_ node: YamlNode, fields: [String]) throws(YamlFileError) -> ErrorDefinition
+  {
     try file.check(keysOf: node, Self.troubleKeys)
     let severities = ErrorDefinition.Severity.allCases.map { "\($0)" }
     let severity = try name(file.value("severity", in: node), of: severities, PatternWords.severity)
@@ -244,7 +248,9 @@ extension PatternFileReader {
       let names = ErrorDefinition.SuppressionCondition.allCases.map(\.rawValue)
       for item in try file.items(of: unless) {
         let name = try name(item, of: names, PatternWords.condition)
-        if let excuse = ErrorDefinition.SuppressionCondition(rawValue: name) { fault.suppressionConditions.append(excuse) }
+        if let excuse = ErrorDefinition.SuppressionCondition(rawValue: name) {
+          fault.suppressionConditions.append(excuse)
+        }
       }
     }
     if let lasting = node["lasting"] { fault.needsRestart = try boolean(lasting) }

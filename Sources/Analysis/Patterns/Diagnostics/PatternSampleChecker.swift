@@ -29,8 +29,9 @@ package struct PatternSampleChecker: ~Copyable {
     }
   }
 
-  private mutating func report(_ pattern: PatternDefinition, _ place: YamlPosition, _ words: Bilingual)
-  {
+  private mutating func report(
+    _ pattern: PatternDefinition, _ place: YamlPosition, _ words: Bilingual
+  ) {
     errors.append(pattern.failure(words, at: place))
   }
 
@@ -40,7 +41,9 @@ package struct PatternSampleChecker: ~Copyable {
       samples += 1
       check(sample, of: pattern, index)
     }
-    if isThorough, case .expression(let source) = pattern.shape { checkExpression(source, index, pattern) }
+    if isThorough, case .expression(let source) = pattern.shape {
+      checkExpression(source, index, pattern)
+    }
     for refusal in pattern.refuses where matches(index, pattern, Array(refusal.line.utf8)) {
       report(pattern, refusal.place, PatternWords.notRefused)
     }

@@ -32,7 +32,9 @@ package struct SimilarPatternFinder: ~Copyable {
   ///
   /// For HTTP requests use `requests`.
   /// - Complexity: O(patterns × words), plus partial matches for the best candidates
-  package mutating func nearest(to message: Span<UInt8>, among wanted: [PatternIndex]) -> [NearMatch] {
+  package mutating func nearest(to message: Span<UInt8>, among wanted: [PatternIndex])
+    -> [NearMatch]
+  {
     let words = SimilarPatternFinder.words(message)
     guard !words.isEmpty else { return [] }
     var found: [(pattern: PatternIndex, likeness: Double, shared: Double)] = []

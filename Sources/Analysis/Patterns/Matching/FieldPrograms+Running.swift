@@ -127,12 +127,15 @@ extension FieldPrograms {
 
   /// Whether the rest of the step's literal matches, given that its first eight bytes occur at `at`.
   @inline(__always)
-  private func matchesLiteralTail(_ step: UnsafePointer<Step>, _ count: Int, _ at: UnsafeRawPointer) -> Bool {
+  private func matchesLiteralTail(_ step: UnsafePointer<Step>, _ count: Int, _ at: UnsafeRawPointer)
+    -> Bool
+  {
     unsafe bytes.withUnsafeBytes { known in
       guard let known = known.baseAddress else { return false }
       let literal = unsafe known + Int(step.pointee.start)
       if count <= 16 {
-        return unsafe PackedBytes.whole(literal, at: count &- 8) == PackedBytes.whole(at, at: count &- 8)
+        return unsafe PackedBytes.whole(literal, at: count &- 8)
+          == PackedBytes.whole(at, at: count &- 8)
       }
       // Compare the last sixteen bytes first: they often cover the whole remainder.
       if unsafe !ByteSearch.same16(literal + (count &- 16), at + (count &- 16)) { return false }

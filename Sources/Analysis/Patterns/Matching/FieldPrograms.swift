@@ -135,7 +135,9 @@ struct FieldProgram {
   }
 
   private func isInBounds(_ step: Step, at index: Int) -> Bool {
-    guard isInBounds(step.start, step.count), step.group < FieldPrograms.groupCapacity else { return false }
+    guard isInBounds(step.start, step.count), step.group < FieldPrograms.groupCapacity else {
+      return false
+    }
     return switch step.opcode {
     // A byte set occupies four words starting at index `a`.
     case .run: step.a >= 0 && Int(step.a) + 4 <= sets.count
@@ -198,7 +200,9 @@ struct FieldProgram {
   }
 
   /// Returns the minimum digit count if `parts` start with a signed integer (`-?\d…`), otherwise nil.
-  private static func minDigitsOfSignedNumber(_ parts: ArraySlice<BacktrackFreeRegex.Part>) -> UInt8? {
+  private static func minDigitsOfSignedNumber(_ parts: ArraySlice<BacktrackFreeRegex.Part>)
+    -> UInt8?
+  {
     guard parts.count >= 2, case .optional(let sign) = parts[parts.startIndex], sign.count == 1,
       case .literal(let text) = sign[0], text == [UInt8(ascii: "-")],
       case .run(let set, let least, _) = parts[parts.startIndex + 1], set == .digits

@@ -63,7 +63,9 @@ package struct LogKindDetector: Sendable {
     }
   }
 
-  private mutating func examine( record: Record, in buffer: Span<UInt8>, matcher: inout PatternMatcher) {
+  private mutating func examine(
+    record: Record, in buffer: Span<UInt8>, matcher: inout PatternMatcher
+  ) {
     records += 1
     // A custom date format can have a zone too, but only an access line's message spans the whole record.
     if record.zoneMinutes != Record.noZone, record.message.start == record.bytes.start {
@@ -92,7 +94,8 @@ package struct LogKindDetector: Sendable {
       || mayBeFault && isAsked
       || (mayBeFault || isAsked) && matcher.reason(in: record.bytes, of: buffer) != nil
     // Spring and Tomcat log the same messages in servers and applications.
-    if LogKindDetector.namesForeignLogger(buffer.extracting(Int(columns.start)..<Int(columns.end))) {
+    if LogKindDetector.namesForeignLogger(buffer.extracting(Int(columns.start)..<Int(columns.end)))
+    {
       hasOtherLoggers = true
       if isAsked, SyntheticTime.isTimeOfDay(record.timestamp) || Self.namesOwnBean(record, buffer) {
         isUnlikeServer = true
@@ -104,7 +107,8 @@ package struct LogKindDetector: Sendable {
     let leader = leaders.best
     let likely = leader.points > 0 ? leader.kind : provisional
     if vote(for: likely, record, buffer, &matcher) { return }
-    for kind in LogKindDetector.patternBasedKinds where kind != likely && !(isFromServer && kind == .client) {
+    for kind in LogKindDetector.patternBasedKinds
+    where kind != likely && !(isFromServer && kind == .client) {
       _ = vote(for: kind, record, buffer, &matcher)
     }
   }
@@ -126,8 +130,11 @@ package struct LogKindDetector: Sendable {
     }
     let key = UInt64(kind.rawValue) << 32 | UInt64(UInt32(bitPattern: hit.rawValue))
     guard seen.insert(key).inserted else { return true }
-    points[Int(kind.rawValue)] += LogKindDetector.uniquePatternScore / max(1, matcher.set[hit].logs.count)
-    if !hasServerLine, !matcher.set[hit].logs.contains(.client), record.timestamp != Record.noTimestamp {
+    points[Int(kind.rawValue)] +=
+      LogKindDetector.uniquePatternScore / max(1, matcher.set[hit].logs.count)
+    if !hasServerLine, !matcher.set[hit].logs.contains(.client),
+      record.timestamp != Record.noTimestamp
+    {
       let columns = (Int(record.columns.start)..<Int(record.columns.end)).map { buffer[$0] }
       hasServerLine =
         matcher.set[hit].event != nil || LogKindDetector.serverPrefix.match(columns[...]) != nil
@@ -150,8 +157,11 @@ package struct LogKindDetector: Sendable {
   /// Returns the kind of program that wrote a record.
   ///
   /// The first line takes precedence, because users paste an application's stack trace after a server's line.
-  private static func program(of record: Record, _ buffer: Span<UInt8>) -> ErrorHeuristics.ProgramKind {
-    let range = (Int(record.bytes.start)..<Int(record.bytes.end)).prefix(ErrorHeuristics.longestTrace)
+  private static func program(of record: Record, _ buffer: Span<UInt8>)
+    -> ErrorHeuristics.ProgramKind
+  {
+    let range = (Int(record.bytes.start)..<Int(record.bytes.end)).prefix(
+      ErrorHeuristics.longestTrace)
     let text = range.map { buffer[$0] }
     // Only servers use the raft port.
     let programs = [text.prefix { $0 != 10 }, text[...]].map { part in
@@ -186,7 +196,8 @@ package struct LogKindDetector: Sendable {
     let head = buffer.extracting(Int(record.bytes.start)..<end)
     // A column for the logger, which servers do not write: `c.a.n.c.r.client`, `com.alibaba.nacos.client.naming`.
     let columns = buffer.extracting(Int(record.columns.start)..<Int(record.columns.end))
-    if ByteSearch.find("a.n.c", in: columns) != nil || ByteSearch.find("alibaba.nacos.c", in: columns) != nil,
+    if ByteSearch.find("a.n.c", in: columns) != nil
+      || ByteSearch.find("alibaba.nacos.c", in: columns) != nil,
       ByteSearch.find("lient", in: columns) != nil
     {
       return true
@@ -202,7 +213,8 @@ package struct LogKindDetector: Sendable {
     guard columns.count > stamp,
       ByteSearch.find(0x2E, in: columns, from: stamp) != nil
     else { return false }
-    return ByteSearch.find("a.n.", in: columns) == nil && ByteSearch.find("alibaba.nacos", in: columns) == nil
+    return ByteSearch.find("a.n.", in: columns) == nil
+      && ByteSearch.find("alibaba.nacos", in: columns) == nil
   }
 
   /// The detected log kind, or nil while more records are needed.
@@ -262,7 +274,6 @@ package struct LogKindDetector: Sendable {
     return (best, second)
   }
 }
-
 
 extension Record {
   /// The range of the columns before the message, such as timestamp, level and logger.

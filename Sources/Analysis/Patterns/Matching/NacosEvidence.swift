@@ -11,7 +11,8 @@ package enum NacosEvidence {
 
   /// Whether `reason` may explain `record`, whose message matched `pattern`.
   package static func supports(
-    _ reason: ErrorDefinition, for record: Record, matching pattern: PatternDefinition?, from source: Source,
+    _ reason: ErrorDefinition, for record: Record, matching pattern: PatternDefinition?,
+    from source: Source,
     in buffer: Span<UInt8>
   ) -> Bool {
     guard source != .server,
@@ -20,8 +21,9 @@ package enum NacosEvidence {
       })
     else { return true }
     // Only Nacos and its clients write lines about connections between them.
-    if pattern?.declaredError?.suppressionConditions.contains(where: { $0 == .reconnected || $0 == .disturbed }) == true
-    {
+    if pattern?.declaredError?.suppressionConditions.contains(where: {
+      $0 == .reconnected || $0 == .disturbed
+    }) == true {
       return true
     }
     let text = bytes(Int(record.bytes.start)..<Int(record.bytes.end), of: buffer)

@@ -41,7 +41,7 @@ struct PatternDispatchTable: Equatable, Sendable {
   }
 
   /// The prefix lengths to look up for one log kind, and the range of its patterns that have no literal prefix.
-  struct LogIndex: Equatable, Sendable {
+  struct LogKindDispatchInfo: Equatable, Sendable {
     /// A bit set in which bit n means that a pattern of this log is indexed by its first n bytes.
     var lengths: UInt16 = 0
     var first: Int32 = 0
@@ -58,7 +58,7 @@ struct PatternDispatchTable: Equatable, Sendable {
   var slots: [Slot] = []
   var mask = 0
   /// The entry for each log kind, indexed by `LogKind.rawValue`.
-  var logs: [LogIndex] = []
+  var logs: [LogKindDispatchInfo] = []
 
   static func hash(_ key: UInt64, _ tag: UInt16) -> Int {
     let mixed = (key ^ UInt64(tag) &* 0x9E37_79B9_7F4A_7C15) &* 0xFF51_AFD7_ED55_8CCD
@@ -85,7 +85,7 @@ extension PatternDispatchTable {
   /// Builds the table from each pattern's literals and the logs in which the pattern occurs.
   init(_ patterns: [(literals: PatternLiterals, logs: [LogKind])]) {
     self.init()
-    logs = Array(repeating: LogIndex(), count: 256)
+    logs = Array(repeating: LogKindDispatchInfo(), count: 256)
     // Keep the load factor at most 80 %, even if all candidates have different keys.
     let count = patterns.reduce(0) { $0 + $1.literals.candidates.count * $1.logs.count }
     var size = 64
@@ -104,7 +104,8 @@ extension PatternDispatchTable {
         candidate.inner.start += base
         let afterKey = max(0, Int(candidate.prefix.count) - PatternDispatchTable.longestKey)
         candidate.word = PackedBytes.word(
-          in: arena, at: Int(candidate.prefix.start) + PatternDispatchTable.longestKey, count: afterKey)
+          in: arena, at: Int(candidate.prefix.start) + PatternDispatchTable.longestKey,
+          count: afterKey)
         candidate.mask = PackedBytes.mask(afterKey)
         for log in own.logs {
           let list = claimSlot(of: candidate.prefix, in: log)

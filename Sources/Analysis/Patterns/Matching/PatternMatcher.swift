@@ -28,13 +28,13 @@ public struct PatternMatcher: ~Copyable {
   /// The compiled expression of each pattern, or nil until this worker first needs it.
   ///
   /// Unmanaged, because a retain per record would be shared by all workers; `set` owns them.
-  private var compiled: [Unmanaged<LazyPattern.Compiled>?]
+  private var compiled: [Unmanaged<LazyCompiledRegex.Compiled>?]
   /// For each pattern, whether PCRE2 failed to compile it; such patterns are not retried.
   private var broken: [Bool]
   /// Caches the reason pattern and matching line of recent records, because errors often repeat byte for byte.
   var reasons = RecordCache<(reason: PatternIndex, line: Range<Int>)?>()
   /// Case-insensitive compilations of reason patterns, by pattern index.
-  private var caseless: [Int: LazyPattern.Compiled] = [:]
+  private var caseless: [Int: LazyCompiledRegex.Compiled] = [:]
 
   /// Creates a matcher for `set`; if `programs` is false, all expressions run in PCRE2, the reference engine.
   package init(_ set: PatternSet, programs: Bool = true) {
@@ -97,14 +97,19 @@ public struct PatternMatcher: ~Copyable {
   @inline(__always)
   private mutating func candidates(_ key: UInt64, _ behind: UInt64, _ kind: LogKind) -> Range<Int>?
   {
-    let place = Int(truncatingIfNeeded: PackedBytes.mix(key, behind)) & (PatternMatcher.candidateCacheSize &- 1)
+    let place =
+      Int(truncatingIfNeeded: PackedBytes.mix(key, behind))
+      & (PatternMatcher.candidateCacheSize &- 1)
     if candidateCache[place].key == key, candidateCache[place].afterKey == behind,
       candidateCache[place].kind == kind.index
     {
       // The bounds were valid when they were cached.
-      return unsafe Range(uncheckedBounds: (Int(candidateCache[place].first), Int(candidateCache[place].end)))
+      return unsafe Range(
+        uncheckedBounds: (Int(candidateCache[place].first), Int(candidateCache[place].end)))
     }
-    guard let slot = dispatch.slot(key, PatternDispatchTable.tag(kind, PatternDispatchTable.longestKey)),
+    guard
+      let slot = dispatch.slot(
+        key, PatternDispatchTable.tag(kind, PatternDispatchTable.longestKey)),
       slot.first >= 0, Int(slot.first) &+ Int(slot.count) <= dispatch.candidates.count
     else { return nil }
     let end = Int(slot.first) &+ Int(slot.count)
@@ -163,7 +168,8 @@ public struct PatternMatcher: ~Copyable {
     var length = min(PatternDispatchTable.longestKey, to &- from)
     while length >= PatternDispatchTable.shortestKey {
       if log.lengths & (1 &<< UInt16(truncatingIfNeeded: length)) != 0,
-        let slot = dispatch.slot(word & PackedBytes.mask(length), PatternDispatchTable.tag(kind, length)),
+        let slot = dispatch.slot(
+          word & PackedBytes.mask(length), PatternDispatchTable.tag(kind, length)),
         let hit = unsafe first(of: Int(slot.first), Int(slot.count), raw, from: from, to: to)
       {
         return hit
@@ -204,7 +210,8 @@ public struct PatternMatcher: ~Copyable {
     guard Int(prefix.count) <= to &- from, let base = raw.baseAddress else { return false }
     return unsafe dispatch.arena.withUnsafeBytes { arena in
       guard let literals = arena.baseAddress else { return prefix.count == 0 && inner.count == 0 }
-      return unsafe PackedBytes.equal(literals + Int(prefix.start), base + from, count: Int(prefix.count))
+      return unsafe PackedBytes.equal(
+        literals + Int(prefix.start), base + from, count: Int(prefix.count))
         && (inner.count == 0
           || ByteSearch.holds(
             literals + Int(inner.start), count: Int(inner.count), in: base,
@@ -259,7 +266,7 @@ public struct PatternMatcher: ~Copyable {
   private mutating func expression(_ pattern: Int, _ anyCase: Bool) -> Unmanaged<LineExpression>? {
     if anyCase {
       let source = "(?i)" + set.expressions[pattern].source
-      if caseless[pattern] == nil { caseless[pattern] = try? LazyPattern(source).compiled() }
+      if caseless[pattern] == nil { caseless[pattern] = try? LazyCompiledRegex(source).compiled() }
       guard let ready = caseless[pattern] else { return nil }
       return unsafe Unmanaged.passUnretained(ready)
     }
@@ -397,7 +404,7 @@ extension PatternMatcher {
 /// A regular expression that is compiled on first use and shared by all workers.
 ///
 /// Compiling 600 patterns up front takes 24–37 ms.
-final class LazyPattern: Sendable {
+final class LazyCompiledRegex: Sendable {
   typealias Compiled = LineExpression
 
   let source: String

@@ -59,7 +59,8 @@ final class ReasonKeywordIndex: Sendable {
       }
     }
     (self.words, bytes, self.buckets, self.wordless) = (words, all, buckets, wordless)
-    stackFrameReasons = Set(expressions.indices.filter { expressions[$0].source.hasPrefix(#"^.*\bat "#) })
+    stackFrameReasons = Set(
+      expressions.indices.filter { expressions[$0].source.hasPrefix(#"^.*\bat "#) })
   }
 
   func matchesStackFrames(_ reason: Int) -> Bool { stackFrameReasons.contains(reason) }

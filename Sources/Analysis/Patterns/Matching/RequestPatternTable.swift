@@ -22,7 +22,8 @@ package struct RequestPatternTable: Sendable {
     let known: Method? =
       method == "*" ? nil : text.withUTF8 { unsafe Self.method(Span(_unsafeElements: $0)) }
     if path.hasSuffix("*") {
-      wildcardRoutes.append(WildcardRoute(method: known, head: Array(path.utf8.dropLast()), pattern: pattern))
+      wildcardRoutes.append(
+        WildcardRoute(method: known, head: Array(path.utf8.dropLast()), pattern: pattern))
       wildcardRoutes.sort { $0.head.count > $1.head.count }
       return
     }

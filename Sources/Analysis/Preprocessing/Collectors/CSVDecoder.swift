@@ -47,7 +47,9 @@ struct CSVDecoder {
       isAfterQuote = false
       if byte == 0x22, wasQuote {
         cells[cells.count - 1].append(byte)
-      } else if byte == 0x22, !isQuoted, [[], InvisibleCharacters.byteOrderMark].contains(cells[cells.count - 1]) {
+      } else if byte == 0x22, !isQuoted,
+        [[], InvisibleCharacters.byteOrderMark].contains(cells[cells.count - 1])
+      {
         (cells[cells.count - 1], isQuoted) = ([], true)
       } else if byte == 0x22 {
         isAfterQuote = true
@@ -78,7 +80,9 @@ struct CSVDecoder {
       out += [0x7B] + members.joined(separator: [0x2C]) + [0x7D]
     } else {
       let titles = cells.map {
-        String(decoding: $0.dropFirst($0.starts(with: InvisibleCharacters.byteOrderMark) ? 3 : 0), as: UTF8.self)
+        String(
+          decoding: $0.dropFirst($0.starts(with: InvisibleCharacters.byteOrderMark) ? 3 : 0),
+          as: UTF8.self)
       }
       names = JSONLogLine.memberNames(ofColumns: titles).map { Array($0.utf8) }
     }

@@ -140,7 +140,8 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
     guard let collected = JSONLogLine(line) else { return false }
     return collected.isWhole
       || !collected.level.isEmpty
-        && CollectorFormat.timestamp.parsePrefix(of: collected.date[...])?.text == collected.date.endIndex
+        && CollectorFormat.timestamp.parsePrefix(of: collected.date[...])?.text
+          == collected.date.endIndex
   }
 
   /// Detects the outermost wrapper from one line, returning `unclear` if another line is needed.
@@ -156,14 +157,17 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
       return .wrapped(.desktop)
     }
     // Most logs end here. Collectors write a `T` between date and time.
-    if LogLineKind.hasTimestamp(line), line.dropFirst(10).first != UInt8(ascii: "T") { return .plain }
-    for kind in [CollectorFormat.kubectl, .journal, .cri, .syslog, .loki] where kind.parsePrefix(of: line) != nil
-    {
+    if LogLineKind.hasTimestamp(line), line.dropFirst(10).first != UInt8(ascii: "T") {
+      return .plain
+    }
+    for kind in [CollectorFormat.kubectl, .journal, .cri, .syslog, .loki]
+    where kind.parsePrefix(of: line) != nil {
       return .wrapped(kind)
     }
     if let stamp = CollectorFormat.timestamp.parsePrefix(of: line) {
       let rest = line[JSONScan.skipWhitespace(line, from: stamp.text)...]
-      if LogLineKind.hasTimestamp(rest) || CollectorFormat(around: rest, layers: layers - 1) != nil {
+      if LogLineKind.hasTimestamp(rest) || CollectorFormat(around: rest, layers: layers - 1) != nil
+      {
         return .wrapped(.timestamp)
       }
       // In a logback layout, a level, thread or process id follows the timestamp.
@@ -182,7 +186,9 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
         return .wrapped(.compose)
       }
     }
-    if let piece = CollectorFormat.pdsh.parsePrefix(of: line), LogLineKind(line[piece.text...]) != .nothing {
+    if let piece = CollectorFormat.pdsh.parsePrefix(of: line),
+      LogLineKind(line[piece.text...]) != .nothing
+    {
       return .wrapped(.pdsh)
     }
     for kind in [CollectorFormat.stern, .sternOfAll] {
@@ -223,7 +229,9 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
   }
 
   /// Returns all wrappers around `line`, starting with `outer`.
-  private static func layers(around line: ArraySlice<UInt8>, _ outer: CollectorFormat) -> [CollectorFormat] {
+  private static func layers(around line: ArraySlice<UInt8>, _ outer: CollectorFormat)
+    -> [CollectorFormat]
+  {
     var layers = [outer]
     var line = Array(line)
     while layers.count < maxLayers, let last = layers.last {

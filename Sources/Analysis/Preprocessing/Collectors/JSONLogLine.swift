@@ -88,10 +88,13 @@ package struct JSONLogLine: Sendable {
   /// - Complexity: O(`object.count`)
   package init?(_ object: ArraySlice<UInt8>) {
     let object = JSONLogLine.bare(object)
-    guard object.first == UInt8(ascii: "{"), parseFields(object, name: "", depth: 0), ranks.message < .max
+    guard object.first == UInt8(ascii: "{"), parseFields(object, name: "", depth: 0),
+      ranks.message < .max
     else { return nil }
     // A Spring error response is not a log line, and its status and path must not be dropped.
-    if level.isEmpty, ByteSearch.find(#","error":""#, in: object.span) != nil, !isWhole { return nil }
+    if level.isEmpty, ByteSearch.find(#","error":""#, in: object.span) != nil, !isWhole {
+      return nil
+    }
   }
 
   /// Strips a leading record separator (RFC 7464) or the `data: ` prefix of server-sent events.

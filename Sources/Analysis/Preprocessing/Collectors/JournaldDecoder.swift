@@ -58,9 +58,12 @@ package struct JournaldDecoder: Sendable {
     pending += bytes
     var out: [UInt8] = []
     var at = 0
-    while at < pending.count, let end = pending[at...].firstIndex(of: 0x0A) ?? (isLast ? pending.count : nil)
+    while at < pending.count,
+      let end = pending[at...].firstIndex(of: 0x0A) ?? (isLast ? pending.count : nil)
     {
-      guard let next = parseLine(pending[at..<end], next: end + 1, isLast: isLast, &out) else { break }
+      guard let next = parseLine(pending[at..<end], next: end + 1, isLast: isLast, &out) else {
+        break
+      }
       at = next
     }
     pending.removeFirst(min(at, pending.count))
@@ -103,7 +106,9 @@ package struct JournaldDecoder: Sendable {
       return behind
     }
     guard pending.count >= behind + 8 else { return isLast ? pending.count : nil }
-    let length = pending[behind..<(behind + 8)].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+    let length = pending[behind..<(behind + 8)].reversed().reduce(UInt64(0)) {
+      $0 << 8 | UInt64($1)
+    }
     // An implausible length means that this line is not a field, so skip it.
     guard length <= UInt64(JournaldDecoder.longest) else { return behind }
     let end = behind + 8 + Int(length)

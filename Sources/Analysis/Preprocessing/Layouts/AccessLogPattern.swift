@@ -48,13 +48,17 @@ struct AccessLogPattern {
   private func check(_ isZoned: Bool) throws(LayoutPatternError) {
     guard let stampByte else { throw LayoutPatternError(LayoutWords.noStamp, byte: 0) }
     guard columns.hasDate else { throw LayoutPatternError(LayoutWords.noDay, byte: stampByte) }
-    guard columns.hasTime else { throw LayoutPatternError(LayoutWords.noTimeOfDay, byte: stampByte) }
+    guard columns.hasTime else {
+      throw LayoutPatternError(LayoutWords.noTimeOfDay, byte: stampByte)
+    }
     guard columns.contains(.offset) || isZoned else {
       throw LayoutPatternError(LayoutWords.noZone, byte: stampByte)
     }
     let hasRequest =
       columns.contains(.request) || (columns.contains(.method) && columns.contains(.path))
-    guard hasRequest else { throw LayoutPatternError(LayoutWords.missing(word: "%r"), byte: text.count) }
+    guard hasRequest else {
+      throw LayoutPatternError(LayoutWords.missing(word: "%r"), byte: text.count)
+    }
     guard columns.contains(.status) else {
       throw LayoutPatternError(LayoutWords.missing(word: "%s"), byte: text.count)
     }
@@ -99,12 +103,14 @@ struct AccessLogPattern {
     case ("a", _), ("p", _): columns.add(AccessLogPattern.word)
     case ("i", _), ("o", _), ("c", _), ("r", _), ("s", _), ("L", _), ("T", _), ("D", _):
       columns.add(AccessLogPattern.any)
-    default: throw LayoutPatternError(LayoutWords.unknownWord("{\(name)}\(code)", nearest: nil), byte: at)
+    default:
+      throw LayoutPatternError(LayoutWords.unknownWord("{\(name)}\(code)", nearest: nil), byte: at)
     }
   }
 
   /// Adds `%t`, `%{FORMAT}t` or `%{msec}t`; the format begins at `begin`.
-  private mutating func add(stamp format: String, _ at: Int, begin: Int) throws(LayoutPatternError) {
+  private mutating func add(stamp format: String, _ at: Int, begin: Int) throws(LayoutPatternError)
+  {
     let named = ["": "'['dd/MMM/yyyy:HH:mm:ss Z']'", "sec": "UNIX", "msec": "UNIX_MILLIS"]
     try columns.add(date: named[format] ?? format, at: begin)
     stampByte = stampByte ?? at

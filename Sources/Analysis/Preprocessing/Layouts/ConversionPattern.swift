@@ -1,12 +1,12 @@
 /// Parses a logback or log4j2 conversion pattern.
 struct ConversionPattern {
   private var text: [UInt8]
-  private let zoneOf: (String) -> LayoutZone?
+  private let zoneOf: (String) -> LayoutTimeZone?
   private var at = 0
   private(set) var columns = LayoutRegexBuilder()
   private(set) var hasColours = false
   /// The time zone given in the second option of `%d`.
-  private(set) var zone: LayoutZone?
+  private(set) var zone: LayoutTimeZone?
   /// Whether parsing has passed the pattern's first newline.
   private var isOver = false
   private var hasMessage = false
@@ -17,7 +17,8 @@ struct ConversionPattern {
 
   /// Parses `pattern`, looking up time zone names with `zoneOf`.
   /// - Throws: The first error in the pattern.
-  init(_ pattern: String, zoneOf: @escaping (String) -> LayoutZone?) throws(LayoutPatternError) {
+  init(_ pattern: String, zoneOf: @escaping (String) -> LayoutTimeZone?) throws(LayoutPatternError)
+  {
     text = Array(pattern.utf8)
     self.zoneOf = zoneOf
     guard text.count <= ConversionPattern.longest else {
@@ -32,8 +33,12 @@ struct ConversionPattern {
     if columns.contains(.day), !columns.hasDate {
       throw LayoutPatternError(LayoutWords.noYearOrMonth, byte: stampByte)
     }
-    guard hasMessage else { throw LayoutPatternError(LayoutWords.missing(word: "%msg"), byte: text.count) }
-    guard columns.hasTime else { throw LayoutPatternError(LayoutWords.noTimeOfDay, byte: stampByte) }
+    guard hasMessage else {
+      throw LayoutPatternError(LayoutWords.missing(word: "%msg"), byte: text.count)
+    }
+    guard columns.hasTime else {
+      throw LayoutPatternError(LayoutWords.noTimeOfDay, byte: stampByte)
+    }
     let hasLevel = columns.groups.contains { if case .level = $0 { true } else { false } }
     guard columns.hasDate || hasLevel else {
       throw LayoutPatternError(LayoutWords.timeWithoutLevel, byte: stampByte)
@@ -140,7 +145,9 @@ struct ConversionPattern {
     _ cut: (most: Int?, isAtEnd: Bool), _ from: Int
   ) throws(LayoutPatternError) {
     if isOver {
-      if case .message = word, !hasMessage { throw LayoutPatternError(LayoutWords.secondLine, byte: from) }
+      if case .message = word, !hasMessage {
+        throw LayoutPatternError(LayoutWords.secondLine, byte: from)
+      }
       return
     }
     switch word {
@@ -150,7 +157,8 @@ struct ConversionPattern {
       try addDate(options, from)
     case .level:
       if hasMessage { throw LayoutPatternError(LayoutWords.levelBehindMessage, byte: from) }
-      columns.add(LevelSpellings.spellings(options.map(\.text), maxLength: cut.most, cutsEnd: cut.isAtEnd))
+      columns.add(
+        LevelSpellings.spellings(options.map(\.text), maxLength: cut.most, cutsEnd: cut.isAtEnd))
     case .message where hasMessage: columns.add(".*?")
     case .message:
       columns.add(.message, ".*")
@@ -198,7 +206,9 @@ struct ConversionPattern {
     }
     at += 1
     try read(until: UInt8(ascii: sign == "(" ? ")" : "}"))
-    guard at < text.count else { throw LayoutPatternError(LayoutWords.unclosed(sign: sign), byte: open) }
+    guard at < text.count else {
+      throw LayoutPatternError(LayoutWords.unclosed(sign: sign), byte: open)
+    }
     at += 1
   }
 

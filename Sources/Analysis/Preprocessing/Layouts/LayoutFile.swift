@@ -24,7 +24,7 @@ package struct LayoutFile: Sendable {
   /// Parses a layout file; `zoneOf` looks up a time zone, and `zones` lists the names for suggestions.
   /// - Throws: The first error in the file.
   package init(
-    name: String, text: String, zoneOf: @escaping (String) -> LayoutZone?,
+    name: String, text: String, zoneOf: @escaping (String) -> LayoutTimeZone?,
     zones: () -> [String] = { [] }
   ) throws(YamlFileError) {
     file = try YamlFile(name: name, text: text)
@@ -51,20 +51,21 @@ package struct LayoutFile: Sendable {
   // MARK: reading
 
   private func entry(
-    _ node: YamlNode, _ zoneOf: @escaping (String) -> LayoutZone?, _ zones: () -> [String]
+    _ node: YamlNode, _ zoneOf: @escaping (String) -> LayoutTimeZone?, _ zones: () -> [String]
   ) throws(YamlFileError) -> Entry {
     try file.check(keysOf: node, ["files", "pattern", "access", "zone"])
     let named = try file.value("files", in: node)
     var files: [LineExpression] = []
     for item in named.items ?? [named] { files.append(try glob(item)) }
     if files.isEmpty { throw file.failure(YamlWords.noName, at: named) }
-    var zone: LayoutZone?
+    var zone: LayoutTimeZone?
     if let word = node["zone"] {
       let name = try file.text(word)
       zone = zoneOf(name)
       if zone == nil {
         let nearest = SpellingSuggestion.name(to: name, in: zones())
-        throw file.failure(SpellingSuggestion.text(LayoutWords.unknownZone(name: name), nearest), at: word)
+        throw file.failure(
+          SpellingSuggestion.text(LayoutWords.unknownZone(name: name), nearest), at: word)
       }
     }
     return Entry(line: node.line, format: try format(node, zone, zoneOf), files: files)
@@ -84,7 +85,7 @@ package struct LayoutFile: Sendable {
   }
 
   private func format(
-    _ node: YamlNode, _ zone: LayoutZone?, _ zoneOf: @escaping (String) -> LayoutZone?
+    _ node: YamlNode, _ zone: LayoutTimeZone?, _ zoneOf: @escaping (String) -> LayoutTimeZone?
   ) throws(YamlFileError) -> LineFormat {
     let access = node["access"]
     if let access, node["pattern"] != nil { throw file.failure(LayoutWords.twoKinds, at: access) }

@@ -187,7 +187,7 @@ struct LineTimestamp {
   /// Builds a timestamp from captured columns, or returns nil if it is invalid.
   ///
   /// `given` applies to lines without a time zone. Epoch values are converted to that zone, or to UTC if it is nil.
-  init?(_ found: CapturedColumns, zone given: LayoutZone?) {
+  init?(_ found: CapturedColumns, zone given: LayoutTimeZone?) {
     var (year, month, day, hour, minute, second, millisecond) = (1970, 1, 1, 0, 0, 0, 0)
     var isAfternoon: Bool?
     var sinceEpoch: Int?

@@ -26,14 +26,15 @@ package struct LineFormat: Hashable, Sendable {
   private let trail: LineExpression?
   private let target: OutputLayout
   /// The time zone for lines without one, or nil if unknown.
-  private(set) var zone: LayoutZone?
+  private(set) var zone: LayoutTimeZone?
   /// Whether lines may hold the escape sequences of colours.
   private let hasColours: Bool
 
   /// Compiles `columns` into a format.
   /// - Throws: `tooLong` if there are more columns than a regular expression can capture.
   init(
-    _ columns: LayoutRegexBuilder, _ target: OutputLayout, zone: LayoutZone?, hasColours: Bool = false
+    _ columns: LayoutRegexBuilder, _ target: OutputLayout, zone: LayoutTimeZone?,
+    hasColours: Bool = false
   ) throws(LayoutPatternError) {
     self.columns = columns.groups
     self.target = target
@@ -55,7 +56,7 @@ package struct LineFormat: Hashable, Sendable {
   /// Returns a copy that uses the offset `east`, in minutes, for epoch timestamps without a time zone.
   func inZone(_ east: Int16?) -> LineFormat {
     var made = self
-    if needsZone { made.zone = east.map { LayoutZone(minutes: $0) } }
+    if needsZone { made.zone = east.map { LayoutTimeZone(minutes: $0) } }
     return made
   }
 
@@ -206,7 +207,9 @@ extension LineFormat {
   }()
 
   /// Builds a layout for a timestamp format, allowing brackets and a leading marker, bracketed columns and a level.
-  private static func around(_ stamp: String, _ target: OutputLayout) throws(LayoutPatternError) -> LineFormat {
+  private static func around(_ stamp: String, _ target: OutputLayout) throws(LayoutPatternError)
+    -> LineFormat
+  {
     let brackets = #"(?:\[(?! *\#(level) *\])[^\]]*+\] *+){0,3}?"#
     var columns = LayoutRegexBuilder()
     columns.add(#"(?:[-=*#]{3,}+>*+ ?|[a-zA-Z][\w-]{0,40} ?- )?\#(brackets)(?:(?:\[ *+)?"#)
@@ -241,8 +244,8 @@ extension LineFormat {
   /// `zone` applies to timestamps without one, and `zoneOf` looks up time zones by name.
   /// - Throws: The first error in the pattern.
   package init(
-    logback: String, zone: LayoutZone? = nil,
-    zoneOf: @escaping (String) -> LayoutZone? = { _ in nil }
+    logback: String, zone: LayoutTimeZone? = nil,
+    zoneOf: @escaping (String) -> LayoutTimeZone? = { _ in nil }
   ) throws(LayoutPatternError) {
     let made = try ConversionPattern(logback, zoneOf: zoneOf)
     try self.init(
@@ -252,7 +255,7 @@ extension LineFormat {
 
   /// Compiles a Tomcat access log pattern (`server.tomcat.accesslog.pattern`), including `common` and `combined`.
   /// - Throws: The first error in the pattern.
-  package init(access: String, zone: LayoutZone? = nil) throws(LayoutPatternError) {
+  package init(access: String, zone: LayoutTimeZone? = nil) throws(LayoutPatternError) {
     let made = try AccessLogPattern(access, isZoned: zone != nil)
     try self.init(made.columns, .access, zone: zone)
   }

@@ -71,13 +71,17 @@ package struct LineNormalizer: ~Copyable {
       return normalizer.normalize(text, isLast: true)
     }
     let first = text(asked.prefix(hopelessLines))
-    if normalized(first, isUndated: false).split(separator: 0x0A).contains(where: LogLineKind.hasTimestamp) {
+    if normalized(first, isUndated: false).split(separator: 0x0A).contains(
+      where: LogLineKind.hasTimestamp)
+    {
       let all = text(asked)
       return normalized(all, isUndated: false) == all ? .none : .mending
     }
     // A few lines that describe a failure are analysed whichever program wrote them.
     let isFew = isWhole && asked.count <= hopelessLines
-    if knowledge.reportsFailure(head, isFew: isFew) || isFew && ErrorHeuristics.reportsFailure(head[...]) {
+    if knowledge.reportsFailure(head, isFew: isFew)
+      || isFew && ErrorHeuristics.reportsFailure(head[...])
+    {
       return .mendingUndated
     }
     let known = LevelPrefixRecognizer(knowledge)
@@ -183,7 +187,9 @@ package struct LineNormalizer: ~Copyable {
     for made in pasted.drain() {
       let own = waiting.removeValue(forKey: made.number)
       let line = made.line
-      if !line.file.isEmpty, !isUndated, label != nil { label = LineNormalizer.label(of: line.file) }
+      if !line.file.isEmpty, !isUndated, label != nil {
+        label = LineNormalizer.label(of: line.file)
+      }
       if !line.file.isEmpty, line.front.firstRange(of: line.file.utf8) != nil { isSelection = true }
       // A multi-line JSON response is reduced to its message.
       let isAnswer = !line.front.isEmpty && own?.last == UInt8(ascii: "{")

@@ -167,7 +167,9 @@ package struct PasteParser: ~Copyable {
     // The start of a record never continues an earlier line.
     if knowledge.beginsRecord(made.text) { emitWaiting() }
     let knowledge = knowledge
-    if let (from, joined) = LineFragmentJoiner.joined(waiting.map(\.line), made, { knowledge.recognizes($0) }) {
+    if let (from, joined) = LineFragmentJoiner.joined(
+      waiting.map(\.line), made, { knowledge.recognizes($0) })
+    {
       for other in waiting[..<from] { emit(other.line, other.number) }
       let number = waiting[from].number
       waiting.removeAll()
@@ -261,7 +263,9 @@ struct PastedJSONBuffer {
   ///
   /// A line for which `beginsRecord` is true cannot be part of a document.
   /// - Complexity: O(`line.count`), and once O(the document)
-  mutating func append(_ line: [UInt8], number: Int, _ beginsRecord: ([UInt8]) -> Bool) -> ParseState {
+  mutating func append(_ line: [UInt8], number: Int, _ beginsRecord: ([UInt8]) -> Bool)
+    -> ParseState
+  {
     let isStrange = isOpen && !isInString && beginsRecord(line)
     lines.append((number, line))
     if isStrange { return .none }

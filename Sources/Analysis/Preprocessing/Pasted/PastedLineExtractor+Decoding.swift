@@ -42,7 +42,9 @@ extension PastedLineExtractor {
   /// Removes colours and zero-width characters, and replaces Unicode spaces with ASCII spaces.
   mutating func visible(_ line: [UInt8]) -> [UInt8] {
     guard line.contains(where: { $0 == 0x1B || $0 >= 0x80 }) else { return line }
-    let plain = replaced(InvisibleCharacters.withoutColours(line[...]), PastedLineExtractor.oddBlank) { _ in [0x20] }
+    let plain = replaced(
+      InvisibleCharacters.withoutColours(line[...]), PastedLineExtractor.oddBlank
+    ) { _ in [0x20] }
     return replaced(plain, PastedLineExtractor.widthless) { _ in [] }
   }
 
@@ -91,7 +93,9 @@ extension PastedLineExtractor {
     var text = line
     for _ in 0..<PastedLineExtractor.maxMarkupLayers
     where text.contains(where: { "&<@{[".utf8.contains($0) }) {
-      text = replaced(text, PastedLineExtractor.markup) { PastedLineExtractor.meaning(ofMarkup: $0) }
+      text = replaced(text, PastedLineExtractor.markup) {
+        PastedLineExtractor.meaning(ofMarkup: $0)
+      }
     }
     return text
   }
@@ -204,7 +208,8 @@ enum InvisibleCharacters {
 
   /// Adds a line without escape sequences and without a byte order mark in front.
   static func add(_ line: ArraySlice<UInt8>, to out: inout [UInt8]) {
-    out += withoutColours(line.starts(with: byteOrderMark) ? line.dropFirst(byteOrderMark.count) : line)
+    out += withoutColours(
+      line.starts(with: byteOrderMark) ? line.dropFirst(byteOrderMark.count) : line)
   }
 
   /// The line without escape sequences.
@@ -262,7 +267,8 @@ struct SpacingRestorer {
 
   private static func filter(_ samples: [String], containing needle: [UInt8]) -> [String] {
     samples.filter { sample in
-      unsafe ByteSearch.holds(needle, count: needle.count, in: sample, from: 0, to: sample.utf8.count)
+      unsafe ByteSearch.holds(
+        needle, count: needle.count, in: sample, from: 0, to: sample.utf8.count)
     }
   }
 
@@ -271,7 +277,9 @@ struct SpacingRestorer {
     guard let gap = known[pair] else { return nil }
     if hasSingleSpace[pair] == nil {
       var found = false
-      for sample in SpacingRestorer.filter(samples, containing: Array(pair.joined(separator: [0x20]))) {
+      for sample in SpacingRestorer.filter(
+        samples, containing: Array(pair.joined(separator: [0x20])))
+      {
         SpacingRestorer.gaps(Array(sample.utf8)) { words, width, _ in
           if width == 1, words == pair { found = true }
         }

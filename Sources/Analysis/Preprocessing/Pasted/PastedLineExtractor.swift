@@ -152,7 +152,8 @@ struct PastedLineExtractor: ~Copyable {
 
   private mutating func isKnown(_ text: ArraySlice<UInt8>) -> Bool {
     lookups += 1
-    return lookups <= PastedLineExtractor.maxLookups && !text.isEmpty && knowledge.recognizes(Array(text))
+    return lookups <= PastedLineExtractor.maxLookups && !text.isEmpty
+      && knowledge.recognizes(Array(text))
   }
 
   // MARK: layouts and wrappers
@@ -183,7 +184,8 @@ struct PastedLineExtractor: ~Copyable {
         front += PastedLineExtractor.front(ofObject: text)
         text = self.text(of: object)
       } else if let wrapper, let inner = wrapper.text(of: text) {
-        front += wrapper.isObject ? PastedLineExtractor.front(ofObject: text) : text.dropLast(inner.count)
+        front +=
+          wrapper.isObject ? PastedLineExtractor.front(ofObject: text) : text.dropLast(inner.count)
         text = inner
         while text.last == 0x0A || text.last == 0x0D { text.removeLast() }
       } else {
@@ -229,25 +231,31 @@ struct PastedLineExtractor: ~Copyable {
 
   /// Returns the start index of each timestamp or access log host.
   private mutating func timestampStarts(_ text: [UInt8]) -> [Int] {
-    matchRanges(PastedLineExtractor.begin, text, maxCount: PastedLineExtractor.maxTimestamps).map { Int($0.start) }
+    matchRanges(PastedLineExtractor.begin, text, maxCount: PastedLineExtractor.maxTimestamps).map {
+      Int($0.start)
+    }
   }
 
   /// Returns candidate message starts: the index after each leading token that is not prose.
   private mutating func prefixEnds(_ text: [UInt8]) -> [Int] {
     matchRanges(
-      PastedLineExtractor.word, text, maxCount: PastedLineExtractor.maxWords, within: PastedLineExtractor.longestFront
+      PastedLineExtractor.word, text, maxCount: PastedLineExtractor.maxWords,
+      within: PastedLineExtractor.longestFront
     ).map { Int($0.end) }.filter { $0 < text.count }
   }
 
   /// Returns candidate message starts: the index after each ERROR, WARN or FATAL.
   private mutating func levels(_ text: [UInt8]) -> [Int] {
-    matchRanges(PastedLineExtractor.fault, text, maxCount: PastedLineExtractor.maxTimestamps).map { Int($0.end) }
-      .filter { $0 < text.count }
+    matchRanges(PastedLineExtractor.fault, text, maxCount: PastedLineExtractor.maxTimestamps).map {
+      Int($0.end)
+    }
+    .filter { $0 < text.count }
   }
 
   /// Returns the ranges of successive matches, searching from the first `within` bytes.
   private mutating func matchRanges(
-    _ expression: LineExpression, _ text: [UInt8], maxCount most: Int, within: Int = PastedLineExtractor.longest
+    _ expression: LineExpression, _ text: [UInt8], maxCount most: Int,
+    within: Int = PastedLineExtractor.longest
   ) -> [ByteRange] {
     var found: [ByteRange] = []
     var at = 0
@@ -284,9 +292,13 @@ struct PastedLineExtractor: ~Copyable {
     }
     if let closing {
       ends += text.indices.dropFirst(start).lazy.filter { text[$0] == closing }
-        .prefix(PastedLineExtractor.maxEnds).map { PastedLineExtractor.trimmed(text[..<$0]).endIndex }
+        .prefix(PastedLineExtractor.maxEnds).map {
+          PastedLineExtractor.trimmed(text[..<$0]).endIndex
+        }
     }
-    if let remark = match(PastedLineExtractor.remark, text, from: start) { ends.append(Int(remark.start)) }
+    if let remark = match(PastedLineExtractor.remark, text, from: start) {
+      ends.append(Int(remark.start))
+    }
     return ends.filter { $0 > start } + (ends.allSatisfy { $0 <= start } ? [text.count] : [])
   }
 

@@ -1,10 +1,10 @@
 /// The time zone of a layout, whose offset depends on the date of each line.
-package struct LayoutZone: Hashable, Sendable {
+package struct LayoutTimeZone: Hashable, Sendable {
   private let initialMinutes: Int16
-  private let changes: [ZoneChange]
+  private let changes: [UTCOffsetChange]
 
   /// Creates a time zone that is `minutes` east of UTC until the first of `changes`, which must be in time order.
-  package init(minutes: Int16, changes: [ZoneChange] = []) {
+  package init(minutes: Int16, changes: [UTCOffsetChange] = []) {
     initialMinutes = minutes
     self.changes = changes
   }

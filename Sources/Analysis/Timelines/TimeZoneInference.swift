@@ -1,7 +1,7 @@
 /// Infers one node's time zone over time from the evidence in its logs.
-struct ZoneInference: Sendable {
+struct TimeZoneInference: Sendable {
   /// The node's successive time zones; empty while the first is not known.
-  private(set) var intervals: [ZoneInterval] = []
+  private(set) var intervals: [TimeZonePeriod] = []
   /// The earliest local timestamp of the node's sources; nil before the first record.
   private(set) var firstRaw: Int64?
 
@@ -15,11 +15,11 @@ struct ZoneInference: Sendable {
   init(option: Int16?) {
     self.option = option
     if let option {
-      intervals = [ZoneInterval(minutes: option, basis: .option, from: nil)]
+      intervals = [TimeZonePeriod(minutes: option, basis: .option, from: nil)]
     }
   }
 
-  var current: ZoneInterval? { intervals.last }
+  var current: TimeZonePeriod? { intervals.last }
   /// Whether the time zone was given with `--zone`, which overrides all evidence.
   var isFixed: Bool { option != nil }
   /// The UTC time of the node's first record; nil until both the time zone and a record are known.
@@ -47,9 +47,9 @@ struct ZoneInference: Sendable {
   mutating func decide(canWait: Bool) -> Int16? {
     guard intervals.isEmpty else { return nil }
     if let minutes = fromAccess {
-      intervals = [ZoneInterval(minutes: minutes, basis: .accessLog, from: nil)]
+      intervals = [TimeZonePeriod(minutes: minutes, basis: .accessLog, from: nil)]
     } else if let epoch = fromEpoch, !canWait {
-      intervals = [ZoneInterval(minutes: epoch.minutes, basis: .clientID, from: nil)]
+      intervals = [TimeZonePeriod(minutes: epoch.minutes, basis: .clientID, from: nil)]
     }
     return intervals.last?.minutes
   }
@@ -62,12 +62,12 @@ struct ZoneInference: Sendable {
   mutating func guess(
     others: [(zone: Int16, firstUTC: Int64)], machine: Int16, isApplication: Bool = false
   ) -> Int16 {
-    var basis = ZoneBasis.assumed
+    var basis = TimeZoneBasis.assumed
     var minutes = machine
     let zones = Set(others.map(\.zone))
     if zones.count == 1, let only = zones.first { minutes = only }
     if !isApplication, let firstRaw,
-      let fitting = ZoneInference.fit(firstRaw, others, preferred: minutes)
+      let fitting = TimeZoneInference.fit(firstRaw, others, preferred: minutes)
     {
       minutes = fitting
       basis = .agreement
@@ -75,7 +75,7 @@ struct ZoneInference: Sendable {
       minutes = likely
       basis = .clientID
     }
-    intervals = [ZoneInterval(minutes: minutes, basis: basis, from: nil)]
+    intervals = [TimeZonePeriod(minutes: minutes, basis: basis, from: nil)]
     return minutes
   }
 
@@ -103,14 +103,13 @@ struct ZoneInference: Sendable {
   }
 
   /// Starts a new time zone interval at `from`, leaving earlier intervals unchanged.
-  mutating func change(minutes: Int16, basis: ZoneBasis, from: Int64) {
-    intervals.append(ZoneInterval(minutes: minutes, basis: basis, from: Instant(from)))
+  mutating func change(minutes: Int16, basis: TimeZoneBasis, from: Int64) {
+    intervals.append(TimeZonePeriod(minutes: minutes, basis: basis, from: Instant(from)))
   }
 }
 
-
 /// The evidence from which a node's time zone was determined, from most to least reliable.
-package enum ZoneBasis: String, Sendable {
+package enum TimeZoneBasis: String, Sendable {
   /// The `--zone` option.
   case option
   /// The offset in the timestamps of the node's access log.
@@ -124,14 +123,14 @@ package enum ZoneBasis: String, Sendable {
 }
 
 /// A period during which a node logs in one time zone, with the evidence for that time zone.
-package struct ZoneInterval: Sendable, Equatable {
+package struct TimeZonePeriod: Sendable, Equatable {
   /// Minutes east of UTC.
   package var minutes: Int16
-  package var basis: ZoneBasis
+  package var basis: TimeZoneBasis
   /// The start of the interval in UTC on the node's clock; nil means from the first record.
   package var from: Instant?
 
-  package init(minutes: Int16, basis: ZoneBasis, from: Instant?) {
+  package init(minutes: Int16, basis: TimeZoneBasis, from: Instant?) {
     self.minutes = minutes
     self.basis = basis
     self.from = from

@@ -17,7 +17,7 @@ package struct Scenario {
   /// How many nodes there are.
   package let nodeCount: Int
   /// The clock skew of each node, indexed by node id; nil if unknown.
-  package var clocks: [ClockBound?]
+  package var clocks: [ClockOffsetBounds?]
   /// The members that every node's `cluster.conf` names; empty where none was found.
   package var members: [String]
   /// Whether every node started three minutes before the scenario and logs something every 3 s.
@@ -35,7 +35,7 @@ package struct Scenario {
     nodeCount = nodes
     beats = Array(repeating: [], count: nodes + 1)
     clocks = Array(
-      repeating: ClockBound(low: -5, high: 5, applied: 0, pairs: 50), count: nodes + 1)
+      repeating: ClockOffsetBounds(low: -5, high: 5, applied: 0, pairs: 50), count: nodes + 1)
     members = (1...nodes).map { "10.77.0.\($0):8848" }
   }
 

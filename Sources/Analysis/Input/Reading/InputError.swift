@@ -105,7 +105,8 @@ package struct InputError: Error, Hashable, Sendable {
     case .archiveExpandsTooFar: InputErrorWords.archiveExpandsTooFar
     case .otherCompression(let format):
       ["tar", "zip", "7z", "rar"].contains(format)
-        ? InputErrorWords.otherArchive(format: format) : InputErrorWords.otherCompression(format: format)
+        ? InputErrorWords.otherArchive(format: format)
+        : InputErrorWords.otherCompression(format: format)
     case .otherEncoding(let name) where name != "UTF-16": InputErrorWords.notFollowed(name: name)
     case .otherEncoding(let name): InputErrorWords.otherEncoding(name: name)
     case .emptyLogs: InputErrorWords.emptyLogs
@@ -115,7 +116,8 @@ package struct InputError: Error, Hashable, Sendable {
     case .nothingRecognised: InputErrorWords.nothingRecognised
     case .clientLogsOnly: InputErrorWords.clientLogsOnly
     case .otherCluster(let kept, let places):
-      InputErrorWords.otherCluster(kept: Language.list(kept), sources: places.joined(separator: " "))
+      InputErrorWords.otherCluster(
+        kept: Language.list(kept), sources: places.joined(separator: " "))
     case .tooManyNodes(let count, let most): InputErrorWords.tooManyNodes(count: count, most: most)
     case .severalNodes: InputErrorWords.severalNodes
     case .newestFirst(let most): InputErrorWords.newestFirst(megabytes: most >> 20)
@@ -134,7 +136,8 @@ package struct InputError: Error, Hashable, Sendable {
     case .noPlace(let errno): InputErrorWords.noPlace(reason: text(errno))
     case .placeIsFull(let errno, let offset):
       InputErrorWords.placeIsFull(offset: offset, reason: text(errno))
-    case .inputTooLong(let most, let offset): InputErrorWords.inputTooLong(most: most, offset: offset)
+    case .inputTooLong(let most, let offset):
+      InputErrorWords.inputTooLong(most: most, offset: offset)
     case .layoutFitsNothing(let file, 0): InputErrorWords.layoutMissesFile(file: file)
     case .layoutFitsNothing(let file, let others):
       InputErrorWords.layoutMissesFiles(file: file, others: others, all: others + 1)

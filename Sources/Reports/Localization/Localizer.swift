@@ -5,15 +5,17 @@ struct Localizer: Sendable, Equatable {
   let language: Language
 
   /// The message as plain text, with its placeholders unfilled.
-  func text(_ entry: some WordingTopic) -> String { language.pick(entry.text) }
+  func text(_ entry: some LocalizedMessage) -> String { language.pick(entry.text) }
 
   /// The message with its placeholders filled.
-  func callAsFunction(_ entry: some WordingTopic, _ places: [String: RichText] = [:]) -> RichText {
+  func callAsFunction(_ entry: some LocalizedMessage, _ places: [String: RichText] = [:])
+    -> RichText
+  {
     callAsFunction(entry.text, places)
   }
 
   /// The translation of an identifier, or the identifier itself if it has none.
-  func callAsFunction<Topic: WordingTopic & RawRepresentable<String>>(
+  func callAsFunction<Topic: LocalizedMessage & RawRepresentable<String>>(
     _ topic: Topic.Type, _ identifier: String
   ) -> RichText {
     Topic(rawValue: identifier).map { callAsFunction($0) } ?? "\(identifier)"
@@ -21,7 +23,8 @@ struct Localizer: Sendable, Equatable {
 
   /// Fills the placeholders of a trusted bilingual template.
   func callAsFunction(_ text: Report.Text, _ places: [String: RichText]) -> RichText {
-    MessageTemplate.fill(language.pick(text), places, spelled: \.plainText).reduce(into: RichText()) {
+    MessageTemplate.fill(language.pick(text), places, spelled: \.plainText).reduce(into: RichText())
+    {
       phrase, piece in
       switch piece {
       case .words(let words): phrase += Localizer.phrase(words)
@@ -31,8 +34,10 @@ struct Localizer: Sendable, Equatable {
   }
 
   /// The filled message in both languages, as plain text.
-  static func both(_ entry: some WordingTopic, _ places: [String: RichText]) -> Report.Text {
-    let (en, zh) = (Localizer(language: .en)(entry, places), Localizer(language: .zh)(entry, places))
+  static func both(_ entry: some LocalizedMessage, _ places: [String: RichText]) -> Report.Text {
+    let (en, zh) = (
+      Localizer(language: .en)(entry, places), Localizer(language: .zh)(entry, places)
+    )
     return Report.Text(en: en.plainText, zh: zh.plainText)
   }
 

@@ -7,7 +7,7 @@ internal import Reports
 ///     CRITICAL new 22:09:39: node3 was cut off from node1 and node2
 ///     → Look at the network between them
 ///     WARNING new 22:09:50: node3 came 11.2 s late with … (and 13 like it)
-struct AlertText {
+struct ChatAlertSummary {
   let head: String
   /// The example lines and the counts of omitted changes, escaped for the chat service.
   let lines: [String]
@@ -24,19 +24,19 @@ struct AlertText {
     escape: (String) -> String
   ) {
     let language = receiver.language
-    let settled = AlertText.latestChanges(changes)
+    let settled = ChatAlertSummary.latestChanges(changes)
     isEmpty = settled.isEmpty && leftOut == 0
     var head = receiver.title
     if let keyword = receiver.keyword, !head.contains(keyword) { head += " \(keyword)" }
-    let counts = AlertText.counts(settled, language)
+    let counts = ChatAlertSummary.counts(settled, language)
     let comma = language == .zh ? "，" : ", "
     let colon = language == .zh ? "：" : ": "
     self.head = counts.isEmpty ? head : head + colon + counts.joined(separator: comma)
     var lines: [String] = []
-    var remainingBytes = AlertPreset.maxTextBytes - self.head.utf8.count - 200
+    var remainingBytes = AlertReceiverKind.maxTextBytes - self.head.utf8.count - 200
     var listedCount = 0
-    for group in AlertText.groups(settled).prefix(AlertText.examples) {
-      let example = AlertText.lines(of: group, language, escape)
+    for group in ChatAlertSummary.groups(settled).prefix(ChatAlertSummary.examples) {
+      let example = ChatAlertSummary.lines(of: group, language, escape)
       let size = example.reduce(0) { $0 + $1.utf8.count + 2 }
       guard size <= remainingBytes else { break }
       remainingBytes -= size
@@ -89,7 +89,7 @@ struct AlertText {
         ? nil : WordingAlert.severityCount(language, ["count": String(count), "severity": word])
     }
     for (kind, words) in [
-      (FindingLine.Change.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
+      (FindingChangeText.Change.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
     ] {
       let count = changes.count { $0.kind == kind }
       if count > 0 { counts.append(words(language, ["count": String(count)])) }

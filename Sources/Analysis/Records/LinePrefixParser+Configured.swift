@@ -109,7 +109,9 @@ struct SyntheticTimestamper: Sendable {
   ) {
     if start.isStatus, let time = unsafe LinePrefixParser.timeOfDay(base, at: at) {
       // A backward step means a new day. Short pastes may be in any order, so there it must exceed half a day.
-      let step = number > SyntheticTimestamper.few ? SyntheticTimestamper.maxDisorderMs : CivilCalendar.day / 2
+      let step =
+        number > SyntheticTimestamper.few
+        ? SyntheticTimestamper.maxDisorderMs : CivilCalendar.day / 2
       if let last, time < last - step { midnight += CivilCalendar.day }
       last = time
       start.isStatus = false
@@ -117,7 +119,8 @@ struct SyntheticTimestamper: Sendable {
       start.timestamp = midnight + time
       return
     }
-    guard last == nil, at < to, unsafe !(hasBegun && SyntheticTimestamper.isContinuation(base, at: at, to: to))
+    guard last == nil, at < to,
+      unsafe !(hasBegun && SyntheticTimestamper.isContinuation(base, at: at, to: to))
     else { return }
     hasBegun = true
     let level = unsafe LinePrefixParser.level(base, at: at, to: to)

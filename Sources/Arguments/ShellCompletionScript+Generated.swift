@@ -1,7 +1,7 @@
 // Made by `swift run generate-patterns` of the files under patterns/templates/. Do not edit.
 // swift-format-ignore-file
 
-extension ShellScript {
+extension ShellCompletionScript {
   var script: String {
     switch self {
     case .bash: #"""

@@ -59,7 +59,8 @@ extension LinePrefixParser {
       return (level, message)
     }
     let hasSeparator =
-      unsafe ByteSearch.has("- ", in: base, at: rest, to: to) || ByteSearch.has("|", in: base, at: rest, to: to)
+      unsafe ByteSearch.has("- ", in: base, at: rest, to: to)
+      || ByteSearch.has("|", in: base, at: rest, to: to)
     if hasSeparator { return unsafe (level, skipBlanks(base, from: rest + 1, to: to)) }
     // Between ordinary words, a level name is just part of a sentence.
     return found[1]?.isEmpty == false ? nil : (level, rest)
