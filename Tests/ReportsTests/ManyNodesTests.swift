@@ -45,7 +45,7 @@ struct ManyNodesTests {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) }
     #expect(
-      Self.lines(report).dropFirst(2) == [
+      Self.lines(report).dropFirst().dropLast() == [
         "WHAT HAPPENED",
         "  06:09:39 – 06:10:09  45 nodes did not write all their logs: node6, node7, node8 +42.",
         "Over since 06:10:09. Check their disks.",
@@ -58,7 +58,7 @@ struct ManyNodesTests {
     report.nodeProblems = (1...4).map { Self.hole($0) }
     let lines = Self.lines(report)
     #expect(lines.count { $0.contains("did not write all its logs") } == 4)
-    #expect(lines.last == "Over since 06:10:09. Check the disk of node1.")
+    #expect(lines.dropLast().last == "Over since 06:10:09. Check the disk of node1.")
   }
 
   @Test("a few episodes get an entry each, and many are counted")

@@ -53,7 +53,8 @@ package enum AnswerJSON {
     // Where no log at all was read, the short answer leaves the reasons to stderr.
     let troubles = sections.report.nodes.isEmpty ? sections.report.inputProblems : []
     let unread =
-      answer.scope + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
+      (answer.scope + answer.caveats)
+      + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
     // List failures before successes.
     let happened = entries(.happened).sorted { $0.weight > $1.weight }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in

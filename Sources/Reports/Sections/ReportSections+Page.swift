@@ -14,7 +14,8 @@ extension ReportSections {
     let details = known(fullReport) + nodeProblems() + incidents()
     let closed = looseFindings() + operations() + timeline() + syncMatrix()
     // "It is over" would mislead next to open tasks, so it then goes after the past events.
-    let (early, late) = tasks.isEmpty ? ([answer.closing], []) : ([], [answer.closing])
+    let (early, late) =
+      tasks.isEmpty ? ([answer.closing] + answer.caveats, []) : ([], [answer.closing])
     let notes = early + [answer.header + clockNote()] + answer.scope + limits()
     var page = HTMLPage(
       title: words(WordingHeading.report), verdict: answer.verdict.headline,

@@ -70,9 +70,9 @@ struct ReportSections {
         + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
     }
     let verdict = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
+    let closing = ([answer.closing] + answer.caveats).filter { !$0.isEmpty } + limits()
     return ([verdict] + answer.scope).map { .paragraph($0) } + parts
-      + (answer.closing.isEmpty ? [] : [.paragraph(answer.closing)])
-      + limits().map { .paragraph($0) }
+      + closing.map { .paragraph($0) }
   }
 
   /// An entry of the answer with its time and the lines that prove it.

@@ -76,6 +76,8 @@ struct ShortAnswer {
   let parts: [AnswerSection]
   /// The closing sentence, which says whether the problems have ended.
   let closing: RichText
+  /// What an all-clear could not check, shown as the last lines.
+  let caveats: [RichText]
 
   /// Builds the short answer for a report.
   init(_ sections: ReportSections) {
@@ -87,7 +89,8 @@ struct ShortAnswer {
     verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause() + contents.missingAccessLogs(verdict)
+      + contents.commonCause()
+    caveats = contents.missingAccessLogs(verdict)
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),

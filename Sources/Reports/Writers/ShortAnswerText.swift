@@ -32,6 +32,7 @@ package enum ShortAnswerText {
       lines =
         head + answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
+      lines += answer.caveats.flatMap { writer.wrapped($0) }
       if lines.count <= maxLines { break }
     }
     return lines.map { $0 + "\n" }.joined()
