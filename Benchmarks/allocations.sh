@@ -48,20 +48,20 @@ import json, re, sys
 from pathlib import Path
 profile, report = (json.load(open(name)) for name in sys.argv[1:])
 
-# Mangled names begin with module and type; the folder of a type is its room. What optimisation moved into the loop that calls
+# Mangled names begin with module and type; the folder of a type is its layer. What optimisation moved into the loop that calls
 # it is told by the classes of the loop.
 declared = re.compile(r"^(?:package |public |final |indirect )*(?:struct|class|enum) (\w+)", re.M)
-rooms = {}
+layers = {}
 for file in Path("Sources/Analysis").rglob("*.swift"):
     for name in declared.findall(file.read_text()):
-        rooms[name] = file.parts[2]
+        layers[name] = file.parts[2]
 
-def room(frame):
+def layer(frame):
     mangled = re.search(r": \$s8Analysis(\d+)(\w+)", frame)
-    return rooms.get(mangled[2][:int(mangled[1])]) if mangled else None
+    return layers.get(mangled[2][:int(mangled[1])]) if mangled else None
 
 def within(names, classes):
-    return [room(f) in names or bool(re.search(r": \$s(%s)" % classes, f)) for f in profile["ftbl"]]
+    return [layer(f) in names or bool(re.search(r": \$s(%s)" % classes, f)) for f in profile["ftbl"]]
 
 early = within({"Input", "Recognition", "Records", "Patterns", "Events"}, "8Pipeline(10FileSource)")
 late = within({"Timelines", "Cluster", "Detectors"}, "7Reports|8Pipeline8Analyzer")

@@ -47,7 +47,7 @@ struct PatternLinkerTests {
   }
 
   private func checkErrors(_ files: PatternFile...) throws -> [String] {
-    let check = PatternSampleChecker(try PatternSet(files), wholly: true)
+    let check = PatternSampleChecker(try PatternSet(files), thorough: true)
     return check.errors.map { english($0.message) }
   }
 

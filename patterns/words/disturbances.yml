@@ -1,5 +1,5 @@
-# What is said of a disturbance of nodes or links, and below of what it left to do. `ReportBuilder+Disturbances.swift` and `+OpenEnds.swift` fill the places.
-# `many` is the title where many nodes had it; how many only a reader of all of them knows, of links how many pairs of nodes.
+# Texts for node problems and, further down, for unresolved issues. `ReportBuilder` fills the placeholders.
+# `many` is the title when many nodes had the same problem; for links, {count} is the number of node pairs.
 
 cutOff:
   title: {en: '{nodes} was cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
