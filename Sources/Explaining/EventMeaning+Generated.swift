@@ -4,7 +4,7 @@
 import Analysis
 
 extension EventMeaning {
-  /// What a line of this kind proves; nil for the kinds that the extractor makes by itself.
+  /// The meaning of an event kind; nil for kinds that no pattern produces.
   static func words(of kind: EventKind) -> EventMeaning? {
     switch kind {
     case .register:

@@ -19,7 +19,7 @@ extension GeneratedFile {
       }
     }
     var text = head("the files under patterns/rules/", "extension RuleTexts {")
-    text += "  /// What patterns/rules says of a rule; nothing while it has no entry there.\n"
+    text += "  /// The texts of a rule, from patterns/rules.\n"
     text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule.rawValue {\n"
     for rule in Rule.allCases {
       guard let says = texts[rule] else {
@@ -235,7 +235,7 @@ extension GeneratedFile {
     try reader.file.check(root, EventKind.allCases.map(\.rawValue))
     var text = head("patterns/words/events.yml", "import Analysis\n\nextension EventMeaning {")
     text +=
-      "  /// What a line of this kind proves; nil for the kinds that the extractor makes by itself.\n"
+      "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"
     for kind in EventKind.allCases {
       guard let entry = root[kind.rawValue] else { continue }

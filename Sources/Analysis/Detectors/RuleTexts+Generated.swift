@@ -2,7 +2,7 @@
 // swift-format-ignore-file
 
 extension RuleTexts {
-  /// What patterns/rules says of a rule; nothing while it has no entry there.
+  /// The texts of a rule, from patterns/rules.
   static func of(_ rule: Rule) -> RuleTexts {
     switch rule.rawValue {
     case "clock-skew":

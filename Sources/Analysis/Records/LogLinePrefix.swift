@@ -37,7 +37,7 @@ extension UnsafeRawPointer {
 ///     10.77.0.3 - - [23/Nov/2026:07:30:48 +0800] "PUT /nacos/… HTTP/1.1" …  access
 ///     07:30:48,931 |-INFO in ch.qos.logback…                                plain, status
 ///
-/// Customised layouts are handled in `LogLinePrefix+Configured.swift`, only if these do not match.
+/// Customised layouts are handled in `LinePrefixParser+Configured.swift`, only if these do not match.
 struct LinePrefixParser {
   /// The maximum number of leading bytes examined to classify a line.
   static let lookahead = 512
