@@ -299,6 +299,10 @@ not: ("that other hosts can reach it", "不能证明其他主机能访问该地�
       return EventMeaning(
 ("this application has a connection to a server that it needs", "本应用已连上它依赖的服务端"),
 not: ("that its requests there work", "不能证明其请求都能成功"))
+    case .callFailed:
+      return EventMeaning(
+("a call from this application got no answer from a provider", "本应用的一次调用没有得到提供者的响应"),
+not: ("that the list in Nacos was wrong", "不能证明 Nacos 中的列表有误"))
     case .configFetched:
       return EventMeaning(
 ("a client asked this node for that configuration", "客户端向本节点请求了该配置"),

@@ -269,6 +269,9 @@ list-received:
   not: {en: 'that the list is complete, or that the instances answer', zh: '不能证明列表完整，也不能证明实例可访问'}
 
 # Configurations
+call-failed:
+  proves: {en: 'a call from this application got no answer from a provider', zh: '本应用的一次调用没有得到提供者的响应'}
+  not: {en: 'that the list in Nacos was wrong', zh: '不能证明 Nacos 中的列表有误'}
 config-fetched:
   proves: {en: 'a client asked this node for that configuration', zh: '客户端向本节点请求了该配置'}
   not: {en: 'that the client uses it', zh: '不能证明客户端使用了它'}

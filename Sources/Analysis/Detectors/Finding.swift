@@ -30,6 +30,8 @@ package struct Finding: Sendable {
   package var lastTime: RuleVariant?
   /// Details from the matching pattern, for a `logged-error` finding.
   package var logged: LoggedError?
+  /// The calls and their causes, for a `failed-calls` finding.
+  package var calls: FailedCalls?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
 

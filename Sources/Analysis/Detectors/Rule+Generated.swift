@@ -11,6 +11,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case deleteHadNoEffect = "delete-had-no-effect"
   case emptyListPushed = "empty-list-pushed"
   case expiredWhileBeating = "expired-while-beating"
+  case failedCalls = "failed-calls"
   case ghostInstance = "ghost-instance"
   case halfOpenConnection = "half-open-connection"
   case healthCheckFailing = "health-check-failing"
@@ -70,6 +71,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .deleteHadNoEffect: .deleteHadNoEffect
     case .emptyListPushed: .emptyListPushed
     case .expiredWhileBeating: .expiredWhileBeating
+    case .failedCalls: .failedCalls
     case .ghostInstance: .ghostInstance
     case .halfOpenConnection: .halfOpenConnection
     case .healthCheckFailing: .healthCheckFailing

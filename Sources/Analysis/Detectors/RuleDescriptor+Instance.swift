@@ -167,6 +167,10 @@ extension RuleDescriptor {
     .emptyListPushed, about: .view, severities: [.warning], detector: EmptyListRules.self,
     events: [.push], consequence: .ofNodes, limits: [RuleLimit("settled", \EmptyListRules.settled)])
 
+  static let failedCalls = RuleDescriptor(
+    .failedCalls, about: .view, severities: [.warning], detector: nil, events: [.callFailed],
+    role: .outcome)
+
   static let halfOpenConnection = RuleDescriptor(
     .halfOpenConnection, about: .view, severities: [.warning], detector: ClientCopyRules.self,
     events: [.clientDisconnect, .clientConnect], consequence: .ofNodes,

@@ -233,7 +233,7 @@ extension EventKind {
     case .peerRequest: 14
     case .register, .deregister, .update, .beat, .beatRefused: EventKind.ofRequests
     case .listRead, .catalogRead, .switchChanged, .configFetched, .configChanged: 17
-    case .loggedError: 17
+    case .loggedError, .callFailed: 17
     case .none, .alive, .timerRan, .stillStarting: 18
     }
   }

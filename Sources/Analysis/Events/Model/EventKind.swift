@@ -277,6 +277,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: a = the pattern's index.
   case reached
+  /// An application's call to another one got no answer; one call may write several such records.
+  ///
+  /// Fields: name = the service as logged and peer = the `ip:port`, as far as named; `callClient` and `callFailure`.
+  case callFailed = "call-failed"
 
   // Configurations
   /// A client fetched a configuration.

@@ -187,6 +187,10 @@ extension Event {
     case .version: parts.add("version", name, names)
     case .loggedError: parts.add("about", name, names)
     case .configFetched, .configChanged: parts.add("config", FetchedConfig(names.text(name)).shown)
+    case .callFailed:
+      parts.add("called", name, names)
+      if callClient != .unknown { parts.add("library", callClient.rawValue) }
+      parts.add("failure", callFailure.rawValue)
     case .memberLookup: parts.add("lookup", name, names)
     case .membersUnreadable: parts.add("error", name, names)
     case .forwardFailed: parts.add("path", name, names)
