@@ -5,9 +5,10 @@
 
 FROM and TO are stamps as the servers wrote them, 2026-11-23T07:03:20. Whole records are kept, by their own stamp less
 the offset of the node's clock; continuation lines and blank lines go with their record. Rows of truth.jsonl are kept
-when their `t` lies in the window. Logs that no rule reads are left out, and so are clients' logs.
+when their `t` lies in the window. Logs that no rule reads are left out, and so are applications that are not named.
 
 Edits, each to be told in fixtures/README.md:
+    --application NAME        keeps the logs of this application, with shortened stack traces (repeatable)
     --without GLOB            leaves files out, e.g. 'node2/access/*'
     --drop GLOB=REGEX         leaves out the records of these files that match (repeatable)
     --keep GLOB=REGEX         of these files keeps only the records that match (repeatable)
@@ -32,7 +33,7 @@ ALWAYS = {
     "alipay-jraft.log": rb"(?i)prevote|leader|steps? down|become|vote",
     "protocol-raft.log": rb"(?i)leader",
 }
-DATED = re.compile(rb"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[,.]\d{3}")
+DATED = re.compile(rb"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[,.]\d{3}")
 REQUEST = re.compile(rb"\[(\d\d/[A-Z][a-z]{2}/\d{4}:\d\d:\d\d:\d\d) ([+-]\d{4})\]")
 REQUEST_FORM = "%d/%b/%Y:%H:%M:%S"
 
@@ -41,7 +42,7 @@ def stamp_of(line):
     """The stamp a record begins with, in ms as if it were UTC; None for a continuation."""
     found = DATED.match(line)
     if found:
-        text = found.group().decode().replace(".", ",")
+        text = found.group().decode().replace(".", ",").replace("T", " ")
         moment = datetime.strptime(text, "%Y-%m-%d %H:%M:%S,%f")
     else:
         found = REQUEST.search(line)
@@ -79,6 +80,18 @@ def moved(record, hours, access):
     return moment.strftime("%Y-%m-%d %H:%M:%S").encode() + record[19:]
 
 
+def shortened(record: bytes) -> bytes:
+    """Keeps the first frame of each exception, and the frames that show which application and load balancer made a call."""
+    kept = []
+    follows_frame = False
+    for line in record.splitlines(keepends=True):
+        is_frame = line.lstrip().startswith(b"at ")
+        if not (is_frame and follows_frame) or re.search(rb"com\.example|LoadBalancer\w*Client\.execute", line):
+            kept.append(line)
+        follows_frame = is_frame
+    return b"".join(kept)
+
+
 def pairs(words):
     return [tuple(word.split("=", 1)) for word in words or []]
 
@@ -89,6 +102,7 @@ def main():
     parser.add_argument("begin")
     parser.add_argument("end")
     parser.add_argument("out", type=pathlib.Path)
+    parser.add_argument("--application", action="append", default=[])
     parser.add_argument("--without", action="append", default=[])
     parser.add_argument("--drop", action="append")
     parser.add_argument("--keep", action="append")
@@ -114,7 +128,7 @@ def main():
             ahead[names.get(row["node"], row["node"])] = round(row["clock_offset_s"] * 1000)
 
     total = 0
-    for node in sorted(scenario["nodes"]):
+    for node in sorted(scenario["nodes"]) + given.application:
         for path in sorted((given.capture / node).rglob("*")):
             name = path.relative_to(given.capture).as_posix()
             if not path.is_file() or any(fnmatch.fnmatch(name, glob) for glob in given.without):
@@ -123,7 +137,7 @@ def main():
             if path.parent.name == "conf":
                 content = path.read_bytes()
             else:
-                if not any(fnmatch.fnmatch(path.name, f"{log}.log") for log in LOGS):
+                if node not in given.application and not any(fnmatch.fnmatch(path.name, f"{log}.log") for log in LOGS):
                     continue
                 kept = []
                 for stamp, record in records(path.read_bytes()):
@@ -141,7 +155,7 @@ def main():
                         continue
                     if node in zones:
                         record = moved(record, zones[node], path.parent.name == "access")
-                    kept.append(record)
+                    kept.append(shortened(record) if node in given.application else record)
                 content = b"".join(kept)
             if not content:
                 continue
