@@ -8,6 +8,8 @@ package final class ClusterState {
   package var routines: [HeartbeatTable] = []
   package var membership: Membership
   package let operations = OperationStore()
+  package let consumers: ConsumerLists
+  var consumerNamespaces = ConsumerNamespaces()
   package private(set) var nodes: [NodeState]
   package internal(set) var clocks: [ClockOffsetBounds?]
   var zoneMilliseconds: [Int64]
@@ -72,6 +74,7 @@ package final class ClusterState {
 
   package init(nodeCount: Int, nodeNames: NodeAddressMap, names: SymbolTable = SymbolTable()) {
     self.names = names
+    consumers = ConsumerLists(names: names)
     self.nodeCount = nodeCount
     self.nodeNames = nodeNames
     membership = Membership(nodeCount: nodeCount)
@@ -128,6 +131,8 @@ package final class ClusterState {
   /// `inout` to avoid a copy: copying an event that was just written waits for all stores before it (80 cycles an event).
   package func observe(_ event: inout Event) {
     now = now.moved(to: event.at)
+    resolveConsumerNamespace(&event)
+    if event.log == .client, !event.kind.isPulse { observeConsumer(event) }
     if !listedUntil.isEmpty, ClusterState.mayLackNamespace(event.kind) { findNamespace(&event) }
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
@@ -243,6 +248,7 @@ package final class ClusterState {
   /// Advances to the next whole second, closing windows and dropping data that no rule needs any more.
   package func advance(to second: Instant) {
     now = max(now, second)
+    consumers.now = now
     let latest = nodes.reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
     if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
       let isSleep = nodes.contains { NodeState.connectionCheckLogs.contains(where: $0.isSteady) }

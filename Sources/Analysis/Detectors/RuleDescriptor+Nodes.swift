@@ -27,7 +27,8 @@ extension RuleDescriptor {
     detector: LoggedErrorRules.self,
     events: [
       .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
-      .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .reached, .alive,
+      .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .consumerAdded,
+      .reached, .alive,
     ],
     // Errors explained by a node problem are already dropped; the rest may be its cause.
     consequence: .none, limits: [RuleLimit("apart", \LoggedErrorRules.maxGapMs)])

@@ -208,7 +208,9 @@ extension EventKind {
       1
     case .memberReportFailed, .memberUnhealthy, .memberState, .memberList, .healthyListChanged,
       .memberLookup, .membersAwaited, .membersUnreadable, .selfUnlisted, .strangerReported,
-      .portUnanswered, .connected, .registering, .listReceived, .springStarting, .springStarted,
+      .portUnanswered, .connected, .registering, .listReceived, .listEmptied, .consumerAdded,
+      .consumerChanged, .consumerDropped, .pushReceived, .connectionLost, .springStarting,
+      .springStarted,
       .reached,
       .registered:
       2

@@ -94,7 +94,8 @@ package struct LoggedErrorRules: Detector {
         let isShort = episodes.open[key].map { event.at - $0.episode.began <= maxGapMs } == true
         if isShort { episodes.open[key] = nil } else { episodes.heal(key, by: Citation(event)) }
       }
-    case .registered:
+    case .registered, .consumerAdded:
+      guard event.kind == .registered || event.listEntryOrigin == .change else { return }
       // A caller that found or reached no instance may have called during the provider's restart.
       guard !event.service.isNone else { return }
       let address =

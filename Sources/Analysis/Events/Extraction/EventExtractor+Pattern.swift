@@ -23,6 +23,8 @@ extension EventExtractor {
     case .checksumRepair: emitRepairs(record, in: buffer, names: names, into: &events)
     case .version: emitVersion(record, in: buffer, names: names, into: &events)
     case .changeChecked: emitChecked(record, in: buffer, names: names, into: &events)
+    case _ where entry.kind.isOfConsumerList && captured.json.exists:
+      emitConsumerList(entry, record, in: buffer, names: names, into: &events)
     default:
       // A restarted node has no data, so do not compare its first datum with earlier ones.
       if entry.kind == .nodeStarting { datums.removeAll() }
@@ -251,7 +253,7 @@ extension EventExtractor {
   }
 
   /// Calls `body` with each item of a list separated by commas.
-  private mutating func each(
+  mutating func each(
     _ list: ByteRange, in buffer: Span<UInt8>, _ body: (ByteRange, inout NameCache) -> Void
   ) {
     guard list.exists else { return }

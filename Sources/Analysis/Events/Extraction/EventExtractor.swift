@@ -20,6 +20,8 @@ package struct EventExtractor: ~Copyable {
   var datums: [UInt64: [DatumInstanceState]] = [:]
   /// The latest instance list of each service in naming-event.log.
   var lists: [ServiceID: [AddressID]] = [:]
+  /// The list of each service in an application's log.
+  var consumerLists: [ServiceID: LoggedConsumerList] = [:]
   /// Hashes of the peer and version pairs that have already produced an event.
   var versions: Set<UInt64> = []
   /// The interned text of the first record in each group of similar unexplained errors.

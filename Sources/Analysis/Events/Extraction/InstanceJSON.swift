@@ -57,21 +57,43 @@ struct InstanceJSONScanner {
 
   /// Parses the instance at the current position; nil if it is not a complete JSON object.
   mutating func object(in bytes: Span<UInt8>) -> InstanceJSON? {
-    guard skipIfPresent("{", bytes) else { return nil }
     var instance = InstanceJSON()
+    return read(into: &instance, bytes) ? instance : nil
+  }
+
+  /// Parses an array of instances; if the text is truncated, the last one has only the fields before the cut.
+  mutating func array(in bytes: Span<UInt8>) -> [InstanceJSON] {
+    guard skipIfPresent("[", bytes) else { return [] }
+    var instances: [InstanceJSON] = []
+    repeat {
+      skipBlanks(bytes)
+      var instance = InstanceJSON()
+      let isWhole = read(into: &instance, bytes)
+      if instance.ip.exists { instances.append(instance) }
+      guard isWhole else { break }
+      skipBlanks(bytes)
+    } while skipIfPresent(",", bytes)
+    isComplete = skipIfPresent("]", bytes)
+    return instances
+  }
+
+  /// Reads the fields of the object at the current position, and returns whether it is complete.
+  @inline(__always)
+  private mutating func read(into instance: inout InstanceJSON, _ bytes: Span<UInt8>) -> Bool {
+    guard skipIfPresent("{", bytes) else { return false }
     skipBlanks(bytes)
-    if skipIfPresent("}", bytes) { return instance }
+    if skipIfPresent("}", bytes) { return true }
     while true {
       skipBlanks(bytes)
-      guard let key = string(bytes) else { return nil }
+      guard let key = string(bytes) else { return false }
       skipBlanks(bytes)
-      guard skipIfPresent(":", bytes) else { return nil }
+      guard skipIfPresent(":", bytes) else { return false }
       skipBlanks(bytes)
-      guard let value = value(bytes) else { return nil }
+      guard let value = value(bytes), at < end else { return false }
       assign(key, value, to: &instance, bytes)
       skipBlanks(bytes)
-      if skipIfPresent("}", bytes) { return instance }
-      guard skipIfPresent(",", bytes) else { return nil }
+      if skipIfPresent("}", bytes) { return true }
+      guard skipIfPresent(",", bytes) else { return false }
     }
   }
 

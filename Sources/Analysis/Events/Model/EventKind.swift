@@ -255,7 +255,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case portUnanswered = "port-unanswered"
   /// The gRPC client that wrote the log reconnected to a Nacos server.
   ///
-  /// Fields: peer = the server, if named.
+  /// Fields: peer = the server, name = the RPC client, client = the connection; each if named.
   case connected
   /// An application logged that it is registering an instance.
   ///
@@ -263,13 +263,30 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case registering
   /// An application received a non-empty instance list.
   ///
-  /// Fields: name = the service as logged.
+  /// Fields: name = the service as logged; for the Java client also service, c = the size, d = 1 if all instances are known.
   case listReceived = "list-received"
+  /// An application received an empty instance list.
+  ///
+  /// Fields: as for `listReceived`.
+  case listEmptied = "list-emptied"
+  // Changes in an application's list, one event per instance. Fields: service, instance, b = a `ListEntryOrigin`,
+  // c = `weight`, d = 1 if it is healthy and enabled.
+  case consumerAdded = "consumer-added"
+  case consumerChanged = "consumer-changed"
+  case consumerDropped = "consumer-dropped"
+  /// A 1.x client received a UDP push.
+  ///
+  /// Fields: peer = the node's IP.
+  case pushReceived = "push-received"
+  /// A gRPC client gave up its connection, or a client could not poll a list.
+  ///
+  /// Fields: name = the RPC client; none for a poll.
+  case connectionLost = "connection-lost"
   /// A Spring Boot application is starting.
   case springStarting = "spring-starting"
   /// A Spring Boot application has finished starting.
   case springStarted = "spring-started"
-  /// An application registered itself or was notified of a new instance.
+  /// An application registered itself.
   ///
   /// Fields: service (without a namespace), and instance unless its address looks virtual.
   case registered
@@ -387,6 +404,14 @@ extension EventKind {
   /// Whether the event serves only to tell the rules that a node is running, and is of no interest to users.
   package var isPulse: Bool {
     self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
+  }
+
+  /// Whether the event describes the instance list that an application holds.
+  package var isOfConsumerList: Bool {
+    switch self {
+    case .consumerAdded, .consumerChanged, .consumerDropped, .listReceived, .listEmptied: true
+    default: false
+    }
   }
 
   /// The kind's index in `allCases`, computed so that other modules can inline it.

@@ -90,6 +90,10 @@ extension Event {
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame:
       if b == 1 { parts.add("firstOfKey", true) }
+    case .consumerAdded, .consumerChanged:
+      parts.add("healthy", isListedHealthy)
+      if let weight { parts.add("weight", weight.text) }
+    case .listReceived: if !service.isNone { parts.add("size", Int64(listSize)) }
     case .datumWeight:
       if let formerWeight { parts.add("formerWeight", formerWeight.text) }
       if let weight { parts.add("weight", weight.text) }

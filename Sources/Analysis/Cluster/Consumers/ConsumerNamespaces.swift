@@ -1,0 +1,74 @@
+/// Finds the namespace of a consumer's list, which the client does not log.
+struct ConsumerNamespaces {
+  private struct Choice {
+    var service: ServiceID
+    /// Whether a registration or an instance's address supports the choice; otherwise it is made again for each event.
+    var isFinal: Bool
+  }
+
+  private static let maxCount = 1 << 17
+
+  /// The services that servers logged.
+  private var served = IDSet<ServiceID>()
+  /// The pairs of service and provider IP address that servers logged.
+  private var hosts = IDHashTable()
+  private var servicesByName = ServicesByName()
+  /// The namespace in which each application last registered.
+  private var own: [NodeID: String] = [:]
+  /// The choice for each application and service as logged.
+  private var choices: [NodeID: [ServiceID: Choice]] = [:]
+
+  /// Records that a server logged a service, and a provider of it at `host` unless that is none.
+  mutating func recordServed(_ service: ServiceID, at host: NameID) {
+    guard !service.isNone else { return }
+    served.insert(service)
+    if !host.isNone, hosts.count < Self.maxCount { hosts.set(Self.key(service, host), 1) }
+  }
+
+  mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {
+    if !event.service.isNone { own[event.node] = names.namespace(event.service) }
+  }
+
+  /// Forgets the choices for an application that starts again, possibly with other settings.
+  mutating func forget(_ consumer: NodeID) {
+    own[consumer] = nil
+    choices[consumer] = choices[consumer]?.filter { !$0.value.isFinal }
+  }
+
+  /// Returns the service that a list event means, and the one chosen for the previous event of that list.
+  mutating func resolve(_ event: Event, _ names: SymbolTable) -> (
+    now: ServiceID, before: ServiceID?
+  ) {
+    let before = choices[event.node]?[event.service]
+    if let before, before.isFinal { return (before.service, before.service) }
+    let choice = choose(event, names)
+    choices[event.node, default: [:]][event.service] = choice
+    return (choice.service, before?.service)
+  }
+
+  private mutating func choose(_ event: Event, _ names: SymbolTable) -> Choice {
+    servicesByName.learn(names)
+    let group = names.group(event.service)
+    let candidates = servicesByName.of(event.service, names).filter {
+      served.contains($0) && names.group($0) == group
+    }
+    let namespace = own[event.node]
+    if let service = candidates.first(where: { names.namespace($0) == namespace }) {
+      return Choice(service: service, isFinal: true)
+    }
+    // Dubbo often subscribes in another namespace than the one in which Spring Cloud registers.
+    let atHost = candidates.filter { hosts.find(Self.key($0, names.ip(event.instance))) != 0 }
+    if atHost.count == 1 { return Choice(service: atHost[0], isFinal: true) }
+    if let namespace {
+      let name = names.serviceName(event.service)
+      return Choice(
+        service: names.service(namespace: namespace, group: group, name: name), isFinal: false)
+    }
+    let previous = choices[event.node]?[event.service]?.service ?? event.service
+    return Choice(service: candidates.count == 1 ? candidates[0] : previous, isFinal: false)
+  }
+
+  private static func key(_ service: ServiceID, _ host: NameID) -> UInt64 {
+    UInt64(service.rawValue) << 32 | UInt64(host.rawValue)
+  }
+}
