@@ -200,6 +200,7 @@ package final class ClusterState {
     case .autoDelete: recent.expiries.append(RecentEvents.LoggedNodeEvent(event))
     case .metadataExpired:
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
+      requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
     case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))
     case .removeUnknownClient: recent.unknownRemovals.append(RecentEvents.LoggedNodeEvent(event))

@@ -21,9 +21,11 @@ struct OfflineRequest {
   var needsLogin = false
   /// The instance's weight, if the logs show it.
   var weight: String?
+  /// True if a request whose parameters were not logged may have changed `weight`.
+  var isWeightInDoubt = false
 
-  /// True if the command sets the weight to 1 although the instance may have another one.
-  var mayChangeWeight: Bool { api != .v1KeepingWeight && weight == nil }
+  /// True if the command sets a weight although the instance may have another one.
+  var mayChangeWeight: Bool { api != .v1KeepingWeight && (weight == nil || isWeightInDoubt) }
 
   /// The shell command, or nil if the instance or a valid node address is unknown.
   var command: String? {

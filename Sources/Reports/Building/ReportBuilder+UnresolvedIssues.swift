@@ -95,10 +95,11 @@ extension ReportBuilder {
   ) {
     guard one.asked == .offline || one.asked == .delete else { return }
     let settings = clusterState.requestSettings
+    let weight = settings.weight(of: one.subject.instance)
     let request = OfflineRequest(
       subject: made.subject, addresses: addresses(of: target), api: api(of: target),
       contextPath: settings.contextPath, needsLogin: settings.needsLogin,
-      weight: settings.weight(of: one.subject.instance)?.text)
+      weight: weight?.value.text, isWeightInDoubt: weight?.isCertain == false)
     made.command = request.command
     guard made.command != nil, let advice = words.advice.first else { return }
     if request.mayChangeWeight {
