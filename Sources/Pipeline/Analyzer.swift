@@ -7,6 +7,8 @@ final class Analyzer {
   var timeline: Timeline
   let clusterState: ClusterState
   var detectors: Detectors
+  /// The names of servers and applications, indexed by node id; index 0 is unused.
+  private(set) var nodeNames: [String]
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
   private(set) var traces: [TraceEventCollector] = []
   /// Selects the traced instances for the visibility history, and caches the result for each name.
@@ -20,12 +22,15 @@ final class Analyzer {
   /// When it is set, events bypass the cluster state and the rules.
   var eventLog: EventLog?
   private(set) var late = LateRecords()
+  /// The time of the first event of `ClusterState.primaryNodes`; `lastAt` is that of their last.
   private(set) var firstAt: Instant?
   private var lastDelivered: Instant?
   var lastAt: Instant? { lastDelivered?.moved(to: timeline.lastSkipped) }
   /// The distinct Nacos versions seen in startup banners and user agents.
   private(set) var versions: [ObservedNacosVersion] = []
   private(set) var events = 0
+  /// The current second while no server has logged yet; the servers' rules begin with it.
+  private var secondBeforeServers: Instant?
 
   struct ObservedNacosVersion: Hashable, Sendable {
     var node: NodeID
@@ -34,16 +39,38 @@ final class Analyzer {
     var version: NameID
   }
 
-  init(
-    nodes: [NodeConfiguration], options: TimelineOptions, limits: [(String, String, Int64)] = [],
-    patterns: PatternSet
-  ) {
-    timeline = Timeline(nodes: nodes, options: options)
+  init(_ setup: TimelineSetup, limits: [(String, String, Int64)], patterns: PatternSet) {
+    let nodes = Array(setup.nodes[..<setup.serverCount])
+    nodeNames = [""] + nodes.map(\.name)
+    timeline = Timeline(nodes: nodes, options: setup.options)
     clusterState = ClusterState(nodeCount: nodes.count, nodeNames: timeline.names)
     detectors = Detectors(nodeCount: nodes.count, limits: limits, patterns: patterns)
     for node in nodes where !node.members.isEmpty {
       clusterState.membership.seed(node.id, members: node.members)
     }
+    setup.nodes[setup.serverCount...].forEach(addApplication)
+  }
+
+  /// Adds an application, which must have the next free node id.
+  func addApplication(_ application: NodeConfiguration) {
+    nodeNames.append(application.name)
+    timeline.addApplication(application)
+    _ = clusterState.addApplication()
+  }
+
+  /// Registers a source whose events will be appended; `log` determines how long they may be out of order.
+  func addSource(_ id: SourceID, node: NodeID, log: LogKind) {
+    while clusterState.routines.count <= Int(id.rawValue) {
+      let unread = SourceID(UInt16(clusterState.routines.count))
+      clusterState.routines.append(HeartbeatTable(source: unread, node: .none))
+    }
+    clusterState.routines[Int(id.rawValue)] = HeartbeatTable(source: id, node: node)
+    timeline.addSource(id, node: node, log: log)
+  }
+
+  /// The current findings that do not belong to an operation.
+  var standing: [Finding] {
+    detectors.standing(at: lastAt ?? Instant(0), latest: clusterState.latest)
   }
 
   /// Returns a node's time zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
@@ -87,17 +114,11 @@ final class Analyzer {
       if event.flags.contains(.routine) { return }
     }
     events &+= 1
-    // A record that is out of order in its file may be earlier than all others.
-    if firstAt.map({ event.at < $0 && !event.flags.contains(.late) }) ?? true { firstAt = event.at }
-    lastDelivered = (lastDelivered ?? event.at).moved(to: event.at)
-    if event.flags.contains(.late) {
-      late.record(event, now: lastAt ?? event.at)
-      // Timeline-only events are not delivered when they are on time either.
-      if event.kind.isForTimelineOnly, traces.isEmpty { return }
-    }
-    if event.kind == .version, !event.name.isNone {
-      let claim = ObservedNacosVersion(node: event.node, sender: event.peer, version: event.name)
-      if !versions.contains(claim) { versions.append(claim) }
+    let isApplication = Int(event.node.rawValue) > clusterState.nodeCount
+    if !isApplication || clusterState.nodeCount == 0 { recordSpanAndVersion(&event) }
+    // The timeline has skipped the timeline-only events of servers that were on time.
+    if isApplication || event.flags.contains(.late), event.kind.isForTimelineOnly, traces.isEmpty {
+      return
     }
     if !traces.isEmpty {
       let zone = Int(timeline.zones(of: event.node).last?.minutes ?? 0)
@@ -108,8 +129,36 @@ final class Analyzer {
       }
     }
     guard eventLog == nil else { return }
-    clusterState.observe(&event)
-    detectors.observe(event, clusterState)
+    if isApplication {
+      updateClock(of: event.node)
+      clusterState.observeApplication(&event)
+      detectors.observeApplication(event, clusterState)
+    } else {
+      clusterState.observe(&event)
+      detectors.observe(event, clusterState)
+    }
+  }
+
+  @inline(__always)
+  private func recordSpanAndVersion(_ event: inout Event) {
+    // A record that is out of order in its file may be earlier than all others.
+    if firstAt.map({ event.at < $0 && !event.flags.contains(.late) }) ?? true {
+      firstAt = event.at
+      if let second = secondBeforeServers.take() { advance(to: second) }
+    }
+    lastDelivered = (lastDelivered ?? event.at).moved(to: event.at)
+    if event.flags.contains(.late) { late.record(event, now: lastAt ?? event.at) }
+    if event.kind == .version, !event.name.isNone {
+      let claim = ObservedNacosVersion(node: event.node, sender: event.peer, version: event.name)
+      if !versions.contains(claim) { versions.append(claim) }
+    }
+  }
+
+  private func updateClock(of node: NodeID) {
+    clusterState.setClock(node, timeline.clock(of: node))
+    if let zone = timeline.zones(of: node).last {
+      clusterState.setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
+    }
   }
 
   private func advance(to second: Instant) {
@@ -120,13 +169,15 @@ final class Analyzer {
       }
       return
     }
-    for node in clusterState.allNodes {
-      clusterState.setClock(node, timeline.clock(of: node))
-      if let zone = timeline.zones(of: node).last {
-        clusterState.setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
-      }
-    }
     clusterState.nodeNames = timeline.names
+    // Servers are judged only for the time that their own logs cover.
+    if firstAt == nil { secondBeforeServers = second }
+    guard firstAt != nil, !timeline.isAfterServerLogs(second) else {
+      detectors.advanceApplications(to: second, clusterState)
+      clusterState.advanceApplications(to: second)
+      return
+    }
+    for node in clusterState.servers { updateClock(of: node) }
     detectors.advance(to: second, clusterState)
     updateVisibility(at: second)
     clusterState.advance(to: second)
@@ -171,7 +222,7 @@ final class Analyzer {
     }
     // Free memory for the final evaluation of the rules.
     timeline.forgetEvents()
-    for node in clusterState.allNodes {
+    for node in clusterState.servers {
       clusterState.setClock(node, timeline.latestClock(of: node))
     }
     clusterState.nodeNames = timeline.names

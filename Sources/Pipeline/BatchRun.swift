@@ -17,11 +17,9 @@ package struct BatchRun {
   private let firstPass: FirstPassResult?
   /// Size of all files that are read; 0 with standard input.
   private var onDisk: Int64 = 0
-  /// True if there are no server logs, in which case application logs are read instead.
-  private let readsClients: Bool
   var analyzer: Analyzer
   /// Node names indexed by node id; index 0 is unused.
-  package private(set) var nodeNames: [String]
+  package var nodeNames: [String] { analyzer.nodeNames }
 
   /// Discovers the sources and determines the log kind of each.
   ///
@@ -61,14 +59,7 @@ package struct BatchRun {
     let given = Set(plan.sources.compactMap(\.node))
     let logs = SourceClassifier.sort(
       &discovery, given: given, firstPassResult ?? FirstPassResult(), &probe, patterns.patterns)
-    // An empty file, such as error.log, does not show whether a server or an application wrote the logs.
-    let written = logs.joined().filter {
-      $0.stream.files.contains { $0.size > 0 || $0.isStandardInput }
-    }
-    readsClients = !(written.isEmpty ? Array(logs.joined()) : written).contains {
-      $0.kind.isServerLog || $0.kind == .unknown
-    }
-    if readsClients {
+    if discovery.nodes.allSatisfy({ $0.role == .application }) {
       // The file name of a short paste is not the name of the application.
       let isPasted =
         given.isEmpty && discovery.nodes.count == 1
@@ -78,21 +69,12 @@ package struct BatchRun {
         discovery.nodes[i].name = DiscoveredNode.namelessApplication
       }
     }
-    var setup = TimelineSetup(plan, discovery)
+    var setup = TimelineSetup(plan, discovery.nodes)
     setup.options.deliversAll = isShown
-    // Timestamps without a date cannot be compared with epoch times to infer a zone.
-    let isDated = !logs.joined().contains {
-      $0.stream.files.contains(where: \.readOptions.isUndated)
-    }
-    setup.options.guessesZones =
-      !readsClients || discovery.nodes.count == 1 && isDated
-      || discovery.nodes.allSatisfy { $0.zone != nil }
     for i in logs.indices {
       for step in logs[i].first?.steps ?? [] { setup.nodes[i].adjustZoneChanges(step.setting) }
     }
-    nodeNames = setup.nodeNames
-    analyzer = Analyzer(
-      nodes: setup.nodes, options: setup.options, limits: plan.limits, patterns: patterns.patterns)
+    analyzer = Analyzer(setup, limits: plan.limits, patterns: patterns.patterns)
     if let subject {
       analyzer.trace([
         TraceEventCollector(subject, plan.window), TraceEventCollector(subject.asPart, plan.window),
@@ -103,15 +85,13 @@ package struct BatchRun {
       for log in logs[index] {
         let (stream, kind) = (log.stream, log.kind)
         let isStandardInput = stream.files.contains(where: \.isStandardInput)
-        guard isStandardInput || kind.isServerLog || readsClients && kind == .client else {
-          let files = stream.isClientLog ? [] : stream.files.filter { $0.size > 0 }
-          discovery.skip(files, of: node.name, kind == .client ? .clientLog : .unrecognised)
+        guard isStandardInput || (node.role == .server ? kind.isServerLog : kind == .client) else {
+          discovery.skip(stream.files.filter { $0.size > 0 }, of: node.name, .unrecognised)
           continue
         }
         let id = SourceID(UInt16(sources.count))
         let nodeID = NodeID(UInt16(index + 1))
-        analyzer.clusterState.routines.append(HeartbeatTable(source: id, node: nodeID))
-        analyzer.timeline.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
+        analyzer.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
         let run = SourceProcessor(
           id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
           redacts: plan.redacts, isAsked: stream.isUserExcerpt)
@@ -216,19 +196,11 @@ package struct BatchRun {
       self = again
       return run(progress: progress)
     }
-    var report = report()
-    if !readsClients, var beside = applications() {
-      let applicationReport = beside.run()
-      report.merge(applications: applicationReport, of: beside.analyzer.clusterState)
-      report.inputProblems += applicationReport.inputProblems.filter(\.isRejection)
-    }
-    return report
+    return report()
   }
 
   /// Returns a second pass if this one found logs out of order or a clock change, otherwise nil.
   private func secondPass() -> BatchRun? {
-    // Applications start and stop independently, so a pause in one of their logs does not imply a clock change.
-    guard !readsClients || discovery.nodes.count == 1 else { return nil }
     guard firstPass == nil, analyzer.eventLog == nil, onDisk > 0,
       sources.allSatisfy(\.run.isOver),
       let shown = FirstPassResult(sources, analyzer, nodeNames: nodeNames)
@@ -240,20 +212,6 @@ package struct BatchRun {
       && again.discovery.skipped.count == discovery.skipped.count
       && again.sources.allSatisfy(\.run.reader.clock.steps.isEmpty)
     return isSame ? nil : again
-  }
-
-  /// Returns a separate run for the application logs found next to the server logs, or nil if there are none.
-  private func applications() -> BatchRun? {
-    guard let first = analyzer.firstAt, let last = analyzer.lastAt, first <= last else {
-      return nil
-    }
-    var found = discovery
-    // Containers often log in UTC even when their hosts do not.
-    let zones = [analyzer.timeline.zones(of: NodeID(1)).last?.minutes, 0].compactMap { $0 }
-    found.readClientsAlone(in: zones, during: first.milliseconds - 3_600_000...last.milliseconds)
-    guard !found.nodes.isEmpty else { return nil }
-    var probe = LogKindProbe(patterns.patterns)
-    return BatchRun(plan, patterns, found, input, &probe)
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.
@@ -358,7 +316,8 @@ package struct BatchRun {
     let facts = ReportFacts(
       plan: plan, nodeNames: nodeNames, patterns: patterns,
       sources: sources.map {
-        ReportFacts.Source($0.run, files: $0.stream.files, readsClients: readsClients)
+        ReportFacts.Source(
+          $0.run, files: $0.stream.files, role: analyzer.clusterState.role(of: $0.run.node))
       },
       troubles: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
       analyzer: analyzer, countsSkipped: true)

@@ -91,7 +91,7 @@ struct LogKindProbe: ~Copyable {
     /// Whether the log kind was derived from the file name alone.
     var isByName = false
     /// Whether a server or an application wrote the stream, or nil if that is uncertain.
-    var writer: SourceDiscovery.LogOrigin?
+    var writer: WriterRole?
   }
 
   mutating func verdict(on stream: DiscoveredStream) -> Classification {
@@ -123,7 +123,7 @@ struct LogKindProbe: ~Copyable {
     }
     var kind = vote.decision ?? vote.conclusion
     let isByName = vote.isByName && kind != .client
-    let writer: SourceDiscovery.LogOrigin? =
+    let writer: WriterRole? =
       kind == .client ? .application : kind.isServerLog && vote.showsServer ? .server : nil
     // Undated text is read only if it reports a failure, which comes from an application, a proxy or the system.
     if kind == .unknown, stream.files.contains(where: \.readOptions.isUndated) { kind = .client }

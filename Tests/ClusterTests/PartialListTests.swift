@@ -50,6 +50,6 @@ struct PartialListTests {
     scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
     let clusterState = scene.play(to: 100)
     #expect(
-      clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.allNodes[0]) == 1)
+      clusterState.lastDelivered(of: scene.service("orders"), on: clusterState.servers[0]) == 1)
   }
 }

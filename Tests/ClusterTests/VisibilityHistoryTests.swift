@@ -40,7 +40,7 @@ struct VisibilityHistoryTests {
     var nothing = EmptyTraceFilter()
     var result: [String: [String]] = [:]
     for one in history.finish(clusterState, &nothing) {
-      result[clusterState.names.text(one.subject.address)] = clusterState.allNodes.map { node in
+      result[clusterState.names.text(one.subject.address)] = clusterState.servers.map { node in
         (one.steps[node] ?? []).map { step in
           step.at.map { "\(step.state) \(Int(Scenario.seconds($0)))" } ?? "\(step.state)"
         }.joined(separator: ", ")

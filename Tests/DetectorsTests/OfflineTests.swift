@@ -141,7 +141,7 @@ struct OfflineTests {
         == (back ? "likely recordExpiredWhileAlive" : "possible recordExpiredWhileAlive"))
     let found = verdicts.findings(.offlineRecordExpired)
     #expect(found.map(\.grade) == ["critical proved"])
-    #expect(found.first?.affected == verdicts.clusterState.allNodes && found.first?.healed == false)
+    #expect(found.first?.affected == verdicts.clusterState.servers && found.first?.healed == false)
   }
 
   @Test("A record that expires after its instance left is normal clean-up")

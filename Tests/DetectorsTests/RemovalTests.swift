@@ -59,7 +59,7 @@ struct RemovalTests {
     #expect(verdicts.verdict(.undoneByPeer) == "ruled-out postBrought")
     #expect(verdicts.findings.map(\.rule) == [.heartbeatAfterOffline])
     #expect(verdicts.findings.map(\.grade) == ["critical proved"])
-    #expect(verdicts.findings.first?.affected == verdicts.clusterState.allNodes)
+    #expect(verdicts.findings.first?.affected == verdicts.clusterState.servers)
   }
 
   @Test("A single in-flight heartbeat after a deregistration is a warning")

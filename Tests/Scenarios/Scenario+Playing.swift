@@ -46,7 +46,7 @@ extension Scenario {
   /// The cluster state before the first event.
   package func begin() -> ClusterState {
     let clusterState = ClusterState(nodeCount: nodeCount, nodeNames: nodeNames(), names: names)
-    for node in clusterState.allNodes {
+    for node in clusterState.servers {
       clusterState.setClock(node, clocks[Int(node.rawValue)])
       clusterState.routines.append(HeartbeatTable(source: SourceID(node.rawValue), node: node))
       if !members.isEmpty { clusterState.membership.seed(node, members: members) }

@@ -14,11 +14,11 @@ extension ClusterState {
   func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
 
   /// Whether no node that was read belongs to a cluster.
-  package var isStandalone: Bool { allNodes.allSatisfy { standalone($0) != nil } }
+  package var isStandalone: Bool { primaryNodes.allSatisfy { standalone($0) != nil } }
 
   /// Whether the logs come from several members of a cluster, or list several.
   package var showsCluster: Bool {
-    let members = allNodes.count { node in
+    let members = servers.count { node in
       standalone(node) == nil
         && LogKind.allCases.contains { $0.isServerLog && begin(of: $0, on: node) < .distantFuture }
     }
@@ -34,25 +34,35 @@ extension ClusterState {
   }
 
   /// The time at which the whole cluster was shut down; nil if a node kept running or tried to restart.
-  package var shutdown: Instant? {
-    let stops = allNodes.compactMap { failedToStart($0) ? nil : lastStop(of: $0)?.at }
-    guard stops.count == nodeCount, let last = stops.max() else { return nil }
+  package var shutdown: Instant? { shutdown(of: primaryNodes) }
+
+  private func shutdown(of writers: [NodeID]) -> Instant? {
+    let stops = writers.compactMap { failedToStart($0) ? nil : lastStop(of: $0)?.at }
+    guard stops.count == writers.count, let last = stops.max() else { return nil }
     return stops.filter { last - $0 <= ClusterState.oneShutdown }.min()
   }
 
-  /// Time of the last record with a known date on any node.
-  package var lastDated: Instant? { allNodes.compactMap { state(of: $0).lastDated }.max() }
+  /// Time of the last record with a known date that any of `writers` logged.
+  package func lastDated(of writers: [NodeID]) -> Instant? {
+    writers.compactMap { nodes[Int($0.rawValue)].lastDated }.max()
+  }
 
   /// True if the last stop of every node was a failed start.
   package var gaveUpStarting: Bool {
-    allNodes.map(state(of:)).allSatisfy { $0.lastStop.map($0.failedStartStops.contains) == true }
+    primaryNodes.map(state(of:)).allSatisfy {
+      $0.lastStop.map($0.failedStartStops.contains) == true
+    }
   }
 
   /// The time at which unresolved issues are assessed: the end of the input, or just before the cluster shut down.
-  package var closing: Instant {
-    let stops = allNodes.map { lastStop(of: $0)?.at ?? .distantFuture }
-    guard let last = stops.max(), last < .distantFuture else { return now }
-    return (shutdown ?? last) - ClusterState.clientsLeave
+  package var closing: Instant { closing(of: nodeCount > 0 ? .server : .application) }
+
+  /// The end of the logs with this role, or the time just before all their writers shut down.
+  package func closing(of role: WriterRole) -> Instant {
+    let writers = role == .server ? servers : applications
+    let stops = writers.map { lastStop(of: $0)?.at ?? .distantFuture }
+    guard let last = stops.max(), last < .distantFuture else { return now(of: role) }
+    return (shutdown(of: writers) ?? last) - ClusterState.clientsLeave
   }
 
   /// Silence after which a node that normally logs every few seconds counts as dead, in ms.
@@ -64,7 +74,7 @@ extension ClusterState {
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
     guard let seen = state.lastSeen, seen < moment - ClusterState.dead else { return true }
     return !NodeState.connectionCheckLogs.contains(where: state.isSteady)
-      || !nodes.contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
+      || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
   }
 
   /// Replays a service up to `moment` on each node that was running at that time.

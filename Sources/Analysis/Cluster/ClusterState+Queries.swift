@@ -13,7 +13,7 @@ extension ClusterState {
 
   func knownView(_ service: ServiceID, _ node: NodeID) -> Int? {
     let key = Int(service.rawValue) * (nodeCount + 1) + Int(node.rawValue)
-    guard key < viewIndex.count, viewIndex[key] >= 0 else { return nil }
+    guard role(of: node) == .server, key < viewIndex.count, viewIndex[key] >= 0 else { return nil }
     return Int(viewIndex[key])
   }
 
@@ -143,7 +143,7 @@ extension ClusterState {
   /// Nodes whose log is missing or begins mid-run are skipped, because their contents are unknown.
   /// - Complexity: One replay per service and node
   package func missingInstances(at moment: Instant) -> [MissingInstance] {
-    let running = allNodes.filter { (lastStop(of: $0)?.at ?? .distantFuture) > moment }
+    let running = servers.filter { (lastStop(of: $0)?.at ?? .distantFuture) > moment }
     guard running.count > 1 else { return [] }
     return viewsOfService.keys.sorted { $0.rawValue < $1.rawValue }.flatMap {
       missingInstances(of: $0, among: running, at: moment)
@@ -258,7 +258,7 @@ extension ClusterState {
 
   /// True if any node lists the instance as ephemeral 1.x data.
   func isEphemeral(_ instance: InstanceID, at moment: Instant) -> Bool {
-    !isPersistent(instance) && allNodes.contains { isRecentlyListed(instance, on: $0, at: moment) }
+    !isPersistent(instance) && servers.contains { isRecentlyListed(instance, on: $0, at: moment) }
   }
 }
 

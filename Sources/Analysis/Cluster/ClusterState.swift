@@ -3,6 +3,7 @@
 /// It is built only from events, in time order, and never looks ahead.
 package final class ClusterState {
   package let names: SymbolTable
+  /// The number of servers.
   package let nodeCount: Int
   /// One heartbeat table per source, filled before the sources are merged.
   package var routines: [HeartbeatTable] = []
@@ -15,7 +16,10 @@ package final class ClusterState {
   var zoneMilliseconds: [Int64]
   /// Which node an address belongs to, as learned so far.
   package var nodeNames: NodeAddressMap
+  /// The time that the logs of `primaryNodes` have reached.
   package private(set) var now = Instant.distantPast
+  /// The time of the latest event of an application.
+  private(set) var applicationsNow = Instant.distantPast
   /// The periods in which no node logged anything.
   package private(set) var idlePeriods = IdlePeriods()
 
@@ -85,8 +89,15 @@ package final class ClusterState {
     versions = Array(repeating: nil, count: nodeCount + 1)
   }
 
-  /// All nodes, in order.
-  package var allNodes: [NodeID] { (0..<nodeCount).map { NodeID(UInt16($0 + 1)) } }
+  /// Adds an application, which is possible at any time, and returns its id.
+  package func addApplication() -> NodeID {
+    let node = NodeID(UInt16(nodes.count))
+    nodes.append(NodeState(node: node))
+    clocks.append(nil)
+    zoneMilliseconds.append(0)
+    versions.append(nil)
+    return node
+  }
 
   package func state(of node: NodeID) -> NodeState { nodes[Int(node.rawValue)] }
 
@@ -126,13 +137,12 @@ package final class ClusterState {
 
   // MARK: observe
 
-  /// Applies the next event of the timeline, changing the event only to fill in a missing namespace.
+  /// Applies the next event of a server, changing the event only to fill in a missing namespace.
   ///
   /// `inout` to avoid a copy: copying an event that was just written waits for all stores before it (80 cycles an event).
   package func observe(_ event: inout Event) {
     now = now.moved(to: event.at)
     resolveConsumerNamespace(&event)
-    if event.log == .client, !event.kind.isPulse { observeConsumer(event) }
     if !listedUntil.isEmpty, ClusterState.mayLackNamespace(event.kind) { findNamespace(&event) }
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
@@ -217,8 +227,6 @@ package final class ClusterState {
     case .raftApplyFailed where event.log == .namingServer || event.log == .nacos:
       recent.refusedByRaft.append(RecentEvents.LoggedNodeEvent(event))
     case .catalogRead: recent.append(RecentEvents.ConsolePageRead(&event))
-    case .registering:
-      if registering.count < ClusterState.maxRegistering { registering.insert(event.instance) }
     case .changeChecked:
       recent.permissionChecks.append(RecentEvents.LoggedNodeEvent(event))
       requestSettings.needsLogin = true
@@ -227,6 +235,20 @@ package final class ClusterState {
         RecentEvents.FailedForward(
           at: event.at, node: event.node, peer: event.peer, path: event.name))
     default: break
+    }
+  }
+
+  /// Applies the next event of an application.
+  package func observeApplication(_ event: inout Event) {
+    applicationsNow = applicationsNow.moved(to: event.at)
+    if nodeCount == 0 { now = now.moved(to: event.at) }
+    resolveConsumerNamespace(&event)
+    if !event.kind.isPulse { observeConsumer(event) }
+    let node = Int(event.node.rawValue)
+    nodes[node].observe(&event, isConnection: false)
+    if NodeState.mayBegin(event) { _ = nodes[node].begins(event) }
+    if event.kind == .registering, registering.count < ClusterState.maxRegistering {
+      registering.insert(event.instance)
     }
   }
 
@@ -246,11 +268,16 @@ package final class ClusterState {
     }
   }
 
+  /// Advances only the state of applications, to a second that the servers' logs may not cover.
+  package func advanceApplications(to second: Instant) {
+    consumers.now = max(consumers.now, second)
+  }
+
   /// Advances to the next whole second, closing windows and dropping data that no rule needs any more.
   package func advance(to second: Instant) {
     now = max(now, second)
-    consumers.now = now
-    let latest = nodes.reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
+    advanceApplications(to: now)
+    let latest = nodes[...nodeCount].reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
     if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
       let isSleep = nodes.contains { NodeState.connectionCheckLogs.contains(where: $0.isSteady) }
       idlePeriods.record(since: latest, at: second, isSleep: isSleep)

@@ -2,8 +2,10 @@
 ///
 /// A detector never prints, reads a clock or uses another detector. It must ignore event kinds that it does not need.
 protocol Detector: Sendable {
+  /// Whether the detector also receives the events of applications, and the seconds outside the servers' logs.
+  static var observesApplications: Bool { get }
   init()
-  /// Allocates per-node state before the first event.
+  /// Allocates per-server state before the first event.
   mutating func prepare(nodeCount: Int)
   /// Processes one event, after the cluster state has applied it.
   mutating func observe(_ event: Event, _ clusterState: ClusterState)
@@ -16,6 +18,7 @@ protocol Detector: Sendable {
 }
 
 extension Detector {
+  static var observesApplications: Bool { false }
   mutating func prepare(nodeCount: Int) {}
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
   mutating func finish(_ clusterState: ClusterState) {}
@@ -31,6 +34,8 @@ package struct Detectors {
   private var others: [any Detector]
   /// For each event kind, the indices in `others` of the detectors that receive it.
   private var subscribers: [[Int]]
+  /// The indices in `others` of the detectors that observe applications.
+  private let applicationObservers: [Int]
   private let asksGaps: EventKindSet
   /// The detectors that come first, so that a node problem lists sync failures before its other findings.
   private static let first: [any Detector.Type] = [
@@ -65,7 +70,9 @@ package struct Detectors {
     nodes = extract()
     var errors: LoggedErrorRules = extract()
     errors.patterns = patterns
-    others = made + [errors]
+    made.append(errors)
+    others = made
+    applicationObservers = made.indices.filter { type(of: made[$0]).observesApplications }
     subscribers = Array(repeating: [], count: EventKind.allCases.count)
     var asksGaps = EventKindSet()
     for card in descriptors {
@@ -83,6 +90,17 @@ package struct Detectors {
     nodes.observe(event, clusterState)
     if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
     for position in subscribers[event.kind.index] { others[position].observe(event, clusterState) }
+  }
+
+  package mutating func observeApplication(_ event: Event, _ clusterState: ClusterState) {
+    for position in subscribers[event.kind.index] where applicationObservers.contains(position) {
+      others[position].observe(event, clusterState)
+    }
+  }
+
+  /// Advances only the detectors that observe applications, to a second before or after the servers' logs.
+  package mutating func advanceApplications(to second: Instant, _ clusterState: ClusterState) {
+    for position in applicationObservers { others[position].advance(to: second, clusterState) }
   }
 
   /// Advances all detectors to the given second.
@@ -103,8 +121,12 @@ package struct Detectors {
   }
 
   /// The current findings that do not belong to an operation.
-  package func standing(at now: Instant) -> [Finding] {
-    ([gaps, nodes] + others).flatMap { $0.findings(at: now) }
+  ///
+  /// `now` is the end of the servers' logs, and `latest` that of all logs.
+  package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
+    ([gaps, nodes] + others).flatMap {
+      $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
+    }
   }
 }
 

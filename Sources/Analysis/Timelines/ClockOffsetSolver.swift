@@ -182,16 +182,29 @@ struct ClockCorrections: Sendable {
   private var pieces: ContiguousArray<CorrectionPeriod> = []
   /// The index of the oldest clock correction period still stored.
   private var firstNumber = 0
-  private let nodeSlots: Int
+  private var nodeSlots: Int { configured.count }
   /// The correction given with `--clock`, by node id.
-  private let configured: ContiguousArray<Int32?>
+  private var configured: ContiguousArray<Int32?>
 
   /// The time before which every timestamp has a correction period.
   private(set) var closedUntil = Int64.min
 
   init(configured: ContiguousArray<Int32?>) {
     self.configured = configured
-    nodeSlots = configured.count
+  }
+
+  /// Adds a node with the next id; `fixed` is its correction from `--clock`.
+  mutating func addNode(configured fixed: Int32?) {
+    configured.append(fixed)
+    let bound = fixed.map { ClockOffsetBounds(low: $0, high: $0, applied: $0, pairs: 0) }
+    for i in pieces.indices {
+      pieces[i].nodes.append(NodeCorrection(bound: bound, applied: Int64(fixed ?? 0)))
+    }
+  }
+
+  /// Returns the correction in ms that a node gets in the next period if it has these bounds.
+  func applied(_ node: Int, given bound: ClockOffsetBounds?) -> Int64 {
+    (configured[node] ?? bound?.applied).map { Int64($0) } ?? pieces.last?.nodes[node].applied ?? 0
   }
 
   /// The index of the newest clock correction period, or -1 if there is none.
@@ -212,7 +225,7 @@ struct ClockCorrections: Sendable {
         part.bound = bounds[node]
       }
       // Without record pairs, the last correction stays in use but has no bounds.
-      part.applied = part.bound.map { Int64($0.applied) } ?? before?.applied ?? 0
+      part.applied = applied(node, given: part.bound)
       if let before {
         part.floor = ClockCorrections.floor(after: before, at: from, applied: part.applied)
         if before.bound != part.bound { differs = true }

@@ -83,9 +83,14 @@ package struct NodeAddressMap: Sendable {
   }
 
   /// Returns the node that an address or host name refers to.
-  package func node(ofText text: String) -> NodeID? {
+  package func node(ofText text: String) -> NodeID? { node(ofText: text, at: horizon) }
+
+  /// Returns the node that an address or host name refers to, ignoring `horizon`.
+  func learntNode(ofText text: String) -> NodeID? { node(ofText: text, at: Int64.max - 1) }
+
+  private func node(ofText text: String, at time: Int64) -> NodeID? {
     let (name, port) = NodeAddressMap.cut(text)
-    if let host = find(name), let node = node(of: Address(host: host, port: port), at: horizon) {
+    if let host = find(name), let node = node(of: Address(host: host, port: port), at: time) {
       return node
     }
     // nacos-0.nacos-headless.default.svc.cluster.local
@@ -248,6 +253,9 @@ package struct NodeConfiguration: Sendable {
   package var clockMilliseconds: Int32?
   /// The members in the node's `cluster.conf`, each `ip:port` or `ip`; empty if no file was found.
   package var members: [String]
+  /// The first and last local timestamp in the node's files, used to guess the time zones of applications.
+  package var loggedRange: ClosedRange<Int64>?
+  package var applicationClock = ApplicationClock()
 
   package init(
     id: NodeID, name: String, zoneMinutes: Int16? = nil, clockMilliseconds: Int32? = nil,

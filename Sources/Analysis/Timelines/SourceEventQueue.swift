@@ -38,6 +38,8 @@ struct SourceEventQueue: Sendable {
   var isOrdered = true
   var lastPending = SourceEventQueue.nothing
   var hasEnded = false
+  /// Whether the events that only the timeline uses are left out of the merge.
+  var skipsTimelineOnly = true
 
   /// The current time zone in minutes east of UTC.
   ///

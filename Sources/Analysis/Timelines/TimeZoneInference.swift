@@ -102,6 +102,8 @@ struct TimeZoneInference: Sendable {
     return found.map { Int16($0 / 60_000) }
   }
 
+  mutating func begin(with zone: TimeZonePeriod) { intervals = [zone] }
+
   /// Starts a new time zone interval at `from`, leaving earlier intervals unchanged.
   mutating func change(minutes: Int16, basis: TimeZoneBasis, from: Int64) {
     intervals.append(TimeZonePeriod(minutes: minutes, basis: basis, from: Instant(from)))

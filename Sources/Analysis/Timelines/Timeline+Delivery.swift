@@ -22,13 +22,19 @@ extension Timeline {
     if root.key >= secondEnd, let second = nextSecond(before: root.key) { return .second(second) }
     let index = Int(root.line)
     upcomingNode = Int(queues[index].node.rawValue)
-    deliveredPiece = queues[index].cursor.piece
+    let piece = queues[index].cursor.piece
     lastEvent = root.key
     let following = Timeline.popEvent(
       &queues[index], root.line, &event, mayPass: min(corrections.closedUntil, learntUntil),
-      skipsLearnt: !options.deliversAll, &lastSkipped, &upcomingClient)
+      &lastSkipped, &upcomingClient)
     event.at = Instant(root.key)
-    names.horizon = max(firstDecision, event.written.milliseconds)
+    if upcomingNode < serverSlots {
+      deliveredPiece = piece
+      names.horizon = max(firstDecision, event.written.milliseconds)
+    } else {
+      // Only servers have client state to prefetch.
+      (upcomingNode, upcomingClient) = (0, .none)
+    }
     heap.replaceRoot(following ?? entry(index))
     return .event
   }
@@ -43,13 +49,13 @@ extension Timeline {
   @inline(__always)
   private static func popEvent(
     _ line: inout SourceEventQueue, _ index: Int32, _ event: inout Event, mayPass: Int64,
-    skipsLearnt: Bool, _ lastSkipped: inout Instant, _ coming: inout ClientID
+    _ lastSkipped: inout Instant, _ coming: inout ClientID
   ) -> LoserTree.Entry? {
     line.events.read(line.head, into: &event)
     EventBuffer.fetch(&line.events, line.head &+ Timeline.ahead)
     line.head &+= 1
     let until = min(mayPass, line.cursor.end)
-    let (following, skipped) = advance(&line, before: until, skipsLearnt: skipsLearnt)
+    let (following, skipped) = advance(&line, before: until, skipsLearnt: line.skipsTimelineOnly)
     if skipped != Int64.min {
       lastSkipped = max(lastSkipped, Instant(line.cursor.referenceTime(skipped)))
     }
@@ -120,7 +126,7 @@ extension Timeline {
   }
 
   private mutating func skipLearnt(_ index: Int, node: Int, mayPass: Int64) {
-    guard !options.deliversAll, isSettled[node] else { return }
+    guard queues[index].skipsTimelineOnly, isSettled[node] else { return }
     let utc = Timeline.advance(&queues[index], before: mayPass, skipsLearnt: true).skipped
     guard utc != Int64.min else { return }
     if utc >= queues[index].cursor.end {
@@ -193,9 +199,14 @@ extension Timeline {
   }
 
   /// Reference time of the last record read.
-  private var spanEnd: Int64 {
+  private var spanEnd: Int64 { spanEnd { _ in true } }
+
+  func spanEnd(of includes: (NodeID) -> Bool) -> Int64 {
     var end = SourceEventQueue.nothing
-    for line in queues where line.newest != SourceEventQueue.nothing && !isOutOfTime(line.newest) {
+    for line in queues
+    where includes(line.node) && line.newest != SourceEventQueue.nothing
+      && !isOutOfTime(line.newest)
+    {
       end = max(end, corrections.referenceTime(Int(line.node.rawValue), line.newest))
     }
     return end

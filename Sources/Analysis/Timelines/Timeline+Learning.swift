@@ -16,15 +16,20 @@ extension Timeline {
   /// Infers time zones and clock offsets from the added events so that `next` can return them; `next` calls this if
   /// necessary.
   package mutating func prepare() {
+    // In a live run, a server's first log may appear later.
+    areServersOver =
+      (nodes.isEmpty || queues.contains { $0.hasEnded })
+      && queues.allSatisfy { $0.hasEnded || isApplication($0.node) }
     decideZones()
     isOver = true
     lastWritten = SourceEventQueue.nothing
     for i in queues.indices {
       if !queues[i].hasEnded { isOver = false }
-      lastWritten = max(lastWritten, queues[i].newest)
+      if !isApplication(queues[i].node) { lastWritten = max(lastWritten, queues[i].newest) }
     }
     // A zone change shifts timestamps, which changes the events that can be released next.
     while learn(until: release()) {}
+    closeCorrectionsAfterServers()
     isStale = false
     orderDelivery()
   }
@@ -112,6 +117,10 @@ extension Timeline {
   /// event.
   private mutating func process(_ clue: TimelineClue, line index: Int) -> Bool {
     let node = queues[index].node
+    guard !isApplication(node) else {
+      if clue.kind == .zoneSeen { processEvent(clue.number, line: index) }
+      return false
+    }
     let isNew = firstSeen[Int(node.rawValue)] == nil
     if isNew { firstSeen[Int(node.rawValue)] = clue.utc }
     names.now = clue.utc
@@ -187,7 +196,7 @@ extension Timeline {
     }
     if let nextPiece {
       // No period is needed after the last event. A period uses only earlier pairs, so its events never wait for one.
-      if !isOver || nextPiece <= lastWritten { moment = min(moment, nextPiece) }
+      if !areServersOver || nextPiece <= lastWritten { moment = min(moment, nextPiece) }
     }
     return moment
   }
@@ -232,8 +241,9 @@ extension Timeline {
     }
   }
 
-  private mutating func close(until: Int64, bounds: ContiguousArray<ClockOffsetBounds?>) {
-    corrections.close(until: until, bounds: bounds)
+  mutating func close(until: Int64, bounds: ContiguousArray<ClockOffsetBounds?>) {
+    let ofApplications = applications.map { self.bounds(of: $0, servers: bounds) }
+    corrections.close(until: until, bounds: bounds + ofApplications)
     nextPiece = until
     countArrivals()
   }

@@ -9,7 +9,11 @@
 /// expired.
 package struct Timeline: Sendable {
   let options: TimelineOptions
+  /// The servers.
   let nodes: [NodeConfiguration]
+  var applications: [NodeConfiguration] = []
+  /// The size of tables indexed by server id, which is also the id of the first application.
+  let serverSlots: Int
   var queues: ContiguousArray<SourceEventQueue> = []
   /// Index in `queues` by source id; -1 when not added.
   private var queueIndices: ContiguousArray<Int32> = []
@@ -68,16 +72,20 @@ package struct Timeline: Sendable {
   var ceiling = Timeline.never
   /// Whether every source has ended.
   var isOver = false
-  /// The newest timestamp of any source.
+  var areServersOver = false
+  /// The reference time of the servers' last record, once all their logs have ended.
+  var serversEnd = Timeline.never
+  /// The newest timestamp of any server.
   var lastWritten = SourceEventQueue.nothing
 
   package internal(set) var lateCount = 0
 
-  /// Creates a timeline for nodes whose ids are consecutive, starting at 1.
+  /// Creates a timeline for servers whose ids are consecutive, starting at 1.
   package init(nodes: [NodeConfiguration], options: TimelineOptions = TimelineOptions()) {
     self.options = options
     self.nodes = nodes.sorted { $0.id < $1.id }
     let slots = Int(nodes.map(\.id.rawValue).max() ?? 0) + 1
+    serverSlots = slots
     zones = ContiguousArray(repeating: TimeZoneInference(option: nil), count: slots)
     var clocks = ContiguousArray<Int32?>(repeating: nil, count: slots)
     for node in nodes {
@@ -108,7 +116,11 @@ package struct Timeline: Sendable {
     let zone = zones[Int(node.rawValue)]
     line.zone = zone.current?.minutes
     line.zoneIsFixed = zone.isFixed || !options.guessesZones
-    line.zoneChanges = nodes.first { $0.id == node }?.zoneChanges ?? []
+    let configuration =
+      isApplication(node)
+      ? applications[Int(node.rawValue) - serverSlots] : nodes.first { $0.id == node }
+    line.zoneChanges = configuration?.zoneChanges ?? []
+    line.skipsTimelineOnly = !options.deliversAll && !isApplication(node)
     queueIndices[index] = Int32(queues.count)
     queues.append(line)
     wait = max(wait, line.wait)
@@ -208,7 +220,8 @@ package struct Timeline: Sendable {
 
   /// Returns the bounds on a node's clock offset as of the last event that `next` returned, or nil if they are unknown.
   package func clock(of node: NodeID) -> ClockOffsetBounds? {
-    corrections.bound(Int(node.rawValue), piece: deliveredPiece)
+    corrections.bound(
+      Int(node.rawValue), piece: isApplication(node) ? max(deliveredPiece, 0) : deliveredPiece)
   }
 
   package func latestClock(of node: NodeID) -> ClockOffsetBounds? {
@@ -331,28 +344,35 @@ extension Timeline {
 
   /// Decides the initial time zone of each node that has records but no zone yet, where possible.
   mutating func decideZones() {
+    decideZones(of: nodes.isEmpty ? zones.indices : 0..<serverSlots)
+    if !nodes.isEmpty { decideApplicationZones() }
+  }
+
+  private mutating func decideZones(of slots: Range<Int>) {
     var open: [Int] = []
-    for node in zones.indices where zones[node].current == nil && zones[node].firstRaw != nil {
+    for node in slots where zones[node].current == nil && zones[node].firstRaw != nil {
       // An epoch time is sufficient once no access log can provide better evidence.
-      let canWait = queues.contains {
-        Int($0.node.rawValue) == node && $0.log == .access && !$0.hasEnded
-      }
+      let canWait =
+        node < serverSlots
+        && queues.contains {
+          Int($0.node.rawValue) == node && $0.log == .access && !$0.hasEnded
+        }
       if let minutes = zones[node].decide(canWait: canWait && !holdIsOver(node)) {
         apply(minutes, to: node)
       } else {
         open.append(node)
       }
     }
-    guard !open.isEmpty, open.allSatisfy({ holdIsOver($0) }),
-      limit != nil || queues.allSatisfy({ $0.hasBegun || $0.hasEnded })
+    guard !open.isEmpty,
+      limit != nil || queues.allSatisfy({ $0.hasBegun || $0.hasEnded }),
+      open.allSatisfy({ holdIsOver($0) })
     else { return }
-    let others = zones.compactMap { zone in
+    let others = zones[slots].compactMap { zone in
       zone.firstUTC.flatMap { utc in zone.current.map { (zone: $0.minutes, firstUTC: utc) } }
     }
     for node in open {
-      let isApplication = queues.allSatisfy { Int($0.node.rawValue) != node || $0.log == .client }
       let zone = zones[node].guess(
-        others: others, machine: options.machineZoneMinutes, isApplication: isApplication)
+        others: others, machine: options.machineZoneMinutes, isApplication: node >= serverSlots)
       apply(zone, to: node)
     }
   }
@@ -368,7 +388,7 @@ extension Timeline {
     }
   }
 
-  private mutating func apply(_ minutes: Int16, to node: Int) {
+  mutating func apply(_ minutes: Int16, to node: Int) {
     let basis = zones[node].current?.basis
     for i in queues.indices where Int(queues[i].node.rawValue) == node {
       if queues[i].zone == nil {

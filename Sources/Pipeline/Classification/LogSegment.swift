@@ -220,6 +220,11 @@ struct FirstPassResult {
 
   /// Collects the ordering problems of a finished pass, or returns nil if there are none.
   init?(_ sources: [FileSource], _ conclusions: Analyzer, nodeNames: [String]) {
+    // Applications start and stop independently, so a step in one of their logs does not imply a clock change.
+    let clusterState = conclusions.clusterState
+    let sources =
+      clusterState.applications.count > 1
+      ? sources.filter { clusterState.role(of: $0.run.node) == .server } : sources
     unorderedFiles = Set(
       sources.filter { $0.run.reader.scanner.wentBack }.flatMap(\.stream.files).map(\.path))
     for silence in conclusions.detectors.nodes.unnoticed {
@@ -244,7 +249,7 @@ struct FirstPassResult {
     let own = sources.filter { $0.run.node == since.node }.compactMap {
       timeline.newest(of: $0.run.id)
     }
-    let ends = clusterState.allNodes.filter { $0 != since.node }.compactMap {
+    let ends = clusterState.servers.filter { $0 != since.node }.compactMap {
       clusterState.state(of: $0).lastSeen
     }
     guard let newest = own.max(), let others = ends.max() else { return nil }
@@ -283,7 +288,7 @@ extension ReportFacts {
   }
 
   func clockFindings() -> [Finding] {
-    analyzer.clusterState.allNodes.flatMap { node in
+    analyzer.clusterState.primaryNodes.flatMap { node in
       settings(of: node).filter { !$0.setting.endsSummerTime }.map {
         LogQualityRules.clock(of: node, wasSetBy: -$0.setting.by, at: $0.at)
       }

@@ -4,7 +4,7 @@ import Analysis
 ///
 ///     Discovery ──▶ kinds ──▶ one stream for each log ──▶ nodes, by log content ──▶ one cluster ──▶ ordered logs
 enum SourceClassifier {
-  /// Regroups the streams of `discovery` and returns the logs of each node.
+  /// Regroups the streams of `discovery` and returns the logs of each node: first the servers, then the applications.
   ///
   /// Streamed standard input has the kind `unknown`. Nodes in `given` were named by the user and are not regrouped.
   /// - Complexity: O(files); O(bytes) for files that mix several logs or are out of order
@@ -23,7 +23,10 @@ enum SourceClassifier {
         let verdict =
           stream.files.contains(where: \.isStandardInput) ? nil : probe.verdict(on: stream)
         if verdict?.isByName != true { isStranger = false }
-        node.logs += sorter.parts(of: stream, verdict?.kind ?? .unknown)
+        for var log in sorter.parts(of: stream, verdict?.kind ?? .unknown) {
+          log.showsServer = verdict?.writer == .server
+          node.logs.append(log)
+        }
       }
       if isStranger { strangers.insert(found.name) }
       nodes += node.split()
@@ -35,6 +38,7 @@ enum SourceClassifier {
       }
       nodes.removeAll { strangers.contains($0.found.name) }
     }
+    let applications = separateApplications(&nodes, &discovery, given: given, &probe)
     if nodes.count > 1 {
       for i in nodes.indices { nodes[i].address = ClassifiedNode.address(in: nodes[i].logs) }
       nodes = ClassifiedNode.joined(nodes) { one, other in
@@ -49,7 +53,7 @@ enum SourceClassifier {
       }
       LargestClusterSelector.leaveOutOthers(&nodes, &discovery)
     }
-    nodes = nodes.flatMap { mergingSegments($0, firstPass, &discovery) }
+    nodes = (nodes + applications).flatMap { mergingSegments($0, firstPass, &discovery) }
     // Append a number to duplicate node names.
     var names: Set<String> = []
     for i in nodes.indices {
@@ -62,8 +66,51 @@ enum SourceClassifier {
       nodes[i].found.streams = nodes[i].logs.map(\.stream)
     }
     nodes.sort { $0.found.name < $1.found.name }
+    nodes = nodes.filter { $0.found.role == .server } + nodes.filter { $0.found.role != .server }
     discovery.nodes = nodes.map(\.found)
     return nodes.map(\.logs)
+  }
+
+  /// Moves the application logs out of `nodes` and out of the skipped files, and returns their applications.
+  ///
+  /// If there is no server, the nodes themselves become applications.
+  private static func separateApplications(
+    _ nodes: inout [ClassifiedNode], _ discovery: inout SourceDiscovery, given: Set<String>,
+    _ probe: inout LogKindProbe
+  ) -> [ClassifiedNode] {
+    let all = nodes.flatMap(\.logs)
+    let written = all.filter { $0.stream.files.contains { $0.size > 0 || $0.isStandardInput } }
+    guard
+      (written.isEmpty ? all : written).contains(where: {
+        $0.kind.isServerLog || $0.kind == .unknown
+      })
+    else {
+      for i in nodes.indices { nodes[i].found.role = .application }
+      return []
+    }
+    var found = discovery.removeApplicationStreams { probe.verdict(on: $0).writer }
+    for i in nodes.indices {
+      let (name, logs) = (nodes[i].found.name, nodes[i].logs)
+      nodes[i].logs = []
+      for (log, role) in zip(logs, WriterAssignment.roles(of: logs)) {
+        if role == .server {
+          nodes[i].logs.append(log)
+        } else if log.kind == .jvm {
+          discovery.skip(log.stream.files, of: name, .unrecognised)
+        } else {
+          found.append((name, log.stream))
+        }
+      }
+    }
+    nodes.removeAll { $0.logs.isEmpty && !$0.found.streams.isEmpty }
+    let names = WriterAssignment.applicationNames(
+      of: found, given: given, servers: Set(nodes.map(\.found.name)))
+    var applications = Dictionary(zip(names, found.map { [$0.stream] }), uniquingKeysWith: +)
+      .map { DiscoveredNode($0, role: .application, streams: $1) }.sorted { $0.name < $1.name }
+    LogDateInference.find(of: &applications)
+    return applications.map {
+      ClassifiedNode(found: $0, logs: $0.streams.map { ClassifiedLog(stream: $0, kind: .client) })
+    }
   }
 
   /// Returns the node with its logs ordered and deduplicated, followed by any other nodes found in its only log.
@@ -255,6 +302,8 @@ struct ClassifiedLog {
   var stream: DiscoveredStream
   var kind: LogKind
   var steps: [ClockChangeCorrector.CorrectionStep] = []
+  /// Whether the content, not only the file name, shows that a server wrote the log.
+  var showsServer = false
 
   /// The number of leading records that are searched for in another log to detect a copy.
   private static let sampleRecords = 8

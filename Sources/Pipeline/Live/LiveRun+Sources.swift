@@ -64,7 +64,6 @@ extension LiveRun {
   mutating func open(_ id: SourceID, _ node: String, _ stream: DiscoveredStream, now: Int64) {
     let verdict = probe.verdict(on: stream)
     let number = NodeID(UInt16(nodeNames.firstIndex(of: node) ?? 0))
-    analyzer.clusterState.routines.append(HeartbeatTable(source: id, node: number))
     sources.append(
       Source(
         run: SourceProcessor(
@@ -83,7 +82,7 @@ extension LiveRun {
   mutating func start(_ index: Int) {
     let run = sources[index].run
     sources[index].isRead = true
-    analyzer.timeline.addSource(run.id, node: run.node, log: run.kind)
+    analyzer.addSource(run.id, node: run.node, log: run.kind)
   }
 
   /// Probes the log kind of each undecided source again whenever its size has doubled, and at the end.
@@ -142,7 +141,7 @@ extension LiveRun {
     let detectors = analyzer.detectors
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
     return rejected
-      &+ detectors.standing(at: analyzer.lastAt ?? Instant(0))
+      &+ analyzer.standing
       .reduce(detectors.operations.fingerprint(analyzer.clusterState)) { $0 &+ $1.fingerprint }
   }
 
@@ -164,7 +163,11 @@ extension LiveRun {
     let facts = ReportFacts(
       plan: plan, nodeNames: nodeNames, patterns: patterns,
       sources: sources.filter { !$0.isLeftOut }
-        .map { ReportFacts.Source($0.run, files: readBack.files(of: $0.run.id)) },
+        .map {
+          ReportFacts.Source(
+            $0.run, files: readBack.files(of: $0.run.id),
+            role: analyzer.clusterState.role(of: $0.run.node))
+        },
       troubles: troubles, skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
@@ -192,7 +195,7 @@ extension LiveRun {
   package func begins(before position: Int64, atMost longest: Int64) -> [String: Int64] {
     guard let firstAt = analyzer.firstAt, let last = analyzer.lastAt else { return [:] }
     var aheads: [String: Int64] = [:]
-    for node in analyzer.clusterState.allNodes {
+    for node in analyzer.clusterState.servers {
       aheads[nodeNames[Int(node.rawValue)]] = analyzer.ahead(node).map { $0.zone + $0.clock }
     }
     // The bytes read cover the time since this run's start position; only small logs are read in full.

@@ -26,7 +26,7 @@ package struct LiveRun: ~Copyable {
   private let slice = BatchRun.ExtractedChunk()
   var analyzer: Analyzer
   /// Node names indexed by node id; index 0 is unused.
-  package private(set) var nodeNames: [String]
+  package var nodeNames: [String] { analyzer.nodeNames }
   /// The nodes whose configuration files were known when the timeline was created.
   private var configured: Set<String> = []
   var troubles: [InputError] = []
@@ -77,15 +77,17 @@ package struct LiveRun: ~Copyable {
       names.insert(node)
     }
     let confFiles = follow.confFiles
-    let setup = TimelineSetup(plan, nodes: names.sorted().map { ($0, confFiles[$0] ?? []) })
-    var options = setup.options
+    var setup = TimelineSetup(
+      plan,
+      names.sorted().map {
+        DiscoveredNode($0, role: .server, streams: [], confFiles: confFiles[$0] ?? [])
+      })
     // Access logs may appear later, so use their longer wait.
-    options.expectsAccess = true
-    nodeNames = setup.nodeNames
+    setup.options.expectsAccess = true
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe
     analyzer = Analyzer(
-      nodes: setup.nodes, options: options, limits: plan.limits, patterns: patterns.patterns)
+      setup, limits: plan.limits, patterns: patterns.patterns)
     handle(events, now: 0)
     self.checkpoint = mark
     analyzer.timeline.hold(at: mark)

@@ -22,15 +22,15 @@ struct ReportFacts {
   struct Source {
     let run: SourceProcessor
     let files: [DiscoveredFile]
-    /// True for a server log, or for an application log if there are no server logs.
+    /// True for a recognised log of a server or an application.
     ///
     /// Other sources are listed as skipped.
     let isLog: Bool
 
-    init(_ run: SourceProcessor, files: [DiscoveredFile], readsClients: Bool = false) {
+    init(_ run: SourceProcessor, files: [DiscoveredFile], role: WriterRole) {
       self.run = run
       self.files = files
-      isLog = run.kind.isServerLog || readsClients && run.kind == .client
+      isLog = role == .server ? run.kind.isServerLog : run.kind == .client
     }
   }
 
@@ -44,13 +44,16 @@ struct ReportFacts {
       ($0.location, $0.node ?? "") < ($1.location, $1.node ?? "")
     }
     base.filters = plan.filters
+    let primary = analyzer.clusterState.primaryNodes
     if let first = analyzer.firstAt, let last = analyzer.lastAt {
-      let dated = SyntheticTime.holds(last.milliseconds) ? analyzer.clusterState.lastDated : nil
+      let dated =
+        SyntheticTime.holds(last.milliseconds) ? analyzer.clusterState.lastDated(of: primary) : nil
       base.span = Report.Interval(first, dated ?? last)
     }
-    base.nodes = analyzer.clusterState.allNodes.map(node)
+    base.nodes = primary.map(node)
+    base.applications = Array(nodeNames[(primary.count + 1)...]).sorted()
     base.sync = sync()
-    let unmatched = UnmatchedLines(sources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
+    let unmatched = UnmatchedLines(primarySources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
     base.unmatched = unmatched.rows
     base.harmless = lines { $0.isHarmless }
     if base.isExcerpt {
@@ -82,7 +85,6 @@ struct ReportFacts {
     reportBuilder.listsAllCauses = plan.listsAllCauses
     reportBuilder.only = plan.only
     reportBuilder.skip = plan.skip
-    let now = analyzer.lastAt ?? Instant(0)
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     var operationResults = analyzer.detectors.operations.results
     if !pending.isEmpty { operationResults += pending }
@@ -92,7 +94,7 @@ struct ReportFacts {
       operationResults = []
     }
     var standing =
-      analyzer.detectors.standing(at: now).map(downgradedIfAmbiguous) + evidenceFindings()
+      analyzer.standing.map(downgradedIfAmbiguous) + evidenceFindings()
       + clockFindings()
     if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
     var report = reportBuilder.build(
@@ -134,9 +136,14 @@ struct ReportFacts {
     return LogQualityRules.findings(nodes, began: first, ended: last)
   }
 
-  /// The nodes that are Nacos servers rather than applications.
+  /// The servers, except one whose streamed input turned out to be an application's.
   private var servers: [NodeID] {
-    analyzer.clusterState.allNodes.filter { !logKinds(of: $0).contains(.client) }
+    analyzer.clusterState.servers.filter { !logKinds(of: $0).contains(.client) }
+  }
+
+  /// The sources of the report's nodes; most lines of the applications beside them are not about Nacos.
+  private var primarySources: [Source] {
+    sources.filter { analyzer.clusterState.isPrimary($0.run.node) }
   }
 
   private func sources(of node: NodeID) -> [Source] {
@@ -242,7 +249,9 @@ struct ReportFacts {
 
   /// Returns the number of matched lines for each pattern that satisfies `isWanted`.
   private func lines(_ isWanted: (PatternDefinition) -> Bool) -> [Report.PatternSummary] {
-    let counts = Dictionary(sources.flatMap { Array($0.run.extractor.byPattern) }) { $0 + $1 }
+    let counts = Dictionary(primarySources.flatMap { Array($0.run.extractor.byPattern) }) {
+      $0 + $1
+    }
     let wanted = counts.map { (patterns.patterns[$0], $1) }.filter { isWanted($0.0) }
     return wanted.sorted { $0.0.id < $1.0.id }.map {
       ($0.id, $1, Report.Text(en: $0.english, zh: $0.chinese))

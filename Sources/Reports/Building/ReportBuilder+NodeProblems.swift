@@ -44,7 +44,7 @@ extension ReportBuilder {
   }
 
   private func placeholders(_ one: NodeProblem, _ names: [String]) -> [String: Report.Text] {
-    let others = nodes(clusterState.allNodes.filter { !one.nodes.contains($0) })
+    let others = nodes(clusterState.servers.filter { !one.nodes.contains($0) })
     let peer =
       one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
       ?? one.peers.first.map { String($0.prefix { $0 != ":" }) }

@@ -67,7 +67,7 @@ extension ReportBuilder {
     if instance == nil, !one.subject.address.isNone {
       made.subject.port = names.port(one.subject.address)
     }
-    made.nodes = clusterState.allNodes.map { node in
+    made.nodes = clusterState.servers.map { node in
       var stretches = stretches(one.steps[node], of: node)
       for (span, reason) in outagePeriods(node, disturbances) {
         stretches = ReportBuilder.markingUnknown(span, reason, in: stretches)

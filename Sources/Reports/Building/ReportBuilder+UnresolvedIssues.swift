@@ -16,7 +16,7 @@ extension ReportBuilder {
     if one.operation >= 0 {
       let operation = clusterState.operations[one.operation]
       made.operation = id(of: operation, subject(Finding.Subject(operation)))
-      let blocked = clusterState.allNodes.filter { isBlocked($0, problems) }
+      let blocked = clusterState.servers.filter { isBlocked($0, problems) }
       let lagging = one.reason == .neverArrived ? one.nodes : []
       // A repeated request cannot reach a blocked node either.
       let waiting = lagging.filter(blocked.contains)
@@ -76,7 +76,7 @@ extension ReportBuilder {
 
   /// A node that can execute a request for the instance, preferably one that lists it.
   private func target(for one: UnresolvedIssue, avoiding blocked: [NodeID]) -> NodeID? {
-    let usable = (one.nodes + clusterState.allNodes).filter { node in
+    let usable = (one.nodes + clusterState.servers).filter { node in
       guard !blocked.contains(node) else { return false }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
       guard api(of: node) != .v3,
@@ -122,7 +122,7 @@ extension ReportBuilder {
   private func api(of node: NodeID) -> OfflineRequest.API {
     let version = version(of: node)
     if version?.has(.operatorAPIsOff)
-      ?? clusterState.allNodes.contains(where: { clusterState.state(of: $0).hasV3 })
+      ?? clusterState.servers.contains(where: { clusterState.state(of: $0).hasV3 })
     {
       return .v3
     }

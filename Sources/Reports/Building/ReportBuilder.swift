@@ -109,16 +109,18 @@ package struct ReportBuilder {
     if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
     report.shutdown = clusterState.shutdown?.milliseconds
     report.gaveUpStarting = clusterState.gaveUpStarting
-    report.starting = clusterState.allNodes.compactMap { node in
+    report.starting = clusterState.primaryNodes.compactMap { node in
       clusterState.state(of: node).unfinishedStart.map {
         (nodeNames[Int(node.rawValue)], $0.milliseconds)
       }
     }
-    for node in clusterState.allNodes {
+    for node in clusterState.primaryNodes {
       report.lastStarts[nodeNames[Int(node.rawValue)]] =
         clusterState.state(of: node).hasLastStartWorked
     }
-    report.setFindings(reportFindings)
+    report.findings = reportFindings
+    if clusterState.nodeCount > 0 { report.fillPorts(from: clusterState) }
+    report.setFindings(report.findings)
     return report
   }
 

@@ -37,7 +37,7 @@ extension ClusterState {
     consumers.observe(event) { connection in
       if let node = node(of: names.text(connection.server)) { return node }
       // The address may be that of a load balancer.
-      return connection.client.isNone ? nil : allNodes.first { isNative(connection.client, on: $0) }
+      return connection.client.isNone ? nil : servers.first { isNative(connection.client, on: $0) }
     }
   }
 }

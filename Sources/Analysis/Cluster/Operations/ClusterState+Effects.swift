@@ -18,10 +18,10 @@ extension ClusterState {
     guard !operation.service.isNone, operation.kind != .write else {
       // If the instance is unknown, the service's lists are the only evidence.
       return operation.listed.isEmpty
-        ? allNodes.map { OperationEffect($0, .notEvaluable, .hiddenBody) } : operation.listed
+        ? servers.map { OperationEffect($0, .notEvaluable, .hiddenBody) } : operation.listed
     }
-    if operation.missesKind { return allNodes.map { OperationEffect($0, .unchanged, .otherKind) } }
-    return allNodes.map { node in
+    if operation.missesKind { return servers.map { OperationEffect($0, .unchanged, .otherKind) } }
+    return servers.map { node in
       guard let replay = replays.first(where: { $0.node == node }) else {
         return OperationEffect(
           node, .notEvaluable, nodes[Int(node.rawValue)].hasPushes ? .noPush : .noLog)

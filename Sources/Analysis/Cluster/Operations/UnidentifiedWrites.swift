@@ -176,7 +176,7 @@ extension ClusterState {
       .filter { $0 != operation.id }.compactMap { operations[$0].requested }
     var found: ListSizeChange?
     var effects: [OperationEffect] = []
-    for node in allNodes {
+    for node in servers {
       let replay = replays.first { $0.node == node }
       guard let replay, let list = change(by: span, rivals, replay) else {
         effects.append(OperationEffect(node, .notEvaluable, .noPush))
@@ -244,7 +244,7 @@ extension ClusterState {
     _ span: Operation.ProcessingPeriod, _ rivals: [Operation.ProcessingPeriod],
     _ replays: [ServiceReplay]
   ) -> [OperationEffect]? {
-    var effects = allNodes.map { OperationEffect($0, .notEvaluable, .noPush) }
+    var effects = servers.map { OperationEffect($0, .notEvaluable, .noPush) }
     for position in effects.indices {
       let node = effects[position].node
       guard let replay = replays.first(where: { $0.node == node }) else { continue }

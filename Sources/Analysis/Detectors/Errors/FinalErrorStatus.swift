@@ -8,7 +8,7 @@ struct FinalErrorStatus {
   ///
   /// Lines after a failed start are no evidence of recovery.
   private let last: Instant
-  /// Time of the last record with a known date on any node.
+  /// Time of the last record with a known date of any writer with the same role.
   private let latest: Instant
 
   private let near = LoggedErrorRules.near
@@ -17,8 +17,12 @@ struct FinalErrorStatus {
 
   /// Returns the errors with their final healed state and certainty.
   static func judged(_ errors: [Finding], _ clusterState: ClusterState) -> [Finding] {
-    let latest = clusterState.lastDated ?? .distantPast
-    return errors.map { judged($0, latest: latest, clusterState) }
+    let ofServers = clusterState.lastDated(of: clusterState.servers) ?? .distantPast
+    let ofApplications = clusterState.lastDated(of: clusterState.applications) ?? .distantPast
+    return errors.map {
+      let isApplication = $0.affected.first.map(clusterState.role) == .application
+      return judged($0, latest: isApplication ? ofApplications : ofServers, clusterState)
+    }
   }
 
   private static func judged(_ error: Finding, latest: Instant, _ clusterState: ClusterState)
@@ -31,7 +35,7 @@ struct FinalErrorStatus {
     let seen = state.lastSeen ?? .distantPast
     logged.hasHistory =
       logged.isFromApplication && !logged.isPasted
-      && (clusterState.allNodes.count > 1 || state.launches.lastUp != nil
+      && (clusterState.applications.count > 1 || state.launches.lastUp != nil
         || seen - (state.firstSeen ?? seen) > LoggedErrorRules.quietAfterSingleMs)
     var error = error
     error.logged = logged
@@ -112,9 +116,10 @@ struct FinalErrorStatus {
   /// True if an application's log ends while it cannot reach Nacos, but another application started successfully later.
   private var isOverForOthers: Bool {
     isFromRunningApplication && logged.isNacosConnectionError
-      && clusterState.allNodes.compactMap { clusterState.state(of: $0).launches.lastUp }.contains {
-        $0 > last + near && !SyntheticTime.holds($0.milliseconds)
-      }
+      && clusterState.applications.compactMap { clusterState.state(of: $0).launches.lastUp }
+        .contains {
+          $0 > last + near && !SyntheticTime.holds($0.milliseconds)
+        }
   }
 
   private var silence: Int64 { logged.isLasting || !isDated ? 0 : last - error.ended }
@@ -157,7 +162,7 @@ struct FinalErrorStatus {
   /// Its recovery may follow the last line read.
   private var isTooNew: Bool {
     (logged.mustPersist || logged.isMinor && !logged.isPasted) && error.severity > .notice
-      && error.began > clusterState.closing - near
+      && error.began > clusterState.closing(of: clusterState.role(of: state.node)) - near
   }
 
   /// True if the error needs a restart and came from the latest start.

@@ -123,7 +123,7 @@ extension LoggedErrorRules {
     return fault.logged?.isProved == true && fault.severity > .notice && logged.doubt == nil
       && (clusterState.isStandalone || !logged.suppressionConditions.contains(.disturbed))
       && last.began - fault.ended < quietAfterSingleMs
-      && clusterState.now - last.ended < near
+      && clusterState.now(of: clusterState.role(of: node)) - last.ended < near
       && clusterState.state(of: node).runsContinuously(from: fault.ended, to: last.ended)
   }
 
@@ -140,7 +140,7 @@ extension LoggedErrorRules {
       (logged.isFromApplication ? error.ended : error.began) - (state.firstSeen ?? error.began)
         > quietAfterSingleMs
         || state.started.contains(where: { $0.at < error.began })
-        || logged.isFromApplication && clusterState.allNodes.count > 1
+        || logged.isFromApplication && clusterState.applications.count > 1
     else { return error }
     var error = error
     let fillsLog =

@@ -3,6 +3,7 @@
 /// There is one finding per pattern, node and subject. `LoggedErrorRules.settled` later drops those that are harmless
 /// or covered by other findings.
 package struct LoggedErrorRules: Detector {
+  static let observesApplications = true
   /// Longest gap between lines of one episode, in ms.
   ///
   /// Retries happen at least every 30 s.

@@ -213,7 +213,7 @@ struct GhostRules: Detector {
     guard !checksAreOff, clusterState.nodeCount >= max(1, clusterState.membership.maxMemberCount),
       clusterState.membership.changed(from: from - 60_000, to: to).isEmpty
     else { return false }
-    return clusterState.allNodes.allSatisfy { node in
+    return clusterState.servers.allSatisfy { node in
       let state = clusterState.state(of: node)
       return state.covers(.access, from: from, to: to - 25_000)
         && state.begin(of: .namingServer) <= from

@@ -247,7 +247,7 @@ struct EmptyListRules: Detector {
   }
 
   private mutating func judge(_ empty: EmptyPush, _ clusterState: ClusterState) {
-    let others = clusterState.allNodes.filter {
+    let others = clusterState.servers.filter {
       $0 != empty.node && clusterState.lastDelivered(of: empty.service, on: $0) > 0
     }
     guard !others.isEmpty, !isStopping(empty, clusterState) else { return }

@@ -221,7 +221,7 @@ struct RegistrationRules: Detector {
       began: event.at - Int64(event.took), ended: event.at,
       subject: Finding.Subject(service: event.service, instance: event.instance),
       operated: event.node, owner: node,
-      affected: clusterState.allNodes.filter { $0 != event.node },
+      affected: clusterState.servers.filter { $0 != event.node },
       measured: ["count": 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
       variant: .register)
   }

@@ -163,7 +163,7 @@ struct ClusterConfRules: Detector {
 
   mutating func finish(_ clusterState: ClusterState) {
     isFinished = true
-    let lines = clusterState.allNodes.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
+    let lines = clusterState.servers.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
     guard let last = lines.last else { return }
     sideBySide = lines.filter { line in
       let end =

@@ -126,12 +126,12 @@ package struct NodeProblemFinder {
   /// Adds a problem for each node that shut down for good while another kept running.
   private mutating func addStops(at now: Instant, _ clusterState: ClusterState) {
     let shutdown = clusterState.shutdown
-    for node in clusterState.allNodes {
+    for node in clusterState.servers {
       // Applications may be stopped at any time.
-      guard let stop = clusterState.lastStop(of: node), stop.log != .client,
+      guard let stop = clusterState.lastStop(of: node),
         shutdown == nil || stop.at < shutdown ?? stop.at
       else { continue }
-      let goesOn = clusterState.allNodes.contains { other in
+      let goesOn = clusterState.servers.contains { other in
         other != node
           && (clusterState.lastStop(of: other)?.at ?? clusterState.state(of: other).lastSeen
             ?? .distantPast)
@@ -272,8 +272,8 @@ package struct NodeProblemFinder {
     }
     let count = clusterState.nodeCount
     guard count > 2, Set(group.map(\.pair)).count == count * (count - 1) / 2 else { return false }
-    var all = makeProblem(.link, clusterState.allNodes, Array(group))
-    let checks = clusterState.allNodes.compactMap { clusterState.state(of: $0).checksIdentity }
+    var all = makeProblem(.link, clusterState.servers, Array(group))
+    let checks = clusterState.servers.compactMap { clusterState.state(of: $0).checksIdentity }
       .filter { abs($0.at - first.began) <= NodeProblemFinder.settling }
     if !checks.isEmpty, !all.isOver {
       (all.kind, all.isIdentityMismatch, all.verdict) = (.misconfigured, true, .likely)
@@ -413,7 +413,7 @@ package struct NodeProblemFinder {
     let stuck = stuck.filter { $0.variant != .unanswered }
     for node in Set(stuck.flatMap(\.affected)).sorted() {
       // A single server has no peers.
-      guard clusterState.allNodes.count > 1 || clusterState.membership.list(of: node).count > 1
+      guard clusterState.servers.count > 1 || clusterState.membership.list(of: node).count > 1
       else { continue }
       let mine = stuck.filter { $0.affected == [node] && !follows($0, on: node) }
       var times: [[Finding]] = []

@@ -154,7 +154,7 @@ package struct NodeRules: Detector {
 
   /// True if another node has a log that records unreachable peers.
   private func hasWitness(_ node: NodeID, _ clusterState: ClusterState) -> Bool {
-    clusterState.allNodes.contains { other in
+    clusterState.servers.contains { other in
       other != node
         && [.nacosCluster, .namingServer, .protocolDistro, .alipayJraft].contains {
           clusterState.begin(of: $0, on: other) < .distantFuture
@@ -181,7 +181,7 @@ package struct NodeRules: Detector {
       let list = clusterState.membership.list(of: event.node).compactMap {
         clusterState.node(of: $0)
       }
-      for node in clusterState.allNodes where node != event.node && !list.contains(node) {
+      for node in clusterState.servers where node != event.node && !list.contains(node) {
         miss(node, at: event.at, clusterState)
       }
     default: break

@@ -347,7 +347,7 @@ struct ElectionRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // Starts and stops move leaders, and a rolling restart moves them all. A standalone node elects itself.
     guard event.kind == .raftBecameLeader, !event.name.isNone, event.groupSize != 1,
-      !clusterState.allNodes.contains(where: { isUnsettled(clusterState.state(of: $0), event.at) })
+      !clusterState.servers.contains(where: { isUnsettled(clusterState.state(of: $0), event.at) })
     else { return }
     var group = groups[event.name] ?? GroupElections(text: clusterState.names.text(event.name))
     let citation = Citation(event)

@@ -203,7 +203,7 @@ struct ClientCopyRules: Detector {
       waiting.count < ClientCopyRules.maxCount,
       !clusterState.isStartingOrStopping(event.node, at: event.at)
     else { return }
-    for node in clusterState.allNodes where node != event.node {
+    for node in clusterState.servers where node != event.node {
       guard clusterState.isNative(event.client, on: node) else { continue }
       waiting.append(
         DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))

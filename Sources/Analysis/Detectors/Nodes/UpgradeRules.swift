@@ -125,7 +125,7 @@ struct UpgradeRules: Detector {
 
   /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.
   private func member(_ peer: String, _ clusterState: ClusterState) -> String? {
-    let members = Set(clusterState.allNodes.flatMap { clusterState.membership.list(of: $0) })
+    let members = Set(clusterState.servers.flatMap { clusterState.membership.list(of: $0) })
     let onHost = members.filter { $0.prefix { $0 != ":" } == peer.prefix { $0 != ":" } }
     if onHost.count == 1 { return onHost.first }
     // A line may use the IP address of a member that is listed by host name.

@@ -109,7 +109,7 @@ package struct LastRequestAudit {
   private func isRegisteredAgain(_ operation: Operation) -> Bool {
     guard operation.kind == .deregister, !operation.instance.isNone else { return false }
     return clusterState.registered.contains(operation.instance)
-      || clusterState.allNodes.map(clusterState.state).allSatisfy {
+      || clusterState.servers.map(clusterState.state).allSatisfy {
         $0.hasAccess && $0.processStart > $0.end(of: .access)
       }
   }
@@ -117,7 +117,7 @@ package struct LastRequestAudit {
   /// True if all nodes restarted after a removal missed its instance, and none lists it now.
   private func isGoneSinceStart(_ operation: Operation) -> Bool {
     operation.missesKind && done.contains(operation.id)
-      && clusterState.allNodes.allSatisfy {
+      && clusterState.servers.allSatisfy {
         clusterState.state(of: $0).processStart > operation.span?.to ?? end
       }
   }

@@ -80,7 +80,7 @@ struct OperationFacts {
     isForwarded =
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
     unreadMembers = Int64(max(0, clusterState.membership.maxMemberCount - clusterState.nodeCount))
-    hasAccess = clusterState.allNodes.contains { clusterState.state(of: $0).hasAccess }
+    hasAccess = clusterState.servers.contains { clusterState.state(of: $0).hasAccess }
     end = min(clusterState.windowEnd(operation), clusterState.now)
     effects = clusterState.effects(of: operation, replays)
     hasAllAccess = isAccessRead(until: min(end, span.to + 10_000), clusterState)
@@ -100,7 +100,7 @@ struct OperationFacts {
   /// A member without logs may have received a request.
   private func isAccessRead(until end: Instant, _ clusterState: ClusterState) -> Bool {
     unreadMembers == 0
-      && clusterState.allNodes.allSatisfy {
+      && clusterState.servers.allSatisfy {
         clusterState.state(of: $0).covers(.access, from: span.from, to: end)
       }
   }
@@ -124,7 +124,7 @@ struct OperationFacts {
   private func endsEarly(_ effect: OperationEffect, _ clusterState: ClusterState) -> Bool {
     // All nodes log client changes in naming-server.log within seconds of each other.
     let furthest =
-      clusterState.allNodes.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
+      clusterState.servers.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
     if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest) - 60_000 {
       return true
     }

@@ -338,7 +338,7 @@ package struct OperationRules: Detector {
 
   private func skew(_ clusterState: ClusterState) -> Int64? {
     var largest: Int64 = 0
-    for node in clusterState.allNodes {
+    for node in clusterState.servers {
       guard let bound = clusterState.clock(node) else { return nil }
       // Include the uncertainty of the estimate.
       largest = max(largest, Int64(max(abs(bound.low), abs(bound.high))))

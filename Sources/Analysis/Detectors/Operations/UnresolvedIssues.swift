@@ -109,7 +109,7 @@ package enum UnresolvedIssues {
     let end = clusterState.closing
     // In a short excerpt, the last lines are the ones that the user cares about.
     let first =
-      clusterState.allNodes.compactMap { clusterState.state(of: $0).firstSeen }.min() ?? end
+      clusterState.servers.compactMap { clusterState.state(of: $0).firstSeen }.min() ?? end
     let isExcerpt = end - first < 3 * settling
     let empty =
       findings.compactMap { emptied($0, at: end, clusterState) }
@@ -166,7 +166,7 @@ package enum UnresolvedIssues {
     guard finding.severity > .notice || reason == .lost || reason == .vanished else { return nil }
     // Nor is a service that ended long ago, or before the machine was switched off.
     let off = end - since - clusterState.idlePeriods.awake(from: since, to: end)
-    let areNew = clusterState.allNodes.allSatisfy {
+    let areNew = clusterState.servers.allSatisfy {
       clusterState.state(of: $0).processStart > since
     }
     let isOld = end - since > longAgo
@@ -186,7 +186,7 @@ package enum UnresolvedIssues {
   private static func unexplained(at moment: Instant, _ clusterState: ClusterState)
     -> UnresolvedIssue.Reason
   {
-    let wouldLogExpiry = clusterState.allNodes.allSatisfy {
+    let wouldLogExpiry = clusterState.servers.allSatisfy {
       let state = clusterState.state(of: $0)
       return state.standalone != nil && state.begin(of: .namingServer) <= moment
         && state.hasDatumLog(at: moment)
@@ -215,7 +215,7 @@ package enum UnresolvedIssues {
     guard service.peakCount > 1 || reason == .lost || reason == .vanished else { return nil }
     return UnresolvedIssue(
       kind: .empty, reason: reason, isCertain: reason == .takenOffline,
-      subject: Finding.Subject(service: service.service), nodes: clusterState.allNodes,
+      subject: Finding.Subject(service: service.service), nodes: clusterState.servers,
       since: service.last.from, hidden: service.hidden, evidence: service.last.evidence)
   }
 }

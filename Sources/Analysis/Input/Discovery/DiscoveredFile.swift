@@ -56,8 +56,10 @@ package struct DiscoveredFile: Hashable, Sendable {
     while true {
       let (bytes, outcome) = reader.read(DiscoveredFile.endCount)
       for line in bytes.split(separator: 0x0A).reversed() {
-        guard case .server(let stamp) = LogLineKind(line) else { continue }
-        last = stamp
+        switch LogLineKind(line) {
+        case .server(let stamp), .client(let stamp): last = stamp
+        default: continue
+        }
         break
       }
       guard outcome == .more, isEncoded else { return last }
@@ -132,10 +134,31 @@ package struct DiscoveredNode: Sendable {
   package var zone: Int16?
   /// The directory of the node's cluster, if the source contains several clusters.
   package var cluster: Path?
+  package var role = WriterRole.server
+
+  /// The first and last local timestamp in the node's files; the ends of encoded files are not read.
+  package var loggedRange: ClosedRange<Int64>? {
+    let ends = streams.compactMap(\.files.last).filter { !$0.isEncoded }.compactMap {
+      $0.lastTimestamp()
+    }
+    let stamps = streams.flatMap(\.files).compactMap(\.firstTimestamp) + ends
+    guard let first = stamps.min(), let last = stamps.max() else { return nil }
+    return first...last
+  }
 
   /// The default name of a server known only from pasted lines.
   package static let nameless = "nacos"
   package static let namelessApplication = "application"
+}
+
+extension DiscoveredNode {
+  package init(
+    _ name: String, role: WriterRole, streams: [DiscoveredStream], confFiles: [Path] = []
+  ) {
+    self.init(
+      name: name, streams: streams, confFiles: confFiles,
+      zone: streams.lazy.flatMap(\.files).compactMap(\.probe.zone).first, role: role)
+  }
 }
 
 /// A file that is counted but not read, because it duplicates another.

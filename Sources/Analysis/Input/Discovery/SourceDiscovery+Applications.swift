@@ -1,16 +1,11 @@
 /// Discovery of application logs, in which the Nacos client records registration details that servers do not log.
 extension SourceDiscovery {
-  /// The kind of program that wrote a log.
-  package enum LogOrigin: Sendable {
-    case server, application
-  }
-
   /// Regroups the files into one node per application if none of the logs is from a server.
   ///
   /// A log that does not mention Nacos is read if its application has one that does, or if such a log elsewhere has the
   /// same name.
   /// - Complexity: O(files); `writer` is called until the first server log is found
-  package mutating func groupByApplication(_ writer: (DiscoveredStream) -> LogOrigin?) {
+  package mutating func groupByApplication(_ writer: (DiscoveredStream) -> WriterRole?) {
     let streams = nodes.flatMap(\.streams)
     guard !streams.allSatisfy(\.isUserExcerpt),
       !streams.contains(where: { $0.isDemultiplexed || $0.files.contains(where: \.isStandardInput) }
@@ -50,41 +45,47 @@ extension SourceDiscovery {
     errors.removeAll { $0.kind == .clientLogsOnly }
   }
 
-  /// Replaces the server nodes with one node per application whose client logs were skipped.
+  /// Removes the application logs from the skipped files and returns them, each with the node it was found in, if any.
+  package mutating func removeApplicationStreams(
+    _ writer: (DiscoveredStream) -> WriterRole?
+  ) -> [(node: String, stream: DiscoveredStream)] {
+    let groups = Dictionary(grouping: skipped.filter(\.mayBeApplicationLog), by: \.file.groupKey)
+    let found = groups.sorted { $0.key < $1.key }.compactMap { key, own in
+      var stream = Self.stream(SourceTree.FileGroup(key: key, files: own.map(\.file)))
+      stream.isClientLog =
+        own.contains { $0.reason == .clientLog } || writer(stream) == .application
+      return stream.isClientLog ? (node: own[0].node, stream: stream) : nil
+    }
+    let files = Set(found.flatMap(\.stream.files))
+    skipped.removeAll { files.contains($0.file) }
+    errors.removeAll(where: \.isAboutClientLogsOnly)
+    return found
+  }
+
+  /// Returns the name of the application that wrote each file.
   ///
-  /// Logs given together are assumed to cover the same period. An application without a known time zone therefore gets
-  /// the first of `zones` (minutes east of UTC) that puts its first line within `span` (epoch ms).
-  package mutating func readClientsAlone(in zones: [Int16], during span: ClosedRange<Int64>) {
-    nodes = []
-    errors = []
-    duplicates = []
-    skipped.removeAll { $0.reason != .clientLog }
-    addApplicationNodes()
-    for i in nodes.indices where nodes[i].zone == nil {
-      let first = nodes[i].streams.flatMap(\.files).compactMap(\.firstTimestamp).min()
-      nodes[i].zone =
-        zones.first { zone in first.map { span.contains($0 - Int64(zone) * 60_000) } ?? false }
-        ?? zones.first
+  /// An application is named after its file, or after its directory if the file name is generic or occurs in several
+  /// directories. The Nacos client's own logs belong to the only application of their directory.
+  package static func applicationNames(of files: [DiscoveredFile]) -> [String] {
+    let (names, folders) = (files.map(applicationName), files.map { folder($0.path) })
+    let foldersOfName = Dictionary(zip(names, folders.map { Set([$0]) })) { $0.union($1) }
+    let namesInFolder = Dictionary(grouping: files.indices) { folders[$0] }
+      .mapValues { Set($0.compactMap { names[$0] }) }
+    let withClientLogs = Set(
+      files.indices.filter { files[$0].name.baseName == "naming" }.map { folders[$0] })
+    return zip(names, folders).map { own, folder in
+      let isShared = withClientLogs.contains(folder) && namesInFolder[folder]?.count == 1
+      let name = isShared ? namesInFolder[folder]?.first : own
+      let isByFolder = name == nil || foldersOfName[name, default: []].count > 1
+      return (isByFolder ? folder : nil) ?? name ?? DiscoveredNode.namelessApplication
     }
   }
 
   /// Groups files into application nodes, sorted by name; `areKnown` marks all of them as client logs.
-  ///
-  /// An application is named after its file, or after its directory if the file name is generic or occurs in several
-  /// directories.
   private static func applications(
     _ files: [DiscoveredFile], areKnown: Bool = false
   ) -> [DiscoveredNode] {
-    let named = Dictionary(grouping: files, by: applicationName).flatMap { name, files in
-      let folders = files.map { folder($0.path) }
-      let isByFolder = name == nil || Set(folders).count > 1
-      return zip(files, folders).map { file, folder in
-        (
-          file: file,
-          name: (isByFolder ? folder : nil) ?? name ?? DiscoveredNode.namelessApplication
-        )
-      }
-    }
+    let named = zip(files, applicationNames(of: files)).map { (file: $0, name: $1) }
     return Dictionary(grouping: named, by: \.name).sorted { $0.key < $1.key }.map { name, own in
       let files = own.map(\.file).sorted { $0.path < $1.path }
       let streams = Dictionary(grouping: files, by: \.groupKey).sorted { $0.key < $1.key }.map {
@@ -92,8 +93,7 @@ extension SourceDiscovery {
         if areKnown { stream.isClientLog = true }
         return stream
       }
-      return DiscoveredNode(
-        name: name, streams: streams, zone: files.lazy.compactMap(\.probe.zone).first)
+      return DiscoveredNode(name, role: .application, streams: streams)
     }
   }
 
@@ -128,5 +128,25 @@ extension SourceDiscovery {
     }
     let name = directory.lastComponent.text
     return name.isEmpty ? nil : name
+  }
+}
+
+extension SkippedFile {
+  /// Whether the file is a client's log, or a log outside the nodes' directories.
+  var mayBeApplicationLog: Bool {
+    reason == .clientLog
+      || reason == .besideNodes && file.isNamedLog
+        && LogKind.of(fileName: file.path.text) == .unknown
+  }
+}
+
+extension InputError {
+  /// Whether the error only says that a source has application logs instead of server logs.
+  var isAboutClientLogsOnly: Bool {
+    if case .wholeNode(_, let reason) = kind {
+      reason == .clientLogsOnly
+    } else {
+      kind == .clientLogsOnly
+    }
   }
 }

@@ -89,7 +89,7 @@ package struct SourceDiscovery: Sendable {
     }
   }
 
-  /// Sets undated application logs aside for a separate run if there are also dated server logs.
+  /// Sets undated application logs aside for `removeApplicationStreams` if there are also dated server logs.
   package mutating func setAsideUndated(_ kind: (DiscoveredStream) -> LogKind) {
     func undated(_ stream: DiscoveredStream) -> DiscoveredStream? {
       guard stream.files.allSatisfy({ $0.probe.isUndated && !$0.readOptions.isUndated }) else {

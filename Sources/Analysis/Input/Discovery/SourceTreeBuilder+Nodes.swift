@@ -16,10 +16,10 @@ extension SourceTreeBuilder {
       draft.name = clear[key] ?? found.name
       assignZone(key, &draft)
       let groups = group(draft, &owners)
-      for group in groups where group.isClientLog {
-        tree.skipped += group.files.map { SkippedFile(node: draft.name, file: $0) }
+      guard groups.contains(where: { !$0.isClientLog }) else {
+        tree.skipped += groups.flatMap(\.files).map { SkippedFile(node: draft.name, file: $0) }
+        continue
       }
-      guard groups.contains(where: { !$0.isClientLog }) else { continue }
       var name = draft.name
       var number = 2
       while !names.insert(name).inserted {

@@ -1,0 +1,70 @@
+import Analysis
+
+/// The initial configuration of a batch or live run's timeline: its servers and applications, their time zones and
+/// clocks, and the members in `cluster.conf`.
+struct TimelineSetup {
+  /// The servers, followed by the applications.
+  var nodes: [NodeConfiguration]
+  let serverCount: Int
+  var options = TimelineOptions()
+
+  /// Configures the writers in `found`, in which servers come first.
+  init(_ plan: RunOptions, _ found: [DiscoveredNode]) {
+    serverCount = found.count { $0.role == .server }
+    nodes = found.enumerated().map { Self.configuration(of: $1, id: NodeID(UInt16($0 + 1)), plan) }
+    options.wait = plan.wait
+    options.machineZoneMinutes = plan.machineZone
+    if serverCount > 0 {
+      guard serverCount < found.count else { return }
+      for i in 0..<serverCount { nodes[i].loggedRange = found[i].loggedRange }
+      return
+    }
+    // Timestamps without a date cannot be compared with epoch times to infer a zone.
+    let isDated = !found.flatMap(\.streams).flatMap(\.files).contains(
+      where: \.readOptions.isUndated)
+    options.guessesZones = found.count == 1 && isDated || found.allSatisfy { $0.zone != nil }
+    // Applications alone are assumed to share a zone unless their logs show different ones.
+    if !isDated || Set(nodes.compactMap(\.applicationClock.zone?.minutes)).count < 2 {
+      for i in nodes.indices { nodes[i].applicationClock = ApplicationClock() }
+    }
+  }
+
+  static func configuration(of node: DiscoveredNode, id: NodeID, _ plan: RunOptions)
+    -> NodeConfiguration
+  {
+    var made = NodeConfiguration(
+      id: id, name: node.name, zoneMinutes: plan.zones[node.name] ?? plan.zones[""],
+      clockMilliseconds: plan.clocks[node.name], members: members(node.confFiles))
+    made.likelyZone = node.zone
+    if node.role == .application {
+      made.applicationClock = ApplicationClock(probing: node.streams)
+      if made.applicationClock.zone == nil { made.loggedRange = node.loggedRange }
+    }
+    let changes =
+      plan.zoneChanges[node.name] ?? (plan.zones[node.name] == nil ? plan.zoneChanges[""] : nil)
+    if let changes, let first = node.streams.flatMap(\.files).compactMap(\.firstTimestamp).min() {
+      if let now = changes.last(where: { $0.raw <= first }) { made.zoneMinutes = now.minutes }
+      made.zoneChanges = changes.filter { $0.raw > first }
+    }
+    return made
+  }
+
+  /// Parses the members in `cluster.conf`: one `ip[:port]` per line, where `#` starts a comment and `?` starts options.
+  ///
+  /// A file with an invalid address is ignored, and the node is then identified from the other nodes' lists.
+  static func members(_ files: [Path]) -> [String] {
+    for file in files where file.lastComponent.text == "cluster.conf" {
+      guard let bytes = SmallFile.bytes(of: file) else { continue }
+      let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+      let members = lines.compactMap { line -> String? in
+        var text = line.prefix { $0 != "#" && $0 != "?" && $0 != " " }
+        while text.last == "\r" { text.removeLast() }
+        guard !text.isEmpty else { return nil }
+        return text.contains(":") ? String(text) : "\(text):8848"
+      }
+      guard members.allSatisfy({ MemberList.urlHost($0) != nil }) else { continue }
+      if !members.isEmpty { return members.sorted() }
+    }
+    return []
+  }
+}
