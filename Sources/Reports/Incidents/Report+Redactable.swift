@@ -135,6 +135,7 @@ extension Report.Finding: Redactable {
     text.mapTexts(change)
     advice.mapTexts(change)
     alternatives.mapTexts(change)
+    calls.mapTexts(change)
   }
 }
 

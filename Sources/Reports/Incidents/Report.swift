@@ -310,6 +310,8 @@ package struct Report: Sendable {
     package var isOld = false
     /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
     package var lost: String?
+    /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
+    package var calls: FailedCalls?
   }
 
   package struct NodeRoles: Sendable {

@@ -57,6 +57,8 @@ package enum AnswerJSON {
       + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
     // List failures before successes.
     let happened = entries(.happened).sorted { $0.weight > $1.weight }
+    let calls = sections.report.failedCalls.compactMap(\.calls).sorted { $0.count > $1.count }
+    let shownCalls = Array(calls.prefix(limits.others)).mappingTexts { $0.clipped(to: limits.text) }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in
       json.member("notice", notice(sections.words.language))
       json.member("state", answer.verdict.state.rawValue)
@@ -69,11 +71,12 @@ package enum AnswerJSON {
       json.objects("causes", happened.prefix(limits.others).sorted { $0.at < $1.at }) {
         write($1, to: &$0)
       }
+      json.objects("failedCalls", shownCalls) { $0.summary(of: $1) }
       json.member("notRead", unread.prefix(limits.others + 1).map(text))
       json.member("closing", answer.closing.isEmpty ? nil : text(answer.closing))
       let more = [
         "tasks": tasks.count - limits.tasks, "causes": happened.count - limits.others,
-        "notRead": unread.count - limits.others - 1,
+        "notRead": unread.count - limits.others - 1, "failedCalls": calls.count - limits.others,
       ]
       json.counts("more", more.mapValues { max(0, $0) })
     }

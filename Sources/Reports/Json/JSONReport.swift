@@ -50,7 +50,8 @@ extension JsonWriter {
     guard
       streamArray(
         "findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
-      streamArray("incidents", whole.incidents, options, write, { $0.incident($1) })
+      streamArray("incidents", whole.incidents, options, write, { $0.incident($1) }),
+      streamArray("failedCalls", whole.failedCalls, options, write, { $0.failedCalls(of: $1) })
     else { return }
     objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }
     if let shutdown = report.shutdown { member("shutdown", at: shutdown) }

@@ -144,6 +144,7 @@ package enum FindingChangeJSON {
       json.member("title", finding.title)
       json.member("text", finding.text)
       json.member(advice: finding.advice)
+      json.object("failedCalls", finding.calls) { $0.summary(of: $1) }
       json.objects("evidence", evidence) { $0.evidence(Redacted($1, options).value) }
     }
     return String(decoding: bytes, as: UTF8.self)

@@ -36,6 +36,9 @@ package enum ReportDecoder {
     report.shutdown = document["shutdown"].time
     report.nodes = document["nodes"].list.map(node)
     report.findings = document["findings"].list.map(finding)
+    let calls = Dictionary(
+      firstOf: document["failedCalls"].list.map { ($0.string(at: "finding"), failedCalls($0)) })
+    for i in report.findings.indices { report.findings[i].calls = calls[report.findings[i].id] }
     report.nodeProblems = document["disturbances"].list.map(nodeProblem)
     report.unresolvedIssues = document["open"].list.map(unresolvedIssue)
     report.known = document["known"].list.map(known)
@@ -89,6 +92,20 @@ package enum ReportDecoder {
       evidence: value["evidence"].strings)
   }
 
+  private static func failedCalls(_ value: JsonValue) -> Report.FailedCalls {
+    Report.FailedCalls(
+      consumer: value.string(at: "consumer"), service: value["service"]?.string,
+      instance: value["instance"]?.string, isInferred: value["inferred"]?.bool ?? false,
+      count: Int(value["count"]?.integer ?? 0), first: value["first"].time ?? 0,
+      last: value["last"].time ?? 0, client: value.string(at: "client"),
+      failure: value.string(at: "failure"), stoppedAt: value["stoppedAt"].time,
+      nodesDroppedAt: value["nodesDroppedAt"].time, node: value["node"]?.string,
+      nodeDroppedAt: value["nodeDroppedAt"].time, droppedAt: value["droppedAt"].time,
+      stages: value["stages"].list.map {
+        .init(cause: $0.string(at: "cause"), milliseconds: $0["ms"]?.integer ?? 0)
+      })
+  }
+
   private static func nodeProblem(_ value: JsonValue) -> Report.NodeProblem {
     Report.NodeProblem(
       id: value.string(at: "id"), kind: value.string(at: "kind"), nodes: value["nodes"].strings,
@@ -129,7 +146,7 @@ extension ReportDecoder {
   package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
     let keys: [StaticString] = [
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
-      "unreadNodes", "sources", "findings", "shutdown",
+      "unreadNodes", "sources", "findings", "shutdown", "failedCalls",
     ]
     let pieces = try parsed { () throws(JsonError) in try LazyJsonValue(bytes).members(keys) }
     let schema = pieces[0]?.string

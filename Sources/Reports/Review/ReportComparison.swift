@@ -134,8 +134,10 @@ package struct ReportComparison: Sendable {
     var subject: Report.Subject
     /// The nodes involved; used only for findings without a subject.
     var nodes: [String?]
+    var consumer: String?
 
     init(_ finding: Report.Finding) {
+      consumer = finding.calls?.consumer
       rule = finding.rule
       subject = finding.subject
       // One report may not know this flag, but the instance is the same.

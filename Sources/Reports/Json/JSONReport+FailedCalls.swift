@@ -1,0 +1,32 @@
+extension JsonWriter {
+  /// Writes the members of a `failedCalls` entry of the report.
+  mutating func failedCalls(of finding: Report.Finding) {
+    guard let calls = finding.calls else { return }
+    summary(of: calls)
+    member("client", calls.client)
+    member("failure", calls.failure)
+    member("stoppedAt", at: calls.stoppedAt)
+    member("nodesDroppedAt", at: calls.nodesDroppedAt)
+    member("node", calls.node)
+    member("nodeDroppedAt", at: calls.nodeDroppedAt)
+    objects("stages", calls.stages) { json, stage in
+      json.member("cause", stage.cause)
+      json.member("ms", stage.milliseconds)
+    }
+    member("over", !finding.isOngoing)
+    member("finding", finding.id)
+  }
+
+  /// Writes the members that the report, the compact answer and `follow` have in common.
+  mutating func summary(of calls: Report.FailedCalls) {
+    member("consumer", calls.consumer)
+    member("service", calls.service)
+    member("instance", calls.instance)
+    member("inferred", calls.isInferred)
+    member("count", calls.count)
+    member("first", at: calls.first)
+    member("last", at: calls.last)
+    member("droppedAt", at: calls.droppedAt)
+    member("causes", calls.causes)
+  }
+}
