@@ -123,8 +123,8 @@ package struct AlertChange: Sendable, Equatable {
     node =
       nodes.affected.isEmpty
       ? nodes.to ?? nodes.executed ?? nodes.operated ?? "" : nodes.affected.joined(separator: ",")
-    title = finding.title
-    if isFiring {
+    title = finding.headline
+    if kind.hasAdvice(for: finding) {
       advice = finding.advice.first ?? advice
     }
     self.line = line

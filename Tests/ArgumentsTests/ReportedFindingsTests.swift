@@ -27,4 +27,28 @@ struct ReportedFindingsTests {
     #expect(changes == expected)
     #expect(tracker.encoded.isEmpty)
   }
+
+  @Test(
+    "failed calls are reported when they begin and once with the final count",
+    arguments: [true, false])
+  func finalCount(heals: Bool) {
+    var messages: [String] = []
+    let session = FollowSession(
+      reportChange: { finding, change, _ in
+        messages.append("\(change.rawValue) \(finding.calls?.count ?? 0)")
+        return true
+      }, publish: { _ in }, shouldStop: { false },
+      processEnvironment: FakeProcess().processEnvironment([]))
+    var tracker = ReportedFindings(decoding: [])
+    var report = Report()
+    report.nodeProblems = [Report.NodeProblem(id: "d-1", findings: ["f-1"])]
+    tracker.adopt(report)
+    for (count, healed, isLast) in [
+      (2, false, false), (9, false, false), (14, heals, false), (14, heals, true),
+    ] {
+      report.findings = [Report.Finding(id: "f-1", healed: healed, calls: .init(count: count))]
+      _ = tracker.reportChanges(report, known: [], isLast: isLast, session)
+    }
+    #expect(messages == ["new 2", heals ? "healed 14" : "worse 14"])
+  }
 }

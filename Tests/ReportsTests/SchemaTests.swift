@@ -62,6 +62,8 @@ struct SchemaTests {
         finding.verdict = verdict
         finding.interval = Report.Interval()
         finding.healed = nil
+        finding.calls = Report.FailedCalls(
+          stages: FailedCalls.Cause.allCases.map { .init(cause: $0.rawValue, milliseconds: 9_000) })
         return finding
       }
     }

@@ -10,7 +10,8 @@ struct WordingTests {
     + entries(WordingNote.self) + entries(WordingAnswer.self) + entries(WordingDone.self)
     + entries(WordingCoverage.self) + entries(Report.SkipReason.self) + entries(WordingScope.self)
     + entries(WordingPicture.self) + entries(WordingReview.self) + entries(WordingFleet.self)
-    + entries(WordingNotice.self) + entries(WordingPage.self)
+    + entries(WordingNotice.self) + entries(WordingPage.self) + entries(WordingCalls.self)
+    + entries(WordingCallAdvice.self)
 
   private static func entries<Topic: LocalizedMessage & CaseIterable>(
     _ topic: Topic.Type

@@ -11,6 +11,9 @@ WordingHeading:
   known: {en: 'Known issues', zh: '已知问题'}
   disturbances: {en: 'What happened to the nodes', zh: '节点与网络'}
   consequence: {en: 'Consequences', zh: '由此引起'}
+  failedCalls: {en: 'Failed calls', zh: '调用失败'}
+  calls: {en: 'Calls', zh: '调用'}
+  delays: {en: 'Where the time went', zh: '时间花在哪里'}
   incidents: {en: 'Incidents', zh: '事件'}
   otherFindings: {en: 'Other findings', zh: '其他发现'}
   operations: {en: 'Operations', zh: '操作'}
@@ -600,6 +603,65 @@ WordingExplanation:
   thisNode: {en: 'this node', zh: '本节点'}
   fixed: {en: 'fixed in Nacos {version}', zh: 'Nacos {version} 已修复'}
   onlyAsked: {en: 'none: this shows the request, not its result', zh: '无：只说明请求了什么，不说明做了什么'}
+
+# Failed calls: where the time went. `{what}` is one of the clauses without a full stop.
+WordingCalls:
+  title: {en: '{count} {count|call|calls} from {consumer} to {service} failed', zh: '{consumer} 对 {service} 的 {count} 次调用失败'}
+  someService: {en: 'the service', zh: '该服务'}
+  someInstance: {en: 'An instance', zh: '某个实例'}
+  eachInstance: {en: 'each instance', zh: '各实例'}
+  someNode: {en: 'a lagging node', zh: '滞后的节点'}
+  inferred: {en: '{instance} (inferred)', zh: '{instance}（推断）'}
+  allNodes: {en: 'the nodes', zh: '各节点'}
+  firstNode: {en: 'the first node', zh: '最早的节点'}
+  stopped: {en: '{instance} stopped at {time}', zh: '{instance} 于 {time} 停止'}
+  refused: {en: '{instance} refused connections', zh: '{instance} 拒绝连接'}
+  unreachable: {en: '{instance} was unreachable', zh: '{instance} 不可达'}
+  reset: {en: '{instance} closed connections without an answer', zh: '{instance} 未响应就关闭了连接'}
+  silent: {en: '{instance} did not answer', zh: '{instance} 没有响应'}
+  sentence: {en: '{what}.', zh: '{what}。'}
+  dropped: {en: '{what}; {nodes} dropped it at {time}.', zh: '{what}，{nodes}于 {time} 将其摘除。'}
+  droppedSoon: {en: '{what} and {nodes} dropped it within {duration}.', zh: '{what}，{nodes}在 {duration} 内将其摘除。'}
+  droppedBefore: {en: '{what}, {duration} after {nodes} had dropped it.', zh: '{what}，{nodes}已在 {duration} 前将其摘除。'}
+  droppedLate: {en: '{what}, and no node noticed for {duration}.', zh: '{what}，{duration} 后才有节点发现。'}
+  clientDropped: {en: '{what}; the Nacos client of {consumer} dropped it at {time}.', zh: '{what}，{consumer} 的 Nacos 客户端于 {time} 将其摘除。'}
+  clientDroppedLate: {en: '{what}; the Nacos client of {consumer} dropped it only {duration} later, at {time}.', zh: '{what}，{duration} 后 {consumer} 的 Nacos 客户端才于 {time} 将其摘除。'}
+  neverDropped: {en: '{what}, but stayed registered.', zh: '{what}，但一直处于注册状态。'}
+  stayedInList: {en: '{what}, but stayed in the list of {consumer}.', zh: '{what}，但一直留在 {consumer} 的实例列表中。'}
+  onlyThisConsumer: {en: 'The other consumers logged no such failure.', zh: '其他消费者没有记录此类失败。'}
+  nodeLagged: {en: '{consumer} got its list from {node}, which lagged by {duration}', zh: '{consumer} 的列表来自 {node}，该节点滞后了 {duration}'}
+  disconnected: {en: '{consumer} could not reach Nacos for {duration} more', zh: '此后 {consumer} 有 {duration} 连不上 Nacos'}
+  wasDisconnected: {en: '{consumer} had been unable to reach Nacos for {duration}', zh: '{consumer} 曾有 {duration} 连不上 Nacos'}
+  alsoCached: {en: '{what}, and its load balancer kept the address for another {duration}.', zh: '{what}，其负载均衡器又将该地址保留了 {duration}。'}
+  cached: {en: 'The load balancer of {consumer} still had the address in its cache {duration} after the client dropped it.', zh: '客户端摘除 {duration} 后，{consumer} 的负载均衡器缓存中仍有该地址。'}
+  listEmpty: {en: 'The list of {consumer} had no instance to call from {time}.', zh: '从 {time} 起，{consumer} 的列表中没有可用实例。'}
+  noAddress: {en: 'The load balancer of {consumer} had no instance to call.', zh: '{consumer} 的负载均衡器没有可用实例。'}
+  emptyCache: {en: 'Its cache stayed empty for {duration} after an instance was back.', zh: '实例恢复后，其缓存仍有 {duration} 为空。'}
+  unnamed: {en: 'The logs do not show which instance it was.', zh: '日志看不出是哪个实例。'}
+  needsLists: {en: 'The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.', zh: '{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。'}
+  needsServers: {en: 'The nodes'' naming-server.log and naming-push.log would show whether Nacos was late.', zh: '各节点的 naming-server.log 和 naming-push.log 可以说明 Nacos 是否摘除得太晚。'}
+  needsServersForEmpty: {en: 'The nodes'' naming-server.log would show whether any was registered.', zh: '各节点的 naming-server.log 可以说明当时是否有实例注册。'}
+  otherInstances: {en: 'Calls to {names} failed likewise.', zh: '对 {names} 的调用同样失败。'}
+
+# Failed calls: the next step for each cause and library.
+WordingCallAdvice:
+  deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
+  fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。'}
+  checkWayToNacos: {en: 'Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).', zh: '检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。'}
+  waitForCache: {en: 'Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。'}
+  waitForRibbon: {en: 'Take a provider offline 40 s before you stop it, or lower ribbon.ServerListRefreshInterval (default 30000 ms) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 ribbon.ServerListRefreshInterval（默认 30000 毫秒）。'}
+  waitForDubbo: {en: 'Run Dubbo''s QoS command offline on a provider, and stop it only when its calls have ended.', zh: '先在提供者上执行 Dubbo 的 QoS 命令 offline，等调用结束后再停止。'}
+  keepOneUp: {en: 'Keep one instance of {service} up: start the new one before you stop the old one. If one was running, compare its namespace and group with those of {consumer}.', zh: '让 {service} 始终有一个实例在线：先启动新实例，再停止旧实例。若当时有实例在运行，请核对它与 {consumer} 的命名空间和分组。'}
+  checkNetwork: {en: 'Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer''s host.', zh: '检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。'}
+  checkProvider: {en: 'Check the process and host of {instance}, and take it offline if it does not answer.', zh: '检查 {instance} 的进程和主机，若无响应则将其下线。'}
+  checkBoth: {en: 'Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.', zh: '分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。'}
+  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.3 do not notice a silent gRPC client: upgrade to 2.3 or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.3 发现不了失联的 gRPC 客户端，请升级到 2.3 或更高版本。'}
+  retryBalancer: {en: 'To retry GET requests on another instance, add spring-retry to {consumer}.', zh: '若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。'}
+  retryWebClient: {en: 'To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.', zh: '若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。'}
+  retryGateway: {en: 'To retry GET requests on another instance, add the Retry filter to the route.', zh: '若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。'}
+  retryRibbon: {en: 'To retry on more instances, raise ribbon.MaxAutoRetriesNextServer in {consumer}.', zh: '若要在更多实例上重试，在 {consumer} 中调大 ribbon.MaxAutoRetriesNextServer。'}
+  retryDubbo: {en: 'For calls that are safe to repeat, keep Dubbo''s default retries=2 in {consumer}.', zh: '对可以安全重复的调用，在 {consumer} 中保留 Dubbo 默认的 retries=2。'}
+  addProviderLog: {en: 'Add the provider''s log to see whether and when it stopped.', zh: '加上提供者的日志，可以看出它是否停止、何时停止。'}
 
 # How a line is laid out.
 LogLineLayout:

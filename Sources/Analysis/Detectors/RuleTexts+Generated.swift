@@ -188,6 +188,18 @@ limits: [
 "alive": ("a client is alive if its last heartbeat is newer than this, ms", "最近一次心跳在此时间内即视为客户端存活，毫秒"),],
 references: [
 "https://github.com/alibaba/nacos/issues/1873",])
+    case "failed-calls":
+      return RuleTexts(
+summary: ("Calls from a consumer to a service failed", "消费者对服务的调用失败"),
+words: [
+"": RuleWords(
+title: ("Calls from {affected} to {subject} failed", "{affected} 对 {subject} 的调用失败"),
+text: ("{count} {count|call|calls} got no answer from a provider.", "{count} 次调用没有得到提供者的响应。"),
+advice: []),],
+falsePositives: [
+("An application may catch the error and repeat the call itself.", "应用可能捕获了错误并自行重试。"),],
+limits: [:],
+references: [])
     case "ghost-instance":
       return RuleTexts(
 summary: ("An instance stays in the list although it sends no heartbeats", "实例已没有心跳，却仍在列表中"),

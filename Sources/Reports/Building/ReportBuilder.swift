@@ -4,6 +4,7 @@ package import Analysis
 package struct ReportBuilder {
   let clusterState: ClusterState
   let nodeNames: [String]
+  let clock: NodeTimeFormatter
   var report: Report
   var evidence = EvidenceList()
   /// The start of the time range to report (`--since`); nil is unbounded.
@@ -37,6 +38,7 @@ package struct ReportBuilder {
   package init(clusterState: ClusterState, nodeNames: [String], base: Report) {
     self.clusterState = clusterState
     self.nodeNames = nodeNames
+    clock = NodeTimeFormatter(base)
     report = base
   }
 
@@ -238,6 +240,7 @@ package struct ReportBuilder {
     var seen: [String: Int] = [:]
     return findings.map { finding in
       var made = self.finding(finding)
+      if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       // Two findings of one rule from one record about different nodes.
       let count = seen[made.id, default: 0]
       seen[made.id] = count + 1

@@ -43,6 +43,14 @@ extension Report {
   }
 }
 
+extension Report.Finding {
+  /// The title for messages that show no text; for failed calls it also says where the time went.
+  package var headline: Report.Text {
+    guard calls != nil, text != Report.Text() else { return title }
+    return Wording.paragraph([Wording.fill(WordingCalls.sentence.text, ["what": title]), text])
+  }
+}
+
 extension Report.FailedCalls: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     consumer.mapTexts(change)

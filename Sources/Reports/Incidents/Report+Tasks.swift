@@ -165,7 +165,7 @@ extension Report.Finding {
 extension Report {
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   ///
-  /// The answer lists these on their own.
+  /// The answer lists these on their own. Failed calls are always among them, since their cause does not say who was hit.
   /// - Complexity: O(findings)
   package var standaloneFindings: [Finding] {
     func place(_ one: Subject) -> Subject {
@@ -174,8 +174,9 @@ extension Report {
     let caused = consequenceIDs
     let covered = Set(unresolvedIssues.map { place($0.subject) })
     return findings.filter {
-      $0.severity >= .notice && !caused.contains($0.id)
-        && ($0.subject == Subject() || !covered.contains(place($0.subject)))
+      $0.calls != nil
+        || $0.severity >= .notice && !caused.contains($0.id)
+          && ($0.subject == Subject() || !covered.contains(place($0.subject)))
     }
   }
 

@@ -39,6 +39,11 @@ package enum Wording {
       en: first.isEmpty ? last : "\(first) and \(last)", zh: names.joined(separator: "、"))
   }
 
+  /// Joins whole sentences.
+  static func paragraph(_ sentences: [Report.Text]) -> Report.Text {
+    Report.Text(en: sentences.map(\.en).joined(separator: " "), zh: sentences.map(\.zh).joined())
+  }
+
   /// Prefixes the text with "Possibly:".
   static func markedAsPossible(_ text: Report.Text) -> Report.Text {
     Report.Text(en: "Possibly: " + text.en, zh: "可能：" + text.zh)

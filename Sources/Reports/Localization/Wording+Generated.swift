@@ -4,7 +4,7 @@
 package import Analysis
 
 package enum WordingHeading: String, CaseIterable, LocalizedMessage {
-  case `report`, `answer`, `picture`, `known`, `disturbances`, `consequence`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
+  case `report`, `answer`, `picture`, `known`, `disturbances`, `consequence`, `failedCalls`, `calls`, `delays`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
 
   package var text: Report.Text {
     switch self {
@@ -14,6 +14,9 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
     case .`known`: return Report.Text(("Known issues", "已知问题"))
     case .`disturbances`: return Report.Text(("What happened to the nodes", "节点与网络"))
     case .`consequence`: return Report.Text(("Consequences", "由此引起"))
+    case .`failedCalls`: return Report.Text(("Failed calls", "调用失败"))
+    case .`calls`: return Report.Text(("Calls", "调用"))
+    case .`delays`: return Report.Text(("Where the time went", "时间花在哪里"))
     case .`incidents`: return Report.Text(("Incidents", "事件"))
     case .`otherFindings`: return Report.Text(("Other findings", "其他发现"))
     case .`operations`: return Report.Text(("Operations", "操作"))
@@ -193,7 +196,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。"))
     case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
     case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
-    case .`weightUnknown`: return Report.Text(("The command sets its weight to 1: edit that if it has another.", "该命令会把权重设为 1：若实际权重不同，请先修改。"))
+    case .`weightUnknown`: return Report.Text(("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))
     case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
     }
   }
@@ -713,6 +716,77 @@ package enum WordingExplanation: String, CaseIterable, LocalizedMessage {
     case .`thisNode`: return Report.Text(("this node", "本节点"))
     case .`fixed`: return Report.Text(("fixed in Nacos {version}", "Nacos {version} 已修复"))
     case .`onlyAsked`: return Report.Text(("none: this shows the request, not its result", "无：只说明请求了什么，不说明做了什么"))
+    }
+  }
+}
+
+package enum WordingCalls: String, CaseIterable, LocalizedMessage {
+  case `title`, `someService`, `someInstance`, `eachInstance`, `someNode`, `inferred`, `allNodes`, `firstNode`, `stopped`, `refused`, `unreachable`, `reset`, `silent`, `sentence`, `dropped`, `droppedSoon`, `droppedBefore`, `droppedLate`, `clientDropped`, `clientDroppedLate`, `neverDropped`, `stayedInList`, `onlyThisConsumer`, `nodeLagged`, `disconnected`, `wasDisconnected`, `alsoCached`, `cached`, `listEmpty`, `noAddress`, `emptyCache`, `unnamed`, `needsLists`, `needsServers`, `needsServersForEmpty`, `otherInstances`
+
+  package var text: Report.Text {
+    switch self {
+    case .`title`: return Report.Text(("{count} {count|call|calls} from {consumer} to {service} failed", "{consumer} 对 {service} 的 {count} 次调用失败"))
+    case .`someService`: return Report.Text(("the service", "该服务"))
+    case .`someInstance`: return Report.Text(("An instance", "某个实例"))
+    case .`eachInstance`: return Report.Text(("each instance", "各实例"))
+    case .`someNode`: return Report.Text(("a lagging node", "滞后的节点"))
+    case .`inferred`: return Report.Text(("{instance} (inferred)", "{instance}（推断）"))
+    case .`allNodes`: return Report.Text(("the nodes", "各节点"))
+    case .`firstNode`: return Report.Text(("the first node", "最早的节点"))
+    case .`stopped`: return Report.Text(("{instance} stopped at {time}", "{instance} 于 {time} 停止"))
+    case .`refused`: return Report.Text(("{instance} refused connections", "{instance} 拒绝连接"))
+    case .`unreachable`: return Report.Text(("{instance} was unreachable", "{instance} 不可达"))
+    case .`reset`: return Report.Text(("{instance} closed connections without an answer", "{instance} 未响应就关闭了连接"))
+    case .`silent`: return Report.Text(("{instance} did not answer", "{instance} 没有响应"))
+    case .`sentence`: return Report.Text(("{what}.", "{what}。"))
+    case .`dropped`: return Report.Text(("{what}; {nodes} dropped it at {time}.", "{what}，{nodes}于 {time} 将其摘除。"))
+    case .`droppedSoon`: return Report.Text(("{what} and {nodes} dropped it within {duration}.", "{what}，{nodes}在 {duration} 内将其摘除。"))
+    case .`droppedBefore`: return Report.Text(("{what}, {duration} after {nodes} had dropped it.", "{what}，{nodes}已在 {duration} 前将其摘除。"))
+    case .`droppedLate`: return Report.Text(("{what}, and no node noticed for {duration}.", "{what}，{duration} 后才有节点发现。"))
+    case .`clientDropped`: return Report.Text(("{what}; the Nacos client of {consumer} dropped it at {time}.", "{what}，{consumer} 的 Nacos 客户端于 {time} 将其摘除。"))
+    case .`clientDroppedLate`: return Report.Text(("{what}; the Nacos client of {consumer} dropped it only {duration} later, at {time}.", "{what}，{duration} 后 {consumer} 的 Nacos 客户端才于 {time} 将其摘除。"))
+    case .`neverDropped`: return Report.Text(("{what}, but stayed registered.", "{what}，但一直处于注册状态。"))
+    case .`stayedInList`: return Report.Text(("{what}, but stayed in the list of {consumer}.", "{what}，但一直留在 {consumer} 的实例列表中。"))
+    case .`onlyThisConsumer`: return Report.Text(("The other consumers logged no such failure.", "其他消费者没有记录此类失败。"))
+    case .`nodeLagged`: return Report.Text(("{consumer} got its list from {node}, which lagged by {duration}", "{consumer} 的列表来自 {node}，该节点滞后了 {duration}"))
+    case .`disconnected`: return Report.Text(("{consumer} could not reach Nacos for {duration} more", "此后 {consumer} 有 {duration} 连不上 Nacos"))
+    case .`wasDisconnected`: return Report.Text(("{consumer} had been unable to reach Nacos for {duration}", "{consumer} 曾有 {duration} 连不上 Nacos"))
+    case .`alsoCached`: return Report.Text(("{what}, and its load balancer kept the address for another {duration}.", "{what}，其负载均衡器又将该地址保留了 {duration}。"))
+    case .`cached`: return Report.Text(("The load balancer of {consumer} still had the address in its cache {duration} after the client dropped it.", "客户端摘除 {duration} 后，{consumer} 的负载均衡器缓存中仍有该地址。"))
+    case .`listEmpty`: return Report.Text(("The list of {consumer} had no instance to call from {time}.", "从 {time} 起，{consumer} 的列表中没有可用实例。"))
+    case .`noAddress`: return Report.Text(("The load balancer of {consumer} had no instance to call.", "{consumer} 的负载均衡器没有可用实例。"))
+    case .`emptyCache`: return Report.Text(("Its cache stayed empty for {duration} after an instance was back.", "实例恢复后，其缓存仍有 {duration} 为空。"))
+    case .`unnamed`: return Report.Text(("The logs do not show which instance it was.", "日志看不出是哪个实例。"))
+    case .`needsLists`: return Report.Text(("The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.", "{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。"))
+    case .`needsServers`: return Report.Text(("The nodes' naming-server.log and naming-push.log would show whether Nacos was late.", "各节点的 naming-server.log 和 naming-push.log 可以说明 Nacos 是否摘除得太晚。"))
+    case .`needsServersForEmpty`: return Report.Text(("The nodes' naming-server.log would show whether any was registered.", "各节点的 naming-server.log 可以说明当时是否有实例注册。"))
+    case .`otherInstances`: return Report.Text(("Calls to {names} failed likewise.", "对 {names} 的调用同样失败。"))
+    }
+  }
+}
+
+package enum WordingCallAdvice: String, CaseIterable, LocalizedMessage {
+  case `deregisterFirst`, `fixNode`, `checkWayToNacos`, `waitForCache`, `waitForRibbon`, `waitForDubbo`, `keepOneUp`, `checkNetwork`, `checkProvider`, `checkBoth`, `upgrade`, `retryBalancer`, `retryWebClient`, `retryGateway`, `retryRibbon`, `retryDubbo`, `addProviderLog`
+
+  package var text: Report.Text {
+    switch self {
+    case .`deregisterFirst`: return Report.Text(("Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.", "停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。"))
+    case .`fixNode`: return Report.Text(("Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.", "检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。"))
+    case .`checkWayToNacos`: return Report.Text(("Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).", "检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。"))
+    case .`waitForCache`: return Report.Text(("Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.", "先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。"))
+    case .`waitForRibbon`: return Report.Text(("Take a provider offline 40 s before you stop it, or lower ribbon.ServerListRefreshInterval (default 30000 ms) in its consumers.", "先下线提供者，等 40 秒再停止；或在消费者中调小 ribbon.ServerListRefreshInterval（默认 30000 毫秒）。"))
+    case .`waitForDubbo`: return Report.Text(("Run Dubbo's QoS command offline on a provider, and stop it only when its calls have ended.", "先在提供者上执行 Dubbo 的 QoS 命令 offline，等调用结束后再停止。"))
+    case .`keepOneUp`: return Report.Text(("Keep one instance of {service} up: start the new one before you stop the old one. If one was running, compare its namespace and group with those of {consumer}.", "让 {service} 始终有一个实例在线：先启动新实例，再停止旧实例。若当时有实例在运行，请核对它与 {consumer} 的命名空间和分组。"))
+    case .`checkNetwork`: return Report.Text(("Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer's host.", "检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。"))
+    case .`checkProvider`: return Report.Text(("Check the process and host of {instance}, and take it offline if it does not answer.", "检查 {instance} 的进程和主机，若无响应则将其下线。"))
+    case .`checkBoth`: return Report.Text(("Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.", "分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。"))
+    case .`upgrade`: return Report.Text(("Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.3 do not notice a silent gRPC client: upgrade to 2.3 or later.", "检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.3 发现不了失联的 gRPC 客户端，请升级到 2.3 或更高版本。"))
+    case .`retryBalancer`: return Report.Text(("To retry GET requests on another instance, add spring-retry to {consumer}.", "若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。"))
+    case .`retryWebClient`: return Report.Text(("To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.", "若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。"))
+    case .`retryGateway`: return Report.Text(("To retry GET requests on another instance, add the Retry filter to the route.", "若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。"))
+    case .`retryRibbon`: return Report.Text(("To retry on more instances, raise ribbon.MaxAutoRetriesNextServer in {consumer}.", "若要在更多实例上重试，在 {consumer} 中调大 ribbon.MaxAutoRetriesNextServer。"))
+    case .`retryDubbo`: return Report.Text(("For calls that are safe to repeat, keep Dubbo's default retries=2 in {consumer}.", "对可以安全重复的调用，在 {consumer} 中保留 Dubbo 默认的 retries=2。"))
+    case .`addProviderLog`: return Report.Text(("Add the provider's log to see whether and when it stopped.", "加上提供者的日志，可以看出它是否停止、何时停止。"))
     }
   }
 }

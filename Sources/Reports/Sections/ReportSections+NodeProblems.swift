@@ -206,12 +206,14 @@ extension ReportSections {
 extension Report {
   /// The report without the findings that are listed under a node problem.
   ///
-  /// Results of user operations are kept, because they get their own explanation.
+  /// Results of user operations and failed calls are kept, because they get their own explanation.
   var withoutConsequences: Report {
     guard !nodeProblems.isEmpty else { return self }
     let listed = consequenceIDs
     return without(
-      findings: Set(findings.filter { listed.contains($0.id) && !$0.isOperationResult }.map(\.id)))
+      findings: Set(
+        findings.filter { listed.contains($0.id) && !$0.isOperationResult && $0.calls == nil }.map(
+          \.id)))
   }
 }
 

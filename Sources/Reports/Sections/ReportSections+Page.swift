@@ -11,7 +11,7 @@ extension ReportSections {
     let toCheck = cards(tasks.filter { !$0.isCertain })
     let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(render)
     let pictures = HTMLPage.sections(chart())
-    let details = known(fullReport) + nodeProblems() + incidents()
+    let details = known(fullReport) + failedCalls() + nodeProblems() + incidents()
     let closed = looseFindings() + operations() + timeline() + syncMatrix()
     // "It is over" would mislead next to open tasks, so it then goes after the past events.
     let (early, late) =

@@ -37,7 +37,8 @@ struct ReportSections {
     let sections: [[DocumentBlock]] = [
       [.heading(words(WordingHeading.report), level: 1), .paragraph(answer.header + clockNote())],
       [.heading(words(WordingHeading.answer), level: 2)] + render(answer),
-      known(fullReport), chart(), nodeProblems(), incidents(), looseFindings(), operations(),
+      known(fullReport), chart(), failedCalls(), nodeProblems(), incidents(), looseFindings(),
+      operations(),
       timeline(), syncMatrix(), about(),
     ]
     let blocks = sections.flatMap(\.self)

@@ -230,6 +230,7 @@ struct ShortAnswerBuilder {
   /// One entry for similar ongoing findings, with the first piece of advice.
   private func entry(_ alike: [Report.Finding]) -> Entry? {
     guard let first = alike.first else { return nil }
+    if first.calls != nil { return entry(ofFailedCalls: alike) }
     let says = title(of: alike)
     return Entry(
       time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
@@ -358,7 +359,7 @@ struct ShortAnswerBuilder {
       let areNodesWell =
         report.includesNodeProblems && !report.hasOnlyRequests
         && problems.allSatisfy(\.isAboutInstance)
-        && longestLags.isEmpty
+        && longestLags.isEmpty && problems.allSatisfy { $0.calls == nil }
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }
     // Ongoing problems are listed as tasks instead.
@@ -374,7 +375,9 @@ struct ShortAnswerBuilder {
       [one.interval.to]
         + sections.consequences(of: one).filter { $0.healed == true }.map(\.interval.to)
     }
-    let errors = standaloneFindings.filter { $0.isLoggedError && $0.severity >= .warning }
+    let errors = standaloneFindings.filter {
+      ($0.isLoggedError || $0.calls != nil) && $0.severity >= .warning
+    }
     guard let recovered = ends.compactMap(\.self).max() else { return RichText() }
     let last = errors.compactMap(\.interval.to).reduce(recovered, max)
     // It also says nothing about ongoing or later problems.

@@ -12,7 +12,7 @@ extension ShortAnswerBuilder {
       + context.entries
       + ordinary(besides: reported.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
-    return all.sorted { $0.at < $1.at }
+    return (all + pastFailedCalls()).sorted { $0.at < $1.at }
   }
 
   /// The answer entries for past or ongoing node problems.
@@ -23,7 +23,9 @@ extension ShortAnswerBuilder {
       let areOver = group.first.isOver
       let consequences = sections.kinds(
         of: group.all.flatMap { sections.consequences(of: $0) }
-          .filter { $0.severity >= .warning && $0.isAboutInstance && !repeatsLag($0) })
+          .filter {
+            $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
+          })
       let advice = areOver ? RichText() : advice(sections.advice(group))
       var lines = [sections.asSentence(describe(group)) + advice]
       // Ongoing problems all report the same missing instances.
@@ -80,7 +82,7 @@ extension ShortAnswerBuilder {
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
     let over = standaloneFindings.filter {
-      $0.severity >= .warning && !$0.isOngoing && !repeatsLag($0)
+      $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
     }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
@@ -203,7 +205,8 @@ extension ShortAnswerBuilder {
       report.operations.isEmpty && report.nodeProblems.isEmpty
       && !standaloneFindings.contains { $0.severity > .notice }
     let notices = standaloneFindings.filter {
-      $0.severity == .notice && !isOwnError($0) && !$0.isStillEmpty && !$0.isAboutLogs
+      $0.severity == .notice && $0.calls == nil && !isOwnError($0) && !$0.isStillEmpty
+        && !$0.isAboutLogs
         && !$0.isUnsettledError
         && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isApplicationHistory
           || $0.isOngoing && !$0.reason.isEmpty)

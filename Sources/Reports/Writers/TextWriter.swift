@@ -155,6 +155,11 @@ package enum FindingChangeText {
     case healed
     /// The finding was reported, but later lines disproved it.
     case takenBack = "taken back"
+
+    /// Whether the message includes advice; the causes of failed calls are complete only when the calls have ended.
+    package func hasAdvice(for finding: Report.Finding) -> Bool {
+      self == .healed ? finding.calls != nil : self != .takenBack
+    }
   }
 
   /// Renders one change of a finding.
@@ -178,14 +183,14 @@ package enum FindingChangeText {
     let first: [RichText] = [
       .toned(column(severity, 9), SemanticColor(finding.severity)),
       column(words.text(change), change == .takenBack ? 11 : 8),
-      "\(options.language.pick(finding.title))",
+      "\(options.language.pick(finding.headline))",
       .toned(" [\(finding.rule)\(words.comma)\(words(finding.verdict))]", .faint),
     ]
     var second: [RichText] = []
     if let first = evidence.first {
       second.append("\(Escaping.fileName(Redacted(first, options).value.location))")
     }
-    if change != .healed, change != .takenBack, let advice = finding.advice.first {
+    if change.hasAdvice(for: finding), let advice = finding.advice.first {
       second.append("\(options.language.pick(advice))")
     }
     var lines = writer.wrapped(first.joined(separator: ""), prefix: time)

@@ -100,11 +100,12 @@ struct ReportedFindings {
       $0.interval.from ?? .min < $1.interval.from ?? .min
     }
     // Read all evidence in one call: a compressed file must be decompressed from its start.
-    let lines = report.evidence.read(candidates.filter { change($0) != nil }.flatMap(\.evidence))
+    let lines = report.evidence.read(
+      candidates.filter { change($0, isLast: isLast) != nil }.flatMap(\.evidence))
     let cited = Dictionary(firstOf: lines.map { ($0.id, $0) })
     for finding in candidates {
       if !isForPrograms, !gone.isEmpty { transferState(finding, &gone) }
-      guard let change = change(finding) else {
+      guard let change = change(finding, isLast: isLast) else {
         reported[finding.id]?.isMissing = false
         if reported[finding.id]?.finding == nil { reported[finding.id]?.finding = finding.brief }
         continue
@@ -181,21 +182,30 @@ struct ReportedFindings {
   }
 
   /// The change to report for a finding, or nil if there is none.
-  private func change(_ finding: Report.Finding) -> FindingChangeText.Change? {
+  private func change(_ finding: Report.Finding, isLast: Bool) -> FindingChangeText.Change? {
     guard let before = reported[finding.id] else { return .new }
     if finding.severity.rank > before.rank { return .worsened }
+    // Failed calls are not reported one by one, but their last message has the final count.
+    if let former = before.finding?.calls, let calls = finding.calls, isLast || before.healed,
+      (calls.count, calls.instance ?? "", calls.causes) != (
+        former.count, former.instance ?? "", former.causes
+      )
+    {
+      return finding.healed == true ? .healed : .worsened
+    }
     return finding.healed == true && !before.healed ? .healed : nil
   }
 
   /// The node problems and findings to report individually.
   ///
-  /// A consequence of a node problem is included only if it was already reported or outlasts the problem.
+  /// A consequence of a node problem is included only if it was already reported, outlasts the problem, or is about
+  /// failed calls.
   private func candidates(_ report: Report) -> [Report.Finding] {
     let over = Set(report.nodeProblems.filter(\.isOver).flatMap(\.findings))
     let caused = report.consequenceIDs
     return report.nodeProblems.map { $0.asFinding(of: report) }
       + report.findings.reversed().filter { finding in
-        !caused.contains(finding.id) || reported[finding.id] != nil
+        !caused.contains(finding.id) || reported[finding.id] != nil || finding.calls != nil
           || over.contains(finding.id) && finding.isAboutInstance && finding.healed == false
       }
   }

@@ -1,0 +1,62 @@
+internal import Analysis
+
+extension ReportSections {
+  /// The maximum number of rows in the table of failed calls; the JSON report has them all.
+  private static let maxCallRows = 50
+
+  /// A table with a row for each consumer, instance and outage.
+  func failedCalls() -> [DocumentBlock] {
+    let all = report.failedCalls
+    let rows = all.prefix(Self.maxCallRows).map { one in
+      [
+        clock.span(one.interval, isOver: !one.isOngoing), localized(one.title), localized(one.text),
+        links(one.evidence, limit: 2),
+      ]
+    }
+    return section(
+      .failedCalls,
+      table([.when, .calls, .delays, .evidence], rows) + leftOut(all.count - rows.count))
+  }
+}
+
+extension ShortAnswerBuilder {
+  /// Entries for failed calls that have ended, one for each kind.
+  func pastFailedCalls() -> [Entry] {
+    standaloneFindings.filter { $0.calls != nil && !$0.isOngoing }.grouped(by: \.kind)
+      .compactMap(entry(ofFailedCalls:))
+  }
+
+  /// One entry for similar failed calls: their total, then the text and advice of the largest case.
+  func entry(ofFailedCalls alike: [Report.Finding]) -> Entry? {
+    func size(_ one: Report.Finding) -> (Int, Int) {
+      (one.calls?.instance == nil ? 0 : 1, one.calls?.count ?? 0)
+    }
+    guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
+    let calls = alike.compactMap(\.calls)
+    let title = sections.asSentence(sections.localized(FailedCallsWording.title(of: calls)))
+    let says = [title, sections.localized(main.text), otherInstances(in: calls, than: main)]
+      .joined(separator: words.gap)
+    let all = interval(of: alike)
+    if main.isOngoing {
+      return Entry(
+        time: since(all.from), lines: [says + advice(main.advice)], gist: says,
+        evidence: main.evidence)
+    }
+    return Entry(
+      at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all, isOver: true) },
+      lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
+      weight: isRecent(all) && main.calls?.stages.isEmpty == false ? .outage : .fault,
+      rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
+  }
+
+  /// A sentence that names the other called addresses; empty if there are none.
+  private func otherInstances(in calls: [Report.FailedCalls], than main: Report.Finding) -> RichText
+  {
+    let names = calls.filter { $0.instance != main.calls?.instance }.grouped(by: \.instance)
+      .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
+    guard !names.isEmpty else { return RichText() }
+    let list = sections.abbreviatedList(
+      names.map(sections.localized), Self.maxNames, separator: words.listComma)
+    return words(WordingCalls.otherInstances, ["names": list])
+  }
+}
