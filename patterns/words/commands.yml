@@ -11,6 +11,9 @@ RunWords:
   logRead:
     en: '{node} {log}: {files} files, {bytes} bytes, {records} records, {matched} matched, {known} known, {unmatched} unmatched'
     zh: '{node} {log}：{files} 个文件，{bytes} 字节，{records} 条记录，{matched} 条匹配，{known} 条已知，{unmatched} 条未识别'
+  errorDecision:
+    en: '{node} error {pattern} ×{records}: {disposition}, by rule {rule}'
+    zh: '{node} 错误 {pattern} ×{records}：{disposition}，依据规则 {rule}'
   notRead: {en: 'not read: {file}, {code}, {bytes} bytes', zh: '未读取：{file}：{reason}'}
   stoppedEarly: {en: 'stopped before all logs were read, so no report was written', zh: '在读完已有日志之前被停止：未写出报告'}
   noEvent: {en: 'no event matches ''{words}''', zh: '没有符合 ''{words}'' 的事件'}

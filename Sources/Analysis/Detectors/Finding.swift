@@ -24,6 +24,9 @@ package struct Finding: Sendable {
   package var key = ""
   /// A value for the message text, such as a peer address, raft group or log name.
   package var detail = ""
+  /// The rule that set the disposition of a `logged-error` finding.
+  package internal(set) var decidedBy: DispositionRule?
+  package var disposition: Disposition? { decidedBy?.disposition }
   /// Selects which of the rule's texts to use.
   package var variant = RuleVariant.main
   /// The variant of the latest occurrence, since `variant` may only say that the problem recurred.

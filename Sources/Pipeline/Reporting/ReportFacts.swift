@@ -274,7 +274,11 @@ struct ReportFacts {
     var all = troubles + others + sources.flatMap(\.run.troubles)
     // A few lines from grep count as a paste, and the answer already says that they are too few.
     if isExcerpt { all.removeAll { $0.kind == .selection } }
-    var made = all.map { Report.InputProblem($0.source, Report.Text($0.words)) }
+    var made = all.map { error in
+      var problem = Report.InputProblem(error.source, Report.Text(error.words))
+      if case .wholeNode = error.kind { problem.isUnreadNode = true }
+      return problem
+    }
     for source in sources {
       let (run, file) = (source.run, source.files.first?.shown ?? "")
       let total = run.coverage.total

@@ -142,7 +142,7 @@ extension ReportBuilder {
     return Report.Finding(
       id: id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
-      reason: finding.logged?.cause ?? "",
+      reason: finding.logged?.cause ?? "", disposition: finding.disposition,
       severity: Report.Severity.allCases[finding.severity.rawValue], verdict: finding.verdict,
       subject: subject, nodes: nodes, interval: Report.Interval(finding.began, finding.ended),
       healed: finding.healed, measured: finding.measured,

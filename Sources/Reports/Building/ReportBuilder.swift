@@ -54,11 +54,13 @@ package struct ReportBuilder {
   package mutating func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
-    let settled = LoggedErrorRules.settled(
+    let triage = ErrorTriage(
       standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings),
       clusterState)
-    let standing = settled.findings
-    report.harmless = (report.harmless + faults.filter { settled.excused.contains($0.pattern) })
+    let standing = triage.findings
+    report.errorDecisions = errorDecisions(triage)
+    report.harmless =
+      (report.harmless + faults.filter { triage.harmlessPatterns.contains($0.pattern) })
       .sorted { $0.pattern < $1.pattern }
     var findings: [Finding] = []
     var listed: [Int] = []

@@ -74,7 +74,7 @@ extension Report {
   /// True for a fault of a whole Nacos node that continues when the logs end.
   private func isOpenNodeFault(_ finding: Finding) -> Bool {
     finding.isLeftToDo && finding.subject == Subject() && !finding.isAboutLogs
-      && (!finding.isLoggedError || finding.verdict == .proved)
+      && finding.disposition != .toCheck
       && !finding.nodes.affected.contains(where: applications.contains)
   }
 }

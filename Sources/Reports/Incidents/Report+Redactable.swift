@@ -65,6 +65,7 @@ extension Report: Redactable {
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     harmless.mapTexts(change, of: \.says)
+    errorDecisions.mapTexts(change, of: \.node)
     meanings.mapTexts(change, of: \.says)
     unmatched.mapTexts(change, of: \.shape)
     inputProblems.mapTexts(change, of: \.source, \.message)

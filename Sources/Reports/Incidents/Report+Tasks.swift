@@ -142,7 +142,10 @@ extension Report.Finding {
   package var mayHaveReason: Bool { descriptor?.role == .outcome }
 
   /// True for an ongoing fault that needs action regardless of the operator's intent.
-  package var isLeftToDo: Bool { severity >= .warning && isOngoing && !dependsOnIntent }
+  package var isLeftToDo: Bool { severity >= .warning && mayBeTask && !dependsOnIntent }
+
+  /// True for a logged error that is to do or to check, and for any other finding that is ongoing.
+  fileprivate var mayBeTask: Bool { disposition?.isTask ?? isOngoing }
 
   /// True if the finding reports an error line from a log.
   package var isLoggedError: Bool { rule == Rule.loggedError.rawValue }
@@ -157,9 +160,7 @@ extension Report.Finding {
   var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (isOngoing ? 3 : 10) }
 
   /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
-  package var isUnsettledError: Bool {
-    isLoggedError && severity == .notice && verdict != .proved && isOngoing
-  }
+  package var isUnsettledError: Bool { disposition == .toCheck && severity == .notice }
 }
 
 extension Report {
@@ -227,7 +228,7 @@ extension Report {
   /// - Complexity: O(findings)
   package var tasks: [Task] {
     // The unresolved issues decide which empty services are tasks.
-    let alone = standaloneFindings.filter { $0.isOngoing && !$0.isStillEmpty }
+    let alone = standaloneFindings.filter { $0.mayBeTask && !$0.isStillEmpty }
     let lasting = nodeProblems.filter { !$0.isOver }
     let certain = alone.filter { $0.isLeftToDo && isConfirmed($0) }
     // For a node that cannot start, report the reason instead of advising to start it.
@@ -282,7 +283,7 @@ extension Report {
 
   /// True if the logs confirm the finding well enough to make it a definite task.
   private func isConfirmed(_ finding: Finding) -> Bool {
-    if finding.isLoggedError { return finding.verdict == .proved }
+    if let disposition = finding.disposition { return disposition == .toDo }
     guard finding.isAboutInstance else {
       return finding.verdict == .proved && hasLasted(since: finding.interval.from)
     }

@@ -35,6 +35,8 @@ package struct Report: Sendable {
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
   package var harmless: [PatternSummary] = []
+  /// The reason why each logged error is or is not a task, for `-v`; not part of the JSON report.
+  package var errorDecisions: [ErrorDecision] = []
   /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
   package var meanings: [PatternSummary] = []
   /// True if the input is short enough to fit on a screen or two.
@@ -288,6 +290,8 @@ package struct Report: Sendable {
     package var variant = ""
     /// The pattern that says why an error was logged; not part of the JSON report.
     package var reason = ""
+    /// The action that a logged error needs; nil for other findings.
+    package var disposition: Disposition?
     package var severity = Severity.info
     package var verdict = Verdict.possible
     package var subject = Subject()
@@ -369,6 +373,8 @@ package struct Report: Sendable {
     package var message = Text()
     /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
     package var isRejection = false
+    /// Whether `unreadNodes` has this problem too; not part of the JSON report.
+    package var isUnreadNode = false
   }
 
   package struct Evidence: Sendable {

@@ -83,13 +83,22 @@ package enum ReportDecoder {
   }
 
   private static func finding(_ value: JsonValue) -> Report.Finding {
-    Report.Finding(
+    var finding = Report.Finding(
       id: value.string(at: "id"), rule: value.string(at: "rule"),
       severity: Report.Severity(rawValue: value.string(at: "severity")) ?? .info,
       verdict: value.verdict, subject: value["subject"].subject, nodes: value["nodes"].roles,
       interval: value["interval"].interval, healed: value["healed"]?.bool,
       title: value["title"].text, text: value["text"].text, advice: value["advice"].texts,
       evidence: value["evidence"].strings)
+    if finding.isLoggedError { finding.disposition = disposition(of: finding) }
+    return finding
+  }
+
+  /// Decodes an error's disposition, which the JSON report expresses through `healed`, `verdict` and `severity`.
+  private static func disposition(of error: Report.Finding) -> Disposition {
+    if error.healed == true { return .resolved }
+    if error.verdict != .proved { return .toCheck }
+    return error.severity >= .warning ? .toDo : .harmless
   }
 
   private static func failedCalls(_ value: JsonValue) -> Report.FailedCalls {

@@ -449,9 +449,7 @@ extension ReportSections {
   /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
   private func unread() -> [RichText] {
     guard !report.nodes.isEmpty else { return [] }
-    let troubles = report.inputProblems.filter { trouble in
-      !report.unreadNodes.contains { trouble.message.en.hasSuffix($0.reason.en) }
-    }
+    let troubles = report.inputProblems.filter { !$0.isUnreadNode }
     let named = troubles.prefix(ShortAnswerBuilder.maxNames).map { trouble in
       asSentence(
         words(

@@ -39,7 +39,7 @@ enum AnalyzeCommand {
     return complete && isKnown ? ExitStatus(of: report, options) : .incomplete
   }
 
-  /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped.
+  /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.
   static func printInputProblems(
     _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
   ) {
@@ -59,6 +59,13 @@ enum AnalyzeCommand {
             node: node.id, log: log.log, files: log.files, bytes: log.bytes, records: log.records,
             matched: log.matched, known: log.known, unmatched: log.unmatched))
       }
+    }
+    for error in report.errorDecisions {
+      processEnvironment.printMessage(
+        RunWords.errorDecision(
+          node: error.node, pattern: error.patterns.joined(separator: " + "),
+          records: error.records,
+          disposition: error.disposition.rawValue, rule: error.rule))
     }
     for file in report.skipped {
       let reason = MessageTemplate.text(

@@ -1,4 +1,4 @@
-/// Decides whether a logged error without an explicit recovery line is still active at the end of the logs.
+/// The evidence on whether a logged error without an explicit recovery line is still active at the end of the logs.
 struct FinalErrorStatus {
   private let error: Finding
   private let logged: LoggedError
@@ -15,61 +15,11 @@ struct FinalErrorStatus {
   private let settling = LoggedErrorRules.settling
   private let quietAfterSingleMs = LoggedErrorRules.quietAfterSingleMs
 
-  /// Returns the errors with their final healed state and certainty.
-  static func judged(_ errors: [Finding], _ clusterState: ClusterState) -> [Finding] {
-    let ofServers = clusterState.lastDated(of: clusterState.servers) ?? .distantPast
-    let ofApplications = clusterState.lastDated(of: clusterState.applications) ?? .distantPast
-    return errors.map {
-      let isApplication = $0.affected.first.map(clusterState.role) == .application
-      return judged($0, latest: isApplication ? ofApplications : ofServers, clusterState)
-    }
-  }
-
-  private static func judged(_ error: Finding, latest: Instant, _ clusterState: ClusterState)
-    -> Finding
-  {
-    guard var logged = error.logged, let node = error.affected.first, !node.isNone else {
-      return error
-    }
-    let state = clusterState.state(of: node)
-    let seen = state.lastSeen ?? .distantPast
-    logged.hasHistory =
-      logged.isFromApplication && !logged.isPasted
-      && (clusterState.applications.count > 1 || state.launches.lastUp != nil
-        || seen - (state.firstSeen ?? seen) > LoggedErrorRules.quietAfterSingleMs)
-    var error = error
-    error.logged = logged
-    guard error.healed != true else { return error }
-    let last = state.gaveUp(after: error.began) ?? seen
-    return Self(
-      error: error, logged: logged, state: state, clusterState: clusterState, last: last,
-      latest: latest
-    ).judged
-  }
-
-  private var judged: Finding {
-    var error = error
-    if isFromEndedSubscriber {
-      error.healed = true
-    } else if isTooNew {
-      (error.severity, error.verdict) = (.notice, .likely)
-    } else if isRestarted || isSilent && !isUntried || isOverForOthers {
-      error.healed = true
-    } else if isBesideStart, state.triedShellOnWindows {
-      (error.healed, error.severity) = (true, .notice)
-    } else if lacksDay, state.ranAndStopped(before: error.began - settling) {
-      // The error cannot be from the same day as the log that records the starts.
-      error.healed = true
-    } else {
-      error.logged?.doubt = doubt
-      error.logged?.isOld = isDayInDoubt || latest > error.ended + UnresolvedIssues.longAgo
-      if !error.isRemark,
-        isOverdue || isFromLastStart || isUnwitnessed || mayBeNoTask || error.logged?.doubt != nil
-      {
-        error.verdict = min(error.verdict, .likely)
-      }
-    }
-    return error
+  init(_ facts: ErrorFacts) {
+    (error, logged, state) = (facts.error, facts.logged, facts.state)
+    clusterState = facts.context.clusterState
+    latest = facts.context.lastDated[clusterState.role(of: facts.state.node)] ?? .distantPast
+    last = facts.state.gaveUp(after: facts.error.began) ?? facts.state.lastSeen ?? .distantPast
   }
 
   /// True if the error and the node's last line have real timestamps that can be compared.
@@ -82,12 +32,12 @@ struct FinalErrorStatus {
   /// True for a few failed pushes in a long log, as every exiting subscriber leaves.
   ///
   /// They matter only in a short excerpt.
-  private var isFromEndedSubscriber: Bool {
+  var isFromEndedSubscriber: Bool {
     logged.isBrief && !logged.isError && logged.event == .pushFailed && !logged.isPasted
       && error.began - (state.firstSeen ?? last) > quietAfterSingleMs
   }
 
-  private var isRestarted: Bool { hasStarted && !isFromLastStart && !isUnwitnessed }
+  var isRestarted: Bool { hasStarted && !isFromLastStart && !isUnwitnessed }
 
   /// True if the process that logged the error was replaced, even if the logs do not show that the next one came up.
   private var hasStarted: Bool {
@@ -114,7 +64,7 @@ struct FinalErrorStatus {
   private var isFromLastRun: Bool { state.launches.began.last.map { $0 <= error.ended } == true }
 
   /// True if an application's log ends while it cannot reach Nacos, but another application started successfully later.
-  private var isOverForOthers: Bool {
+  var isOverForOthers: Bool {
     isFromRunningApplication && logged.isNacosConnectionError
       && clusterState.applications.compactMap { clusterState.state(of: $0).launches.lastUp }
         .contains {
@@ -125,7 +75,7 @@ struct FinalErrorStatus {
   private var silence: Int64 { logged.isLasting || !isDated ? 0 : last - error.ended }
 
   /// True if the node kept logging without this error for long enough to count as recovered.
-  private var isSilent: Bool {
+  var isSilent: Bool {
     // A log that does not record starts may begin with one.
     let isAtBeginning =
       logged.isError && logged.suppressionConditions.contains(.starting)
@@ -143,7 +93,7 @@ struct FinalErrorStatus {
   /// True if an application's last run logged a severe error that only a start or a request triggers.
   ///
   /// Hours of silence may then just mean that nobody tried again.
-  private var isUntried: Bool {
+  var isUntried: Bool {
     if awaitsStart { return true }
     let isRare =
       error.severity == .critical && logged.isExplained
@@ -155,28 +105,37 @@ struct FinalErrorStatus {
         || logged.isReason && logged.suppressionConditions.contains(.offered))
   }
 
+  /// True if the error comes from running the shell script on Windows, and another start succeeded.
+  var isFromWrongScript: Bool { isBesideStart && state.triedShellOnWindows }
+
+  /// True if the error cannot be from the same day as the log that records the starts.
+  var isFromEarlierDay: Bool { lacksDay && state.ranAndStopped(before: error.began - settling) }
+
   // MARK: not certain
+
+  /// The value for `LoggedError.isOld`.
+  var isOld: Bool { isDayInDoubt || latest > error.ended + UnresolvedIssues.longAgo }
 
   /// True if the error counts only when it persists, and began just before the logs end.
   ///
   /// Its recovery may follow the last line read.
-  private var isTooNew: Bool {
+  var isTooNew: Bool {
     (logged.mustPersist || logged.isMinor && !logged.isPasted) && error.severity > .notice
       && error.began > clusterState.closing(of: clusterState.role(of: state.node)) - near
   }
 
   /// True if the error needs a restart and came from the latest start.
-  private var isFromLastStart: Bool {
+  var isFromLastStart: Bool {
     logged.isLasting && isDated && state.isOfLastStart(error.ended)
   }
 
   /// True for a raft data error if the latest process's raft log was not read.
   ///
   /// Such errors survive a restart, and only that log shows recovery.
-  private var isUnwitnessed: Bool { logged.isLasting && log == .alipayJraft && !state.isRead(log) }
+  var isUnwitnessed: Bool { logged.isLasting && log == .alipayJraft && !state.isRead(log) }
 
   /// True if an ongoing error would have been logged again by now.
-  private var isOverdue: Bool {
+  var isOverdue: Bool {
     // Gaps between separate node problems are not a repeat interval.
     silence > near
       + (logged.suppressionConditions.contains(.disturbed) ? 0 : logged.repeatIntervalMs)
@@ -193,7 +152,7 @@ struct FinalErrorStatus {
   private var isFromRunningApplication: Bool { logged.hasHistory && state.ran(at: error.began) }
 
   /// True if the error may concern only single requests, or its log ends an hour before those of other applications.
-  private var mayBeNoTask: Bool {
+  var mayBeNoTask: Bool {
     let isLesser = logged.hasHistory && error.severity < .critical
     return isFromRunningApplication && isLesser && !logged.endsOnReconnect
       || (isFromRunningApplication || isLesser) && latest > last + LoggedErrorRules.longBefore
@@ -223,7 +182,7 @@ struct FinalErrorStatus {
   }
 
   /// The explanation for the user of why the error may already be over, or nil.
-  private var doubt: Bilingual? {
+  var doubt: Bilingual? {
     if logged.hasHistory, logged.isMinor { return nil }
     if isDated, latest > (state.lastSeen ?? last) + UnresolvedIssues.longAgo {
       return ErrorWords.endedEarlier(node: "{node}")

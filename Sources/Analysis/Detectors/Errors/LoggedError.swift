@@ -45,6 +45,8 @@ package struct LoggedError: Sendable {
   var isStandalone = false
   /// True if the logs show a cluster, so that advice for a standalone node does not apply.
   package var isInCluster = false
+  /// True if another error of the same failure explains this one.
+  var hasRootCause = false
   /// The peer address in the line or its reason; empty if there is none.
   var peer = ""
   /// A signature that tells apart errors that no pattern defines; empty for all others.

@@ -8,24 +8,9 @@ extension LoggedErrorRules {
   /// Maximum number of errors per node, pattern and reason that are tried as the cause of another error.
   private static let maxSimilarErrors = 8
 
-  /// Removes bare "start failed" errors of an application if a more specific error precedes them.
-  static func withoutExplainedStarts(_ errors: [Finding]) -> [Finding] {
-    let reasons = Dictionary(
-      grouping: errors.filter {
-        $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart }
-          == true
-      }, by: \.affected)
-    return errors.filter { error in
-      guard error.logged?.isBareEndOfStart == true else { return true }
-      return reasons[error.affected]?.contains {
-        $0.began <= error.ended + moment && error.began <= $0.ended + moment
-          && (error.healed == true || $0.severity == .critical && $0.healed != true)
-      } != true
-    }
-  }
-
-  /// Reduces each failure to the error that explains the others, raising its severity to theirs.
-  static func rootCauses(_ errors: [Finding]) -> [Finding] {
+  /// Finds the error of each failure that explains the others, raises its severity to theirs, and sets their
+  /// `hasRootCause`.
+  static func markingRootCauses(_ errors: [Finding]) -> [Finding] {
     let asked = Dictionary(grouping: errors.indices) { errors[$0].affected }.mapValues { places in
       Dictionary(grouping: places) { errors[$0].logged.map { [$0.pattern, $0.cause, $0.shape] } }
         .values.flatMap { $0.prefix(maxSimilarErrors) }.sorted()
@@ -66,7 +51,8 @@ extension LoggedErrorRules {
         reported[one].evidence += error.evidence
       }
     }
-    return reported.indices.filter { explainers[$0] == nil }.map { reported[$0] }
+    for index in explainers.keys { reported[index].logged?.hasRootCause = true }
+    return reported
   }
 
   /// True if `one` should represent `error` in an application's loss of its Nacos connection.

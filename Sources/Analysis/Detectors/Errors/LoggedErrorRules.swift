@@ -1,7 +1,6 @@
 /// Detects `logged-error`: errors that Nacos or an application logged, described by their patterns.
 ///
-/// There is one finding per pattern, node and subject. `LoggedErrorRules.settled` later drops those that are harmless
-/// or covered by other findings.
+/// There is one finding per pattern, node and subject. `ErrorTriage` later decides which of them are tasks.
 package struct LoggedErrorRules: Detector {
   static let observesApplications = true
   /// Longest gap between lines of one episode, in ms.
@@ -58,6 +57,12 @@ package struct LoggedErrorRules: Detector {
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
   static let quietAfterSingleMs: Int64 = 300_000
+  /// How long peers need to settle after a start or a node problem, in ms.
+  static let settling: Int64 = 45_000
+  /// Longest gap between two events that may be related, in ms.
+  static let near: Int64 = 30_000
+  /// An application error this long before the end of the other logs may have been fixed, in ms.
+  package static let longBefore: Int64 = 3_600_000
   /// Maximum number of open episodes with distinct subjects.
   ///
   /// Further errors share one episode per pattern and node.

@@ -1,0 +1,153 @@
+/// The rest of the analysis, indexed once for the triage of all errors.
+struct ErrorContext {
+  let clusterState: ClusterState
+  let nodeProblems: [NodeProblem]
+  let others: OtherFindingsIndex
+  let starts: StartStopErrorClassifier
+  /// The instances that stay listed without heartbeats.
+  let ghosts: Set<InstanceID>
+  /// Time of the last record with a known date among the servers, and among the applications.
+  private(set) var lastDated: [WriterRole: Instant] = [:]
+  let hasSeveralApplications: Bool
+  /// The errors that can explain a failed start, by application.
+  private(set) var startFailures: [[NodeID]: [Finding]] = [:]
+
+  init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
+    self.clusterState = clusterState
+    nodeProblems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
+    others = OtherFindingsIndex(standing + judged)
+    starts = StartStopErrorClassifier(errors, clusterState)
+    ghosts = Set(standing.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
+    hasSeveralApplications = clusterState.applications.count > 1
+    lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
+    lastDated[.application] = clusterState.lastDated(of: clusterState.applications)
+  }
+
+  /// Fills `startFailures` from errors whose final status is known.
+  mutating func indexStartFailures(_ errors: [Finding]) {
+    startFailures = Dictionary(
+      grouping: errors.filter {
+        $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart }
+          == true
+      }, by: \.affected)
+  }
+}
+
+/// One logged error in its context: the conditions that disposition rules test.
+struct ErrorFacts {
+  let error: Finding
+  let logged: LoggedError
+  let context: ErrorContext
+  /// The state of the server or application that logged the error.
+  let state: NodeState
+
+  /// Number of errors of one kind that count as flooding an application's log.
+  private static let floodCount: Int64 = 200
+
+  /// Returns nil for a finding that is not a logged error.
+  init?(_ error: Finding, _ context: ErrorContext) {
+    guard let logged = error.logged, let node = error.affected.first, !node.isNone else {
+      return nil
+    }
+    self.error = error
+    self.logged = logged
+    self.context = context
+    state = context.clusterState.state(of: node)
+  }
+
+  var status: FinalErrorStatus { FinalErrorStatus(self) }
+
+  var isOver: Bool { error.healed == true }
+
+  /// The value for `LoggedError.hasHistory`.
+  var hasHistory: Bool {
+    let seen = state.lastSeen ?? .distantPast
+    return logged.isFromApplication && !logged.isPasted
+      && (context.hasSeveralApplications || state.launches.lastUp != nil
+        || seen - (state.firstSeen ?? seen) > LoggedErrorRules.quietAfterSingleMs)
+  }
+
+  // MARK: starts and stops
+
+  /// True for a bare "start failed" next to a more specific error.
+  var isExplainedStartFailure: Bool {
+    let moment = LoggedErrorRules.moment
+    return logged.isBareEndOfStart
+      && context.startFailures[error.affected]?.contains {
+        $0.began <= error.ended + moment && error.began <= $0.ended + moment
+          && (isOver || $0.severity == .critical && $0.healed != true)
+      } == true
+  }
+
+  var isPartOfStartOrStop: Bool {
+    logged.suppressionConditions.contains(.starting) && context.starts.explain(error)
+      || context.starts.isCausedByShutdown(error, logged)
+  }
+
+  var mayBlockStart: Bool {
+    logged.isError && error.severity > .info && !error.isRemark && isPartOfStartOrStop
+      && context.starts.stops(at: error)
+  }
+
+  // MARK: other findings
+
+  /// True if the error recurs with each node problem and at shutdown, but does not last from a start to the next stop.
+  var isCausedByNodeProblem: Bool {
+    guard logged.suppressionConditions.contains(.disturbed), !mayBlockStart else { return false }
+    let half = (error.ended - error.began) / 2
+    let moments =
+      [error.began, error.ended]
+      + (half > LoggedErrorRules.quietAfterSingleMs ? [error.began + half] : [])
+    return moments.allSatisfy { moment in
+      context.nodeProblems.contains { mayBeCaused(by: $0, at: moment) }
+        || (error.affected + [error.to]).contains {
+          context.starts.explain(of: $0, from: moment, to: moment)
+        }
+    }
+  }
+
+  private func mayBeCaused(by one: NodeProblem, at moment: Instant) -> Bool {
+    // A node may be slow all day: that explains no error that is still there.
+    guard one.kind != .slow || error.healed == true else { return false }
+    // Elections involve all nodes, and an unidentified peer may be any of them.
+    let isNear =
+      error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
+    return isNear
+      && one.lasts(at: moment, before: LoggedErrorRules.near, after: LoggedErrorRules.settling)
+  }
+
+  var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
+
+  var isAboutGhostInstance: Bool {
+    !error.subject.instance.isNone && context.ghosts.contains(error.subject.instance)
+  }
+
+  // MARK: minor errors
+
+  /// True for a minor error in a log that shows normal work too.
+  var isMinorInLongLog: Bool {
+    guard logged.isMinor, !logged.isPasted, error.severity == .notice, logged.doubt == nil else {
+      return false
+    }
+    let at = logged.isFromApplication ? error.ended : error.began
+    return at - (state.firstSeen ?? error.began) > LoggedErrorRules.quietAfterSingleMs
+      || state.started.contains { $0.at < error.began }
+      || logged.isFromApplication && context.hasSeveralApplications
+  }
+
+  var floodsLog: Bool {
+    logged.isFromApplication && logged.isError && !isOver
+      && error.measured["count"] ?? 1 >= Self.floodCount
+  }
+}
+
+extension Finding {
+  /// True for a warning that counts only if it persists, and did not.
+  ///
+  /// That needs a pattern for the message: a reason alone does not show that a server's warning was harmless.
+  var isTransientWarning: Bool {
+    guard let logged else { return false }
+    return logged.isBrief && !logged.isError && healed == true
+      && (!logged.isReason || logged.isFromApplication)
+  }
+}
