@@ -204,6 +204,7 @@ LayoutWords:
 PatternWords:
   severity: {en: 'severity', zh: '严重程度'}
   condition: {en: 'condition', zh: '条件'}
+  topic: {en: 'topic', zh: '主题'}
   risk: {en: 'risk', zh: '风险'}
   usedID:
     en: 'the id ''{id}'' is already used at {place}; choose another, or add ''override: true'''

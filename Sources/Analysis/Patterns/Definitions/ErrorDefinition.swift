@@ -70,6 +70,12 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var needsRestart = false
   /// Whether the error merely wraps an underlying cause, and is omitted when that cause is reported.
   package var isWrapper = false
+  /// Whether the error is about Nacos or an instance, rather than an application's own work.
+  var isAboutNacos = false
+  /// Whether the error is about reaching the address in its `peer` field.
+  var isAboutPeer = false
+  /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
+  var group = ""
   /// The ids of the patterns whose errors cause this one and are reported instead of it.
   package var follows: [String] = []
   /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
@@ -190,7 +196,10 @@ extension ErrorDefinition {
     text.code(&count)
     text.code(&seconds)
     text.code(&needsRestart)
-    text.code(&isWrapper)
+    var flags = (isWrapper ? 1 : 0) | (isAboutNacos ? 2 : 0)
+    flags |= (isAboutPeer ? 4 : 0) | (group.isEmpty ? 0 : 8)
+    text.code(&flags)
+    (isWrapper, isAboutNacos, isAboutPeer) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
     text.code(&suppressionConditions, of: .starting) { text, excuse in
       let all = SuppressionCondition.allCases
       var place = all.firstIndex(of: excuse) ?? 0
@@ -199,6 +208,7 @@ extension ErrorDefinition {
     }
     words.code(through: &text)
     text.code(&about)
+    if flags & 8 != 0 { text.code(&group) }
     text.code(words: &follows)
     text.code(words: &until)
     text.code(&fixed)

@@ -214,7 +214,7 @@ extension PatternFileReader {
 extension PatternFileReader {
   private static let troubleKeys = [
     "severity", "after", "about", "unless", "lasting", "wraps", "title", "cause", "remedy",
-    "follows", "until", "mistaken", "fixed", "see", "in-cluster", "last-resort",
+    "follows", "until", "mistaken", "fixed", "see", "in-cluster", "last-resort", "topics", "group",
   ]
 
   /// Parses the `trouble` key of a pattern that captures `fields`.
@@ -255,6 +255,16 @@ extension PatternFileReader {
     }
     if let lasting = node["lasting"] { fault.needsRestart = try boolean(lasting) }
     if let wraps = node["wraps"] { fault.isWrapper = try boolean(wraps) }
+    if let topics = node["topics"] {
+      let names = try file.items(of: topics).map { item throws(YamlFileError) in
+        try name(item, of: ["nacos", "peer"], PatternWords.topic)
+      }
+      (fault.isAboutNacos, fault.isAboutPeer) = (names.contains("nacos"), names.contains("peer"))
+    }
+    if let group = node["group"] {
+      fault.group = try file.text(group).split(whereSeparator: \.isWhitespace).joined(
+        separator: " ")
+    }
     for (key, ids) in [("follows", \ErrorDefinition.follows), ("until", \.until)] {
       guard let list = node[key] else { continue }
       for item in try file.items(of: list) { fault[keyPath: ids].append(try file.text(item)) }
