@@ -152,6 +152,7 @@ enum LayoutWords {
 enum PatternWords {
   static var `severity`: Bilingual { ("severity", "严重程度") }
   static var `condition`: Bilingual { ("condition", "条件") }
+  static var `topic`: Bilingual { ("topic", "主题") }
   static var `risk`: Bilingual { ("risk", "风险") }
   static func `usedID`(id: some CustomStringConvertible, place: some CustomStringConvertible) -> Bilingual { ("the id '\(id)' is already used at \(place); choose another, or add 'override: true'", "id '\(id)' 已在 \(place) 使用；请换一个，或加上 'override: true'") }
   static func `notAnID`(id: some CustomStringConvertible) -> Bilingual { ("'\(id)' is not an id; write letters, digits, '.' and '-', such as 'raft.leader-changed'", "'\(id)' 不能作为 id；只能用字母、数字、'.' 和 '-'，例如 'raft.leader-changed'") }
