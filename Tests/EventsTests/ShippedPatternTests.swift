@@ -45,7 +45,7 @@ struct ShippedPatternTests {
     let madeByTheExtractor: Set<EventKind> = [
       .none, .zoneSeen, .alive, .loggedError, .datumAdded, .datumRemoved, .datumEnabled,
       .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame, .datumWeight, .listed,
-      .beatRefused,
+      .beatRefused, .callFailed,
     ]
     let missing = EventKind.allCases.filter {
       !madeByTheExtractor.contains($0) && !named.contains($0.rawValue)

@@ -168,7 +168,8 @@ extension RuleDescriptor {
     events: [.push], consequence: .ofNodes, limits: [RuleLimit("settled", \EmptyListRules.settled)])
 
   static let failedCalls = RuleDescriptor(
-    .failedCalls, about: .view, severities: [.warning], detector: nil, events: [.callFailed],
+    .failedCalls, about: .view, severities: [.warning], detector: FailedCallRules.self,
+    events: [.callFailed, .unhealthy, .healthy],
     role: .outcome)
 
   static let halfOpenConnection = RuleDescriptor(

@@ -30,7 +30,7 @@ package struct FailedCalls: Sendable {
   package var service = ServiceID.none
   /// The called instance; none if the list was empty or several instances fit.
   package var instance = InstanceID.none
-  /// The called `ip:port`, which may be known without a service; otherwise empty.
+  /// The `ip:port` of `instance`, or empty.
   package var address = ""
   /// Whether the instance comes from the consumer's list, because the errors name only the service.
   package var isInferred = false
@@ -63,6 +63,8 @@ package struct FailedCalls: Sendable {
   /// Whether the servers' version keeps a silent gRPC client registered.
   package var serversDoNotProbe = false
   package var missingLogs: [MissingLog] = []
+  /// The services and addresses as the errors name them.
+  var loggedTargets: Set<NameID> = []
 
   package init(consumer: NodeID, count: Int, first: Instant, last: Instant) {
     self.consumer = consumer

@@ -13,6 +13,11 @@ extension EventExtractor {
     _ place: Int, _ found: inout ScannedBatch, _ record: Record, in buffer: Span<UInt8>,
     names: SymbolTable, into events: inout EventBatch
   ) {
+    if kind == .client, let call = failedCall(record, in: buffer, names: names) {
+      events.append(call)
+      callTarget = call.callTarget
+    }
+    defer { callTarget = .none }
     let match = found.matches[place]
     let next = place + 1
     let reason =
@@ -86,6 +91,7 @@ extension EventExtractor {
     made.a = Int64(pattern)
     made.b = Int64(reason?.pattern ?? -1)
     made.c = record.level.rawValue >= Record.Level.error.rawValue ? 1 : 0
+    made.d = Int32(bitPattern: callTarget.rawValue)
     return made
   }
 

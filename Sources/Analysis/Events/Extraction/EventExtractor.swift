@@ -28,6 +28,8 @@ package struct EventExtractor: ~Copyable {
   var firstTexts: [UInt64: NameID] = [:]
   /// Caches the interned subject and placeholder values of recent errors.
   var errorNameCache = RecordCache<(about: NameID?, told: NameID)>()
+  /// The target of the failed call that the current error record reports, if any.
+  var callTarget = NameID.none
   /// A reusable batch for the events of one record without a timestamp.
   private var spare: EventBatch?
   /// Events from records without a timestamp, held until the next timestamp is seen.

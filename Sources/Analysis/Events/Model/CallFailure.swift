@@ -32,4 +32,21 @@ extension Event {
     get { CallFailure.allCases.dropFirst(Int(max(0, b))).first ?? .refused }
     set { b = Int64(CallFailure.allCases.firstIndex(of: newValue) ?? 0) }
   }
+
+  /// A hash of the log statement of a `callFailed` event, which differs between the records of one call.
+  package var callStatement: Int32 {
+    get { c }
+    set { c = newValue }
+  }
+
+  /// Whether the stack trace of a `callFailed` event passes through Ribbon.
+  var isRibbonCall: Bool {
+    get { d == 1 }
+    set { d = newValue ? 1 : 0 }
+  }
+
+  /// The address, or else the service, that a `callFailed` event or the `loggedError` of the same record names.
+  var callTarget: NameID {
+    kind == .loggedError ? NameID(UInt32(bitPattern: d)) : peer.isNone ? name : peer
+  }
 }

@@ -169,6 +169,12 @@ package enum KnownBug: Int, CaseIterable, Sendable {
   /// The last affected release.
   package var last: String { releases.last }
 
+  /// Whether a release has the bug.
+  func affects(_ version: ServerVersion) -> Bool {
+    version >= releases.first.flatMap { ServerVersion($0) } ?? version
+      && version <= ServerVersion(last) ?? version
+  }
+
   /// The affected releases in English, such as `2.0 to 3.2.3`.
   package var english: String { span("up to ", " to ") }
   /// The affected releases in Chinese.

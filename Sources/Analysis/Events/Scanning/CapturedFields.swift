@@ -312,8 +312,10 @@ extension PatternVocabulary {
   /// The names that the extractor understands.
   package static var events: PatternVocabulary {
     PatternVocabulary(
-      events: EventKind.allCases.filter { ![.none, .zoneSeen, .loggedError].contains($0) }
-        .map(\.rawValue),
+      events: EventKind.allCases.filter {
+        ![.none, .zoneSeen, .loggedError, .callFailed].contains($0)
+      }
+      .map(\.rawValue),
       fields: EventField.allCases.map(\.rawValue), constants: ["a", "b", "c", "d"])
   }
 }
