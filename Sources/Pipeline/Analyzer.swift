@@ -185,6 +185,7 @@ final class Analyzer {
 
   func trace(_ logs: [TraceEventCollector]) {
     traces = logs
+    for index in traces.indices { traces[index].matcher.findApplications(in: self) }
     traceFilter = TraceSubjectFilter(logs)
   }
 
@@ -201,7 +202,7 @@ final class Analyzer {
   }
 
   /// Returns the visibility history, including the results of operations that are still pending.
-  func visibilityStrips(_ pending: [OperationResult]) -> (
+  func visibilityStrips(_ pending: [OperationResult], calls: [FailedCalls]) -> (
     strips: [VisibilityHistory.InstanceHistory], leftOut: Int
   ) {
     var visibilityHistory = visibility
@@ -209,6 +210,7 @@ final class Analyzer {
     visibilityHistory.record(
       remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
     var traceFilters = traceFilter
+    visibilityHistory.track(calls, clusterState, &traceFilters)
     return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
   }
 

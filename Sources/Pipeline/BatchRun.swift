@@ -102,7 +102,7 @@ package struct BatchRun {
     }
     let files = sources.flatMap(\.stream.files)
     if !files.contains(where: \.isStandardInput) { onDisk = files.reduce(0) { $0 + $1.size } }
-    eventLog?.begin(nodeNames: nodeNames, files: sources.map(\.stream.files))
+    eventLog?.begin(analyzer, files: sources.map(\.stream.files))
   }
 
   /// Counts of routine requests: heartbeats, list reads, and periodic requests between servers.
@@ -259,8 +259,10 @@ package struct BatchRun {
   }
 
   private func rows(of trace: TraceEventCollector, _ report: Report) -> [Report.TraceRow] {
-    let written = trace.rows(
-      nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts())
+    let texts = texts()
+    let written = BatchRun.merged(
+      trace.rows(nodeNames: nodeNames, names: analyzer.clusterState.names, texts: texts),
+      trace.callRows(analyzer, texts: texts))
     let workedOut = trace.operationRows(report, beside: written)
       .sorted { ($0.at ?? Int64.min) < ($1.at ?? Int64.min) }
     let listed = Set(written.compactMap(\.evidence))

@@ -81,7 +81,7 @@ enum AssistantWords {
   static var `trace`: Bilingual { ("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
   static var `explain`: Bilingual { ("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
   static func `path`(roots: some CustomStringConvertible) -> Bilingual { ("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
-  static var `about`: Bilingual { ("Only this service, IP, ip:port or node.", "只看该服务、IP、ip:port 或节点。") }
+  static var `about`: Bilingual { ("Only this service, IP, ip:port, node or consumer.", "只看该服务、IP、ip:port、节点或消费者。") }
   static var `what`: Bilingual { ("An IP, ip:port, service, client id, or a minute such as 21:24.", "IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。") }
   static var `since`: Bilingual { ("Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.", "从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。") }
   static var `until`: Bilingual { ("Stop at this time.", "到此时间为止。") }

@@ -246,8 +246,8 @@ options:
       takes: {text: 'WHAT'}
       commands: [analyze, events]
       says:
-        en: 'only one service, IP, ip:port or client id; for analyze also a node, for events also a minute'
-        zh: '只看某个服务、IP、ip:port 或客户端 id；analyze 也可写节点，events 也可写某一分钟'
+        en: 'only one service, IP, ip:port, application or client id; for analyze also a node, for events also a minute'
+        zh: '只看某个服务、IP、ip:port、应用或客户端 id；analyze 也可写节点，events 也可写某一分钟'
     since:
       takes: {time: 'TIME'}
       commands: [analyze, follow, trace, events, collect]

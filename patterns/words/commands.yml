@@ -125,7 +125,7 @@ AssistantWords:
   path:
     en: 'A directory with one subdirectory per node, a log file or an archive, in {roots}. Default: the first of these.'
     zh: '位于 {roots} 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。'
-  about: {en: 'Only this service, IP, ip:port or node.', zh: '只看该服务、IP、ip:port 或节点。'}
+  about: {en: 'Only this service, IP, ip:port, node or consumer.', zh: '只看该服务、IP、ip:port、节点或消费者。'}
   what: {en: 'An IP, ip:port, service, client id, or a minute such as 21:24.', zh: 'IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。'}
   since: {en: 'Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.', zh: '从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。'}
   until: {en: 'Stop at this time.', zh: '到此时间为止。'}

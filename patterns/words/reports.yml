@@ -435,6 +435,37 @@ TimelineChart.MarkerSymbol:
   takenAway: {en: 'offline or removed', zh: '下线或注销'}
   broughtBack: {en: 'put online again', zh: '重新上线'}
   failed: {en: 'failed', zh: '失败'}
+  failedCall: {en: 'failed call', zh: '调用失败'}
+  failedCallAfterDrop: {en: 'failed call after the consumer''s Nacos client dropped it', zh: '消费者的 Nacos 客户端已摘除该实例后仍有调用失败'}
+
+# Consumers in the chart, in `trace`, and in an answer about one subject.
+WordingConsumer:
+  disconnected: {en: 'not connected to Nacos', zh: '未连上 Nacos'}
+  noAddress: {en: '(no address)', zh: '（无地址）'}
+  stopped: {en: 'the consumer had stopped', zh: '该消费者已停止'}
+  noList: {en: 'the consumer had logged no list of the service', zh: '该消费者尚未记录此服务的实例列表'}
+  notDrawn: {en: '{count} more {count|consumer is|consumers are} not shown.', zh: '另有 {count} 个消费者未画出。'}
+  kept: {en: '{consumer} kept {instance} until {time}', zh: '{consumer} 将 {instance} 保留到 {time}'}
+  keptFromNode: {en: '{consumer} gets its lists from {node} and kept {instance} until {time}', zh: '{consumer} 从 {node} 获取实例列表，将 {instance} 保留到 {time}'}
+  stillLists: {en: '{consumer} has not logged that it dropped {instance}', zh: '{consumer} 的日志中没有摘除 {instance} 的记录'}
+  stillListsFromNode: {en: '{consumer} gets its lists from {node} and has not logged that it dropped {instance}', zh: '{consumer} 从 {node} 获取实例列表，其日志中没有摘除 {instance} 的记录'}
+  othersDropped: {en: '{names} dropped it by {time}', zh: '{names} 在 {time} 已将其摘除'}
+  moreKept: {en: 'An instance was kept too long in {count} more {count|case|cases}.', zh: '另有 {count} 次实例未被及时摘除。'}
+  staleList: {en: '{consumer} may still call {instance}.', zh: '{consumer} 可能仍在调用 {instance}。'}
+  holds: {en: '{consumer} subscribes to {count} {count|service|services}.', zh: '{consumer} 订阅了 {count} 个服务。'}
+  holdsFromNode: {en: '{consumer} subscribes to {count} {count|service|services} and gets its lists from {node}.', zh: '{consumer} 订阅了 {count} 个服务，从 {node} 获取实例列表。'}
+  lastDrop: {en: 'It last dropped {instance}.', zh: '它最近摘除的是 {instance}。'}
+  traceStates: {en: 'What each consumer listed', zh: '各消费者持有的列表'}
+  listed: {en: 'listed', zh: '在列表中'}
+  dropped: {en: 'dropped', zh: '已摘除'}
+  failedCalls: {en: '{count} failed {count|call|calls} {time}', zh: '{time} 调用失败 {count} 次'}
+  addedInstance: {en: 'added {instance} to its list of {service}', zh: '将 {instance} 加入 {service} 的实例列表'}
+  droppedInstance: {en: 'dropped {instance} from its list of {service}', zh: '从 {service} 的实例列表中摘除 {instance}'}
+  usableInstance: {en: 'lists {instance} of {service} as usable, after a change', zh: '{service} 的实例 {instance} 有变更，在列表中可用'}
+  unusableInstance: {en: 'lists {instance} of {service} as not usable', zh: '{service} 的实例 {instance} 在列表中不可用'}
+  call: {en: 'a call to {target} failed ({failure})', zh: '调用 {target} 失败（{failure}）'}
+  inferredCall: {en: 'a call to {service} failed; {instance} is inferred from the consumer''s list', zh: '调用 {service} 失败；地址 {instance} 由消费者的实例列表推断'}
+  callToService: {en: 'a call to {instance} of {service} failed', zh: '调用 {service} 的实例 {instance} 失败'}
 
 # What happened to a node, in the picture.
 NodeProblem.Kind:

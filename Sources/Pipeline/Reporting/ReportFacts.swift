@@ -88,13 +88,15 @@ struct ReportFacts {
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     var operationResults = analyzer.detectors.operations.results
     if !pending.isEmpty { operationResults += pending }
+    let detected = analyzer.standing
     if rejected.allowsComparingNodes {
-      (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(pending)
+      (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(
+        pending, calls: detected.compactMap(\.calls))
     } else {
       operationResults = []
     }
     var standing =
-      analyzer.standing.map(downgradedIfAmbiguous) + evidenceFindings()
+      detected.map(downgradedIfAmbiguous) + evidenceFindings()
       + clockFindings()
     if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
     var report = reportBuilder.build(

@@ -51,8 +51,9 @@ package final class EventLog {
     return watcher
   }
 
-  func begin(nodeNames: [String], files: [[DiscoveredFile]]) {
-    self.nodeNames = nodeNames
+  func begin(_ analyzer: Analyzer, files: [[DiscoveredFile]]) {
+    nodeNames = analyzer.nodeNames
+    matcher?.findApplications(in: analyzer)
     self.files = files
   }
 

@@ -106,8 +106,8 @@ struct TraceSearch {
 /// Collects the events about one traced subject during a run.
 struct TraceEventCollector: Sendable {
   let subject: TraceSubject
-  private(set) var matcher: TraceMatcher
-  private let window: TimeWindow
+  var matcher: TraceMatcher
+  let window: TimeWindow
   /// The maximum number of `trace` output lines kept; further ones are only counted.
   static let maxRows = 20_000
   /// The maximum number of bytes shown per record.
@@ -137,14 +137,13 @@ struct TraceEventCollector: Sendable {
   func rows(nodeNames: [String], names: SymbolTable, texts: some EvidenceLoader) -> [Report
     .TraceRow]
   {
+    // A failed call is also a logged error.
+    let calls = Set(events.filter { $0.kind == .callFailed }.map(\.evidence))
+    let events = events.filter { $0.kind == .callFailed || !calls.contains($0.evidence) }
     let bytes = texts.texts(events.map(\.evidence))
     let rows = zip(events, bytes).map { event, record in
-      var row = Report.TraceRow()
-      row.at = event.at.milliseconds
-      row.node = nodeNames[Int(event.node.rawValue)]
-      row.log = event.log.name
-      row.setText(record ?? [])
-      row.evidence = "\(texts.file(event.evidence)):\(event.evidence.line)"
+      var row = Report.TraceRow(Citation(event), record, nodeNames: nodeNames, texts: texts)
+      row.says = ConsumerTraceText.of(event, names) ?? row.says
       row.mark = TraceEventCollector.mark(event)
       return row
     }
@@ -183,6 +182,9 @@ struct TraceEventCollector: Sendable {
     case .beatRefused, .autoDeleteFailed, .distroSyncFailed, .distroSyncCancelled, .pushFailed,
       .forwardFailed, .verifyInvalid:
       .trouble
+    case .consumerAdded, .consumerChanged: event.isListedHealthy ? .shown : .hidden
+    case .consumerDropped: .gone
+    case .callFailed, .connectionLost: .trouble
     case .distroEnd: event.flags.contains(.ok) ? .plain : .trouble
     case .push: event.publishedSize >= 0 && event.listSize < event.publishedSize ? .hidden : .plain
     default: .plain
@@ -191,6 +193,16 @@ struct TraceEventCollector: Sendable {
 }
 
 extension Report.TraceRow {
+  /// Creates a row that quotes a record; `record` is nil if it can no longer be read.
+  init(_ line: Citation, _ record: [UInt8]?, nodeNames: [String], texts: some EvidenceLoader) {
+    self.init()
+    at = line.at.milliseconds
+    node = nodeNames[Int(line.node.rawValue)]
+    log = line.log.name
+    setText(record ?? [])
+    evidence = "\(texts.file(line.ref)):\(line.ref.line)"
+  }
+
   /// Returns a row that says how many rows were omitted.
   static func more(_ count: Int) -> Report.TraceRow {
     var row = Report.TraceRow()
@@ -204,7 +216,11 @@ extension Report.TraceRow {
       $0 != "\n"
     }
     let isDated = line.first?.isNumber == true && line.dropFirst(4).first == "-"
-    let message = isDated ? String(line.dropFirst(24)) : String(line)
+    // Spring Boot 3 writes an offset after the milliseconds.
+    let rest =
+      line.dropFirst(10).first == "T"
+      ? line.drop { $0 != " " }.drop { $0 == " " } : line.dropFirst(24)
+    let message = String(isDated ? rest : line)
     written = Report.Evidence.timestamp(String(line))
     says = Report.Text(en: message, zh: message)
   }

@@ -1,7 +1,7 @@
 import Analysis
 import Reports
 
-/// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group or a client id.
+/// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group, a client id or an application.
 package struct TraceSubject: Sendable {
   package let text: String
   let moment: SearchedTimeRange?
@@ -200,8 +200,16 @@ struct TraceMatcher: Sendable {
   private var clients = MatchCache()
   private var hosts = MatchCache()
   private var texts = MatchCache()
+  /// The applications that the subject names; all their events match.
+  private var applications: [NodeID] = []
 
   init(_ subject: TraceSubject) { self.subject = subject }
+
+  mutating func findApplications(in analyzer: Analyzer) {
+    applications = analyzer.clusterState.applications.filter {
+      analyzer.nodeNames[Int($0.rawValue)] == subject.text
+    }
+  }
 
   /// Whether an event from the merged timeline concerns the subject.
   ///
@@ -210,6 +218,7 @@ struct TraceMatcher: Sendable {
     if let moment = subject.moment {
       return moment.holds(event.written.milliseconds + Int64(zoneMinutes) * 60_000)
     }
+    if applications.contains(event.node) { return true }
     let service = event.instance.isNone ? event.service : names.service(event.instance)
     if !service.isNone, isAbout(service, names) { return true }
     if !event.instance.isNone, isAbout(names.address(event.instance), names) { return true }

@@ -2,13 +2,16 @@ import Analysis
 
 // The per-node visibility of instances that were removed or taken offline.
 extension ReportBuilder {
-  /// Keeps the histories of instances that `trace` asked for or whose visibility changed between `--since` and
-  /// `--until`.
-  func inSpan(_ strips: [VisibilityHistory.InstanceHistory]) -> [VisibilityHistory.InstanceHistory]
+  /// Keeps the histories of instances that `trace` asked for, that `calls` went to, or whose visibility changed between
+  /// `--since` and `--until`.
+  func inSpan(_ strips: [VisibilityHistory.InstanceHistory], _ calls: [FailedCalls])
+    -> [VisibilityHistory.InstanceHistory]
   {
     guard since != nil || until != nil else { return strips }
+    let called = Set(calls.map { serviceHostKey($0.service, $0.instance, .none) })
     return strips.filter { one in
       one.filterIndex != nil
+        || called.contains(ServiceHostKey(service: one.subject.service, host: one.subject.host))
         || one.steps.values.joined().contains { step in
           step.at.map { isInSpan($0, $0) } ?? false
         }

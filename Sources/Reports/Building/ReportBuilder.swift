@@ -88,10 +88,12 @@ package struct ReportBuilder {
     for one in disturbances { evidence.cite(one.evidence) }
     for one in open { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
-    let strips = inSpan(strips)
+    let calls = findings.compactMap(\.calls)
+    let strips = inSpan(strips, calls)
     for one in strips {
       for step in one.steps.values.joined() { evidence.cite(step.evidence) }
     }
+    let consumerRecords = consumerRecords(of: strips.map(\.subject), calls)
     for (_, example) in examples.sorted(by: { $0.key < $1.key }) {
       evidence.addExample(example.ref, of: example.node)
     }
@@ -112,6 +114,11 @@ package struct ReportBuilder {
     report.timelines = timelines(strips, operationResults, disturbances)
     if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
     report.shutdown = clusterState.shutdown?.milliseconds
+    report.consumers = consumers(calls)
+    for (index, instance) in strips.map(\.subject).enumerated() {
+      let histories = consumerRecords[instance]?.map { history($0, of: instance.service) }
+      report.timelines[index].consumers = histories ?? []
+    }
     report.gaveUpStarting = clusterState.gaveUpStarting
     report.starting = clusterState.primaryNodes.compactMap { node in
       clusterState.state(of: node).unfinishedStart.map {

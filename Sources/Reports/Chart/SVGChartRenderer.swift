@@ -12,14 +12,15 @@ enum SVGChartRenderer {
     let nodes = group("nodes", picture.nodes, picture, head: "")
     let rows = picture.rows.map { row in
       let service = Escaping.html(row.service) + (row.alike > 0 ? " (+\(row.alike))" : "")
+      let note = row.note.isEmpty ? "" : " · " + html(row.note)
       let head =
-        "<p class=\"name\">\(Escaping.html(row.address)) <span class=\"dim\">\(service)</span></p>"
+        "<p class=\"name\">\(Escaping.html(row.address)) <span class=\"dim\">\(service)\(note)</span></p>"
       return group("row", row.strips, picture, head: head)
     }
     let leftOut = words(WordingPicture.notDrawn, ["count": "\(picture.leftOut)"])
     let notes = [picture.nodesLeftOut, picture.leftOut > 0 ? leftOut : RichText()]
     let rest = notes.filter { !$0.isEmpty }.map { "<p>\(html($0))</p>\n" }.joined()
-    return patterns + frame(picture.ticks, time, nodes + rows.joined()) + rest + legend(words)
+    return patterns + frame(picture.ticks, time, nodes + rows.joined()) + rest + legend(picture)
       + textAlternative(picture)
   }
 
@@ -62,7 +63,7 @@ enum SVGChartRenderer {
     let words = picture.words
     func item(_ name: String, _ strips: [TimelineChart.NodeTrack]) -> String {
       let says = strips.flatMap { strip in
-        strip.bars.map { tooltip(of: $0, strip, picture) } + strip.marks.map(\.tooltip)
+        strip.bars.map { tooltip(of: $0, strip, picture) } + markerTexts(of: strip, words)
       }
       guard !says.isEmpty else { return "" }
       let lines = says.map { "<li>\(html($0))</li>\n" }.joined()
@@ -74,6 +75,17 @@ enum SVGChartRenderer {
     let nodes = item("<b>\(html(words(WordingHeading.nodes)))</b>", picture.nodes)
     return "<details class=\"words\"><summary>\(html(words(WordingPicture.inWords)))</summary>\n"
       + "<ul class=\"told\">\n\(nodes)\(rows.joined())</ul></details>\n"
+  }
+
+  /// The tooltips of a track's markers; of a consumer's failed calls only the first and the last.
+  private static func markerTexts(of strip: TimelineChart.NodeTrack, _ words: Localizer)
+    -> [RichText]
+  {
+    let all = strip.marks.map(\.tooltip)
+    guard strip.isConsumer, let first = all.first else { return all }
+    return [
+      strip.title + words.colon + ([first] + all.dropFirst().suffix(1)).joined(separator: " … ")
+    ]
   }
 
   /// A bar's tooltip: node, state and time range.
@@ -129,12 +141,14 @@ enum SVGChartRenderer {
     return text
   }
 
-  /// The SVG path of an operation marker, centred on x = 0.
+  /// The SVG path of a marker, centred on x = 0.
   private static func path(_ sign: TimelineChart.MarkerSymbol) -> String {
     switch sign {
     case .takenAway: #"<path class="mark" d="M-5 1H5L0 10Z"/>"#
     case .broughtBack: #"<path class="mark" d="M-5 16H5L0 7Z"/>"#
     case .failed: #"<path class="failed" d="M-4 5L4 13M4 5L-4 13"/>"#
+    case .failedCall: #"<path class="mark" d="M-1.5 1H1.5V17H-1.5Z"/>"#
+    case .failedCallAfterDrop: #"<path class="mark" d="M0 4L4 9L0 14L-4 9Z"/>"#
     }
   }
 
@@ -155,8 +169,9 @@ enum SVGChartRenderer {
       "<rect class=\"\(kind)\" x=\"\(percent(x))\" y=\"\(y)\" width=\"\(percent(width))\" height=\"\(height)\">\(title)</rect>"
   }
 
-  private static func legend(_ words: Localizer) -> String {
-    let shapes: [(String, any LocalizedMessage)] = [
+  private static func legend(_ picture: TimelineChart) -> String {
+    let words = picture.words
+    var shapes: [(String, any LocalizedMessage)] = [
       (#"<rect class="shown" width="24" height="10"/>"#, TimelineChart.BarStyle.shown),
       (#"<rect class="wrong" width="24" height="10"/>"#, TimelineChart.BarStyle.wrong),
       (#"<rect class="hidden" y="4" width="24" height="2"/>"#, TimelineChart.BarStyle.hidden),
@@ -169,6 +184,9 @@ enum SVGChartRenderer {
       (#"<path class="mark" d="M7 10H17L12 1Z"/>"#, TimelineChart.MarkerSymbol.broughtBack),
       (#"<path class="failed" d="M8 1L16 9M16 1L8 9"/>"#, TimelineChart.MarkerSymbol.failed),
     ]
+    for symbol in picture.callSymbols {
+      shapes.append((#"<svg x="12" y="-3" overflow="visible">\#(path(symbol))</svg>"#, symbol))
+    }
     let items = shapes.map { shape, means in
       let says = html(words(means))
       return "<span><svg viewBox=\"0 0 24 12\" aria-hidden=\"true\">\(shape)</svg>\(says)</span>\n"

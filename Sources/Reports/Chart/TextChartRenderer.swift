@@ -31,6 +31,7 @@ struct TextChartRenderer {
       let title = Escaping.visible([row.address, row.service].joined(separator: " "))
       lines.append("\(fitting(title, availableWidth))\(RichText(own: more))")
       for strip in row.strips { lines.append(line(strip, indent: 2)) }
+      if !row.note.isEmpty { lines.append("  " + row.note) }
     }
     if picture.leftOut > 0 { lines.append(RichText(own: "+\(picture.leftOut)")) }
     return lines + legend
@@ -45,11 +46,17 @@ struct TextChartRenderer {
     }) {
       shades.append(.unknown)
     }
-    if picture.nodes.contains(where: { !$0.bars.isEmpty }) { shades.append(.disturbed) }
-    let key = shades.map { RichText(own: $0.rawValue + " ") + words($0) }
+    if picture.nodes.contains(where: { !$0.bars.isEmpty && !$0.isConsumer }) {
+      shades.append(.disturbed)
+    }
+    var key = shades.map { RichText(own: $0.rawValue + " ") + words($0) }
+    if picture.nodes.contains(where: \.isConsumer) {
+      key.append("# " + words(WordingConsumer.disconnected))
+    }
+    key += picture.callSymbols.map { RichText(own: $0.rawValue + " ") + words($0) }
     let lines = key.packed("   ", width: width)
-    guard strips.contains(where: { !$0.marks.isEmpty }) else { return lines }
-    let signs = TimelineChart.MarkerSymbol.allCases.map {
+    guard strips.contains(where: { !$0.marks.isEmpty && !$0.isConsumer }) else { return lines }
+    let signs = TimelineChart.MarkerSymbol.allCases.filter { !$0.isCall }.map {
       RichText(own: $0.rawValue + " ") + words($0)
     }
     let all = signs.joined(separator: words.comma) + words.closingColon
@@ -81,7 +88,7 @@ struct TextChartRenderer {
     var signs = strip.bars.isEmpty ? Array(repeating: ".", count: cells) : self.symbols(of: strip)
     for mark in strip.marks {
       var at = columnIndex(mark.at)
-      // Put nearly simultaneous markers side by side.
+      // Put nearly simultaneous requests side by side.
       while at + 1 < cells, "v^x".contains(signs[at]) { at += 1 }
       signs[at] = mark.sign.rawValue
     }
@@ -140,7 +147,7 @@ struct TextChartRenderer {
   private func tone(_ sign: String) -> SemanticColor? {
     switch sign {
     case "=": .shown
-    case "!", "x": .trouble
+    case "!", "x", "*", "o": .trouble
     case ".", "?": .faint
     case "v", "^": nil
     default: .warning

@@ -1,9 +1,10 @@
-/// A format-independent chart of instance visibility: one track per instance and node, with node problems on top.
+/// A format-independent chart of instance visibility: one track per instance and node or consumer, with node problems on top.
 ///
 ///     node3                 ....# cut off ########........
 ///     10.0.4.1:8080 cut-0
 ///       node1               ..=======v....................
 ///       node3               ..=======!!!!!!!!!!!..........
+///       web                 ..=======!!!!!!*!*!*.o.o......
 package struct TimelineChart: Sendable, Equatable {
   /// The state that a bar shows; the raw value is its symbol in text charts.
   package enum BarStyle: String, Sendable {
@@ -16,11 +17,16 @@ package struct TimelineChart: Sendable, Equatable {
     case disturbed = "#"
   }
 
-  /// The kind of operation that a marker shows; the raw value is its symbol in text charts.
+  /// The operation or failed call that a marker shows; the raw value is its symbol in text charts.
   package enum MarkerSymbol: String, Sendable, CaseIterable {
     case takenAway = "v"
     case broughtBack = "^"
     case failed = "x"
+    case failedCall = "*"
+    /// The consumer's Nacos client no longer listed the instance when the failure was logged.
+    case failedCallAfterDrop = "o"
+
+    var isCall: Bool { self == .failedCall || self == .failedCallAfterDrop }
   }
 
   package struct Bar: Sendable, Equatable {
@@ -40,7 +46,7 @@ package struct TimelineChart: Sendable, Equatable {
     package var tooltip: RichText
   }
 
-  /// One horizontal track of the chart, for one node or several that look the same.
+  /// One horizontal track of the chart, for one node or consumer, or several that look the same.
   package struct NodeTrack: Sendable, Equatable {
     package var name: RichText
     /// The bars in time order: contiguous for an instance, and only the problem periods for a node.
@@ -48,6 +54,7 @@ package struct TimelineChart: Sendable, Equatable {
     package var marks: [OperationMarker] = []
     /// The number of other nodes that this track also represents because their bars look the same.
     package var others = 0
+    package var isConsumer = false
     /// The track's name, followed by the number of other merged nodes.
     var title: RichText { others > 0 ? "\(name) +\(others)" : name }
   }
@@ -60,6 +67,8 @@ package struct TimelineChart: Sendable, Equatable {
     package var strips: [NodeTrack]
     /// The number of similar instances that are not drawn because this one represents them.
     package var alike = 0
+    /// A sentence that counts the consumers that are not drawn; empty if there are none.
+    package var note = RichText()
   }
 
   package struct AxisTick: Sendable, Equatable {
@@ -80,6 +89,12 @@ package struct TimelineChart: Sendable, Equatable {
   package var leftOut: Int
   /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
   package var nodesLeftOut = RichText()
+
+  /// The markers of failed calls that occur in the chart.
+  var callSymbols: [MarkerSymbol] {
+    let used = Set(rows.flatMap(\.strips).flatMap(\.marks).map(\.sign))
+    return MarkerSymbol.allCases.filter { $0.isCall && used.contains($0) }
+  }
 }
 
 /// Selects the instances and nodes to draw, putting the most important first and merging similar ones.
@@ -93,6 +108,7 @@ struct ChartSelection {
     var isOpen: Bool
     /// The time at which the instance was first removed or taken offline.
     var since: Int64
+    var hasFailedCalls = false
     /// The number of similar instances that are not drawn because this one represents them.
     var alike = 0
   }
@@ -104,6 +120,7 @@ struct ChartSelection {
   init(_ all: [RankedTimeline], maxCount most: Int) {
     shown = all.sorted { one, other in
       if one.isOpen != other.isOpen { return one.isOpen }
+      if one.hasFailedCalls != other.hasFailedCalls { return one.hasFailedCalls }
       if (one.wrong > 0) != (other.wrong > 0) { return one.wrong > 0 }
       return one.since < other.since
     }
@@ -124,6 +141,7 @@ struct ChartSelection {
     return [
       subject.namespace ?? "", subject.group ?? "", subject.service ?? "",
       one.isOpen ? "open" : one.wrong > 0 ? "wrong" : "", rows.joined(separator: ";"),
+      "\(one.hasFailedCalls)",
     ].joined(separator: "\u{1F}")
   }
 
@@ -141,7 +159,7 @@ struct ChartSelection {
   }
 
   /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
-  private static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
+  static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
     -> String
   {
     let step = max(1_000, (time.upperBound - time.lowerBound) / 40)

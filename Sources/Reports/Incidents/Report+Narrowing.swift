@@ -1,21 +1,27 @@
 internal import Analysis
 
-// Narrows a report to one instance, service, client or node.
+// Narrows a report to one instance, service, client, node or application.
 extension Report {
-  /// True if the report has an ip, ip:port, service, client or node of that name.
+  /// True if the report has an ip, ip:port, service, client, node or application of that name.
   package func mentions(_ word: String) -> Bool {
     nodes.contains { $0.id == word } || findings.contains { $0.names.contains(word) }
+      || applications.contains(word) || !consumers(named: word).isEmpty
       || !subjects(named: word).isEmpty
+  }
+
+  private var allSubjects: Set<Subject> {
+    var all = Set(findings.map(\.subject))
+    all.formUnion(timelines.map(\.subject))
+    all.formUnion(unresolvedIssues.map(\.subject))
+    for operation in operations { all.formUnion(operation.subjects) }
+    return all
   }
 
   /// The subjects that `word` names.
   ///
   /// Servers do not log the port of a gRPC client, so an ip:port also names its bare ip.
   private func subjects(named word: String) -> Set<Subject> {
-    var all = Set(findings.map(\.subject))
-    all.formUnion(timelines.map(\.subject))
-    all.formUnion(unresolvedIssues.map(\.subject))
-    for operation in operations { all.formUnion(operation.subjects) }
+    let all = allSubjects
     let exact = all.filter { $0.names.contains(word) }
     guard let port = word.split(separator: ":").last.flatMap({ Int($0) }) else { return exact }
     let services = Set(exact.map(\.serviceOnly))
@@ -28,11 +34,27 @@ extension Report {
       })
   }
 
+  /// The instances that these consumers listed for too long.
+  private func subjects(keptBy consumers: Set<String>) -> Set<Subject> {
+    let kept = timelines.filter { timeline in
+      timeline.consumers.contains {
+        consumers.contains($0.name)
+          && !$0.stalePeriods(timeline.withdrawnPeriods, end: span.to).isEmpty
+      }
+    }
+    let byIP = Dictionary(grouping: kept.map(\.subject), by: \.ip)
+    return kept.isEmpty
+      ? [] : allSubjects.filter { byIP[$0.ip]?.contains(where: $0.isSame) == true }
+  }
+
   /// The part of the report about `word`, with the node problems and unidentified console actions that may affect it.
   /// - Complexity: O(findings + operations)
   package func about(_ word: String) -> Report {
     let isNode = nodes.contains { $0.id == word }
-    let named = subjects(named: word)
+    let asked = Set(consumers(named: word).map(\.name))
+    let ownSubjects = subjects(named: word)
+    let named = ownSubjects.union(subjects(keptBy: asked))
+    let usedNodes = Set(consumers(named: word).compactMap(\.node))
     let services = Set(named.map(\.serviceOnly))
     let open = unresolvedIssues.filter { one in
       if isNode { return one.nodes.contains(word) || named.contains(one.subject) }
@@ -45,11 +67,16 @@ extension Report {
       !named.isDisjoint(with: $0.subjects) || $0.requestedAt?.node == word
     }
     var kept = Set(
-      findings.filter { named.contains($0.subject) || $0.names.contains(word) }.map(\.id))
+      findings.filter { finding in
+        // The failed calls of other consumers do not answer a question about this one.
+        (finding.calls == nil ? named : ownSubjects).contains(finding.subject)
+          || finding.names.contains { $0 == word || asked.contains($0) }
+          || finding.calls?.instance == word
+      }.map(\.id))
     let causes = Set(operations.flatMap(\.effects).compactMap(\.lag?.cause))
     let problems = nodeProblems.filter { one in
       one.nodes.contains(word) || !kept.isDisjoint(with: one.findings) || causes.contains(one.id)
-        || !one.isOver && !named.isEmpty
+        || !one.isOver && (!named.isEmpty || !usedNodes.isDisjoint(with: one.nodes))
     }
     if !named.isEmpty {
       let explainedElsewhere = consequenceIDs.subtracting(problems.flatMap(\.findings))
@@ -64,8 +91,14 @@ extension Report {
         copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) }
       }
     }
-    copy.timelines.removeAll { !named.contains($0.subject) && !isNode }
-    copy.uncited = [:]
+    copy.timelines = timelines.compactMap { timeline in
+      let own = timeline.consumers.filter { asked.contains($0.name) }
+      var timeline = timeline
+      timeline.consumers = own + timeline.consumers.filter { !asked.contains($0.name) }
+      return isNode && asked.isEmpty || named.contains(timeline.subject) || !own.isEmpty
+        ? timeline : nil
+    }
+    (copy.uncited, copy.askedName) = ([:], word)
     // Otherwise the answer would say that all nodes were healthy.
     if problems.isEmpty { copy.includesNodeProblems = false }
     return copy

@@ -61,7 +61,9 @@ extension Report: Redactable {
   /// Transforms all strings except those of the cited records, which are loaded later.
   package mutating func mapTexts(_ change: (String) -> String) {
     mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.incidents, \.nodeProblems)
-    mapTexts(change, of: \.unresolvedIssues, \.timelines, \.ownOutputs, \.arguments)
+    mapTexts(
+      change, of: \.unresolvedIssues, \.timelines, \.consumers, \.askedName, \.ownOutputs,
+      \.arguments)
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     harmless.mapTexts(change, of: \.says)
@@ -164,6 +166,7 @@ extension Report.Timeline: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     subject.mapTexts(change)
     for i in nodes.indices { nodes[i].node.mapTexts(change) }
+    consumers.mapTexts(change)
   }
 }
 

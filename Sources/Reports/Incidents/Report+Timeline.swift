@@ -35,6 +35,8 @@ extension Report {
     package var subject = Subject()
     /// The instance's visibility over time, with one element per node.
     package var nodes: [NodeHistory] = []
+    /// The consumers that listed or called the instance, the most affected first.
+    package var consumers: [ConsumerHistory] = []
     /// Periods in which the instance should not be listed because it was removed or offline; not part of the JSON
     /// report.
     package var removalPeriods: [Interval] = []

@@ -32,6 +32,10 @@ package struct Report: Sendable {
   package var unresolvedIssues: [UnresolvedIssue] = []
   /// The visibility history on each node of instances that were removed or taken offline.
   package var timelines: [Timeline] = []
+  /// The applications that hold lists or made failed calls; not part of the JSON report.
+  package var consumers: [Consumer] = []
+  /// The name that `about` narrowed the report to; not part of the JSON report.
+  var askedName: String?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
   package var harmless: [PatternSummary] = []

@@ -193,6 +193,14 @@ extension JsonWriter {
     object("nodes", one.nodes) { json, rows in
       for row in rows { json.objects(row.node, row.listed) { $0.period($1) } }
     }
+    guard !one.consumers.isEmpty else { return }
+    let listed = Array(one.consumers.prefix(Report.Timeline.maxListedConsumers))
+    objects("consumers", listed) { json, consumer in
+      json.member("name", consumer.name)
+      json.objects("periods", consumer.periods) { $0.period($1) }
+      json.member("failedCalls", consumer.failedCalls.compactMap(TimeFormatter.rfc3339))
+    }
+    member("moreConsumers", one.consumers.count - listed.count)
   }
 
   private mutating func period(_ stretch: Report.Timeline.VisibilityPeriod) {

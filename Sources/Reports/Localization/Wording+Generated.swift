@@ -508,6 +508,43 @@ extension TimelineChart.MarkerSymbol: LocalizedMessage {
     case .`takenAway`: return Report.Text(("offline or removed", "下线或注销"))
     case .`broughtBack`: return Report.Text(("put online again", "重新上线"))
     case .`failed`: return Report.Text(("failed", "失败"))
+    case .`failedCall`: return Report.Text(("failed call", "调用失败"))
+    case .`failedCallAfterDrop`: return Report.Text(("failed call after the consumer's Nacos client dropped it", "消费者的 Nacos 客户端已摘除该实例后仍有调用失败"))
+    }
+  }
+}
+
+package enum WordingConsumer: String, CaseIterable, LocalizedMessage {
+  case `disconnected`, `noAddress`, `stopped`, `noList`, `notDrawn`, `kept`, `keptFromNode`, `stillLists`, `stillListsFromNode`, `othersDropped`, `moreKept`, `staleList`, `holds`, `holdsFromNode`, `lastDrop`, `traceStates`, `listed`, `dropped`, `failedCalls`, `addedInstance`, `droppedInstance`, `usableInstance`, `unusableInstance`, `call`, `inferredCall`, `callToService`
+
+  package var text: Report.Text {
+    switch self {
+    case .`disconnected`: return Report.Text(("not connected to Nacos", "未连上 Nacos"))
+    case .`noAddress`: return Report.Text(("(no address)", "（无地址）"))
+    case .`stopped`: return Report.Text(("the consumer had stopped", "该消费者已停止"))
+    case .`noList`: return Report.Text(("the consumer had logged no list of the service", "该消费者尚未记录此服务的实例列表"))
+    case .`notDrawn`: return Report.Text(("{count} more {count|consumer is|consumers are} not shown.", "另有 {count} 个消费者未画出。"))
+    case .`kept`: return Report.Text(("{consumer} kept {instance} until {time}", "{consumer} 将 {instance} 保留到 {time}"))
+    case .`keptFromNode`: return Report.Text(("{consumer} gets its lists from {node} and kept {instance} until {time}", "{consumer} 从 {node} 获取实例列表，将 {instance} 保留到 {time}"))
+    case .`stillLists`: return Report.Text(("{consumer} has not logged that it dropped {instance}", "{consumer} 的日志中没有摘除 {instance} 的记录"))
+    case .`stillListsFromNode`: return Report.Text(("{consumer} gets its lists from {node} and has not logged that it dropped {instance}", "{consumer} 从 {node} 获取实例列表，其日志中没有摘除 {instance} 的记录"))
+    case .`othersDropped`: return Report.Text(("{names} dropped it by {time}", "{names} 在 {time} 已将其摘除"))
+    case .`moreKept`: return Report.Text(("An instance was kept too long in {count} more {count|case|cases}.", "另有 {count} 次实例未被及时摘除。"))
+    case .`staleList`: return Report.Text(("{consumer} may still call {instance}.", "{consumer} 可能仍在调用 {instance}。"))
+    case .`holds`: return Report.Text(("{consumer} subscribes to {count} {count|service|services}.", "{consumer} 订阅了 {count} 个服务。"))
+    case .`holdsFromNode`: return Report.Text(("{consumer} subscribes to {count} {count|service|services} and gets its lists from {node}.", "{consumer} 订阅了 {count} 个服务，从 {node} 获取实例列表。"))
+    case .`lastDrop`: return Report.Text(("It last dropped {instance}.", "它最近摘除的是 {instance}。"))
+    case .`traceStates`: return Report.Text(("What each consumer listed", "各消费者持有的列表"))
+    case .`listed`: return Report.Text(("listed", "在列表中"))
+    case .`dropped`: return Report.Text(("dropped", "已摘除"))
+    case .`failedCalls`: return Report.Text(("{count} failed {count|call|calls} {time}", "{time} 调用失败 {count} 次"))
+    case .`addedInstance`: return Report.Text(("added {instance} to its list of {service}", "将 {instance} 加入 {service} 的实例列表"))
+    case .`droppedInstance`: return Report.Text(("dropped {instance} from its list of {service}", "从 {service} 的实例列表中摘除 {instance}"))
+    case .`usableInstance`: return Report.Text(("lists {instance} of {service} as usable, after a change", "{service} 的实例 {instance} 有变更，在列表中可用"))
+    case .`unusableInstance`: return Report.Text(("lists {instance} of {service} as not usable", "{service} 的实例 {instance} 在列表中不可用"))
+    case .`call`: return Report.Text(("a call to {target} failed ({failure})", "调用 {target} 失败（{failure}）"))
+    case .`inferredCall`: return Report.Text(("a call to {service} failed; {instance} is inferred from the consumer's list", "调用 {service} 失败；地址 {instance} 由消费者的实例列表推断"))
+    case .`callToService`: return Report.Text(("a call to {instance} of {service} failed", "调用 {service} 的实例 {instance} 失败"))
     }
   }
 }

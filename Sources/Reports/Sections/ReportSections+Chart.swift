@@ -26,10 +26,11 @@ extension ReportSections {
     // With one node there is nothing to compare, unless an instance is still wrong.
     let isOfInterest =
       report.nodes.count > 1 || narrowedTo != nil || ofTask != nil
+      || report.timelines.contains(where: hasFailedCalls)
     guard isOfInterest, let time = time(of: report.timelines) else { return nil }
     let worst = ChartSelection(report.timelines.map { ranked($0, in: time) }, maxCount: .max).shown
       .first {
-        $0.wrong > 0 || narrowedTo != nil
+        $0.wrong > 0 || $0.hasFailedCalls || narrowedTo != nil
       }
     guard let timeline = ofTask ?? worst?.timeline, var picture = chart(of: [timeline]) else {
       return nil
@@ -49,9 +50,12 @@ extension ReportSections {
     let drawn = ChartSelection(
       timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
     let nodes = nodes(in: time)
+    let shown = drawn.shown.map(\.timeline)
     return TimelineChart(
-      from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time), nodes: nodes.shown,
-      rows: drawn.shown.map { row($0.timeline, alike: $0.alike, in: time) }, words: words,
+      from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time),
+      nodes: nodes.shown + disconnectionTracks(shown, in: time),
+      rows: drawn.shown.map { row($0.timeline, alike: $0.alike, in: time) }
+        + rowsWithoutInstance(shown, in: time), words: words,
       leftOut: drawn.leftOut + (report.omittedCounts["timelines"] ?? 0),
       nodesLeftOut: nodes.leftOut > 0
         ? words(WordingPicture.nodesNotDrawn, ["count": "\(nodes.leftOut)"]) : RichText())
@@ -72,14 +76,18 @@ extension ReportSections {
     else { return nil }
     let end = max(begin + 1, last)
     var moments = timelines.flatMap { $0.nodes.flatMap { $0.periods.compactMap(\.from) } }
+    for consumer in timelines.flatMap(\.consumers) {
+      moments += consumer.drops.compactMap(\.from) + consumer.failedCalls
+    }
+    let services = Set(timelines.compactMap(\.subject.service))
+    for (service, calls) in report.consumers.flatMap(\.callsWithoutInstance)
+    where services.contains(service) {
+      moments += calls
+    }
     moments += report.nodeProblems.flatMap { [$0.interval.from, $0.interval.to] }.compactMap { $0 }
     moments = moments.filter { $0 >= begin && $0 <= end }
     guard var first = moments.min(), var until = moments.max() else { return begin...end }
-    let isOpen = timelines.contains { timeline in
-      timeline.nodes.contains {
-        wronglyListedPeriods($0, timeline.removalPeriods).contains { $0.to == .max }
-      }
-    }
+    let isOpen = timelines.contains { wronglyListedPeriods(of: $0).contains { $0.to == .max } }
     if isOpen { until = end }
     let margin = max(10_000, (until - first) / 15)
     first = max(begin, first - margin)
@@ -92,12 +100,34 @@ extension ReportSections {
   private func ranked(_ timeline: Report.Timeline, in time: ClosedRange<Int64>)
     -> ChartSelection.RankedTimeline
   {
-    let wrong = timeline.nodes.flatMap { self.wronglyListedPeriods($0, timeline.removalPeriods) }
+    let wrong = wronglyListedPeriods(of: timeline)
     return ChartSelection.RankedTimeline(
       timeline: timeline,
       wrong: wrong.reduce(0) { $0 + max(0, min($1.to, time.upperBound) - $1.from) },
       isOpen: wrong.contains { $0.to >= time.upperBound },
-      since: timeline.removalPeriods.compactMap(\.from).min() ?? .max)
+      since: timeline.removalPeriods.compactMap(\.from).min() ?? .max,
+      hasFailedCalls: hasFailedCalls(timeline))
+  }
+
+  /// True if calls to the instance failed, or calls to its service whose instance is unknown.
+  private func hasFailedCalls(_ timeline: Report.Timeline) -> Bool {
+    timeline.consumers.contains { !$0.failedCalls.isEmpty }
+      || report.consumers.contains {
+        $0.callsWithoutInstance[timeline.subject.service ?? ""] != nil
+      }
+  }
+
+  /// The periods in which nodes listed the instance wrongly, or the consumers if the question is about them.
+  private func wronglyListedPeriods(of timeline: Report.Timeline) -> [(from: Int64, to: Int64)] {
+    let asked = report.askedConsumers
+    let consumers = timeline.consumers.filter { asked.contains($0.name) }
+    guard !consumers.isEmpty else {
+      return timeline.nodes.flatMap { wronglyListedPeriods($0, timeline.removalPeriods) }
+    }
+    let withdrawn = timeline.withdrawnPeriods
+    return consumers.flatMap { $0.stalePeriods(withdrawn, end: lastMoment) }.map {
+      ($0.from, $0.to ?? .max)
+    }
   }
 
   /// The periods in which a node listed the instance although it had been removed or taken offline.
@@ -122,6 +152,7 @@ extension ReportSections {
   private func nodes(in time: ClosedRange<Int64>) -> (
     shown: [TimelineChart.NodeTrack], leftOut: Int
   ) {
+    if report.hasOnlyApplications, report.nodeProblems.isEmpty { return ([], 0) }
     let all = report.nodes.map { node in
       TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, in: time))
     }
@@ -167,12 +198,14 @@ extension ReportSections {
     if strips.count > ReportSections.maxSeparateNodes {
       strips = ChartSelection.folded(strips, in: time)
     }
-    return TimelineChart.InstanceRow(
+    var row = TimelineChart.InstanceRow(
       address: timeline.subject.address ?? "?", service: timeline.subject.service ?? "",
       strips: strips, alike: alike)
+    addConsumers(of: timeline, to: &row, in: time)
+    return row
   }
 
-  private func bars(
+  func bars(
     _ row: Report.Timeline.NodeHistory, _ away: [Report.Interval], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
     let wrong = wronglyListedPeriods(row, away)

@@ -101,7 +101,9 @@ extension ReportSections {
 
   /// A table of the instances that have a timeline, with their final state and last request.
   private func instances() -> [HTMLPage.Section] {
-    guard !report.timelines.isEmpty, let end = lastMoment else { return [] }
+    guard !report.timelines.isEmpty, !report.hasOnlyApplications, let end = lastMoment else {
+      return []
+    }
     let all = report.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
     let ordered = all.filter(\.state.isWrong) + all.filter { !$0.state.isWrong }
     let rows = ordered.prefix(ReportSections.maxRows).map { timeline, state -> [RichText] in

@@ -310,6 +310,7 @@ struct ShortAnswerBuilder {
     if !unfinishedStarts().isEmpty {
       return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
     }
+    if let stale = staleListVerdict() { return stale }
     let quiet = sections.quiet()
     if isQuiet { return quiet }
     // An all-clear requires logs that were fully read and understood.

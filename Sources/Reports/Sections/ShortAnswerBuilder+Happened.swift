@@ -12,7 +12,7 @@ extension ShortAnswerBuilder {
       + context.entries
       + ordinary(besides: reported.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
-    return (all + pastFailedCalls()).sorted { $0.at < $1.at }
+    return (all + pastFailedCalls() + consumerEntries()).sorted { $0.at < $1.at }
   }
 
   /// The answer entries for past or ongoing node problems.

@@ -29,6 +29,9 @@ package enum TraceReport {
     let writer = TextWriter(options)
     let what: [String: RichText] = ["what": "\(options.clean(what))"]
     guard !rows.isEmpty else { return writer.line(words(WordingNote.traceEmpty, what)) + "\n" }
+    // A consumer has no timeline of its own.
+    let isConsumer = answer?.askedConsumers.isEmpty == false
+    let timelines = isConsumer ? answer?.timelines ?? timelines : timelines
     let clock = NodeTimeFormatter(report)
     let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
     let head = [time] + [WordingHeading.written, .node, .log].map { words($0) }
@@ -59,7 +62,8 @@ package enum TraceReport {
     if let answer {
       text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
     }
-    let descriptions = summary(timelines, clock, words, options).flatMap {
+    let consumers = consumerSummary(timelines, report, clock, words, options)
+    let descriptions = (summary(timelines, clock, words, options) + consumers).flatMap {
       writer.wrapped($0, indent: 4)
     }
     if let picture = chart(timelines, report, options) {
@@ -105,28 +109,63 @@ package enum TraceReport {
       let what = "\(subject.ip ?? "")\(subject.port.map { ":\($0)" } ?? "")"
       for row in timeline.nodes
       where row.periods.contains(where: { $0.state == .shown || $0.state == .offline }) {
-        var descriptions = row.periods.enumerated()
+        let descriptions = row.periods.enumerated()
           // Skip the period before the first registration.
           .filter { $0.offset > 0 || $0.element.state != .gone }
-          .map { step($0.element, clock, words) }
-        // Keep the first and the last changes.
-        if descriptions.count > maxSteps {
-          descriptions[maxSteps - 2..<descriptions.count - 2] = ["…"]
-        }
+          .map { step(words($0.element.state), $0.element, clock, words) }
         lines.append(
           "\(row.node)  \(what) (\(subject.service ?? ""))  "
-            + descriptions.joined(separator: words.comma))
+            + abridged(descriptions).joined(separator: words.comma))
       }
     }
+    return titled(words(WordingNote.traceStates), lines, clock, words)
+  }
+
+  /// One line per consumer and instance: when it listed and dropped the instance, and its failed calls.
+  private static func consumerSummary(
+    _ timelines: [Report.Timeline], _ report: Report, _ clock: NodeTimeFormatter,
+    _ words: Localizer, _ options: RenderOptions
+  ) -> [RichText] {
+    let calls = Redacted(report.failedCalls.compactMap(\.calls), options).value
+    let outages = Dictionary(grouping: calls) { [$0.consumer, $0.service, $0.instance] }
+    let lines = Redacted(timelines, options).value.flatMap { timeline in
+      let subject = timeline.subject
+      return timeline.consumers.map { consumer -> RichText in
+        let steps = consumer.periods.drop { $0.state != .shown }.filter { $0.state != .unknown }.map
+        {
+          step(words($0.state == .shown ? WordingConsumer.listed : .dropped), $0, clock, words)
+        }
+        let failures = (outages[[consumer.name, subject.service, subject.address]] ?? []).map {
+          let time = clock.span(Report.Interval(from: $0.first, to: $0.last), isOver: true)
+          return words(WordingConsumer.failedCalls, ["count": "\($0.count)", "time": time])
+        }
+        return "\(consumer.name)  \(subject.address ?? "") (\(subject.service ?? ""))  "
+          + (abridged(steps) + abridged(failures)).joined(separator: words.comma)
+      }
+    }
+    return titled(words(WordingConsumer.traceStates), lines, clock, words)
+  }
+
+  /// Keeps the first and the last of many changes.
+  private static func abridged(_ steps: [RichText]) -> [RichText] {
+    var steps = steps
+    if steps.count > maxSteps { steps[maxSteps - 2..<steps.count - 2] = ["…"] }
+    return steps
+  }
+
+  private static func titled(
+    _ title: RichText, _ lines: [RichText], _ clock: NodeTimeFormatter, _ words: Localizer
+  ) -> [RichText] {
     guard !lines.isEmpty else { return [] }
     let rest = lines.count - maxStates
     let zone = clock.zone.map { " (\($0))" as RichText } ?? RichText()
-    return [words(WordingNote.traceStates) + zone + words.closingColon] + lines.prefix(maxStates)
+    return [title + zone + words.closingColon] + lines.prefix(maxStates)
       + (rest > 0 ? ["… +\(rest)"] : [])
   }
 
   private static func step(
-    _ one: Report.Timeline.VisibilityPeriod, _ clock: NodeTimeFormatter, _ words: Localizer
+    _ state: RichText, _ one: Report.Timeline.VisibilityPeriod, _ clock: NodeTimeFormatter,
+    _ words: Localizer
   ) -> RichText {
     let time: RichText =
       switch (one.from, one.to) {
@@ -135,7 +174,7 @@ package enum TraceReport {
       case (nil, let until?): words(WordingNote.closed, ["time": clock.second(until)])
       case (nil, nil): RichText()
       }
-    return [words(one.state), time].joined(separator: " ")
+    return [state, time].joined(separator: " ")
   }
 
   private static func marked(_ says: String, _ mark: Report.TraceRow.RowMarker) -> RichText {
@@ -151,7 +190,9 @@ package enum TraceReport {
   /// Removes the leading date from a timestamp; all Nacos logs but the access log have one.
   private static func shortTimestamp(_ written: String) -> String {
     let bytes = Array(written.utf8)
-    guard bytes.count > 11, bytes[4] == UInt8(ascii: "-"), bytes[10] == 0x20 else { return written }
+    guard bytes.count > 11, bytes[4] == UInt8(ascii: "-"), " T".utf8.contains(bytes[10]) else {
+      return written
+    }
     return String(decoding: bytes[11...], as: UTF8.self)
   }
 }

@@ -32,6 +32,9 @@ package final class ConsumerLists {
   /// The services of which an application logged a list, in order of appearance.
   package func services(of consumer: NodeID) -> [ServiceID] { byNode[consumer]?.services ?? [] }
 
+  /// The services of which any application logged a list, in order of their ids.
+  var allServices: [ServiceID] { byService.keys.sorted { $0.rawValue < $1.rawValue } }
+
   /// The applications that logged a list of a service, in node order.
   package func consumers(of service: ServiceID) -> [NodeID] { byService[service] ?? [] }
 

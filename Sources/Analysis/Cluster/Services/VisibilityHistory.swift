@@ -1,4 +1,5 @@
-/// Records when each node listed selected instances: those taken offline or removed, and those being traced.
+/// Records when each node listed selected instances: those taken offline or removed, those that consumers lost or
+/// failed to call, and those being traced.
 ///
 /// The cluster state discards old observations, so they are collected once per operation, when its window ends and they
 /// are all still available. The cost grows with the number of operations, not records.
@@ -74,6 +75,8 @@ package struct VisibilityHistory: Sendable {
   package private(set) var leftOut = 0
   /// The traced services, each with the time up to which its history has been collected.
   private var followed: [ServiceID: Instant] = [:]
+  /// The services that consumers list, each with the time up to which it was searched for instances that left.
+  private var consumed: [ServiceID: Instant] = [:]
   private var nextPoll = Instant.distantPast
 
   package init() {}
@@ -149,6 +152,56 @@ package struct VisibilityHistory: Sendable {
     return true
   }
 
+  /// Tracks the instances that calls failed to reach and, without server logs, the traced ones that consumers listed.
+  package mutating func track(
+    _ calls: [FailedCalls], _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
+  ) {
+    let (lists, names) = (clusterState.consumers, clusterState.names)
+    let hasServers = clusterState.nodeCount > 0
+    // An error alone shows no history.
+    let called = calls.filter { hasServers || lists.firstList(of: $0.consumer, $0.service) != nil }
+      .map(\.instance)
+    let listed =
+      hasServers
+      ? []
+      : lists.allServices.filter { followed[$0] != nil }.flatMap { service in
+        lists.consumers(of: service).flatMap { lists.periods(of: $0, service).map(\.instance) }
+      }
+    let failed = Set(called)
+    var seen: Set<InstanceID> = [.none]
+    for instance in called + listed where seen.insert(instance).inserted {
+      let service = names.service(instance)
+      let filterIndex = traceFilter.first(service, instance, .none, names)
+      guard failed.contains(instance) || filterIndex != nil,
+        let subject = subject(service, instance, .none, clusterState)
+      else { continue }
+      _ = add(subject, isUnusual: failed.contains(instance), filterIndex: filterIndex)
+    }
+  }
+
+  /// Tracks the instances of a consumed service that left a node since the last search, with or without a request.
+  ///
+  /// Waiting for a consumer to drop them would be too late: it may do so after the nodes' observations have expired.
+  private mutating func chooseDeparted(
+    _ service: ServiceID, _ replays: [ServiceReplay], until limit: Instant,
+    _ clusterState: ClusterState
+  ) {
+    let since = consumed.updateValue(limit, forKey: service) ?? .distantPast
+    var seen: Set<TrackedInstance> = []
+    for change in replays.flatMap(\.transitions)
+    where change.kind == .gone && change.from > since && change.from <= limit {
+      guard let subject = subject(service, change.instance, change.client, clusterState),
+        seen.insert(subject).inserted
+      else { continue }
+      // The other half is reserved for the instances of operations and failed calls.
+      if all.count < Self.maxCount / 2 || indexBySubject[subject] != nil {
+        _ = add(subject, isUnusual: false)
+      } else {
+        leftOut += 1
+      }
+    }
+  }
+
   // MARK: record
 
   /// Records the history for operations whose tracking ended at `second`, before the cluster state drops it.
@@ -174,12 +227,22 @@ package struct VisibilityHistory: Sendable {
     }
   }
 
-  /// Collects the history of traced instances before the cluster state drops it.
+  /// Collects the history of traced and consumed services before the cluster state drops it.
   package mutating func advance(
     to second: Instant, _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
   ) {
-    guard !followed.isEmpty, second >= nextPoll else { return }
+    guard second >= nextPoll else { return }
     nextPoll = second + 5_000
+    for service in clusterState.consumers.allServices
+    where clusterState.operations.foldLimit(service, at: second + Self.ahead) >= consumed[service]
+      ?? .distantPast
+    {
+      let replays = clusterState.hasObservations(of: service) ? clusterState.replays(service) : []
+      chooseDeparted(service, replays, until: second - Self.settling, clusterState)
+      if !replays.isEmpty {
+        recordSteps(service, replays, until: second - Self.settling, clusterState)
+      }
+    }
     for (service, noted) in followed.sorted(by: { $0.key.rawValue < $1.key.rawValue })
     where clusterState.operations.foldLimit(service, at: second + VisibilityHistory.ahead) >= noted
     {
@@ -194,10 +257,14 @@ package struct VisibilityHistory: Sendable {
   package mutating func finish(_ clusterState: ClusterState, _ traceFilter: inout some TraceFilter)
     -> [InstanceHistory]
   {
-    let services = Set(ofService.keys).union(followed.keys)
+    let services = Set(ofService.keys).union(followed.keys).union(
+      clusterState.consumers.allServices)
     for service in services.sorted(by: { $0.rawValue < $1.rawValue }) {
       let replays = clusterState.replays(service)
       if followed[service] != nil { choose(replays, clusterState, &traceFilter) }
+      if !clusterState.consumers.consumers(of: service).isEmpty {
+        chooseDeparted(service, replays, until: clusterState.closing, clusterState)
+      }
       // Ignore instances that leave because the whole cluster shuts down.
       recordSteps(service, replays, until: clusterState.closing, clusterState)
     }
@@ -294,6 +361,11 @@ package struct VisibilityHistory: Sendable {
 }
 
 extension ClusterState {
+  /// Whether any node logged something about the service that is still retained.
+  fileprivate func hasObservations(of service: ServiceID) -> Bool {
+    viewsOfService[service]?.contains { !views.observations(of: Int($0)).isEmpty } ?? false
+  }
+
   /// The clients of a service in a node's base state, before the retained observations.
   fileprivate func held(_ service: ServiceID, on node: NodeID) -> ClientVisibilityMap {
     knownView(service, node).map { views.views[$0].base.clients } ?? ClientVisibilityMap()

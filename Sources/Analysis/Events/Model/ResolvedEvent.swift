@@ -34,6 +34,11 @@ package struct ResolvedEvent: Sendable, Equatable {
       group = names.group(service)
       self.service = names.serviceName(service)
     }
+    if event.kind == .callFailed {
+      // The record has no namespace or group, but a query by service or instance should find it.
+      if !event.name.isNone { self.service = names.text(event.name) }
+      if !event.peer.isNone { instance = names.text(event.peer) }
+    }
     if !event.client.isNone { client = names.text(event.client) }
   }
 

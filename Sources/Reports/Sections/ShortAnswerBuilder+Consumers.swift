@@ -1,0 +1,110 @@
+internal import Analysis
+
+/// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
+extension ShortAnswerBuilder {
+  private struct KeptInstance {
+    var timeline: Report.Timeline
+    var consumer: Report.Timeline.ConsumerHistory
+    var period: Report.Timeline.StalePeriod
+  }
+
+  /// The instances that consumers kept too long: those still listed first, then the longest.
+  private func keptInstances() -> [KeptInstance] {
+    guard let word = report.askedName else { return [] }
+    let asked = report.askedConsumers
+    let end = sections.lastMoment
+    let all = report.timelines.flatMap { timeline in
+      let withdrawn = timeline.withdrawnPeriods
+      let isNamed = timeline.subject.names.contains(word)
+      return timeline.consumers.flatMap { consumer in
+        consumer.stalePeriods(withdrawn, end: end)
+          .filter { isNamed || asked.contains(consumer.name) || $0.node == word }
+          .map { KeptInstance(timeline: timeline, consumer: consumer, period: $0) }
+      }
+    }
+    return all.sorted(on: { kept in kept.period.to.map { kept.period.from - $0 } ?? .min }, by: <)
+  }
+
+  /// The verdict that replaces an all-clear while a consumer's last list has a withdrawn instance.
+  func staleListVerdict() -> ShortAnswer.Verdict? {
+    guard let kept = keptInstances().first, kept.period.to == nil else { return nil }
+    return .init(state: .unknown, headline: words(WordingConsumer.staleList, placeholders(kept)))
+  }
+
+  /// Entries for the instances that were kept longest, and for consumers that were asked about and kept none.
+  func consumerEntries() -> [Entry] {
+    guard let word = report.askedName else { return [] }
+    let asked = report.consumers(named: word)
+    let kept = keptInstances()
+    var entries = kept.prefix(Self.maxNames).map(entry)
+    if kept.count > entries.count {
+      let more = words(WordingConsumer.moreKept, ["count": "\(kept.count - entries.count)"])
+      entries[entries.count - 1].lines.append(more)
+    }
+    let late = Set(kept.map(\.consumer.name))
+    entries += asked.filter { !late.contains($0.name) && $0.serviceCount > 0 }
+      .prefix(Self.maxNames).map(entry)
+    // This entry answers the question, so it is the last to be dropped.
+    if !asked.isEmpty, !entries.isEmpty { (entries[0].weight, entries[0].rank) = (.outage, .max) }
+    return entries
+  }
+
+  private func placeholders(_ kept: KeptInstance) -> [String: RichText] {
+    [
+      "consumer": "\(kept.consumer.name)", "node": "\(kept.period.node ?? "")",
+      "instance": sections.subject(kept.timeline.subject),
+      "time": kept.period.to.map(clock.second) ?? RichText(),
+    ]
+  }
+
+  private func entry(_ kept: KeptInstance) -> Entry {
+    let period = kept.period
+    let message: WordingConsumer =
+      switch (period.node, period.to) {
+      case (nil, nil): .stillLists
+      case (nil, _): .kept
+      case (_, nil): .stillListsFromNode
+      default: .keptFromNode
+      }
+    // A drop may be logged before the request that caused it is answered.
+    let since = period.from - Report.Timeline.usualDelayMs
+    let until = (period.to ?? .max) - Report.Timeline.usualDelayMs
+    let earlier = kept.timeline.consumers.filter { $0.name != kept.consumer.name }.compactMap {
+      other in
+      other.drops.compactMap(\.from).first { $0 >= since && $0 < until }.map { (other.name, $0) }
+    }
+    var clauses = [words(message, placeholders(kept))]
+    if let last = earlier.map(\.1).max() {
+      let names = sections.abbreviatedList(earlier.map(\.0).sorted(), Self.maxNames)
+      clauses.append(
+        words(WordingConsumer.othersDropped, ["names": names, "time": clock.second(last)]))
+    }
+    let interval = Report.Interval(from: period.from, to: period.to)
+    return Entry(
+      at: period.from, time: clock.span(interval, isOver: period.to != nil),
+      lines: [clauses.joined(separator: words.semicolon) + words.stop], weight: .context,
+      evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
+  }
+
+  /// Where a consumer gets its lists, and the instance that it dropped last.
+  private func entry(_ consumer: Report.Consumer) -> Entry {
+    var text = words(
+      consumer.node == nil ? WordingConsumer.holds : .holdsFromNode,
+      [
+        "consumer": "\(consumer.name)", "node": "\(consumer.node ?? "")",
+        "count": "\(consumer.serviceCount)",
+      ])
+    let drops = report.timelines.compactMap { timeline in
+      let drop = timeline.consumers.first { $0.name == consumer.name }?.drops.last
+      return drop.map { (subject: timeline.subject, at: $0.from ?? 0, evidence: $0.evidence) }
+    }
+    let last = drops.max { $0.at < $1.at }
+    if let last {
+      text +=
+        words.gap + words(WordingConsumer.lastDrop, ["instance": sections.subject(last.subject)])
+    }
+    return Entry(
+      at: last?.at ?? 0, time: time(last?.at), lines: [text], weight: .ordinary,
+      evidence: last?.evidence ?? [])
+  }
+}
