@@ -63,6 +63,7 @@ Benchmarks/patterns.py --rounds 5 "$corpus" "${write[@]}"
 [ "${LIVE:-7}" = 0 ] || Benchmarks/live.py --rounds "${LIVE:-7}" "${write[@]}"
 status=0
 [ "${GROWTH:-1}" = 0 ] || Benchmarks/growth.py "${write[@]}" || status=1
+[ "${GROWTH:-1}" = 0 ] || Benchmarks/consumers.py "${write[@]}" || status=1
 # Fast and wrong is not fast.
 if [ -f "$corpus/planted.json" ]; then
   report=$(mktemp)
