@@ -9,13 +9,14 @@ struct TimelineSetup {
   var options = TimelineOptions()
 
   /// Configures the writers in `found`, in which servers come first.
-  init(_ plan: RunOptions, _ found: [DiscoveredNode]) {
+  init(_ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false) {
     serverCount = found.count { $0.role == .server }
     nodes = found.enumerated().map { Self.configuration(of: $1, id: NodeID(UInt16($0 + 1)), plan) }
     options.wait = plan.wait
     options.machineZoneMinutes = plan.machineZone
+    options.isLive = isLive
     if serverCount > 0 {
-      guard serverCount < found.count else { return }
+      guard isLive || serverCount < found.count else { return }
       for i in 0..<serverCount { nodes[i].loggedRange = found[i].loggedRange }
       return
     }

@@ -48,7 +48,6 @@ RunWords:
     zh: '--alert：所给内容{reason.zh}；也可以写 exec:COMMAND 或 @FILE'
   alertsLost: {en: 'queued alerts are lost', zh: '等待发送的告警已丢失'}
   waiting: {en: 'watching for logs; press Ctrl-C to stop', zh: '正在等待日志；按 Ctrl-C 结束'}
-  onlyApplications: {en: 'follow reads the logs of Nacos servers, and these are of applications; run nacoscope without "follow" to see their errors', zh: 'follow 只读取 Nacos 服务端日志，而这些是应用日志；去掉 follow 运行 nacoscope 即可查看其中的错误'}
   watchingOne: {en: 'watching 1 node; press Ctrl-C to stop', zh: '正在跟踪 1 个节点；按 Ctrl-C 结束'}
   watching: {en: 'watching {count} nodes; press Ctrl-C to stop', zh: '正在跟踪 {count} 个节点；按 Ctrl-C 结束'}
   waitsLonger:

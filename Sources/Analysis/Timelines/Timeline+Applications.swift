@@ -25,6 +25,16 @@ extension Timeline {
   @inline(__always)
   func isApplication(_ node: NodeID) -> Bool { Int(node.rawValue) >= serverSlots }
 
+  /// Converts a bound of a live run to a source's clock if that is an application's.
+  ///
+  /// Otherwise a fast clock would hold back the servers, and a slow one would make all its records late.
+  func onClock(ofSource index: Int, _ time: Int64, sign: Int64 = 1) -> Int64 {
+    guard options.isLive, isApplication(queues[index].node), time > SourceEventQueue.nothing,
+      time < Timeline.never
+    else { return time }
+    return time + sign * corrections.applied(Int(queues[index].node.rawValue), given: nil)
+  }
+
   /// Whether `second` is later than the servers' logs, all of which have ended.
   package func isAfterServerLogs(_ second: Instant) -> Bool {
     second.milliseconds > serversEnd && !nodes.isEmpty

@@ -105,7 +105,7 @@ extension Timeline {
   /// Returns a source's merge entry: its next event, or a lower bound on the time of that event.
   private mutating func entry(_ index: Int) -> LoserTree.Entry {
     let node = Int(queues[index].node.rawValue)
-    let mayPass = min(corrections.closedUntil, learntUntil)
+    let mayPass = onClock(ofSource: index, min(corrections.closedUntil, learntUntil))
     skipLearnt(index, node: node, mayPass: mayPass)
     guard queues[index].head < queues[index].sorted else {
       let next = frontier(index)

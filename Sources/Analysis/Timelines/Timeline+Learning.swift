@@ -6,11 +6,12 @@ extension Timeline {
 
   /// Returns the earliest uncorrected UTC time that a source can still produce, not counting late records.
   func frontier(_ index: Int) -> Int64 {
+    let ceiling = onClock(ofSource: index, ceiling)
     if queues[index].hasEnded { return ceiling }
     if queues[index].zone == nil, queues[index].firstRaw != nil { return SourceEventQueue.nothing }
     let newest = queues[index].newest
     let read = newest == SourceEventQueue.nothing ? newest : newest - queues[index].wait
-    return min(limit.map { max(read, $0 + 1) } ?? read, ceiling)
+    return min(limit.map { max(read, onClock(ofSource: index, $0) + 1) } ?? read, ceiling)
   }
 
   /// Infers time zones and clock offsets from the added events so that `next` can return them; `next` calls this if
@@ -37,15 +38,25 @@ extension Timeline {
   /// Releases each source's events whose order is final, and returns the time that all sources have reached.
   private mutating func release() -> Int64 {
     var reached = Timeline.never
+    // The old lines of a newly found application are late, but its logs are still merged with each other.
+    var history: [Event] = []
     for i in queues.indices {
       let frontier = frontier(i)
-      reached = min(reached, frontier)
+      reached = min(reached, onClock(ofSource: i, frontier, sign: -1))
       if queues[i].zone != nil {
-        queues[i].release(below: frontier, passed: learntUntil)
-        for event in queues[i].late { lateOnes.append(event) }
+        let passed = onClock(ofSource: i, learntUntil)
+        queues[i].release(below: frontier, passed: passed)
+        for event in queues[i].late {
+          if options.isLive, isApplication(event.node) {
+            history.append(event)
+          } else {
+            lateOnes.append(event)
+          }
+        }
         queues[i].late.removeAll(keepingCapacity: true)
       }
     }
+    for event in history.sorted(by: { $0.written < $1.written }) { lateOnes.append(event) }
     return reached
   }
 

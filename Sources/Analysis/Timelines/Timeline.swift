@@ -93,7 +93,7 @@ package struct Timeline: Sendable {
       zones[Int(node.id.rawValue)].likely = node.likelyZone
       clocks[Int(node.id.rawValue)] = node.clockMilliseconds
     }
-    wait = options.wait(of: options.expectsAccess ? .access : .unknown)
+    wait = options.wait(of: options.isLive ? .access : .unknown)
     names = NodeAddressMap(nodes)
     pairing = RecordPairing(slots: slots)
     corrections = ClockCorrections(configured: clocks)
@@ -252,8 +252,8 @@ package struct TimelineOptions: Sendable {
   /// Nil means 12 s for an access log (Tomcat flushes about every 10 s) and 3 s for other logs, so that the longer wait
   /// buffers only access lines.
   package var wait: Int64?
-  /// Whether access logs may be added later, in which case their longer wait applies from the start.
-  package var expectsAccess = false
+  /// Whether sources may be added later, in which case the longer wait of access logs applies from the start.
+  package var isLive = false
   /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZoneMinutes: Int16 = 0
   /// Whether to infer time zones from epoch times in log lines.
@@ -363,9 +363,11 @@ extension Timeline {
         open.append(node)
       }
     }
+    // Followed applications may stay quiet for hours, so further evidence is not awaited.
     guard !open.isEmpty,
-      limit != nil || queues.allSatisfy({ $0.hasBegun || $0.hasEnded }),
-      open.allSatisfy({ holdIsOver($0) })
+      options.isLive && nodes.isEmpty
+        || (limit != nil || queues.allSatisfy { $0.hasBegun || $0.hasEnded })
+          && open.allSatisfy({ holdIsOver($0) })
     else { return }
     let others = zones[slots].compactMap { zone in
       zone.firstUTC.flatMap { utc in zone.current.map { (zone: $0.minutes, firstUTC: utc) } }

@@ -68,6 +68,39 @@ enum LogDateInference {
       && stream.files.dropLast().allSatisfy { $0.day != nil }
   }
 
+  // MARK: inference from the time of writing
+
+  /// Returns the local times of an undated file's first and last line, given roughly when the last was written.
+  /// - Complexity: O(bytes)
+  static func range(of file: DiscoveredFile, endingNear end: Int64) -> ClosedRange<Int64>? {
+    var range: ClosedRange<Int64>?
+    RawRecordReader.read(DiscoveredStream(file)) { batch in
+      for record in batch.records where hasTime(record) {
+        let stamp = record.timestamp
+        range = min(range?.lowerBound ?? stamp, stamp)...max(range?.upperBound ?? stamp, stamp)
+      }
+      return true
+    }
+    guard let range, SyntheticTime.holds(range.upperBound) else { return range }
+    let shift = wholeDays(from: range.upperBound, to: end)
+    return range.lowerBound + shift...range.upperBound + shift
+  }
+
+  /// Moves each record to the day on which its time of day is nearest to `arrival`; a log may be quiet for days.
+  static func date(_ batch: inout RecordBatch, near arrival: Int64) {
+    for i in batch.records.indices where hasTime(batch.records[i]) {
+      batch.records[i].timestamp += wholeDays(from: batch.records[i].timestamp, to: arrival)
+    }
+  }
+
+  private static func hasTime(_ record: Record) -> Bool {
+    record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp)
+  }
+
+  private static func wholeDays(from start: Int64, to end: Int64) -> Int64 {
+    Int64((Double(end - start) / Double(CivilCalendar.day)).rounded()) * CivilCalendar.day
+  }
+
   // MARK: inference from the log's own lines
 
   /// Collects the times at which a log was written, and dates its last file if all epoch times in it agree.
@@ -76,8 +109,7 @@ enum LogDateInference {
       node: node, stream: place, rotated: stream.files.compactMap(\.day).max() ?? .min)
     var inferred: Set<Int64> = []
     RawRecordReader.read(stream) { batch in
-      for record in batch.records
-      where record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp) {
+      for record in batch.records where hasTime(record) {
         let time = record.timestamp % CivilCalendar.day
         let midnight = record.timestamp - time
         log.written[midnight, default: []].insert(time / 1_000)

@@ -10,7 +10,7 @@ enum WriterAssignment {
     return logs.map { isApplication || $0.kind == .client ? .application : .server }
   }
 
-  private static func showsServer(_ log: ClassifiedLog) -> Bool {
+  static func showsServer(_ log: ClassifiedLog) -> Bool {
     // An empty file, such as remote.log, does not show who will write it.
     log.stream.files.contains(where: \.isStandardInput)
       || log.kind.isServerLog && log.stream.byteCount > 0

@@ -5,6 +5,7 @@ package import Reports
 extension LiveRun {
   struct Source {
     var run: SourceProcessor
+    /// The name of the directory, pod or source in which the log was found; empty outside the nodes' directories.
     let node: String
     /// Whether the source consists of the lines of one pod, container or host in a file that mixes several.
     let isDemultiplexed: Bool
@@ -31,9 +32,16 @@ extension LiveRun {
     /// it.
     var catchesUpUntil = Int64.min
 
-    /// Whether the source is skipped because it is a pod or host in a shared file whose lines are not a known Nacos
-    /// log.
-    var isLeftOut: Bool { isDemultiplexed && !isRead }
+    /// Whether the content shows that a server writes the log.
+    var showsServer = false
+    /// Whether the analysis waits for an incomplete last record, which for applications it does only at startup.
+    var isAwaited = true
+    /// Whether this is an application's log whose lines have only a time of day.
+    var isUndated = false
+    var hasReachedEnd = false
+
+    /// Whether the source is skipped because neither a server nor an application is known to write it.
+    var isLeftOut: Bool { (isDemultiplexed || run.node.isNone) && !isRead }
   }
 
   /// Whether a source that is not being read has changed size since the last poll.
@@ -63,20 +71,24 @@ extension LiveRun {
 
   mutating func open(_ id: SourceID, _ node: String, _ stream: DiscoveredStream, now: Int64) {
     let verdict = probe.verdict(on: stream)
-    let number = NodeID(UInt16(nodeNames.firstIndex(of: node) ?? 0))
+    let number = server(named: node, writing: verdict.kind)
     sources.append(
       Source(
-        run: SourceProcessor(
-          id: id, node: number, kind: verdict.kind, plan: patterns, readSize: plan.readSize,
-          redacts: plan.redacts),
+        run: processor(id, node: number, kind: verdict.kind),
         node: node, isDemultiplexed: stream.isDemultiplexed, lastGrowth: now,
         isDecided: verdict.isFinal,
-        probedCount: follow.byteCount(id)))
+        probedCount: follow.byteCount(id), showsServer: verdict.writer == .server))
     if !hasCaughtUp, plan.asksForEnd {
       sources[sources.count - 1].end = stream.files.compactMap { $0.lastTimestamp() }.max()
     }
     let isKnown = verdict.kind != .unknown || verdict.isFinal && !stream.isDemultiplexed
     if isKnown, !number.isNone { start(sources.count - 1) }
+  }
+
+  func processor(_ id: SourceID, node: NodeID, kind: LogKind) -> SourceProcessor {
+    SourceProcessor(
+      id: id, node: node, kind: kind, plan: patterns, readSize: plan.readSize, redacts: plan.redacts
+    )
   }
 
   mutating func start(_ index: Int) {
@@ -87,21 +99,25 @@ extension LiveRun {
 
   /// Probes the log kind of each undecided source again whenever its size has doubled, and at the end.
   ///
-  /// - Returns: True if a changed log kind or a new node requires a restart of the analysis.
+  /// - Returns: True if a changed log kind requires a restart of the analysis.
   mutating func decide(_ grown: [SourceID], isLast: Bool) -> Bool {
     for index in grown.map({ Int($0.rawValue) }) where !sources[index].isDecided {
       let count = follow.byteCount(sources[index].run.id)
-      guard isLast || count / 2 >= sources[index].probedCount else { continue }
+      // One line may identify a new application.
+      let isNew =
+        sources[index].run.node.isNone && !sources[index].isDemultiplexed
+        && count > sources[index].probedCount
+      guard isLast || isNew || count / 2 >= sources[index].probedCount else { continue }
       let verdict = probe.verdict(on: follow.stream(sources[index].run.id))
       sources[index].probedCount = count
       sources[index].isDecided = verdict.isFinal || isLast
+      sources[index].showsServer = verdict.writer == .server
       let old = sources[index].run
       if verdict.kind != old.kind {
-        guard !sources[index].isRead, !old.node.isNone else { return true }
-        sources[index].run = SourceProcessor(
-          id: old.id, node: old.node, kind: verdict.kind, plan: patterns, readSize: plan.readSize,
-          redacts: plan.redacts)
-        start(index)
+        guard !sources[index].isRead else { return true }
+        let node = server(named: sources[index].node, writing: verdict.kind)
+        sources[index].run = processor(old.id, node: node, kind: verdict.kind)
+        if !node.isNone { start(index) }
       } else if sources[index].isDecided, !sources[index].isLeftOut, !sources[index].isRead,
         !old.node.isNone
       {
@@ -109,9 +125,7 @@ extension LiveRun {
         start(index)
       }
     }
-    return sources.contains {
-      $0.run.node.isNone && (!$0.isDemultiplexed || $0.run.kind != .unknown)
-    }
+    return false
   }
 }
 
@@ -157,8 +171,10 @@ extension LiveRun {
     let readBack = follow.readBack
     var leftOut: [SkippedFile] = []
     for source in sources where source.isLeftOut {
-      leftOut += readBack.files(of: source.run.id)
-        .map { SkippedFile(node: source.node, file: $0, reason: .noLog) }
+      let reason: SkippedFile.SkipReason =
+        source.isDemultiplexed ? .noLog : source.node.isEmpty ? .besideNodes : .unrecognised
+      leftOut += readBack.files(of: source.run.id).filter { $0.size > 0 }
+        .map { SkippedFile(node: source.node, file: $0, reason: reason) }
     }
     let facts = ReportFacts(
       plan: plan, nodeNames: nodeNames, patterns: patterns,
@@ -178,6 +194,9 @@ extension LiveRun {
   ///
   /// While it is 0, a batch run gives the same findings.
   package var lateCount: Int { analyzer.timeline.lateCount }
+
+  /// The number of servers, or of applications if there is no server.
+  package var nodeCount: Int { analyzer.clusterState.primaryNodes.count }
 
   package var judgedCount: Int { analyzer.events }
 

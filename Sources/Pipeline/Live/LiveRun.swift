@@ -29,9 +29,11 @@ package struct LiveRun: ~Copyable {
   package var nodeNames: [String] { analyzer.nodeNames }
   /// The nodes whose configuration files were known when the timeline was created.
   private var configured: Set<String> = []
+  /// The applications whose logs have not quoted the time of a server yet.
+  var withoutClock: Set<NodeID> = []
   var troubles: [InputError] = []
   private var wait: Int64 { analyzer.timeline.wait }
-  private var clock = LogTimeEstimator()
+  private(set) var clock = LogTimeEstimator()
   /// Indices of the sources that the last poll did not read to the end.
   private var unread: Set<Int> = []
   /// Whether the content that existed at startup has been read.
@@ -42,6 +44,7 @@ package struct LiveRun: ~Copyable {
   ///
   /// It is set when the analysis reaches that time, or at the latest when new data arrives after the initial content.
   package var checkpointReport: Report?
+  private(set) var lastPoll = PollTime(now: 0)
   private var lateness = AdaptiveWait()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
@@ -53,7 +56,7 @@ package struct LiveRun: ~Copyable {
   /// `input` and `nodes` are carried over when the analysis restarts.
   package init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil,
-    begins: [String: Int64]? = nil,
+    begins given: [String: Int64]? = nil,
     input: SpooledInput? = nil, nodes: [String] = []
   ) {
     self.plan = plan
@@ -64,31 +67,30 @@ package struct LiveRun: ~Copyable {
     // In a local: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
     var probe = LogKindProbe(patterns.patterns)
     let events = follow.poll()
-    var begins = begins ?? plan.resumed
-    if begins == nil, let lookback = plan.lookback {
-      begins = follow.ends.mapValues { $0 - lookback }
+    var begins = given ?? plan.resumed
+    if given == nil, let lookback = plan.lookback {
+      // Applications have no saved position, because their lists are logged only when they change.
+      begins = follow.ends.mapValues { $0 - lookback }.merging(begins ?? [:]) { $1 }
     }
     if let begins { follow.skipFilesOlder(than: begins, withinFiles: plan.resumed != nil) }
     self.begins = begins
     // A demultiplexed source is not a node itself; each of its writers is.
-    var names = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
-    for case .newStream(_, let node, let stream) in events
-    where !stream.isDemultiplexed || probe.verdict(on: stream).kind != .unknown {
-      names.insert(node)
+    let named = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
+    var logs: [String: [ClassifiedLog]] = [:]
+    for case .newStream(_, let node, let stream) in events {
+      let verdict = probe.verdict(on: stream)
+      logs[node, default: []].append(
+        ClassifiedLog(stream: stream, kind: verdict.kind, showsServer: verdict.writer == .server))
     }
     let confFiles = follow.confFiles
-    var setup = TimelineSetup(
-      plan,
-      names.sorted().map {
-        DiscoveredNode($0, role: .server, streams: [], confFiles: confFiles[$0] ?? [])
-      })
-    // Access logs may appear later, so use their longer wait.
-    setup.options.expectsAccess = true
+    let setup = TimelineSetup(
+      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), isLive: true)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe
     analyzer = Analyzer(
       setup, limits: plan.limits, patterns: patterns.patterns)
     handle(events, now: 0)
+    _ = assignWriters(isLast: false)
     self.checkpoint = mark
     analyzer.timeline.hold(at: mark)
   }
@@ -126,13 +128,14 @@ package struct LiveRun: ~Copyable {
     isPressed: () -> Bool
   ) -> Bool {
     let now = moment.now
+    lastPoll = moment
     if let grown = written.flatMap({ pollWrittenFiles($0) }) {
       return read(grown, moment, isPressed)
     }
     let events = follow.poll(isLast: isLast)
-    let comesLate = hasNewLogWithOldLines(events)
     let grown = handle(events, now: now)
-    let isOtherwise = decide(grown, isLast: isLast)
+    let isOtherwise = decide(grown, isLast: isLast) || assignWriters(isLast: isLast)
+    let comesLate = hasNewLogWithOldLines(events)
     let isConfigured = follow.confFiles.contains { node, files in
       !files.isEmpty && !configured.contains(node)
     }
@@ -153,12 +156,12 @@ package struct LiveRun: ~Copyable {
     return hasRead || hasMoreUnread
   }
 
-  /// Restarts the analysis, because a timeline's nodes, member lists and wait are fixed at its creation.
+  /// Restarts the analysis, because a timeline's servers, member lists and wait are fixed at its creation.
   private mutating func restart() {
     let (marked, lateness) = (checkpointReport, lateness)
     self = LiveRun(
       plan, patterns, mark: checkpoint, begins: begins, input: input,
-      nodes: sources.filter { !$0.isDemultiplexed }.map(\.node))
+      nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness
   }
@@ -166,14 +169,14 @@ package struct LiveRun: ~Copyable {
   /// The increased time to wait for late records in ms, or nil if it was never increased.
   package var raisedWait: Int64? { lateness.wait }
 
-  /// Whether a newly discovered log has lines older than the time already analysed.
+  /// Whether a newly discovered log of a server has lines older than the time already analysed.
   private func hasNewLogWithOldLines(_ events: [FollowEvent]) -> Bool {
     guard hasCaughtUp else { return false }
     return events.contains { event in
-      guard case .newStream(_, let node, let stream) = event, !stream.isDemultiplexed,
+      guard case .newStream(let id, _, let stream) = event, !stream.isDemultiplexed,
         let raw = stream.files.compactMap(\.firstTimestamp).min(),
-        let number = nodeNames.firstIndex(of: node),
-        let ahead = analyzer.ahead(NodeID(UInt16(number)))
+        isOfServer(sources[Int(id.rawValue)]),
+        let ahead = analyzer.ahead(sources[Int(id.rawValue)].run.node)
       else { return false }
       return raw - ahead.zone < analyzer.timeline.reached
     }
@@ -202,7 +205,8 @@ package struct LiveRun: ~Copyable {
     if unread.isEmpty, !hasCaughtUp {
       hasCaughtUp = true
       clock.begin(
-        sources.indices.map { utc($0) }.filter { $0 != Int64.min }, now: moment.now,
+        sources.indices.filter { setsTime($0) }.map { utc($0) }.filter { $0 != Int64.min },
+        now: moment.now,
         wall: moment.wall)
     }
     if hasCaughtUp, plan.asksForEnd { settleBounds(clock.time(now: moment.now)) }
@@ -213,7 +217,8 @@ package struct LiveRun: ~Copyable {
   /// Converts `--since` and `--until` values relative to the end of the logs into absolute times, using the end at
   /// startup.
   private mutating func settleBounds(_ time: Int64?) {
-    let ends = sources.compactMap { source in
+    let ends = sources.filter { analyzer.clusterState.isPrimary($0.run.node) }.compactMap {
+      source in
       source.end.flatMap { end in analyzer.ahead(source.run.node).map { end - $0.zone } }
     }
     guard let end = ends.max() ?? time else { return }
@@ -227,11 +232,13 @@ package struct LiveRun: ~Copyable {
       !isPressed()
     {
       let source = sources[index]
+      if source.isUndated, source.hasReachedEnd { source.run.reader.arrival = arrival(of: index) }
       unsafe source.run.reader.read(into: chunk) { (free) -> ReadResult in
         unsafe follow.read(source.run.id, into: free)
       }
       if case .end = chunk.outcome {
         unread.remove(index)
+        sources[index].hasReachedEnd = true
         // The file has been idle long enough for its last record to be complete.
         if let wall = moment.wall, let last = follow.lastWrite(source.run.id),
           wall - last >= LiveRun.quietMs
@@ -247,6 +254,8 @@ package struct LiveRun: ~Copyable {
       // Newlines that replace the lines of other writers do not count as growth.
       guard source.run.bytes > count else { continue }
       recordGrowth(index, from: newest, moment)
+      // All logs of a new application are read before any of its events is analysed.
+      if hasCaughtUp, !source.hasReachedEnd, !isOfServer(source) { continue }
       // Sources that are still being read may have older records.
       if let earliest = unread.map({ utc($0) }).min() {
         let limit = min(earliest, heldBack, maxWatermark(moment))
@@ -267,7 +276,8 @@ package struct LiveRun: ~Copyable {
     let source = sources[index]
     updateClock(index, from: newest, moment)
     sources[index].lastGrowth = now
-    guard source.isDemultiplexed, source.newest > newest else { return }
+    if hasCaughtUp, !setsTime(index) { sources[index].isAwaited = false }
+    guard source.isDemultiplexed, setsTime(index), source.newest > newest else { return }
     if newest == Record.noTimestamp
       || source.newest - newest > 1_000 + 2 * (now - source.lastGrowth)
     {
@@ -278,7 +288,9 @@ package struct LiveRun: ~Copyable {
   /// Updates the log clock if the source's newest timestamp has advanced.
   private mutating func updateClock(_ index: Int, from newest: Int64, _ moment: PollTime) {
     let stamp = utc(index)
-    guard hasCaughtUp, sources[index].newest > newest, stamp != Int64.min else { return }
+    guard hasCaughtUp, setsTime(index), sources[index].newest > newest, stamp != Int64.min else {
+      return
+    }
     clock.observe(stamp, now: moment.now, wall: moment.wall)
   }
 
@@ -295,8 +307,13 @@ package struct LiveRun: ~Copyable {
     run.extractEvents(
       chunk, names: analyzer.clusterState.names, routine: &analyzer.clusterState.routines[index],
       into: &slice.events)
-    // Only server logs enter the merged timeline; other logs are just counted.
-    guard run.kind.isServerLog else { return }
+    // Unrecognised logs are just counted.
+    guard isAnalysed(sources[index]) else { return }
+    if withoutClock.contains(run.node),
+      slice.events.all.contains(where: { $0.kind == .connected || $0.kind == .pushReceived })
+    {
+      probeClock(of: run.node)
+    }
     analyzer.append(slice.events, source: run.id, newest: run.newest)
     if let newest = analyzer.timeline.newest(of: run.id) { sources[index].newest = newest }
   }
@@ -318,6 +335,11 @@ package struct LiveRun: ~Copyable {
 
   // MARK: watermark
 
+  /// Whether a source's timestamps count as the current log time; those of applications beside servers do not.
+  private func setsTime(_ index: Int) -> Bool {
+    analyzer.clusterState.isPrimary(sources[index].run.node)
+  }
+
   /// Returns a source's newest timestamp in UTC, corrected if its node's clock is fast; `Int64.min` if unknown.
   private func utc(_ index: Int) -> Int64 {
     let newest = sources[index].newest
@@ -332,7 +354,9 @@ package struct LiveRun: ~Copyable {
   /// That record may be hours newer, but not older.
   private var heldBack: Int64 {
     sources.indices.reduce(.max) {
-      let waits = !sources[$1].isFlushed && sources[$1].run.kind.isServerLog && !unread.contains($1)
+      let waits =
+        !sources[$1].isFlushed && sources[$1].isAwaited && isAnalysed(sources[$1])
+        && !unread.contains($1)
       return waits ? min($0, utc($1)) : $0
     }
   }

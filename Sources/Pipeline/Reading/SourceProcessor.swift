@@ -109,6 +109,8 @@ final class SourceReader: @unchecked Sendable {
   private var framer: RecordFramer
   var scanner: RecordScanner
   var clock = ClockChangeCorrector()
+  /// The approximate local time at which the next lines of a followed log without dates were written.
+  var arrival: Int64?
   /// The second in which the last batch ended, and the number of records in batches entirely within that second.
   private var crowd = (second: Int64.min, records: 0)
   /// The records beyond `maxRecordsPerSecond`, which are counted but not analysed.
@@ -169,6 +171,7 @@ final class SourceReader: @unchecked Sendable {
   private func scanRecords(_ scanned: ScannedChunk) {
     if !isDecided, !framer.batch.records.isEmpty { decide() }
     framer.giveBack(&scanned.batch)
+    if let arrival { LogDateInference.date(&scanned.batch, near: arrival) }
     clock.correct(&scanned.batch)
     limit(&scanned.batch)
     scanner.scan(scanned.batch, into: &scanned.found)

@@ -53,7 +53,6 @@ struct FollowLoop: ~Copyable {
   /// Whether changes from an earlier report still have to be printed.
   private var hasPendingChanges = false
   private var announcedWaitMs: Int64?
-  private var hasWarnedOfApplications = false
   private(set) var isOver = false
 
   private static let position = "told-position/1"
@@ -98,7 +97,7 @@ struct FollowLoop: ~Copyable {
     run = LiveRun(self.plan, patterns, mark: position)
     IneffectiveOptionWarnings.warn(options, nodes: run.nodeNames, session.processEnvironment)
     if session.processEnvironment.errIsTerminal, options.verbosity != .quiet {
-      let count = run.nodeNames.count { !$0.isEmpty }
+      let count = run.nodeCount
       session.processEnvironment.printMessage(
         count == 0
           ? RunWords.waiting : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count))
@@ -199,7 +198,6 @@ struct FollowLoop: ~Copyable {
     isDirty = now - lastGrowth < FollowLoop.rest
     reported = present
     warnOfRejectedInput(in: whole)
-    warnIfOnlyApplications(in: whole)
     adoptPast(beside: report)
     summarizePast(report)
     // The findings that the previous run reported are known only after its logs have been reread.
@@ -210,15 +208,6 @@ struct FollowLoop: ~Copyable {
     save(now, isNews: reportedFindings.isChanged)
     session.publish(whole)
     hasLeftovers = true
-  }
-
-  /// Warns once if there are only application logs, since no output would look like a healthy cluster.
-  private mutating func warnIfOnlyApplications(in report: Report) {
-    guard !hasWarnedOfApplications, report.hasNoRecords,
-      report.skipped.contains(where: { $0.reason == .clientLog })
-    else { return }
-    hasWarnedOfApplications = true
-    session.processEnvironment.printMessage(RunWords.onlyApplications)
   }
 
   /// Warns once about each rejected input, since its lack of findings would otherwise look like a healthy cluster.
@@ -313,7 +302,6 @@ struct FollowLoop: ~Copyable {
       return nil
     }
     let (whole, report) = known.partition(run.finish(now: MonotonicClock.milliseconds))
-    warnIfOnlyApplications(in: whole)
     adoptPast(beside: report)
     if !(isStopped && state != nil) {
       hasPendingChanges = reportedFindings.reportChanges(

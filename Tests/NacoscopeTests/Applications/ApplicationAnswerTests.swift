@@ -115,13 +115,13 @@ struct ApplicationAnswerTests {
         == place.isEmpty)
   }
 
-  @Test("follow warns that it does not read application logs")
+  @Test("follow reports the errors of an application without any server log")
   func follow() throws {
     try ScratchDirectory.with { folder in
       let lines = Logs.connects(at: "09:00:00") + Logs.runs() + Logs.errors(5, Logs.noNacos)
       try Data(lines.utf8).write(to: folder.appendingPathComponent("spring.log"))
       let answer = try ToolRunner.run(["follow", "--until-idle", "0", folder.path])
-      #expect(answer.err.ranges(of: "these are of applications").count == 1)
+      #expect(answer.status == 1 && answer.out.contains("Nacos"))
     }
   }
 

@@ -242,6 +242,10 @@ extension DiscoveredFile {
 
   var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
 
+  var isNamedServerLog: Bool {
+    probe.content == .server && LogKind.of(fileName: path.text).isServerLog
+  }
+
   /// Whether `path` is named like a log file.
   static func isNamedLog(_ path: Path) -> Bool {
     let name = path.lastComponent.text

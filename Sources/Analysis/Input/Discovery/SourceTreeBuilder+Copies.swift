@@ -191,10 +191,17 @@ extension SourceTreeBuilder {
       tree.errors += found.unread(
         files, directories: walk.directories, Array(tree.errors[known...]))
     }
+    let filesByPart = SourceTreeBuilder.files(files, below: parts ?? [root])
     if let all = parts, all.count > SourceTreeBuilder.maxNodes {
-      parts = Array(all.prefix(SourceTreeBuilder.maxNodes))
-      tree.errors.append(
-        InputError(root.text, .tooManyNodes(all.count, most: SourceTreeBuilder.maxNodes)))
+      // Directories with a server's file names come first: applications are also found outside the nodes.
+      let (servers, limit) = (
+        all.filter { filesByPart[$0, default: []].contains(where: \.isNamedServerLog) },
+        SourceTreeBuilder.maxNodes
+      )
+      parts = (servers + Set(all).subtracting(servers).sorted()).prefix(limit).sorted()
+      if servers.isEmpty || servers.count > limit {
+        tree.errors.append(InputError(root.text, .tooManyNodes(all.count, most: limit)))
+      }
     }
     skip(files, outside: parts ?? [root], of: root)
     for directory in parts ?? [root] {
@@ -204,7 +211,7 @@ extension SourceTreeBuilder {
       let name = node ?? names.joined(separator: "-")
       var draft =
         drafts[key] ?? CollectedNodeFiles(name: name, isNamed: node != nil, cluster: cluster)
-      for file in files {
+      for file in filesByPart[directory] ?? [] {
         guard let relative = file.path.relative(to: directory) else { continue }
         draft.files.append(file.shown(as: "\(base)/\(relative.text)"))
       }
@@ -215,12 +222,27 @@ extension SourceTreeBuilder {
     if parts == nil { reportIfUnreadable(root, node, files) }
   }
 
+  /// Groups the files by the one of `directories` that contains them.
+  private static func files(_ files: [DiscoveredFile], below directories: [Path]) -> [Path:
+    [DiscoveredFile]]
+  {
+    var groups: [Path: [DiscoveredFile]] = [:]
+    let known = Set(directories)
+    for file in files {
+      let home =
+        known.contains(file.path.parent)
+        ? file.path.parent : directories.first { file.path.relative(to: $0) != nil }
+      if let home { groups[home, default: []].append(file) }
+    }
+    return groups
+  }
+
   /// Records the files outside the node directories as skipped.
   private mutating func skip(_ files: [DiscoveredFile], outside nodes: [Path], of root: Path) {
     let base = directoryName(root)
+    let inside = Set(SourceTreeBuilder.files(files, below: nodes).values.joined().map(\.path))
     for file in files where file.probe.content != .empty {
-      guard let relative = file.path.relative(to: root),
-        !nodes.contains(where: { file.path.relative(to: $0) != nil })
+      guard !inside.contains(file.path), let relative = file.path.relative(to: root)
       else { continue }
       let reason = file.probe.content == .server ? SkippedFile.SkipReason.besideNodes : nil
       let shown = file.shown(as: "\(base)/\(relative.text)")

@@ -18,7 +18,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   private var announced = 0
   /// The followed logs, indexed by `SourceID`.
   var sets: [TailedLog] = []
-  /// Maps each followed log to its index in `sets`; client logs are not followed.
+  /// Maps each followed log to its index in `sets`.
   private(set) var index: [SourceTree.FileGroup.Key: Int] = [:]
 
   /// All source directories as of the last poll, for `DirectoryWatcher`.
@@ -30,7 +30,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   /// Errors for sources with no recognised log yet, which the caller reports at exit because logs may still appear.
   package private(set) var unrecognised: [InputError] = []
   /// The files that the last poll found but skipped.
-  package var skipped: [SkippedFile] { builder.tree.skipped }
+  package var skipped: [SkippedFile] { builder.tree.skipped.filter { !isFollowedOutsideNodes($0) } }
   /// The original names of the nodes that the last poll split into one node per pod, container or host.
   package var demultiplexedNodes: Set<String> { builder.tree.demultiplexedNodes }
   /// Whether the last poll found several pods or hosts in a file that had been read as a single node's log.
@@ -78,9 +78,9 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     }
     announced = sets.count
     unrecognised = []
-    for trouble in tree.errors + (input?.errors ?? []) {
+    for trouble in tree.errors + (input?.errors ?? []) where !trouble.isAboutClientLogsOnly {
       switch trouble.kind {
-      case .nothingRecognised, .emptyDirectory, .clientLogsOnly, .layoutFitsNothing, .wholeNode:
+      case .nothingRecognised, .emptyDirectory, .layoutFitsNothing, .wholeNode:
         unrecognised.append(trouble)
       default: if reportedErrors.insert(trouble).inserted { events.append(.trouble(trouble)) }
       }
@@ -139,6 +139,11 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   }
 
   package func stream(_ source: SourceID) -> DiscoveredStream { sets[Int(source.rawValue)].stream }
+
+  /// Reads a stream's lines as having only a time of day; files without a date in their names begin on `day`.
+  package mutating func readUndated(_ source: SourceID, from day: Int64) {
+    sets[Int(source.rawValue)].undatedDay = day
+  }
 
   /// A reader for quoting records from these streams, using the file locations of the last poll.
   /// - Complexity: O(files)
@@ -207,13 +212,29 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 
   private mutating func list() -> SourceTree {
     var tree = builder.build(arguments, known: Set(index.keys))
+    let outside = Dictionary(grouping: tree.skipped.filter(isFollowedOutsideNodes), by: \.node)
+    for (node, skipped) in outside.sorted(by: { $0.key < $1.key }) {
+      let groups = Dictionary(grouping: skipped.map(\.file), by: \.groupKey).sorted {
+        $0.key < $1.key
+      }
+      .map { SourceTree.FileGroup(key: $0, files: $1) }
+      tree.nodes.append(SourceTree.Node(name: node, groups: groups, confFiles: []))
+    }
     reassignMovedFiles(&tree)
     return tree
   }
 
+  /// Whether a file that belongs to no server's directory is followed because an application may write it.
+  private func isFollowedOutsideNodes(_ skipped: SkippedFile) -> Bool {
+    // A log may begin with a banner after a restart.
+    skipped.mayBeApplicationLog
+      || skipped.reason == .unrecognised
+        && index[skipped.file.groupKey].map { sets[$0].node.isEmpty } == true
+  }
+
   private mutating func addSets(_ tree: SourceTree) {
     for node in tree.nodes {
-      for group in node.groups where index[group.key] == nil && !group.isClientLog {
+      for group in node.groups where index[group.key] == nil {
         index[group.key] = sets.count
         sets.append(
           TailedLog(
@@ -226,7 +247,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   /// Updates every followed log from `tree`, and returns false if the sources must be listed again.
   private mutating func update(_ tree: SourceTree, isFinal: Bool) -> Bool {
     var found: [SourceTree.FileGroup.Key: [DiscoveredFile]] = [:]
-    for group in tree.nodes.flatMap(\.groups) { found[group.key] = group.files }
+    for group in tree.nodes.flatMap(\.groups) { found[group.key, default: []] += group.files }
     var isComplete = true
     for i in sets.indices {
       if sets[i].update(found[sets[i].key] ?? [], isFinal: isFinal) { isComplete = false }
@@ -252,12 +273,14 @@ extension LogFollower {
   /// there form a separate log.
   /// - Complexity: O(files), and two short reads of each file named like a log that is followed elsewhere
   mutating func reassignMovedFiles(_ tree: inout SourceTree) {
-    for node in tree.nodes.indices {
+    let setsOfNode = Dictionary(grouping: sets.indices) { sets[$0].node }
+    // Logs outside the nodes' directories are of different applications.
+    for node in tree.nodes.indices where !tree.nodes[node].name.isEmpty {
       var moved: [SourceTree.FileGroup.Key: [DiscoveredFile]] = [:]
       for group in tree.nodes[node].groups.indices {
         let key = tree.nodes[node].groups[group].key
-        let others = sets.indices.filter {
-          sets[$0].node == tree.nodes[node].name && sets[$0].key.isMoved(key)
+        let others = setsOfNode[tree.nodes[node].name, default: []].filter {
+          sets[$0].key.isMoved(key)
         }
         guard !others.isEmpty else { continue }
         let own = index[key].map { sets[$0] }

@@ -20,7 +20,8 @@ extension TailedLog {
   ) -> FileChunk {
     FileChunk(
       source: source, file: UInt16(truncatingIfNeeded: files[i].number), offset: offset,
-      count: count, endsFile: endsFile, fillers: fillers,
+      count: count, endsFile: endsFile, fillers: fillers, isUndated: undatedDay != nil,
+      day: undatedDay.flatMap { offset == 0 ? location(of: files[i])?.day ?? $0 : nil },
       linesBefore: offset == files[i].skippedPrefix.bytes ? files[i].skippedPrefix.lines : 0)
   }
 

@@ -18,6 +18,8 @@ struct TailedLog {
   var files: [TailedFile] = []
   /// Maps each file on disk to the index of its content in `files`.
   var attached: [FileIdentity: Int] = [:]
+  /// The date of lines that have only a time of day, as midnight in ms; nil if such lines are not read.
+  var undatedDay: Int64?
   var nextNumber = 0
   /// Whether the final poll has happened, so unterminated lines must be flushed.
   var isLast = false
@@ -29,9 +31,9 @@ struct TailedLog {
 
   /// The log's current files on disk, in reading order.
   var stream: DiscoveredStream {
-    DiscoveredStream(
-      directory: key.directory, name: key.name,
-      files: files.compactMap { location(of: $0) })
+    let group = SourceTree.FileGroup(key: key, files: files.compactMap { location(of: $0) })
+    return DiscoveredStream(
+      directory: key.directory, name: key.name, files: group.files, isClientLog: group.isClientLog)
   }
 
   /// Returns the best file on disk for rereading `file`, or nil if none is left.
