@@ -283,6 +283,30 @@ not: ("that a server accepted it, or that any node shows it", "不能证明服�
       return EventMeaning(
 ("this application got a list with instances of that service", "本应用收到了该服务的非空实例列表"),
 not: ("that the list is complete, or that the instances answer", "不能证明列表完整，也不能证明实例可访问"))
+    case .listEmptied:
+      return EventMeaning(
+("this application got a list without any instance of that service", "本应用收到了该服务的空实例列表"),
+not: ("that no provider runs: it may be offline, or in another namespace, group or cluster", "不能证明没有提供者在运行：它可能已下线，或位于其他命名空间、分组或集群"))
+    case .consumerAdded:
+      return EventMeaning(
+("the Nacos client of this application has that instance in its list", "本应用的 Nacos 客户端列表中已有该实例"),
+not: ("that the instance answers, or that the load balancer uses it yet", "不能证明实例可访问，也不能证明负载均衡器已开始使用它"))
+    case .consumerChanged:
+      return EventMeaning(
+("the health, weight or metadata of that instance changed in the list of this application", "本应用列表中该实例的健康状态、权重或元数据已变化"),
+not: ("that the load balancer knows it yet", "不能证明负载均衡器已得知"))
+    case .consumerDropped:
+      return EventMeaning(
+("the Nacos client of this application no longer has that instance in its list", "本应用的 Nacos 客户端列表中已没有该实例"),
+not: ("that the calls stopped: a load balancer may keep the address for another 35 s", "不能证明调用已停止：负载均衡器可能再保留该地址 35 秒"))
+    case .pushReceived:
+      return EventMeaning(
+("a UDP push from that node reached this application", "该节点的 UDP 推送已到达本应用"),
+not: ("that the list changed, or that the application uses only this node", "不能证明列表有变化，也不能证明应用只使用该节点"))
+    case .connectionLost:
+      return EventMeaning(
+("the client that wrote this line looks for a new connection, or could not fetch a list", "写日志的客户端正在重新建立连接，或未能获取列表"),
+not: ("that the server is down: the network between them may be the cause", "不能证明服务端已停止：也可能是两者之间的网络问题"))
     case .springStarting:
       return EventMeaning(
 ("this application begins to start", "本应用开始启动"),

@@ -106,6 +106,7 @@ final class Analyzer {
   ///
   /// The parameter is `inout` only to avoid a copy, as in `ClusterState.observe`.
   private func observe(_ event: inout Event) {
+    if eventLog != nil || !traces.isEmpty { clusterState.resolveConsumerNamespace(&event) }
     if let eventLog {
       eventLog.observe(
         event, clock: timeline.clock(of: event.node),

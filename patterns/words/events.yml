@@ -264,6 +264,24 @@ registered:
 reached:
   proves: {en: 'this application has a connection to a server that it needs', zh: '本应用已连上它依赖的服务端'}
   not: {en: 'that its requests there work', zh: '不能证明其请求都能成功'}
+consumer-added:
+  proves: {en: 'the Nacos client of this application has that instance in its list', zh: '本应用的 Nacos 客户端列表中已有该实例'}
+  not: {en: 'that the instance answers, or that the load balancer uses it yet', zh: '不能证明实例可访问，也不能证明负载均衡器已开始使用它'}
+consumer-changed:
+  proves: {en: 'the health, weight or metadata of that instance changed in the list of this application', zh: '本应用列表中该实例的健康状态、权重或元数据已变化'}
+  not: {en: 'that the load balancer knows it yet', zh: '不能证明负载均衡器已得知'}
+consumer-dropped:
+  proves: {en: 'the Nacos client of this application no longer has that instance in its list', zh: '本应用的 Nacos 客户端列表中已没有该实例'}
+  not: {en: 'that the calls stopped: a load balancer may keep the address for another 35 s', zh: '不能证明调用已停止：负载均衡器可能再保留该地址 35 秒'}
+push-received:
+  proves: {en: 'a UDP push from that node reached this application', zh: '该节点的 UDP 推送已到达本应用'}
+  not: {en: 'that the list changed, or that the application uses only this node', zh: '不能证明列表有变化，也不能证明应用只使用该节点'}
+connection-lost:
+  proves: {en: 'the client that wrote this line looks for a new connection, or could not fetch a list', zh: '写日志的客户端正在重新建立连接，或未能获取列表'}
+  not: {en: 'that the server is down: the network between them may be the cause', zh: '不能证明服务端已停止：也可能是两者之间的网络问题'}
+list-emptied:
+  proves: {en: 'this application got a list without any instance of that service', zh: '本应用收到了该服务的空实例列表'}
+  not: {en: 'that no provider runs: it may be offline, or in another namespace, group or cluster', zh: '不能证明没有提供者在运行：它可能已下线，或位于其他命名空间、分组或集群'}
 list-received:
   proves: {en: 'this application got a list with instances of that service', zh: '本应用收到了该服务的非空实例列表'}
   not: {en: 'that the list is complete, or that the instances answer', zh: '不能证明列表完整，也不能证明实例可访问'}

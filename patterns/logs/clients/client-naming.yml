@@ -187,37 +187,59 @@ patterns:
       - line: 'Grpc Connection is disconnect, skip current redo task'
   - id: client-naming.list
     says: {en: 'the list of a service changed or was renewed in this application', zh: '本应用中服务列表变化或刷新'}
-    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|new ips\([^)]*+\) service: (?!.*?"ip":"[^"]++".*?"port":\d).*|removed ips\([^)]*+\) service: .*|modified ips\([^)]*+\) service: .*|failover-mode: .*|init new ips\([^)]*+\) service: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
+    match: '^(?:\[LISTENER\] adding .*|\[LISTENER\] removing .*|failover-mode: .*|update task is stopped, service:.*|Invoke event groupName: .*)$'
     source: {class: 'EventDispatcher, HostReactor, ServiceInfoHolder, ServiceInfoUpdateService, InstancesDiffer', versions: 'all'}
     samples:
       - line: '[LISTENER] adding naming with DEFAULT to listener map'
       - line: '[LISTENER] removing DEFAULT_GROUP@@order-svc with DEFAULT from listener map'
-      - line: 'new ips(12) service: naming -> value'
-      - line: 'removed ips(12) service: naming -> value'
-      - line: 'modified ips(12) service: naming -> value'
       - line: 'failover-mode: value'
-      - line: 'init new ips(12) service: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc -> value'
       - line: 'update task is stopped, service:DEFAULT_GROUP@@order-svc, clusters:DEFAULT'
       - line: 'Invoke event groupName: DEFAULT_GROUP, serviceName: DEFAULT_GROUP@@order-svc to Listener: com.alibaba.nacos.core.Handler'
+  - id: client-naming.first-instances
+    says: {en: 'this application got its first list of a service', zh: '本应用收到某服务的首个实例列表'}
+    match: '^init new ips\([^)]*+\) service: (?<service>\S++)(?: -> )?(?<json>.*)$'
+    event: consumer-added
+    set: {b: 2}
+    source: {class: 'HostReactor, ServiceInfoHolder, InstancesDiffer', versions: 'all'}
+    samples:
+      - line: 'init new ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'
+        fields: {service: 'DEFAULT_GROUP@@orders', json: '[{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'}
   - id: client-naming.new-instance
     says: {en: 'this application was told of a new instance of a service', zh: '本应用得知某服务有了新实例'}
-    match: '^new ips\([^)]*+\) service: (?<service>\S++) .*?"ip":"(?<ip>[^"]++)".*?"port":(?<port>\d++).*$'
-    event: registered
-    source: {class: 'HostReactor, ServiceInfoHolder', versions: 'all'}
+    match: '^new ips\([^)]*+\) service: (?<service>\S++)(?: -> )?(?<json>.*)$'
+    event: consumer-added
+    source: {class: 'HostReactor, ServiceInfoHolder, InstancesDiffer', versions: 'all'}
     samples:
-      - line: 'new ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0}]'
-        fields: {service: 'DEFAULT_GROUP@@orders', ip: '10.0.1.21', port: '8080'}
+      - line: 'new ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'
+        fields: {service: 'DEFAULT_GROUP@@orders', json: '[{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'}
+  - id: client-naming.changed-instance
+    says: {en: 'an instance changed in the list of this application', zh: '本应用列表中的实例发生变化'}
+    match: '^modified ips\([^)]*+\) service: (?<service>\S++)(?: -> )?(?<json>.*)$'
+    event: consumer-changed
+    source: {class: 'HostReactor, ServiceInfoHolder, InstancesDiffer', versions: 'all'}
+    samples:
+      - line: 'modified ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":false}]'
+        fields: {service: 'DEFAULT_GROUP@@orders', json: '[{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":false}]'}
+  - id: client-naming.removed-instance
+    says: {en: 'this application dropped an instance from its list', zh: '本应用从列表中移除了实例'}
+    match: '^removed ips\([^)]*+\) service: (?<service>\S++)(?: -> )?(?<json>.*)$'
+    event: consumer-dropped
+    source: {class: 'HostReactor, ServiceInfoHolder, InstancesDiffer', versions: 'all'}
+    samples:
+      - line: 'removed ips(1) service: DEFAULT_GROUP@@orders@@east -> [{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'
+        fields: {service: 'DEFAULT_GROUP@@orders@@east', json: '[{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'}
   - id: client-naming.list-received
     says: {en: 'this application got a list with instances', zh: '本应用收到了非空的实例列表'}
-    match: '^current ips:\((?!0\))[^)]*+\) service: (?<name>\S++).*$'
+    match: '^current ips:\((?!0\))(?<size>[^)]*+)\) service: (?<name>\S++)(?: -> )?(?<json>.*)$'
     event: list-received
     source: {class: 'HostReactor, ServiceInfoHolder', versions: 'all'}
     samples:
-      - line: 'current ips:(12) service: DEFAULT_GROUP@@orders -> value'
-        fields: {name: 'DEFAULT_GROUP@@orders'}
+      - line: 'current ips:(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'
+        fields: {size: '1', name: 'DEFAULT_GROUP@@orders', json: '[{"ip":"10.0.1.21","port":8080,"weight":1.0,"healthy":true}]'}
   - id: client-naming.list-empty
     says: {en: 'the list of a service is empty in this application', zh: '本应用中某服务的实例列表为空'}
-    match: '^current ips:\(0\) service: (?<name>\S++).*$'
+    match: '^current ips:\(0\) service: (?<name>\S++)(?: -> )?(?<json>.*)$'
+    event: list-emptied
     trouble:
       severity: notice
       about: name
@@ -228,27 +250,35 @@ patterns:
     source: {class: 'HostReactor, ServiceInfoHolder', versions: 'all'}
     samples:
       - line: 'current ips:(0) service: DEFAULT_GROUP@@orders -> []'
-        fields: {name: 'DEFAULT_GROUP@@orders'}
+        fields: {name: 'DEFAULT_GROUP@@orders', json: '[]'}
   - id: client-naming.list-failed
     says: {en: 'the list of a service changed or was renewed in this application (a warning or an error)', zh: '本应用中服务列表变化或刷新（告警或错误）'}
-    match: '^(?:\[NA\] notify error for service: .*|out of date data received, old-t: .*|\[getServiceInfo\] serviceName:.*|\[NA\] failed to update serviceName: .*|process service info but serviceKey is null, service host: .*|process service info but found empty or error push, serviceKey: .*|Failed to update metrics for service info map size.*|Can''t update serviceName: .*)$'
+    match: '^(?:\[NA\] notify error for service: .*|out of date data received, old-t: .*|\[getServiceInfo\] serviceName:.*|process service info but serviceKey is null, service host: .*|process service info but found empty or error push, serviceKey: .*|Failed to update metrics for service info map size.*|Can''t update serviceName: .*)$'
     source: {class: 'EventDispatcher, HostReactor, ServiceInfoHolder, ServiceInfoUpdateService, InstancesDiffer', versions: 'all'}
     samples:
       - line: '[NA] notify error for service: naming, clusters: DEFAULT'
       - line: 'out of date data received, old-t: 12, new-t: 12'
       - line: '[getServiceInfo] serviceName:DEFAULT_GROUP@@order-svc, clusters:DEFAULT'
-      - line: '[NA] failed to update serviceName: DEFAULT_GROUP@@order-svc'
       - line: 'process service info but serviceKey is null, service host: value'
       - line: 'process service info but found empty or error push, serviceKey: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc, pushEmptyProtection: value, hosts: value'
       - line: 'Failed to update metrics for service info map size'
       - line: 'Can''t update serviceName: DEFAULT_GROUP@@order-svc, reason: java.net.ConnectException: Connection refused'
+  - id: client-naming.poll-failed
+    says: {en: 'this application could not renew its list of a service', zh: '本应用未能刷新某服务的实例列表'}
+    match: '^\[NA\] failed to update serviceName: .*$'
+    event: connection-lost
+    source: {class: 'HostReactor, ServiceInfoUpdateService', versions: 'all'}
+    samples:
+      - line: '[NA] failed to update serviceName: DEFAULT_GROUP@@order-svc'
   - id: client-naming.push
     says: {en: 'a UDP push was received (1.x)', zh: '收到 UDP 推送（1.x）'}
     level: INFO
-    match: '^received push data: .*$'
+    match: '^received push data: (?:.* from [^\s/]*+/(?<peer>[^\s"]++)|.*)$'
+    event: push-received
     source: {class: 'PushReceiver', versions: '<=2.1.2'}
     samples:
-      - line: 'received push data: {"ip":"10.1.1.5","port":8080,"clusterName":"DEFAULT","serviceName":"DEFAULT_GROUP@@order-svc"} from 10.0.0.2:8848'
+      - line: 'received push data: {"ip":"10.1.1.5","port":8080,"clusterName":"DEFAULT","serviceName":"DEFAULT_GROUP@@order-svc"} from /10.0.0.2'
+        fields: {peer: '10.0.0.2'}
   - id: client-naming.push-failed
     says: {en: 'a UDP push was received (1.x) (a warning or an error)', zh: '收到 UDP 推送（1.x）（告警或错误）'}
     level: ERROR

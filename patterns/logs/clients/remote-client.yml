@@ -109,28 +109,38 @@ patterns:
     says: {en: 'a gRPC connection to a server was made', zh: '与服务端的 gRPC 连接已建立'}
     level: INFO
     log: [nacos, client]
-    match: '^\[[^\]]*+\] ?[Ss]uccess to connect (?:to|a) server ? \[(?<peer>[^\]]*+)\](?: on start up)?, ?connectionId ?= ?(?:(?<madeAt>\d{13})_)?.*$'
+    match: '^\[(?<name>[^\]]*+)\] ?[Ss]uccess to connect (?:to|a) server ? \[(?<peer>[^\]]*+)\](?: on start up)?, ?connectionId ?= ?(?<client>(?<madeAt>\d{13})_\S*+)?.*$'
     event: connected
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Success to connect a server [10.0.0.2:8848], connectionId = 1695112233445_10.1.1.5_54321'
-        fields: {peer: '10.0.0.2:8848', madeAt: '1695112233445'}
+        fields: {name: '10.1.1.9:51234', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
       - line: '[10.1.1.9:51234] Success to connect to server [10.0.0.2:8848] on start up, connectionId = 1695112233445_10.1.1.5_54321'
-        fields: {peer: '10.0.0.2:8848', madeAt: '1695112233445'}
+        fields: {name: '10.1.1.9:51234', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
       - line: '[naming] Success to connect to server [10.0.0.2:8848] on start up,connectionId=1695112233445_10.1.1.5_54321'
-        fields: {peer: '10.0.0.2:8848', madeAt: '1695112233445'}
+        fields: {name: 'naming', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
       - line: '[naming] success to connect a server  [10.0.0.2:8848],connectionId=1695112233445_10.1.1.5_54321'
-        fields: {peer: '10.0.0.2:8848', madeAt: '1695112233445'}
+        fields: {name: 'naming', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
   - id: remote-client.connecting
-    says: {en: 'a server is tried, at start or after a lost connection', zh: '正在尝试连接服务端'}
+    says: {en: 'a server is tried at start', zh: '正在尝试连接服务端'}
     level: INFO
     log: [nacos, client]
-    match: '^\[[^\]]*+\] ?(?:Try to connect to server on start up, server: |Try to reconnect to a new server, server is |try to re connect to a new server ,server is ).*$'
+    match: '^\[[^\]]*+\] ?Try to connect to server on start up, server: .*$'
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Try to connect to server on start up, server: 10.0.0.2:8848'
+  - id: remote-client.reconnecting
+    says: {en: 'a server is tried after a lost connection', zh: '连接断开后正在尝试连接服务端'}
+    level: INFO
+    log: [nacos, client]
+    match: '^\[(?<name>[^\]]*+)\] ?(?:Try to reconnect to a new server, server is |try to re connect to a new server ,server is ).*$'
+    event: connection-lost
+    source: {class: 'RpcClient', versions: '>=2.0.0'}
+    samples:
       - line: '[10.1.1.9:51234] Try to reconnect to a new server, server is not appointed, will choose a random server.'
+        fields: {name: '10.1.1.9:51234'}
       - line: '[naming] try to re connect to a new server ,server is not appointed,will choose a random server.'
+        fields: {name: 'naming'}
   - id: remote-client.connect-failed
     says: {en: 'a server could not be connected', zh: '连接服务端失败'}
     log: [nacos, client]
@@ -188,12 +198,14 @@ patterns:
     says: {en: 'the server answered a health check after all', zh: '服务端健康检查成功'}
     level: INFO
     log: [nacos, client]
-    match: '^\[[^\]]*+\] ?Server check success, ?currentServer is.*$'
+    match: '^\[(?<name>[^\]]*+)\] ?Server check success, ?currentServer is.*$'
     event: connected
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Server check success, currentServer is 10.0.0.2:8848 '
+        fields: {name: '10.1.1.9:51234'}
       - line: '[naming] Server check success,currentServer is10.0.0.2:8848 '
+        fields: {name: 'naming'}
   - id: remote-client.abandoned
     says: {en: 'the old connection is given up for a new one', zh: '放弃旧连接，改用新连接'}
     level: INFO

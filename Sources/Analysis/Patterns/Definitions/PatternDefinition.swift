@@ -82,7 +82,11 @@ package struct PatternDefinition: Sendable {
     return declaredError ?? .unexplained(ErrorDefinition.BilingualText(en: english, zh: chinese))
   }
   /// Whether `effectiveError` is non-nil, without the cost of building it.
-  package var canReportError: Bool { declaredError != nil || !isHarmless && event == nil }
+  ///
+  /// Lines with an event are left to its rule, but no rule reports `connection-lost`.
+  package var canReportError: Bool {
+    declaredError != nil || !isHarmless && (event == nil || event == "connection-lost")
+  }
   /// Whether the pattern identifies the cause of an error, and is searched for in every line of an error record and its
   /// stack trace.
   package var isReason = false
