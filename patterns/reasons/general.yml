@@ -198,6 +198,7 @@ patterns:
     reason: '^.*(?:[Cc]onnect(?:ion)? timed out|[Rr]ead timed out|i/o timeout|ETIMEDOUT|context deadline exceeded|Timeout connecting to|Waited \d{1,9} milliseconds|DEADLINE_EXCEEDED|concurrent\.TimeoutException|连接超时|deadline exceeded after\W{0,8}$)'
     trouble:
       severity: info
+      group: timeout
       title: {en: 'no answer came in time', zh: '未及时得到响应'}
       cause: {en: 'The other end is paused or is overloaded, or a firewall drops the packets.', zh: '对端停顿或过载，或防火墙丢弃了数据包。'}
       remedy: {en: 'Test the address from this host: nc -vz HOST PORT. If it hangs, check the address and the firewall. If it answers, check the load and garbage collection on both sides.', zh: '在本机测试该地址：nc -vz HOST PORT。卡住则检查地址和防火墙；若能通，检查两端的负载和 GC。'}
@@ -322,6 +323,7 @@ patterns:
     reason: '^.*(?:caused: .{0,40}?errCode: ?500|nacos\.persistence\.exception\.NJdbcException)'
     trouble:
       severity: info
+      topics: [nacos]
       wraps: true
       title: {en: 'a Nacos server failed while it handled the request', zh: 'Nacos 服务端处理请求时出错'}
       cause: {en: 'The error is inside the server or its database, not in the network or the login.', zh: '错误发生在服务端或其数据库内部，与网络和登录无关。'}
@@ -352,6 +354,7 @@ patterns:
     reason: '^.*(?:server check fail, ?please check server|Server check fail, ?please check server(?! [^ ,]{0,200} ?, ?port \d{1,5} is available ?, ?error ?=)|Server check fail\W{0,8}$|Server check fail\W{3}.{0,40}9848|Server check fail, port 9848)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the client got no usable answer at the gRPC port of Nacos', zh: '客户端在 Nacos 的 gRPC 端口上没有得到有效响应'}
       cause: {en: 'That port (the main port plus 1000) is not open or not mapped, or something on the way drops or changes the packets.', zh: '该端口（主端口 +1000）未开放或未映射，或链路上的设备丢弃、改写了数据包。'}
@@ -438,6 +441,7 @@ patterns:
     reason: '^.*(?:获取命名空间失败|get the namespace failed|删除配置失败|[Cc]onfig(?:uration)? deletion failed|Failed to config batch deletion|(?:Import|Export) config to server failed|\] Configuration release failed|^(?:导入失败|克隆失败)$)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not finish an action on configurations or namespaces', zh: 'Nacos 未能完成对配置或命名空间的操作'}
       cause: {en: 'This message does not say why. Usually a permission is missing, or the database is down or has the tables of another version.', zh: '该提示没有说明原因。通常是缺少权限、数据库不可用，或表结构与当前版本不符。'}
@@ -462,6 +466,7 @@ patterns:
     reason: '^.*(?:invalid namespaceId|illegal namespace\b)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos does not accept the ID of a namespace', zh: 'Nacos 不接受该命名空间 ID'}
       cause: {en: 'It is too long, or has characters that are not allowed. Often the name was given in place of the ID.', zh: 'ID 过长或含有非法字符，常见于把名称当成了 ID。'}
@@ -476,6 +481,7 @@ patterns:
     reason: '^.*Required parameter ''port'' type int is require 0 ~ 65535'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'an instance has a port outside of 0 to 65535', zh: '实例的端口不在 0 到 65535 之间'}
       cause: {en: 'It is -1, because the application registers before its web server has a port.', zh: '-1：应用在 Web 服务器获得端口之前就发起了注册。'}
       remedy: {en: 'Register with the real port. In Spring Cloud set spring.cloud.nacos.discovery.port.', zh: '使用实际端口注册。Spring Cloud 中可设置 spring.cloud.nacos.discovery.port。'}
@@ -488,6 +494,7 @@ patterns:
     reason: '^.*(?:Exception: service not exist|Exception: instance not found|service Service\{.{1,400}\} is not exist)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos does not have the service or instance that a request names', zh: 'Nacos 中没有请求所指的服务或实例'}
       cause: {en: 'The namespace or group differs, or the instance has gone. Nacos removes an empty service after a while.', zh: '命名空间或分组不一致，或实例已下线。空服务过一段时间会被 Nacos 清理。'}
@@ -541,6 +548,7 @@ patterns:
     reason: '^.*"status": ?503, ?"error": ?"Service Unavailable"(?!.{0,300}"/nacos/)'
     trouble:
       severity: info
+      topics: [nacos]
       wraps: true
       title: {en: 'the gateway probably has no instance for that path', zh: '网关可能没有该路径对应的实例'}
       cause: {en: 'A gateway answers 503 when it finds no instance of the service of a route.', zh: '网关找不到路由所指服务的实例时返回 503。'}
@@ -556,6 +564,7 @@ patterns:
     reason: '^.*"status": ?(?:400|405|415),.{0,300}"path": ?"/nacos/v\d'
     trouble:
       severity: info
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos does not take the request in this form', zh: 'Nacos 不接受这种形式的请求'}
       cause: {en: 'The method, a parameter or the type of the body does not fit this API.', zh: '请求方法、参数或请求体类型与该接口不符。'}
@@ -620,6 +629,7 @@ patterns:
     reason: '^.*(?:NoSuchMethodException|InstantiationException|ServiceConfigurationError): com\.alibaba\.nacos\.'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'a class of Nacos cannot be created by its name', zh: '无法按名称创建 Nacos 的类'}
       cause: {en: 'Jars of two versions are mixed, or packing changed them: a native image, shading or obfuscation.', zh: '混用了两个版本的 jar，或打包（原生镜像、shade、混淆）改变了它们。'}
@@ -647,6 +657,8 @@ patterns:
     reason: '^.*(?:(?<!.)Client not connected\W{0,3}$|(?<!.)current status: ?STARTING|Client not connected\W{3}.{0,40}STARTING|client not connected\W{3}.{0,40}nacos|Fail to connect to server on start up\W{0,8}$|Fail to connect to server\W{3}.{0,40}try to connect|fail to connect server,after trying\W{0,8}$|Send request fail\W{0,8}$|Send request fail\W{3}.{0,40}retryTimes|Nacos server unavailable\W{0,8}$|(?<!.)The client is not connected\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: not-connected
       wraps: true
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}
       cause: {en: 'Clients from 2.0 on use gRPC at the main port plus 1000, and need a server of 2.0 or later.', zh: '2.0 起的客户端通过主端口 +1000 的 gRPC 端口连接，且要求服务端不低于 2.0。'}
@@ -670,6 +682,7 @@ patterns:
     reason: '^.*\bdb-load-error\W{0,3}$'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not set up its database connection', zh: 'Nacos 无法建立数据库连接'}
       cause: {en: 'A setting is missing, or the database refuses or does not answer.', zh: '缺少配置项，或数据库拒绝连接、没有响应。'}
@@ -767,6 +780,7 @@ patterns:
     reason: '^.*(?:parse data from Nacos error\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'a configuration from Nacos cannot be read or parsed', zh: '来自 Nacos 的配置无法读取或解析'}
       cause: {en: 'Its YAML is wrong, or it has Chinese characters and Java uses another character set.', zh: 'YAML 格式有误，或其中含有中文而 Java 使用了其他字符集。'}
@@ -779,6 +793,7 @@ patterns:
     reason: '^.*(?:nacos registry\W{3}.{0,40}register failed\W{0,8}$|register failed\.\.\.NacosRegistration\W{0,8}$|failed to send beat\W{0,8}$|\[CLIENT-BEAT\] failed\W{0,8}$|failed to update serviceName\W{0,8}$|create config service error\W{0,8}$|(?<!.)NacosRequestException\W{0,8}$|(?<!.)NacosServerResponseError\W{0,8}$|NacosException\(401\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'a request of the client to Nacos failed; the reason is cut off', zh: '客户端对 Nacos 的请求失败，原因被省略了'}
       cause: {en: 'Nacos does not run, the client has a wrong address, a port is closed, or the login is refused.', zh: 'Nacos 没有运行、客户端地址有误、端口不通，或登录被拒绝。'}
@@ -799,6 +814,7 @@ patterns:
     reason: '^.*(?:login http request failed\W{0,8}$|\[SecurityProxy\] login\W{3}.{0,40}failed\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the client could not log in to Nacos', zh: '客户端无法登录 Nacos'}
       cause: {en: 'The main port does not answer, or the server refuses the user.', zh: '主端口没有响应，或服务端拒绝了该用户。'}
@@ -812,6 +828,7 @@ patterns:
     reason: '^.*(?:\[NA\] failed to write cache\W{0,8}$|failed to read cache file\W{0,8}$)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'the client cannot use its local copy of the instances', zh: '客户端无法使用本地的实例缓存'}
       cause: {en: 'The directory is not writable, or a file in it is damaged.', zh: '目录不可写，或其中的文件已损坏。'}
@@ -825,6 +842,7 @@ patterns:
     reason: '^.*(?:No servers available for service\W{0,8}$|Load balancer does not contain an instance\W{0,8}$|Unable to find instance for\W{0,8}$|Load balancer does not have available server\W{0,8}$|no ips found for cluster\W{0,8}$|no matched ip found\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'no instance of the service was found', zh: '没有找到该服务的实例'}
       cause: {en: 'The provider is not registered, or it is in another namespace, group or cluster.', zh: '提供者没有注册，或位于其他命名空间、分组或集群。'}
@@ -884,6 +902,7 @@ patterns:
     reason: '^.*(?:UnsatisfiedLinkError\W{3}.{0,40}rocksdb\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot load its RocksDB library', zh: 'Nacos 无法加载 RocksDB 库'}
       cause: {en: 'The system lacks a library, or Java is built for another processor.', zh: '系统缺少依赖库，或 Java 与处理器架构不符。'}
@@ -897,6 +916,7 @@ patterns:
     reason: '^.*(?:RocksDBException\W{3}.{0,40}LOCK\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot lock its raft data', zh: 'Nacos 无法锁定 Raft 数据'}
       cause: {en: 'Another Nacos uses the same data directory.', zh: '另一个 Nacos 正在使用同一数据目录。'}
@@ -934,6 +954,7 @@ patterns:
     reason: '^.*(?:(?<!.)Start destroying Publisher\W{0,8}$|\[NotifyCenter\]\W{3}.{0,40}Destruction of the end\W{0,8}$|(?<!.)Start destroying common HttpClient\W{0,8}$)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'the program is ending, and its Nacos client closes with it', zh: '程序正在退出，Nacos 客户端随之关闭'}
       cause: {en: 'These lines are written at every stop; they are not the cause.', zh: '每次退出都会输出这些行，它们不是原因。'}
@@ -948,6 +969,7 @@ patterns:
     reason: '^.*(?:can''t register ephemeral instance\W{0,8}$|can''t register persistent instance\W{0,8}$|Current service\W{3}.{0,40}is persistent service\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'a service cannot have both ephemeral and persistent instances', zh: '同一服务不能同时有临时实例和持久化实例'}
       cause: {en: 'The service already exists with the other kind.', zh: '该服务已按另一种类型存在。'}
@@ -1021,6 +1043,7 @@ patterns:
     reason: '^.*(?:No such extension\W{3}.{0,40}nacos\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Dubbo lacks its module for Nacos', zh: 'Dubbo 缺少 Nacos 模块'}
       cause: {en: 'The module or nacos-client is not on the class path.', zh: '类路径中没有该模块或 nacos-client。'}

@@ -155,7 +155,8 @@ extension ReportBuilder {
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true, mayBeOver: finding.logged?.doubt != nil,
-      isOld: finding.logged?.isOld == true, lost: finding.logged?.lost)
+      isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
+      lost: finding.logged?.lost)
   }
 
   private func placeholders(

@@ -316,6 +316,8 @@ package struct Report: Sendable {
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
     package var isOld = false
+    /// True for a logged error about Nacos or an instance; not part of the JSON report.
+    package var isAboutNacos = false
     /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
     package var lost: String?
     /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.

@@ -65,7 +65,7 @@ extension ShortAnswerBuilder {
   func entry(ofApplications errors: [Report.Finding]) -> Entry {
     let alike = errors.sorted { $0.interval.to ?? 0 > $1.interval.to ?? 0 }
     let all = interval(of: alike)
-    let isAboutNacos = ["Nacos", "instance", "9848"].contains { alike[0].title.en.contains($0) }
+    let isAboutNacos = alike[0].isAboutNacos
     let isSevere = isAboutNacos || alike.contains { $0.severity == .critical }
     let isTask = sections.tasks.contains { $0.group == alike[0].kind }
     // Without a later start, only silence suggests that the error has ended.

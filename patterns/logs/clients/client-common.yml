@@ -53,6 +53,7 @@ patterns:
     match: '^(?:login failed: .*|login has error .*|login in err:.*|\[ ?NacosClientAuthServiceImpl\] login http request failed url: .*|\[26\] Unable to load credential file, appName:.*|\[27\] Unable to close credential file, appName:.*|\[1\] Credential file missing required property .*|\[SecurityProxy\] login http request failed url: .*|\[SecurityProxy\] set reLoginFlag failed\..*|\[SecurityProxy\] login failed, error:.*|Injector for type .* not found, will use default ram identity context\..*|can not get security credentials.*)$'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: '{node} cannot log in to Nacos', zh: '{node} 无法登录 Nacos'}
       cause: {en: 'The username or password is wrong, or no server answered. With authentication on, the client then cannot register or read instance lists.', zh: '用户名或密码错误，或没有服务端响应。开启鉴权时，它既不能注册也不能读取列表。'}
       remedy: {en: 'Try the same username and password in the console. If they work, check that this host reaches port 8848 of the server, and read the status or error in the line.', zh: '用同一账号密码登录控制台。若能登录，确认本机能访问服务端的 8848 端口，并查看该行中的状态码或错误。'}

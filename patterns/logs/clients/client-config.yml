@@ -43,6 +43,7 @@ patterns:
     match: '^\[NACOS (?:Connect|SocketTimeout|IO)?Exception http\w{3,6}\] currentServerAddr: ?https?://(?<ip>[\w.-]++):(?<port>\d++).*$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 10}
       unless: [reconnected]
       title: {en: '{node} does not reach Nacos at {ip}:{port}', zh: '{node} 无法访问 {ip}:{port} 的 Nacos'}

@@ -95,6 +95,7 @@ patterns:
     match: '^(?:failed to request .*|\[NA\] failed to request.*|failed to update server list.*|\[CLIENT-BEAT\] failed to send beat: .*|request .* failed\..*|\[NA\] req api:.* failed, server\(.*|request: .* failed, servers: .*|Failed to record metrics\. Method: .*|inject ak/sk failed\..*|\[NamingHttpClientManager\] An exception occurred when the HTTP client was closed : .*)$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 10}
       unless: [reconnected]
       title: {en: 'requests from {node} to Nacos fail', zh: '{node} 对 Nacos 的请求失败'}
@@ -173,6 +174,7 @@ patterns:
     match: '^(?:re subscribe service .* failed.*|redo register for service .*|Grpc connection disconnect.*|mark to redo completed.*|Grpc Connection is disconnect, skip current redo task.*)$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 6}
       unless: [reconnected]
       title: {en: '{node} has no connection to Nacos, so it cannot register', zh: '{node} 与 Nacos 没有连接：注册请求处于等待中'}

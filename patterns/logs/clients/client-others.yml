@@ -253,6 +253,7 @@ patterns:
     match: '^\[send-heartbeat\] ip:.*"code": ?20404.*$'
     trouble:
       severity: notice
+      topics: [nacos]
       after: {count: 3}
       title: {en: 'Nacos does not know the instance for which the Python client sends heartbeats', zh: 'Nacos 中没有 Python 客户端发送心跳的实例'}
       cause: {en: 'The instance has expired, or the heartbeat names it differently than the registration did.', zh: '实例已过期，或心跳中的参数与注册时不一致。'}

@@ -83,6 +83,7 @@ patterns:
     match: '^(?:nacos registry, |Failfast is false\. )(?<name>\S{1,200}+) register failed\.\.\..*$'
     trouble:
       severity: warning
+      topics: [nacos]
       about: name
       wraps: true
       title: {en: '{name} could not register at Nacos', zh: '{name} 未能注册到 Nacos'}
@@ -125,6 +126,7 @@ patterns:
     match: '^get data from Nacos error,dataId:.*$'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application cannot read its configuration from Nacos', zh: '应用无法从 Nacos 读取配置'}
       cause: {en: 'The request to Nacos failed. The application goes on without these settings, and often fails later for lack of one.', zh: '对 Nacos 的请求失败。应用在缺少这些配置的情况下继续运行，随后常因缺少某项配置而失败。'}
       remedy: {en: 'Read the exception below the line. With 403 check spring.cloud.nacos.config.username and .password; otherwise check server-addr, and that ports 8848 and 9848 answer.', zh: '查看该行下方的异常。若是 403，请检查 spring.cloud.nacos.config.username 和 .password；否则检查 server-addr，并确认 8848 和 9848 端口可达。'}
@@ -174,6 +176,7 @@ patterns:
     match: '^(?:Ignore the empty nacos configuration and get it based on dataId\[|\[Nacos Config\] config\[dataId=(?!(?:\d{1,3}(?:\.\d{1,3}){3}:\d{2,5}|[\w.-]{1,200}:8848),))(?<name>[^\],]{1,256}+)(?:\] & group\[.*|, group=[^\]]*+\] is empty)$'
     trouble:
       severity: notice
+      topics: [nacos]
       about: name
       title: {en: 'the application got no configuration {name} from Nacos', zh: '应用没有从 Nacos 获取到配置 {name}'}
       cause: {en: 'It does not exist where the application looks, or could not be read. With bootstrap.yml Spring Cloud tries several names, and it is normal that some are missing. One that spring.config.import names should exist.', zh: '应用查找的位置没有该配置，或读取失败。使用 bootstrap.yml 时 Spring Cloud 会尝试多个名称，部分不存在属于正常现象。spring.config.import 指定的配置则应当存在。'}
@@ -282,6 +285,7 @@ patterns:
     match: '^Application failed to start due to an exception$'
     trouble:
       severity: critical
+      group: start-failed
       wraps: true
       title: {en: '{node} did not start', zh: '{node} 启动失败'}
       cause: {en: 'Spring Boot gave up while it was starting.', zh: 'Spring Boot 在启动过程中失败退出。'}
@@ -327,6 +331,7 @@ patterns:
     match: '^receive empty server list, ?cluster: ?(?<name>\S{1,80})$'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos lists no Seata server in the cluster {name}', zh: 'Nacos 中集群 {name} 下没有 Seata 服务端'}
       cause: {en: 'The server stopped, or registered under other names.', zh: '服务端已停止，或注册时使用了其他名称。'}
       remedy: {en: 'Look for seata-server in the console. Its cluster has to be the value of service.vgroupMapping, and application, group and namespace in seata.registry.nacos the same on both sides.', zh: '在控制台查找 seata-server。其集群名须与 service.vgroupMapping 的值一致，两端 seata.registry.nacos 的 application、group 和 namespace 也须相同。'}

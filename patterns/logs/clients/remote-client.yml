@@ -35,6 +35,7 @@ patterns:
     event: port-unanswered
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 30}
       unless: [starting, reconnected]
       title: {en: '{node} gets no answer from Nacos on its own host ({ip}, port {port})', zh: '{node} 访问本机（{ip}，端口 {port}）上的 Nacos 没有得到响应'}
@@ -54,6 +55,7 @@ patterns:
     event: port-unanswered
     trouble:
       severity: warning
+      group: check-failed
       after: {count: 3, seconds: 30}
       about: ip
       unless: [starting, disturbed, reconnected]
@@ -78,6 +80,7 @@ patterns:
     event: port-unanswered
     trouble:
       severity: warning
+      group: check-failed
       after: {count: 3, seconds: 30}
       about: ip
       unless: [starting, disturbed, reconnected]
@@ -147,6 +150,7 @@ patterns:
     match: '^(?:\[[^\]]*+\] ?(?:[Ff]ail to connect server, ?after trying |Fail to connect to server on start up, error message ?= ?|Fail to connect to server!,error=)|Fail to connect server, error = ).*$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 10}
       unless: [starting, disturbed, reconnected]
       follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,

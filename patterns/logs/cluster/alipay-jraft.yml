@@ -107,6 +107,7 @@ patterns:
     event: raft-rpc-failed
     trouble:
       severity: warning
+      topics: [peer]
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -127,6 +128,8 @@ patterns:
     match: '^Heartbeat to peer (?<peer>\S+) failure, try to send a probe request, groupId=.*\.$'
     trouble:
       severity: warning
+      topics: [peer]
+      group: connect-failed
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -176,6 +179,8 @@ patterns:
     match: '^Node <[^/>]+/[^>]+> (?:PreVote|RequestVote) to (?<peer>\S+) error: .*$'
     trouble:
       severity: warning
+      topics: [peer]
+      group: connect-failed
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -198,6 +203,8 @@ patterns:
     match: '^Node <[^/>]+/[^>]+> channel init failed, address=(?<peer>\S+)\.$'
     trouble:
       severity: warning
+      topics: [peer]
+      group: connect-failed
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -268,6 +275,8 @@ patterns:
     match: '^(?:Fail to connect (?:peer )?(?=\S+(?:, remoting exception: | to get leader for group ))|Fail to init sending channel to |Fail to start replicator to peer=|Fail to add a replicator, peer=)(?<peer>[\w.-]++:\d++).*$'
     trouble:
       severity: warning
+      topics: [peer]
+      group: connect-failed
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]

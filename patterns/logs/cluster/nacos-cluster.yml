@@ -8,6 +8,7 @@ patterns:
     event: member-report-failed
     trouble:
       severity: warning
+      topics: [peer]
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -48,6 +49,7 @@ patterns:
     event: member-unhealthy
     trouble:
       severity: warning
+      group: peer-unhealthy
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]

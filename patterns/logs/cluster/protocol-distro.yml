@@ -75,6 +75,7 @@ patterns:
     event: distro-sync-failed
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
       title: {en: '{node} cannot send changes of instances to other nodes', zh: '{node} 无法向其他节点同步实例变更'}
@@ -167,6 +168,7 @@ patterns:
     event: snapshot-loaded
     trouble:
       severity: critical
+      topics: [nacos, peer]
       after: {count: 2, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -183,6 +185,7 @@ patterns:
     match: '^data storage \S+ has not finished initial step, do not send verify data$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 60}
       unless: [starting, disturbed, filled]
       title: {en: '{node} still has no copy of the registered instances', zh: '{node} 仍未加载已注册实例'}

@@ -34,6 +34,7 @@ patterns:
     event: distro-sync-cancelled
     trouble:
       severity: warning
+      group: sync-cancelled
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -53,6 +54,7 @@ patterns:
     event: distro-verify-cancelled
     trouble:
       severity: warning
+      group: sync-cancelled
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -121,6 +123,7 @@ patterns:
     event: checksum-repair
     trouble:
       severity: notice
+      topics: [nacos]
       about: name
       unless: [starting, disturbed]
       title: {en: '{node} removed its instance list of {name}, because the checksums of {peer} lack it', zh: '{peer} 的校验和中没有 {name}，{node} 因此删除了该实例列表'}
@@ -189,6 +192,7 @@ patterns:
     match: '^\[NACOS-DISTRO\] [Ee]rror while (?:handling notifying task|(?:notifying|execute) listener of key: \S+)$'
     trouble:
       severity: warning
+      group: notify-failed
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
       title: {en: '{node} could not apply data that it received', zh: '{node} 未能应用收到的数据'}
@@ -206,6 +210,7 @@ patterns:
     match: '^failed to req API: ?https?://(?<peer>[^/\s,]++)[^,\s]*+(?:, code: -?\d+, msg: .*)?$'
     trouble:
       severity: warning
+      topics: [peer]
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]

@@ -125,6 +125,7 @@ patterns:
     match: '^\[UPDATE-DOMAIN\] Exception while (?:taking item from LinkedBlockingDeque\.|update service: \S.*)$'
     trouble:
       severity: warning
+      group: notify-failed
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
       title: {en: '{node} could not apply data that it received', zh: '{node} 未能应用收到的数据'}

@@ -151,6 +151,7 @@ patterns:
     event: auto-delete-failed
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting]
       title: {en: '{node} could not remove an instance whose heartbeats stopped: it is still in the list', zh: '{node} 未能删除心跳已停止的实例：仍在列表中'}
       cause: {en: 'The heartbeats stopped. To remove the instance, the node sends a request to itself. That request failed; the node tries again every 5 s.', zh: '其心跳已停止。节点删除实例时会向自己发送请求，而该请求失败；每 5 秒重试。'}
@@ -226,6 +227,7 @@ patterns:
     event: forward-failed
     trouble:
       severity: notice
+      topics: [peer]
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -326,6 +328,7 @@ patterns:
     match: '^protect threshold reached, return all ips, service: (?<service>.*)$'
     trouble:
       severity: notice
+      topics: [nacos]
       after: {count: 3, seconds: 30}
       about: service
       unless: [starting, disturbed]
@@ -490,6 +493,7 @@ patterns:
     match: '^\[DOMAIN-UPDATER\] Exception while update service: \S+ from (?<peer>[^,]+), error: .*$'
     trouble:
       severity: warning
+      topics: [nacos, peer]
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
@@ -514,6 +518,7 @@ patterns:
     match: '^Exception while processing client beat time out\.$'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: '{node} could not check whether instances are alive', zh: '{node} 未能检查实例是否存活'}
       cause: {en: 'Instances whose heartbeats stopped may stay in the lists of this node.', zh: '心跳已停止的实例可能仍留在该节点的列表中。'}
@@ -639,6 +644,7 @@ patterns:
     match: '^(?:\[NACOS-DISTRO\] )?distro mapper failed, return localhost: .*$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
       title: {en: '{node} cannot determine which node is responsible for an instance and chooses itself', zh: '{node} 无法判断实例由哪个节点负责，只好自己处理'}
@@ -714,6 +720,7 @@ patterns:
     match: '^(?:tcp|http|mysql) check started before last one finished, service: (?<name>.+)$'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 10, seconds: 60}
       about: name
       unless: [starting, disturbed]
@@ -923,6 +930,7 @@ patterns:
     event: self-unlisted
     trouble:
       severity: critical
+      topics: [peer]
       title: {en: '{node} is not in its own member list: it now calls itself {peer}', zh: '{node} 不在自己的成员列表中：它现在的地址是 {peer}'}
       cause: {en: 'The machine got another address while Nacos ran, or the address that it announces is not in cluster.conf: it belongs to another network card, or the entry is written differently.', zh: 'Nacos 运行期间机器地址变了，或它通告的地址不在 cluster.conf 中：该地址属于另一块网卡，或写法不同。'}
       remedy: {en: 'A single server only needs a restart; a fixed address in nacos.inetutils.ip-address keeps this from happening again. In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '单机模式重启即可；用 nacos.inetutils.ip-address 固定地址可避免再次发生。集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}

@@ -80,6 +80,7 @@ patterns:
     match: '^(?:Startup errors :.*|Application run failed|Exception encountered during context initialization.*|Nacos failed to start, please see \S+ for more details\.)$'
     trouble:
       severity: critical
+      group: start-failed
       wraps: true
       title: {en: '{node} did not start', zh: '{node} 启动失败'}
       cause: {en: 'The server process exited while it was starting.', zh: '服务进程在启动过程中自行退出。'}

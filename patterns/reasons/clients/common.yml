@@ -40,6 +40,7 @@ patterns:
     reason: '^.*(?:curl: \(1\) Received HTTP/0\.9|malformed HTTP response \"\\x00\\x00|BadStatusLine: \S{0,3}\\x00\\x00)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'an HTTP request went to the gRPC port of Nacos', zh: 'HTTP 请求发到了 Nacos 的 gRPC 端口'}
       cause: {en: 'The port answers, so the network is fine. But 9848 and 9849 do not speak HTTP as a browser does.', zh: '端口有响应，说明网络正常；但 9848 和 9849 不使用普通 HTTP。'}
       remedy: {en: 'For web pages and the HTTP API use port 8848. In the settings of a client write 8848, too: it finds 9848 by itself.', zh: '网页和 HTTP 接口使用 8848 端口。客户端配置也填 8848，它会自动使用 9848。'}
@@ -69,6 +70,7 @@ patterns:
     reason: '^.*curl: \(7\) Failed (?:to )?connect to \S{1,100}(?: port |:)8848\b.{0,40}(?:Connection refused|拒绝连接|Could(?:n.t| not) connect)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'curl finds no Nacos on port 8848', zh: 'curl 连不上 8848 端口的 Nacos'}
       cause: {en: 'Nacos is still starting, or ended after its start: startup.sh says "nacos is starting" even then.', zh: 'Nacos 仍在启动，或启动后已退出：即使如此，startup.sh 也会输出 nacos is starting。'}
       remedy: {en: 'Read the end of logs/start.out (3.x: startup.log; Docker: docker logs). A single server needs "-m standalone" or MODE=standalone. If it has started, check the port with ss -ltnp, the firewall, and in Docker -p 8848:8848. In a container localhost is the container itself.', zh: '查看 logs/start.out 的末尾（3.x：startup.log；Docker：docker logs）。单机须加 -m standalone 或 MODE=standalone。若已启动，用 ss -ltnp 确认端口，并检查防火墙和 Docker 的 -p 8848:8848。容器中的 localhost 是容器自身。'}
@@ -100,6 +102,7 @@ patterns:
     reason: '^.*server does not support the reflection API'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'Nacos cannot be asked with grpcurl, but its gRPC port answers', zh: 'Nacos 不支持 grpcurl 查询，但其 gRPC 端口正常'}
       cause: {en: 'The tool wants a list of methods that Nacos does not give. The port is reachable.', zh: '该工具需要 Nacos 不提供的方法列表，说明端口已连通。'}
       remedy: {en: 'The port that was asked is open. If a client still fails, check that it uses the main port (8848) in its address, and read its own error.', zh: '所测端口是通的。若客户端仍然失败，确认其地址写的是主端口（8848），并查看客户端自身的报错。'}
@@ -147,6 +150,7 @@ patterns:
     reason: '^.*(?:request return error code|Request Error, code is|Server Error Status:|error code \[:) ?(?<status>410|501)\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos answers {status}: it does not offer the API that this client uses', zh: 'Nacos 返回 {status}：不再提供该客户端使用的接口'}
       cause: {en: 'Nacos 3.2 has dropped the HTTP API v1. nacos-sdk-go 1.x, "import nacos" of Python and the nacos package of Node.js need it. In 3.0 and 3.1 parts of it are switched off.', zh: 'Nacos 3.2 移除了 HTTP v1 接口，而 nacos-sdk-go 1.x、Python 的 import nacos 和 Node.js 的 nacos 包依赖它。3.0 和 3.1 关闭了其中一部分。'}
       remedy: {en: 'Change to a client that speaks gRPC: github.com/nacos-group/nacos-sdk-go/v2, in Python "from v2.nacos import ...". If there is none for your language, stay with a server before 3.2.', zh: '改用 gRPC 客户端：github.com/nacos-group/nacos-sdk-go/v2，Python 使用 from v2.nacos import ...。若所用语言没有，请使用 3.2 以前的服务端。'}
@@ -167,6 +171,7 @@ patterns:
     reason: '^.*(?:both server ?list +and +endpoint are empty|server configs not found in properties|\[client\.SetServerConfig\] configs\[\d{1,3}\] is invalid|server address & endpoint must not both none|server_addresses is invalid|options\.endpoint (?:or options\.serverAddr )?is required)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the client was not given the address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'The setting is empty, or the program reads it from a variable that is not set.', zh: '该配置为空，或程序从未设置的环境变量中读取它。'}
       remedy: {en: 'Go: IpAddr and Port in ServerConfigs. Python: server_address("HOST:8848"). Node.js: serverAddr: "HOST:8848".', zh: 'Go：ServerConfigs 中的 IpAddr 和 Port。Python：server_address("HOST:8848")。Node.js：serverAddr: "HOST:8848"。'}
@@ -248,6 +253,7 @@ patterns:
     reason: '^.*(?:(?:Name or service not known|No such host is known\.?|不知道这样的主机。?) \(|Could not resolve host: |Failed to resolve ''(?=[\w.-]{1,200}'' \(\[Errno)|DNS resolution failed for )(?<name>[\w.-]{1,200})'
     trouble:
       severity: warning
+      group: host-unknown
       title: {en: 'the name {name} cannot be resolved', zh: '无法解析主机名 {name}'}
       cause: {en: 'It is mistyped, or is valid only inside another network: names of Docker containers and Kubernetes services are not known outside.', zh: '名称写错，或只在其他网络内有效：Docker 容器名和 Kubernetes 服务名在外部无法解析。'}
       remedy: {en: 'Try it where the program runs, inside its container: getent hosts {name}', zh: '在程序所在的主机或容器内测试：getent hosts {name}'}
@@ -286,6 +292,7 @@ patterns:
     reason: '^.*(?:connect ECONNREFUSED |dial tcp (?=\S{3,80}: connect(?:ex)?: (?:connection refused|No connection could be made))|ipv4:(?=\S{3,60}: .{0,80}refused)|(?:Connection refused|actively refused it\.|积极拒绝，无法连接。) \()(?<peer>[\w.:\[\]-]{3,80}):9848\b'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: '{peer} refuses connections to port 9848, which clients need beside 8848', zh: '{peer} 拒绝了 9848 端口的连接，客户端除 8848 外还需要它'}
       cause: {en: 'Nacos is not running, a container publishes only 8848, a load balancer does not forward 9848, or the server is 1.x and has no such port. In a container 127.0.0.1 is the container itself.', zh: '可能是 Nacos 未运行、容器只映射了 8848、负载均衡未转发 9848，或服务端是没有该端口的 1.x。容器内的 127.0.0.1 指容器自身。'}
@@ -343,6 +350,7 @@ patterns:
     reason: '^.*(?:connect ECONNREFUSED |dial tcp (?=\S{3,80}: connect(?:ex)?: (?:connection refused|No connection could be made))|ipv4:(?=\S{3,60}: .{0,80}refused)|(?:Connection refused|actively refused it\.|积极拒绝，无法连接。) \()(?<peer>[\w.:\[\]-]{3,80}:\d{1,5})\b'
     trouble:
       severity: warning
+      topics: [peer]
       unless: [reconnected]
       title: {en: 'nothing listens at {peer}', zh: '{peer} 没有监听'}
       cause: {en: 'The host was reached, but the server does not run, has another port, or its container does not publish that port.', zh: '主机可达，但服务未运行、端口不同，或容器没有映射该端口。'}
@@ -451,6 +459,7 @@ patterns:
     reason: '^.*(?:failed to connect to all addresses|Error starting gRPC call\.|tonic grpc transport error|failed to connect (?:nacos )?server\b)(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the client could not set up its gRPC connection to Nacos', zh: '客户端未能与 Nacos 建立 gRPC 连接'}
       cause: {en: 'Port 9848 is not open from here, a proxy is in the way, or the server is 1.x. The server may also have answered in a way that this client cannot read. The web pages on 8848 may still work.', zh: '9848 端口从本机不可达、中间有代理，或服务端是 1.x；也可能是服务端有响应，但客户端无法解析。此时 8848 的页面可能仍能打开。'}
@@ -540,6 +549,7 @@ patterns:
     reason: '^.*(?:request return error code|Request Error, code is|Server Error Status:|error code \[:) ?(?<status>[345]\d\d)\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a request of the client with status {status}', zh: 'Nacos 以状态码 {status} 拒绝了客户端的请求'}
       cause: {en: '400: a name, address or port is empty or not allowed. 404: the configuration does not exist, the context path is wrong, or Nacos 3.2 and later lacks an old API. 500: the server failed.', zh: '400 表示名称、地址或端口为空或不合法；404 表示配置不存在、上下文路径错误，或 3.2 及以后版本已没有旧接口；500 表示服务端内部出错。'}
       remedy: {en: 'Send the same request with curl to see what the server says; the Go client logs it in nacos-sdk.log after "result:<". To change an instance, give the group, cluster and "ephemeral" that it was registered with; without heartbeats it is gone after 30 s. For 500 look into logs/nacos.log of the server.', zh: '用 curl 发送同样的请求以查看服务端的回答；Go 客户端会把它记录在 nacos-sdk.log 的 "result:<" 之后。修改实例时，分组、集群和 ephemeral 须与注册时一致；没有心跳的实例 30 秒后即被删除。若是 500，请查看服务端的 logs/nacos.log。'}
@@ -558,6 +568,7 @@ patterns:
     reason: '^.*\bErrorResponse(?:'' to type| cannot be cast to)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos answered with an error, and the client could not read it', zh: 'Nacos 返回了错误，而客户端无法解析'}
       cause: {en: 'The client expected a normal answer. The server refused the request, often for a missing login, a lost connection or a request that its version does not know.', zh: '客户端预期的是正常响应，而服务端拒绝了请求，常因未登录、连接已断开，或该版本不支持此请求。'}
@@ -571,6 +582,8 @@ patterns:
     reason: '^.*(?:Error \[-401\]: client not connected\W{0,3}$|\bclient not connected, ?status:|\b[Cc]lient not connect\W{1,4}current status|\bclient not connected, ?current status: ?starting)'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: not-connected
       wraps: true
       unless: [starting, disturbed, reconnected]
       title: {en: 'the client has no connection to a Nacos server', zh: '客户端没有连上 Nacos 服务端'}

@@ -212,6 +212,7 @@ patterns:
     reason: '^.*\"id\":\"go\.micro\.client\".{0,100}?\"detail\":\"(?:service (?<name>[\w.-]{1,150}): not found|none available)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'go-micro finds no instance of the service that it calls', zh: 'go-micro 找不到所调用服务的实例'}
       cause: {en: 'It looks in another registry than the one in which the service registered: without an option go-micro uses mdns. Or name, group or namespace differ.', zh: '双方使用的注册中心不同（不设置时 go-micro 使用 mdns），或服务名、分组、命名空间不一致。'}
       remedy: {en: 'Give both programs the same registry: micro.Registry(nacos.NewRegistry(...)), and compare the name with the console.', zh: '双方使用相同的注册中心：micro.Registry(nacos.NewRegistry(...))，并与控制台核对服务名。'}
@@ -241,6 +242,7 @@ patterns:
     reason: '^.*nacos-sdk-go/common/constant\"\.\w{4,20}\) as .{0,60}?nacos-sdk-go/v2/common/constant'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Go program mixes versions 1 and 2 of the Nacos client', zh: 'Go 程序混用了 Nacos 客户端 1.x 和 2.x'}
       cause: {en: 'Some imports have "/v2" after nacos-sdk-go and others do not. To Go these are different packages.', zh: '部分 import 的 nacos-sdk-go 后有 /v2，部分没有，Go 会视为不同的包。'}
       remedy: {en: 'Write /v2 in all of them: github.com/nacos-group/nacos-sdk-go/v2/common/constant, .../v2/clients and .../v2/vo. Then go mod tidy.', zh: '全部加上 /v2：github.com/nacos-group/nacos-sdk-go/v2/common/constant、.../v2/clients 和 .../v2/vo，然后执行 go mod tidy。'}

@@ -17,6 +17,7 @@ patterns:
     reason: '^.*(?:Method not found: |TypeLoadException: ).{1,120}\bNacos\.\w'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a package does not fit the version of the .NET client of Nacos', zh: '某个组件与 Nacos .NET 客户端的版本不匹配'}
       cause: {en: 'It was built for another version of nacos-sdk-csharp than the one that is installed.', zh: '该组件是按另一个版本的 nacos-sdk-csharp 编译的，与当前安装的版本不同。'}
       remedy: {en: 'Run "dotnet list package --include-transitive" and look for Nacos. Give all packages nacos-sdk-csharp* one version, and update the package whose name is below "at"; Ocelot.Provider.Nacos fits 1.1.0 and later.', zh: '执行 dotnet list package --include-transitive 查找 Nacos 相关的包。所有 nacos-sdk-csharp* 包使用同一版本，并升级堆栈中出现的组件；Ocelot.Provider.Nacos 需要 1.1.0 及以后版本。'}
@@ -30,6 +31,7 @@ patterns:
     reason: '^.*\bat Nacos\.Microsoft\.Extensions\.Configuration\.DefaultJsonConfigurationStringParser\.'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the .NET client could not read a configuration from Nacos as JSON', zh: '.NET 客户端无法将 Nacos 中的配置解析为 JSON'}
       cause: {en: 'The .NET client reads JSON unless a parser for YAML or INI is set. A missing quote is enough, and so is an empty configuration.', zh: '.NET 客户端默认按 JSON 解析，除非设置了 YAML 或 INI 解析器。缺少一个引号或内容为空都会失败。'}
       remedy: {en: 'Choose the format JSON in the console, correct what it marks and publish. For YAML add the package nacos-sdk-csharp.YamlParser. "Optional": true for that listener lets the program start without it.', zh: '在控制台把格式选为 JSON，改正标出的错误后发布。使用 YAML 时添加 nacos-sdk-csharp.YamlParser 包。为该监听项设置 "Optional": true 可在缺少配置时启动。'}
@@ -54,6 +56,7 @@ patterns:
     reason: '^.*register instance error, count = \d'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the .NET application could not register in Nacos or leave it', zh: '.NET 应用注册或注销 Nacos 实例失败'}
       cause: {en: 'It tries three times. The exception below the line has the reason: often port 9848 does not answer or the login is refused.', zh: '会重试三次，下面的异常是具体原因：常见为 9848 端口无响应或登录被拒绝。'}
@@ -68,6 +71,7 @@ patterns:
     reason: '^.*Invalid ip address from (?<name>ASPNETCORE_URLS|--urls)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the .NET application cannot take its own address for Nacos from {name}', zh: '.NET 应用无法从 {name} 中得到要注册的地址'}
       cause: {en: 'It has a host name, and Nacos wants an IP address.', zh: '其中是主机名，而 Nacos 需要 IP 地址。'}
       remedy: {en: 'Write http://*:8080 there, or set "Ip" and "Port" in the section "nacos" of appsettings.json.', zh: '写成 http://*:8080，或在 appsettings.json 的 nacos 节中设置 Ip 和 Port。'}
@@ -96,6 +100,7 @@ patterns:
     reason: '^.*Can''t get INacosConfigService instance from DI Container'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the .NET application reads its configuration before the Nacos client exists', zh: '.NET 应用在创建 Nacos 客户端之前读取配置'}
       cause: {en: 'The client for configurations was not added to the services.', zh: '没有把配置客户端加入服务。'}
       remedy: {en: 'Call services.AddNacosV2Config(Configuration) first, or use builder.Host.UseNacosConfig(section: "NacosConfig"), which makes its own client.', zh: '先调用 services.AddNacosV2Config(Configuration)，或改用会自行创建客户端的 builder.Host.UseNacosConfig(section: "NacosConfig")。'}
@@ -240,6 +245,7 @@ patterns:
     reason: '^.*(?:Unable to find Service Discovery Provider|UnableToFindServiceDiscoveryProviderError|Unable to start Ocelot because either a Routes? .{0,80}service discovery)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the gateway Ocelot does not know Nacos', zh: 'Ocelot 网关没有 Nacos 服务发现组件'}
       cause: {en: 'The package for Nacos or its line in Program.cs is missing.', zh: '缺少 Nacos 对应的包，或没有在 Program.cs 中启用。'}
       remedy: {en: 'Run: dotnet add package Ocelot.Provider.Nacos, write services.AddOcelot().AddNacosDiscovery(), and set "Type": "Nacos" in ServiceDiscoveryProvider of ocelot.json.', zh: '执行 dotnet add package Ocelot.Provider.Nacos，代码中写 services.AddOcelot().AddNacosDiscovery()，并在 ocelot.json 的 ServiceDiscoveryProvider 中设置 "Type": "Nacos"。'}
@@ -253,6 +259,7 @@ patterns:
     reason: '^.*(?:ServicesAreEmptyError|ServicesAreNullError|There were no services in \w{4,40})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the gateway Ocelot finds no instance of the service in Nacos', zh: 'Ocelot 网关在 Nacos 中找不到服务实例'}
       cause: {en: 'ServiceName in ocelot.json differs from the name in Nacos, the group or namespace differs, or no instance is healthy.', zh: 'ocelot.json 中的 ServiceName 与 Nacos 不一致、分组或命名空间不同，或没有健康实例。'}
       remedy: {en: 'Compare ServiceName with the console, and GroupName and Namespace (its id) in the section "nacos" of appsettings.json.', zh: '与控制台核对 ServiceName，以及 appsettings.json 的 nacos 节中的 GroupName 和 Namespace（填 ID）。'}
@@ -332,6 +339,7 @@ patterns:
     reason: '^.*[Cc]lient not connected, ?current status: ?\d'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
         reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
@@ -366,6 +374,8 @@ patterns:
     reason: '^.*Nacos\.V2\.Exceptions\.NacosException.{0,40}Client not connected'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: not-connected
       unless: [starting, disturbed, reconnected]
       follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
         reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,

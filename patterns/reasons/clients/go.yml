@@ -97,6 +97,7 @@ patterns:
     reason: '^.*null instance\. serviceName: (?<name>[^\s,]{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the discovery of Hertz finds no instance of {name} in Nacos', zh: 'Hertz 在 Nacos 中找不到 {name} 的实例'}
       cause: {en: 'The service is registered in another namespace, group or cluster, is not healthy, or the client was not given a namespace at all.', zh: '该服务注册在别的命名空间、分组或集群中，实例不健康，或客户端没有设置命名空间。'}
       remedy: {en: 'Look it up in the console. Give ClientConfig of server and client the same NamespaceId, and the same group and cluster by nacos.WithResolverGroup and nacos.WithResolverCluster.', zh: '在控制台查看该服务。服务端和客户端的 ClientConfig 使用相同的 NamespaceId，并用 nacos.WithResolverGroup 和 nacos.WithResolverCluster 设置相同的分组和集群。'}
@@ -156,6 +157,7 @@ patterns:
     reason: '^.*\[client\.GetConfig\] config not found, dataId: (?<name>[^,]{1,200}, group: [^,]{0,200}, namespaceId: [\w-]{0,128})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has no configuration {name}', zh: 'Nacos 中没有配置 {name}'}
       cause: {en: 'The server answered, and has nothing under these three names.', zh: '服务端已响应，但这三项名称下没有配置。'}
       remedy: {en: 'Compare all three with the console, and publish it if it is missing. Use the id of the namespace, not its name; an extension such as .yaml is part of the dataId.', zh: '请与控制台逐项核对，若不存在则发布该配置。命名空间要用 id 而不是名称；.yaml 等扩展名是 dataId 的一部分。'}
@@ -220,6 +222,7 @@ patterns:
     reason: '^.*(?:retry ?3 ?times request failed[!,]?(?:err=)?:? *$|retry\W{3}.{0,40}request failed!)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the Go client got no usable answer from Nacos in three attempts', zh: 'Go 客户端三次请求 Nacos 均失败'}
       cause: {en: 'This line does not say why. Usually the address is wrong, a port is closed, or the login is missing.', zh: '该行没有说明原因。通常是地址有误、端口不通或缺少账号。'}
@@ -235,6 +238,7 @@ patterns:
     reason: '^.*Failed to (?:read the nacos data source when initialization|listen to the nacos data source), err: (?!.{0,600}(?:refused|timeout|not connected))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Sentinel in a Go program could not read its rules from Nacos', zh: 'Go 程序中的 Sentinel 无法从 Nacos 读取规则'}
       cause: {en: 'There is no configuration with that dataId and group in the namespace, or the login may not read it.', zh: '命名空间中没有对应 dataId 和 group 的配置，或用户没有读取权限。'}
@@ -252,6 +256,7 @@ patterns:
     reason: '^.*interface conversion: rpc_response\.IResponse is \*rpc_response\.ErrorResponse'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a bug in an old nacos-sdk-go ends the program when Nacos answers with an error', zh: '旧版 nacos-sdk-go 的缺陷：Nacos 返回错误时程序直接退出'}
       cause: {en: 'The server refused a request, often for a missing login or a wrong namespace, and this version of the client cannot read such an answer.', zh: '服务端拒绝了请求（常见为未登录或命名空间错误），而该版本的客户端无法解析错误响应。'}
       remedy: {en: 'Run: go get github.com/nacos-group/nacos-sdk-go/v2@latest. Then the real error is returned. Check Username, Password and NamespaceId in ClientConfig.', zh: '执行 go get github.com/nacos-group/nacos-sdk-go/v2@latest，升级后会返回真正的错误。再检查 ClientConfig 中的 NamespaceId、Username 和 Password。'}
@@ -319,6 +324,7 @@ patterns:
     reason: '^.*(?<name>\S{1,200}) is using failover content!'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: '{name} comes from a file on the host of the program, not from Nacos', zh: '{name} 来自程序所在主机的文件，而不是 Nacos'}
       cause: {en: 'In the cache directory there is a file that ends in "_failover". It has priority over the server until it is removed, so changes in the console have no effect.', zh: '缓存目录中存在以 _failover 结尾的文件，它优先于服务端，因此控制台中的修改不会生效。'}
       remedy: {en: 'Find and delete it, then start the program again: find / -name "*_failover" 2>/dev/null', zh: '找到并删除它，然后重启程序：find / -name "*_failover" 2>/dev/null'}
@@ -357,6 +363,7 @@ patterns:
     reason: '^.*module declares its path as: github\.com/nacos-group/nacos-sdk-go/v2'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Go program imports version 2 of the Nacos client without "/v2"', zh: 'Go 程序导入 2.x 客户端时路径缺少 /v2'}
       cause: {en: 'Since 2.0 the path of the module ends in /v2.', zh: '从 2.0 起模块路径以 /v2 结尾。'}
       remedy: {en: 'Run: go get github.com/nacos-group/nacos-sdk-go/v2@latest, and add /v2 after nacos-sdk-go in all imports.', zh: '执行 go get github.com/nacos-group/nacos-sdk-go/v2@latest，并在所有 import 的 nacos-sdk-go 后加上 /v2。'}
@@ -438,6 +445,7 @@ patterns:
     reason: '^.*(?:Wrong nacos URL|failed parsing address error: )'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'go-zero cannot read the address of Nacos or its own listening address', zh: 'go-zero 无法解析 Nacos 地址或自身的监听地址'}
       cause: {en: 'The target does not start with nacos://, or ListenOn in the settings has no port.', zh: 'Target 不是 nacos:// 形式，或配置中的 ListenOn 没有端口。'}
       remedy: {en: 'Write Target: nacos://USER:***@HOST:8848/SERVICE?namespaceid=ID&timeout=5000s and ListenOn: 0.0.0.0:8080. Special characters in the password are written as %XX.', zh: 'Target 写作 nacos://用户:***@HOST:8848/服务名?namespaceid=ID&timeout=5000s，ListenOn 写作 0.0.0.0:8080。密码中的特殊字符要写成 %XX。'}
@@ -453,6 +461,7 @@ patterns:
     reason: '^.*kratos/nacos: ServiceInstance\.Name can not be empty'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Kratos application has no name, so it cannot register in Nacos', zh: 'Kratos 应用没有名称，无法注册到 Nacos'}
       cause: {en: 'kratos.Name is not set. In the template of Kratos the name comes from the build: -ldflags "-X main.Name=...".', zh: '没有设置 kratos.Name。Kratos 模板的名称在编译时由 -ldflags "-X main.Name=..." 传入。'}
       remedy: {en: 'Set it in the code: kratos.Name("orders"), or build with go build -ldflags "-X main.Name=orders" ./...', zh: '在代码中设置 kratos.Name("orders")，或用 go build -ldflags "-X main.Name=orders" ./... 编译。'}
@@ -464,6 +473,7 @@ patterns:
     reason: '^.*discovery create watcher overtime'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Kratos got no answer from Nacos about a service in time', zh: 'Kratos 没有在规定时间内从 Nacos 得到服务信息'}
       cause: {en: 'The subscription hangs: Nacos is not reached, the login is refused, the service has no instance, or this nacos-sdk-go does not fit the registry of Kratos.', zh: '订阅卡住：连不上 Nacos、登录被拒、服务没有实例，或 nacos-sdk-go 的版本与 Kratos 的注册插件不配套。'}
       remedy: {en: 'Read nacos-sdk.log in the LogDir of the client. Test nc -vz HOST 8848, and 9848 for SDK v2. Check that the service is in the console. If all is well, use the nacos-sdk-go that go.mod of the Kratos registry names; 1.0.9 has worked where 1.1.4 hung.', zh: '查看客户端 LogDir 中的 nacos-sdk.log。执行 nc -vz HOST 8848（SDK v2 还需 9848），并确认控制台中有该服务。若都正常，改用 Kratos 注册插件 go.mod 中指定的 nacos-sdk-go 版本；曾有 1.1.4 卡住而 1.0.9 正常的情况。'}
@@ -475,6 +485,7 @@ patterns:
     reason: '^.*no instance remains for (?<name>[\w.@:/-]{1,150})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Kitex finds no healthy instance of {name} in Nacos', zh: 'Kitex 在 Nacos 中找不到 {name} 的健康实例'}
       cause: {en: 'The service is registered under another name, group, cluster or namespace, or all its instances are unhealthy or offline. Without options Kitex looks in DEFAULT_GROUP and the cluster DEFAULT.', zh: '服务注册在其他名称、分组、集群或命名空间下，或实例都不健康、已下线。Kitex 默认查找 DEFAULT_GROUP 和 DEFAULT 集群。'}
       remedy: {en: 'Look up {name} in the console. Give registry and resolver the same group and cluster (WithGroup, WithCluster) and clients of the same NamespaceId.', zh: '在控制台查找 {name}。注册端与调用端使用相同的分组和集群（WithGroup、WithCluster），以及相同 NamespaceId 的客户端。'}
@@ -581,6 +592,7 @@ patterns:
     reason: '^.*[Gg]rpc connection disconnect, mark to redo'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'the client lost its connection to Nacos and will register again', zh: '客户端与 Nacos 断开连接，将重新注册'}
       cause: {en: 'That is normal when a server restarts, though it may be written as an error.', zh: '服务端重启时属正常，虽然可能以 ERROR 级别输出。'}
       remedy: {en: 'If "connected" or "redo" with success follows, the client has recovered. If it then still misses instances or changes, restart it and upgrade its SDK. If nothing follows, try nc -vz HOST 9848 (main port + 1000) from the host of the program.', zh: '若随后出现 connected 或 redo 成功，说明客户端已恢复。若此后仍收不到实例或变更，请重启客户端并升级其 SDK。若没有后续日志，在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。'}
@@ -627,6 +639,7 @@ patterns:
     reason: '^.*(?:do not have useful host, ignore it, name|instance list is empty, .{0,100}service name): ?(?:[^@\s]{1,128}@@)?(?<name>[^\s,]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       about: name
       unless: [filled]
       follows: [client-others.go-registers-unused]
@@ -696,6 +709,7 @@ patterns:
     reason: '^.*make sure rpc service \\{0,3}\"(?<name>[^\"\\]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'go-zero finds no running instance of {name}', zh: 'go-zero 找不到服务 {name} 的可用实例'}
       cause: {en: 'Nothing is registered under this name, group and namespace, or the address that is there cannot be reached from here.', zh: '该名称、分组和命名空间下没有实例，或注册的地址从本机无法访问。'}
       remedy: {en: 'Compare with the console. Target is nacos://HOST:8848/SERVICE?namespaceid=ID, and the program has to import github.com/zeromicro/zero-contrib/zrpc/registry/nacos.', zh: '与控制台核对。Target 写作 nacos://HOST:8848/SERVICE?namespaceid=ID，程序需要导入 github.com/zeromicro/zero-contrib/zrpc/registry/nacos。'}
@@ -711,6 +725,7 @@ patterns:
     reason: '^.*(?:produced zero addresses|[Zz]ero endpoint found, ?refused to write)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a Go program finds no instance of the service that it calls', zh: 'Go 程序找不到所调用服务的实例'}
       cause: {en: 'The service has another name in Nacos, or group or namespace differ. Kratos adds the kind of the port to the name: "orders" becomes "orders.grpc" and "orders.http".', zh: 'Nacos 中的服务名不同，或分组、命名空间不一致。Kratos 会在名称后加上协议：orders 注册为 orders.grpc 和 orders.http。'}
       remedy: {en: 'Look up the name in the console and ask for exactly that one, with Kratos e.g. discovery:///orders.grpc', zh: '在控制台查看实际名称并照此填写，Kratos 例如 discovery:///orders.grpc'}
@@ -725,6 +740,7 @@ patterns:
     reason: '^.*(?:instance list is empty(?:!|$)|subscribe failed,hosts is empty)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Go client finds no instance of the service', zh: 'Go 客户端没有找到服务的实例'}
       cause: {en: 'Nothing is registered under this name in this group, cluster and namespace. For "healthy instance list": the instances there are unhealthy, disabled or have weight 0.', zh: '该分组、集群和命名空间下没有此服务。若提示 healthy instance list，则实例不健康、已下线或权重为 0。'}
       remedy: {en: 'Look for the service in the console. If it is missing, unhealthy or offline, check its provider. If it is healthy, give the client the same GroupName and Clusters, and the namespace by its id.', zh: '在控制台查找该服务。若不存在、不健康或已下线，检查提供方；若健康，确认客户端的 GroupName、Clusters 与之一致，且命名空间使用的是 ID。'}
@@ -770,6 +786,7 @@ patterns:
     reason: '^.*server check request failed.{0,40}?code = DeadlineExceeded'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the client gets no answer at the gRPC port of Nacos', zh: '客户端在 Nacos 的 gRPC 端口上得不到响应'}
       cause: {en: 'It adds 1000 to the port that it was given, and nothing answered there while it connected.', zh: '客户端会在配置的端口上加 1000，而建立连接时该端口没有响应。'}
@@ -783,6 +800,7 @@ patterns:
     reason: '^.*(?:(?:read config from both server and cache fail|read encryptedDataKey from server and cache fail|get config from remote nacos server fail)(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))|get config from server error\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the Go program got no configuration from Nacos and has no copy of it', zh: 'Go 程序没有从 Nacos 读到配置，本地也没有缓存'}
       cause: {en: 'The program cannot reach port 9848, or its login is refused. A missing cache file is not the cause.', zh: '无法连接 9848 端口，或登录被拒绝。缓存文件不存在并不是原因。'}
@@ -923,6 +941,8 @@ patterns:
     reason: '^.*\bclient not connected, ?current status: ?STARTING'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: not-connected
       unless: [starting, disturbed, reconnected]
       follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
         reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,

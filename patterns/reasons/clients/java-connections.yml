@@ -20,6 +20,7 @@ patterns:
     reason: '^.*(?:NoClassDefFoundError|ClassNotFoundException): ?org[./]apache[./]http[./](?:impl[./])?nio[./]'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos client lacks the library httpasyncclient', zh: 'nacos-client 缺少 httpasyncclient 依赖'}
       cause: {en: 'The client brings it along, but an exclusion in the pom or a private repository without it left it out.', zh: 'nacos-client 会自动引入它，但被 pom 中的 exclusion 排除，或私有仓库中缺失。'}
       remedy: {en: 'Add org.apache.httpcomponents:httpasyncclient:4.1.5 to the pom. Then "mvn dependency:tree -Dincludes=org.apache.httpcomponents" has to list httpcore-nio too.', zh: '在 pom 中添加 org.apache.httpcomponents:httpasyncclient:4.1.5，并用 mvn dependency:tree -Dincludes=org.apache.httpcomponents 确认同时存在 httpcore-nio。'}
@@ -88,6 +89,7 @@ patterns:
     reason: '^.*(?:Waited \d{1,9} milliseconds .{0,80}but future completed as timeout expired|Waited \d{1,9} milliseconds .{0,80}for com\.alibaba\.nacos\.shaded\.io\.grpc\.stub\.ClientCalls\$GrpcFuture|Waited \d{1,9} milliseconds\W{0,8}$|Waited \d{1,9} milliseconds\W{3}.{0,40}GrpcFuture)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected, application]
       title: {en: 'the client got no answer in time from the gRPC port of Nacos', zh: '客户端未能按时收到 Nacos gRPC 端口的响应'}
       cause: {en: 'A firewall or cloud rule blocks port 9848 (the main port plus 1000). Other causes: a proxy does not forward gRPC, the client is short of CPU while it starts, DNS is slow, or the server is busy.', zh: '防火墙或安全组拦截了 9848 端口（主端口 +1000）；也可能是代理不转发 gRPC、客户端启动时 CPU 不足、DNS 解析慢，或服务端繁忙。'}
@@ -161,6 +163,7 @@ patterns:
     reason: '^.*Fail to connect to server!,? ?error'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the client could not connect to the gRPC port of Nacos', zh: '客户端无法连接 Nacos 的 gRPC 端口'}
       cause: {en: 'The gRPC port (the main port plus 1000, by default 9848) is not open from here. The text after "error" has the reason.', zh: '该端口（主端口加 1000，默认 9848）从本机不可达。“error” 后的内容是原因。'}
@@ -211,6 +214,7 @@ patterns:
     reason: '^.*java\.net\.http\.Http(?:Connect)?TimeoutException'
     trouble:
       severity: warning
+      group: timeout
       title: {en: 'no answer came in time', zh: '请求超时'}
       cause: {en: 'The other side is slow or not reachable.', zh: '对端响应过慢或不可达。'}
       remedy: {en: 'Try the address by hand from that host: curl -m 5 -i URL. Then look at the load of the other side.', zh: '在该主机执行 curl -m 5 -i URL 测试，再检查对端负载。'}
@@ -223,6 +227,7 @@ patterns:
     reason: '^.*(?:Invalid host or port: \[[0-9a-fA-F]{1,4} \d|MalformedURLException: For input string: \":[0-9a-fA-F:]{3,40})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'this version of Nacos cuts an IPv6 address at its first colon', zh: '该版本的 Nacos 在第一个冒号处截断了 IPv6 地址'}
       cause: {en: 'Clients and servers before 2.1.2 do not understand such addresses.', zh: '2.1.2 以前的客户端和服务端不能正确处理 IPv6 地址。'}
       remedy: {en: 'Update both to 2.1.2 or later, and write addresses with brackets: [2001:db8::2]:8848. Or use a host name or IPv4. Set nacos.inetutils.ip-address on each server, with brackets too.', zh: '双方升级到 2.1.2 及以后版本，并用方括号书写地址：[2001:db8::2]:8848；或改用主机名、IPv4。服务端的 nacos.inetutils.ip-address 也要带方括号。'}
@@ -296,6 +301,7 @@ patterns:
     reason: '^.*InterceptorChannel cannot be cast to (?:class )?\S{0,60}ManagedChannel'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'an agent in the process breaks the connections of Nacos', zh: '进程中的探针破坏了 Nacos 的连接'}
       cause: {en: 'The gRPC plugin of the SkyWalking agent replaces an object that Nacos 2.0.0 to 2.1.0 needs unchanged. As a result, all connections fail, both between servers and from clients.', zh: 'SkyWalking 探针的 gRPC 插件替换了 Nacos 2.0.0 到 2.1.0 需要的对象，因此服务端之间和客户端都无法建立连接。'}
       remedy: {en: 'Update Nacos or nacos-client to 2.1.1 or later. Until then move apm-grpc-1.x-plugin-*.jar out of the plugins/ directory of the agent and restart.', zh: '把 Nacos 或 nacos-client 升级到 2.1.1 及以后版本。临时办法：把探针 plugins/ 目录中的 apm-grpc-1.x-plugin-*.jar 移走后重启。'}
@@ -341,6 +347,7 @@ patterns:
     reason: '^.*(?:[Aa]sync (?:remove |fuzzy )?listen config change error|Execute {1,2}(?:listen|fuzzy watch) config change error|\[rpc listen\] exception|longPolling error|\[check-update\] get changed dataId exception)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed, reconnected]
       title: {en: 'the client could not ask Nacos for changed configurations', zh: '客户端未能向 Nacos 查询配置变更'}
@@ -362,6 +369,7 @@ patterns:
     reason: '^.*(?:\[NACOS SocketTimeoutException http(?:Get|Post|Delete)\]|SocketTimeoutException\W{3}.{0,40}nacos\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed, reconnected]
       title: {en: 'Nacos did not answer an HTTP request of the client in time', zh: 'Nacos 未及时响应客户端的 HTTP 请求'}
@@ -379,6 +387,7 @@ patterns:
     reason: '^.*\[NACOS (?:Connect|SocketTimeout)?Exception(?: http(?:Get|Post|Delete))?\] currentServerAddr'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed, reconnected]
       title: {en: 'an HTTP request of the client to Nacos failed', zh: '客户端发往 Nacos 的 HTTP 请求失败'}
@@ -449,6 +458,7 @@ patterns:
     reason: '^.*Do not support persistent instances to perform batch'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'persistent instances cannot be registered or removed in a batch', zh: '永久实例不支持批量注册或注销'}
       cause: {en: 'Batches exist only for ephemeral instances, which use gRPC.', zh: '只有通过 gRPC 注册的临时实例支持批量操作。'}
       remedy: {en: 'Call registerInstance or deregisterInstance for each instance, or set ephemeral to true.', zh: '对每个实例分别调用 registerInstance 或 deregisterInstance，或把 ephemeral 设为 true。'}
@@ -473,6 +483,8 @@ patterns:
     reason: '^.*[Cc]lient not connected(?:, ?current status:? ?(?!UNHEALTHY|SHUTDOWN)[A-Z]{1,20}|， ?current status.{1,4}STARTING|, ?current[ a-z:]{0,9}$|(?<=Exception: Client not connected|ErrMsg:Client not connected)$)'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: not-connected
       unless: [starting, disturbed, reconnected]
       follows: [remote-client.own-host, remote-client.check-failed, remote-client.check-failed-name, reasons-java.grpc-closing,
         reasons-java.grpc-network-closed, reasons-java.grpc-own-host, reasons-java.grpc-port, reasons-others.refused-grpc,
@@ -500,6 +512,7 @@ patterns:
     reason: '^.*(?:current status: ?UNHEALTHY|not connected\W{3}.{0,40}UNHEALTHY|Server healthy check fail\W{3}.{0,40}currentConnection|Request stream error, switch server\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed, reconnected]
       title: {en: 'the client had lost its connection to Nacos', zh: '客户端与 Nacos 的连接已断'}
       cause: {en: 'Nacos was stopped or restarted, the server or the application was paused, or something between them cut the connection. The connection had worked before.', zh: '该连接此前是正常的。可能是 Nacos 停止或重启、服务端或应用停顿，或中间设备断开了连接。'}

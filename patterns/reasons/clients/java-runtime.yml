@@ -6,6 +6,7 @@ patterns:
     reason: '^.*(?:NoClassDefFoundError|ClassNotFoundException): ?com[./]alibaba[./]nacos[./]shaded[./](?!io[./]grpc[./]census|io\.grpc\.override\.|io\.perfmark\.impl\.|io\.grpc\.\w{1,9}\.\w{0,40}ChannelProvider)(?<name>[\w./$]{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a class inside the Nacos client cannot be loaded', zh: '无法加载 nacos-client 内部的类'}
       cause: {en: 'At the start: a library, such as Dubbo 3, needs nacos-client 2.x, and the application has another version. Later: the jar was replaced on the disk, or a job in Flink or Tomcat ended without shutting the client down.', zh: '启动时出现：某个库（如 Dubbo 3）需要 nacos-client 2.x，而应用中是其他版本。运行中出现：磁盘上的 jar 被替换，或 Flink、Tomcat 中的任务结束时未关闭客户端。'}
       remedy: {en: 'If the start fails, run "mvn dependency:tree -Dincludes=com.alibaba.nacos" and set nacos-client to the version that the calling library needs, 2.x or later. If it ran well before, restart the application, and next time stop it before you copy a new jar over the old one. In Flink call shutDown() of ConfigService and NamingService in close().', zh: '若启动失败，执行 "mvn dependency:tree -Dincludes=com.alibaba.nacos"，把 nacos-client 设为调用方所需的版本（2.x 或更高）。若此前运行正常，重启应用，以后先停止应用再覆盖 jar。在 Flink 中请在 close() 里调用 ConfigService 和 NamingService 的 shutDown()。'}
@@ -27,6 +28,7 @@ patterns:
     reason: '^.*(?:NoClassDefFoundError|ClassNotFoundException): ?com[./]alibaba[./]nacos[./]api[./](?:exception[./]NacosException|NacosFactory|PropertyKeyConst)\b'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos client is not in the application', zh: '应用中没有 nacos-client'}
       cause: {en: 'Seata, Dubbo and Sentinel do not include the client. Every version of the client has this class, so the whole library is missing.', zh: 'Seata、Dubbo 和 Sentinel 不会自动引入它。所有版本都有这个类，因此是整个依赖缺失。'}
       remedy: {en: 'Add com.alibaba.nacos:nacos-client in the major version of your server. If you do not use Nacos, change the type in seata.config, seata.registry or dubbo.registry.address.', zh: '添加 com.alibaba.nacos:nacos-client，主版本与服务端一致。若不使用 Nacos，修改 seata.config、seata.registry 的 type 或 dubbo.registry.address。'}
@@ -42,6 +44,7 @@ patterns:
     reason: '^\"com\.alibaba\.nacos\.(?:client|naming)\.[\w.]{1,100}\" #\d{1,9} .{0,40}prio='
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a thread of a Nacos client waits for work', zh: 'Nacos 客户端的线程在等待任务'}
       cause: {en: 'Each client has a few such threads. Dozens of one name mean that the program makes a new client again and again.', zh: '每个客户端都有几个这样的线程。同名线程达到数十个，说明程序在反复创建客户端。'}
       remedy: {en: 'Count them: jstack PID | grep -c security.updater. If there are more than two, create NacosFactory''s services once and keep them, or call shutDown() on old ones.', zh: '统计数量：jstack PID | grep -c security.updater。若多于两个，请只创建一次 NacosFactory 的服务对象并复用，或对旧对象调用 shutDown()。'}
@@ -134,6 +137,7 @@ patterns:
     reason: '^.*Unknown payload type: ?(?<name>\w{1,100})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Nacos client does not find its own class {name}', zh: 'Nacos 客户端找不到自身的类 {name}'}
       cause: {en: 'It looks for its classes with the class loader of the thread that starts it. In CompletableFuture.runAsync (from Java 9 on) and in Java agents that is the wrong one.', zh: '客户端用启动它的线程的类加载器查找消息类。在 CompletableFuture.runAsync（Java 9 起）或 Java agent 中，该类加载器不正确。'}
       remedy: {en: 'Create the ConfigService or NamingService in the main thread, before other threads use it.', zh: '在主线程中先创建 ConfigService 或 NamingService，再交给其他线程使用。'}
@@ -179,6 +183,7 @@ patterns:
     reason: '^.*Cannot read field "(?!sharePublisher)\w{1,40}" because "com\.alibaba\.nacos\.common\.notify\.NotifyCenter\.INSTANCE" is null'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'a part of Nacos was used after it had been shut down', zh: 'Nacos 的某个组件在关闭后仍被使用'}
       cause: {en: 'The process was already ending. This error follows from that and is not why it ends.', zh: '进程当时已在退出。该错误是退出的结果，不是原因。'}
@@ -192,6 +197,7 @@ patterns:
     reason: '^.*IllegalStateException: Could not initialize Logback Nacos logging from'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos client cannot set up its own log files, which stops the start', zh: 'Nacos 客户端初始化自身日志失败，导致应用无法启动'}
       cause: {en: 'Its adapter for Logback does not fit the Logback of the application. nacos-client 2.4.0 and 2.4.1 are affected most often.', zh: '其 Logback 适配器与应用的 Logback 版本不兼容，nacos-client 2.4.0 和 2.4.1 最常见。'}
       remedy: {en: 'Start the application with -Dnacos.logging.default.config.enabled=false: the client then writes into the log of the application. nacos-client 2.4.2 has a newer adapter.', zh: '启动时加上 -Dnacos.logging.default.config.enabled=false，客户端日志将写入应用日志。nacos-client 2.4.2 已更新适配器。'}
@@ -205,6 +211,7 @@ patterns:
     reason: '^.*Load Logback Configuration of Nacos fail, message: Could not initialize Logback'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the Nacos client does not write log files of its own', zh: 'Nacos 客户端没有单独的日志文件'}
       cause: {en: 'nacos-client 2.2 has no adapter for Logback 1.3 and later, which Spring Boot 3 brings.', zh: 'nacos-client 2.2 没有适配 Spring Boot 3 自带的 Logback 1.3 以上版本。'}
       remedy: {en: 'It does no harm: the client writes into the log of the application. -Dnacos.logging.default.config.enabled=false silences it.', zh: '可以忽略，客户端日志会写入应用日志。加上 -Dnacos.logging.default.config.enabled=false 后不再提示。'}
@@ -217,6 +224,8 @@ patterns:
     reason: '^.*Could not initialize (?:Logback|Log4J2) Nacos logging'
     trouble:
       severity: notice
+      topics: [nacos]
+      group: own-log
       title: {en: 'the Nacos client cannot set up its own log files', zh: 'Nacos 客户端初始化自身日志失败'}
       cause: {en: 'Its adapter does not fit the log library of the application, e.g. nacos-client 2.2 with the Logback of Spring Boot 3.', zh: '其适配器与应用的日志框架版本不兼容，如 nacos-client 2.2 搭配 Spring Boot 3 的 Logback。'}
       remedy: {en: 'If the application starts, it does no harm to registration or configurations. To remove the error, start with -Dnacos.logging.default.config.enabled=false, or use a newer nacos-client.', zh: '若应用能正常启动，则不影响服务注册和配置读取。启动时加上 -Dnacos.logging.default.config.enabled=false 或升级 nacos-client 即可消除。'}
@@ -229,6 +238,7 @@ patterns:
     reason: '^.*(?:The use of package scanning to locate|No Root logger was configured)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Log4j2 warns about a logging configuration, probably that of the Nacos client', zh: 'Log4j2 对某个日志配置发出警告，很可能是 Nacos 客户端自带的配置'}
       cause: {en: 'The Nacos client loads its own nacos-log4j2.xml, which uses "packages" and has no root logger. Newer versions of Log4j2 warn about both. Your own log4j2.xml can cause the same warnings.', zh: 'Nacos 客户端会加载自带的 nacos-log4j2.xml，其中使用了 packages 且没有 root logger，较新的 Log4j2 会对此告警。应用自己的 log4j2.xml 也可能引起同样的警告。'}
       remedy: {en: 'Start the application with -Dnacos.logging.default.config.enabled=false, or update nacos-client. If the warnings stay, remove "packages" from your own log4j2.xml and give it a Root logger.', zh: '启动时加上 -Dnacos.logging.default.config.enabled=false，或升级 nacos-client。若警告仍在，删除自己 log4j2.xml 中的 packages，并配置 Root logger。'}
@@ -243,6 +253,7 @@ patterns:
     reason: '^.*(?:''File'' option has the same value .{1,300}?nacos|_LOG_FILE\] - Collisions detected|Appender named \[(?:CONFIG|NAMING|REMOTE)_LOG_FILE\] could not be found|option has the same value\W{0,8}$|Load Logback Configuration of Nacos fail\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the log files of the Nacos client are set up twice', zh: 'Nacos 客户端的日志文件被重复配置'}
       cause: {en: 'The Nacos client sets up its logs a second time, for example beside Dubbo or with a logback-spring.xml. Logback reports an error. Spring Boot may stop because of it; otherwise only log lines are lost.', zh: 'Nacos 客户端重复初始化了日志，例如同时使用 Dubbo 或 logback-spring.xml。Logback 会报错，Spring Boot 可能因此启动失败；否则只是丢失部分日志。'}
       remedy: {en: 'If the application starts, this is harmless. To get rid of the error, start it with -Dnacos.logging.default.config.enabled=false. The client then writes to the log of the application.', zh: '应用能正常启动则可以忽略。要消除该报错，启动时加上 -Dnacos.logging.default.config.enabled=false，客户端日志会写入应用日志。'}
@@ -318,6 +329,7 @@ patterns:
     reason: '^.*(?:service not found: ?|failed to update serviceName: ?)(?:[\w-]{1,60}@@)?(?<name>(?:\d{1,3}\.){3}\d{1,3}|localhost)\b'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a program looks in Nacos for a service called {name}, which is an address', zh: '程序把地址 {name} 当作服务名在 Nacos 中查找'}
       cause: {en: 'Sleuth treats the host in spring.zipkin.base-url as a service name.', zh: 'Sleuth 把 spring.zipkin.base-url 中的主机当成了服务名。'}
       remedy: {en: 'Set spring.zipkin.discovery-client-enabled=false in the application.', zh: '在应用中设置 spring.zipkin.discovery-client-enabled=false。'}
@@ -365,6 +377,7 @@ patterns:
     reason: '^.*java\.io\.IOException: file not exist$'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a file is missing; in the Nacos client it is the copy of a service list', zh: '某个文件不存在；在 Nacos 客户端中是服务列表的本地副本'}
       cause: {en: 'The file was deleted after it was created and before it was written. This also happens when several programs share one home directory. Service discovery still works: the copy is used only when no server answers.', zh: '缓存文件在创建后被删除或清理，多个程序共用一个用户目录时也会这样。服务发现不受影响，该缓存仅在服务端不可用时使用。'}
       remedy: {en: 'If the frames below are in the Nacos client: give each program its own cache that nothing cleans up: -DJM.SNAPSHOT.PATH=/var/lib/APP (the default is nacos/ in the home directory), writable for its user.', zh: '若下方堆栈位于 Nacos 客户端：为每个程序指定独立且不会被清理的缓存目录：-DJM.SNAPSHOT.PATH=/var/lib/APP（默认为用户目录下的 nacos/），并确保有写权限。'}
@@ -377,6 +390,7 @@ patterns:
     reason: '^.*\bsave snapshot error'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the Nacos client cannot save its copy of a configuration', zh: 'Nacos 客户端无法保存配置快照'}
       cause: {en: 'The client is not allowed to write to nacos/config in the home directory of its user, the disk is full, or the path is too long for the system. The client keeps working. It needs the copy only when no server answers.', zh: '客户端无权写入用户目录下的 nacos/config、磁盘已满，或路径过长。功能不受影响，只是服务端不可用时没有快照可用。'}
       remedy: {en: 'Start the program with -DJM.SNAPSHOT.PATH=DIR, a short path that its user may write to.', zh: '启动时加上 -DJM.SNAPSHOT.PATH=DIR，指定一个较短且可写的目录。'}
@@ -453,6 +467,8 @@ patterns:
     reason: '^.*Load (?:Logback|Log4j2) Configuration of Nacos fail, message: (?!Could not initialize Logback)'
     trouble:
       severity: notice
+      topics: [nacos]
+      group: own-log
       wraps: true
       title: {en: 'the Nacos client cannot set up its own log files', zh: 'Nacos 客户端无法初始化自己的日志文件'}
       cause: {en: 'This client does not fit the logging library of the application. Clients before 2.4.0 do not support Logback 1.3 and later, which Spring Boot 3 brings. Only logging is affected.', zh: '该客户端与应用的日志库不匹配。2.4.0 之前的客户端不支持 Spring Boot 3 自带的 Logback 1.3 及以上版本。只影响日志。'}

@@ -6,6 +6,7 @@ patterns:
     reason: '^.*The IPv4 address\("(?<name>[\w.-]{0,100}?[A-Za-z][\w.-]{0,100}+)"\) is incorrect'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos 1.4.1 refuses {name} because DNS did not answer', zh: 'Nacos 1.4.1 因 DNS 未响应而拒绝 {name}'}
       cause: {en: 'This version treats a host name as invalid when it cannot be resolved for a moment. An application then stays unregistered.', zh: '该版本在域名暂时无法解析时，会把它当成错误的 IP。此后应用可能一直没有重新注册。'}
       remedy: {en: 'Restart the application, and use nacos-client 1.4.2 or later.', zh: '重启应用，并升级到 nacos-client 1.4.2 或更高版本。'}
@@ -22,6 +23,8 @@ patterns:
     reason: '^.*(?:No spring\.config\.import|spring\.config\.import property is missing\W{0,8}$|missing a nacos entry)'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: import-missing
       title: {en: 'the application does not say that its configuration comes from Nacos', zh: '应用没有声明从 Nacos 导入配置'}
       cause: {en: 'Since Spring Boot 2.4 bootstrap.yml is not read any more, unless a starter enables it again.', zh: '从 Spring Boot 2.4 起默认不再读取 bootstrap.yml。'}
       remedy: {en: 'Add to application.yml: spring.config.import: "nacos:DATAID" (optional:nacos:DATAID also starts if the configuration is missing). Or add the dependency spring-cloud-starter-bootstrap and keep bootstrap.yml. If the application keeps no configuration in Nacos, set spring.cloud.nacos.config.import-check.enabled=false.', zh: '在 application.yml 中加入 spring.config.import: "nacos:DATAID"（用 optional:nacos:DATAID 时没有该配置也能启动）；或加入依赖 spring-cloud-starter-bootstrap 并保留 bootstrap.yml。若应用不从 Nacos 读取配置，设置 spring.cloud.nacos.config.import-check.enabled=false。'}
@@ -39,6 +42,7 @@ patterns:
     reason: '^.*currentServerAddr: ?(?:http://)?(?:localhost|127\.0\.0\.1):(?<port>\d{1,5})'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the application looks for its configurations on its own host, port {port}, and finds no Nacos', zh: '应用在本机 {port} 端口查找配置中心，但没有找到 Nacos'}
       cause: {en: 'localhost:8848 is the default if no address is set. The discovery address does not apply to configurations. In a container localhost is the container itself.', zh: '未配置地址时默认为 localhost:8848；discovery 的地址对配置中心无效。容器中的 localhost 指容器自身。'}
@@ -56,6 +60,7 @@ patterns:
     reason: '^.*[?&]\w{1,20}=(?<name>\$\{[^}&\s]{1,100}\})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'an application sent Nacos the literal text {name}: the variable was never filled in', zh: '应用把 {name} 原样传给了 Nacos：变量没有被替换'}
       cause: {en: 'The application registered in a namespace or under a name that the console does not show, and the server cannot remove the instance.', zh: '它注册的内容位于控制台不显示的命名空间或名称下，服务端也无法将其移除。'}
       remedy: {en: 'Set the variable for that application and start it again. Then restart the node that logs this, which drops the old instance.', zh: '为该应用设置该变量并重新启动，然后重启记录此行的节点以清除旧实例。'}
@@ -70,6 +75,7 @@ patterns:
     reason: '^.*Config data resource ''.{1,100}serverAddr='''','
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application asks for a configuration before it knows the address of Nacos', zh: '应用在获知 Nacos 地址之前就读取配置'}
       cause: {en: 'serverAddr is empty in this line. spring.config.import runs early: settings in a profile file, such as bootstrap-test.properties, come too late for it.', zh: '该行中 serverAddr 为空。spring.config.import 执行较早，写在 profile 文件（如 bootstrap-test.properties）中的设置来不及生效。'}
       remedy: {en: 'Set spring.cloud.nacos.server-addr, the namespace and the login in the same file as spring.config.import, or in the environment.', zh: '把 spring.cloud.nacos.server-addr、命名空间和登录信息写在 spring.config.import 所在的文件中，或通过环境变量设置。'}
@@ -82,6 +88,7 @@ patterns:
     reason: '^.*IllegalArgumentException: illegal dataId'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the address of Nacos or an import from it contains a slash', zh: 'Nacos 地址或导入项中含有斜杠'}
       cause: {en: 'Spring Cloud Alibaba joins server-addr and the entry of spring.config.import into one URL, and takes its whole path as the dataId. That path has more than one part.', zh: 'Spring Cloud Alibaba 把 server-addr 和 spring.config.import 的导入项拼成一个 URL，并把整个路径当作 dataId，而该路径不止一段。'}
       remedy: {en: 'Write spring.cloud.nacos.config.server-addr (or spring.cloud.nacos.server-addr) as HOST:8848, without /nacos or a slash at the end. Write each import as nacos:orders.yaml?group=GROUP, without an address, namespace or folder before the dataId.', zh: '把 spring.cloud.nacos.config.server-addr（或 spring.cloud.nacos.server-addr）写成 HOST:8848，不要带 /nacos 或结尾的斜杠。每个导入项写成 nacos:orders.yaml?group=GROUP，dataId 前不要加地址、命名空间或目录。'}
@@ -94,6 +101,7 @@ patterns:
     reason: '^.*(?:dataId must be specified|\] must give a dataId)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'an import from Nacos has no usable dataId', zh: '从 Nacos 导入的配置没有可用的 dataId'}
       cause: {en: 'Nothing follows "nacos:", or a placeholder there has no value.', zh: 'nacos: 后面没有内容，或其中的占位符没有值。'}
       remedy: {en: 'Write each entry of spring.config.import as nacos:orders.yaml?group=GROUP, with no space after the colon; "optional:nacos:" needs a dataId, too. Check the variable SPRING_CONFIG_IMPORT as well. Each entry of shared-configs and extension-configs needs data-id.', zh: 'spring.config.import 的每一项写成 nacos:orders.yaml?group=GROUP，冒号后不要有空格；optional:nacos: 后面同样需要 dataId。也请检查环境变量 SPRING_CONFIG_IMPORT。shared-configs 和 extension-configs 的每一项都需要 data-id。'}
@@ -107,6 +115,7 @@ patterns:
     reason: '^.*(?:ConfigDataResourceNotFoundException|Config data resource ''.{1,1500}'' .{0,100}does not exist|location ''nacos:[^'']{1,300}'' (?:does not exist|cannot be found)|ConfigDataLocationNotFoundException(?!.{1,60}''(?:/|file:))|Config data resource\W{3}.{0,40}does not exist|NacosConfigDataResource\W{3}.{0,40}does not exist)'
     trouble:
       severity: critical
+      topics: [nacos]
       follows: [reasons-client.characters, reasons-client.yaml-wrong]
       title: {en: 'a configuration that the application needs is not in Nacos, or cannot be read', zh: '应用所需的配置在 Nacos 中不存在或无法读取'}
       cause: {en: 'Its dataId, group or namespace in spring.config.import differs from the console. A dataId includes its extension (.yaml, .properties); a namespace is given by its id, not by its name.', zh: '控制台中的 dataId、group 或 namespace 与 spring.config.import 不一致。dataId 要带扩展名（.yaml、.properties），命名空间要填 ID 而不是名称。'}
@@ -145,6 +154,7 @@ patterns:
     reason: '^.*[Cc]ould not resolve placeholder (?:''|&#39;)(?!NACOS_|MYSQL_)(?<name>[^'']{1,200}?)(?:''|&#39;)'
     trouble:
       severity: critical
+      group: setting-missing
       follows: [client-spring.configuration-unread]
       title: {en: 'the setting {name} has no value', zh: '配置项 {name} 没有值'}
       cause: {en: 'None of the loaded files contains the setting. If the application keeps it in Nacos, it did not get that configuration.', zh: '已读取的配置中都没有它。若该配置项存放在 Nacos 中，说明应用没有读到那份配置。'}
@@ -168,6 +178,7 @@ patterns:
     reason: '^.*found character .{1,12} that cannot start any token'
     trouble:
       severity: critical
+      group: yaml-tab
       title: {en: 'a configuration is not valid YAML', zh: '配置不是合法的 YAML'}
       cause: {en: 'A line begins with a tab, or a value begins with @, % or a backquote and has no quotes.', zh: '某行以制表符缩进，或以 @、%、反引号开头的值没有加引号。'}
       remedy: {en: 'The line after "in ''reader'', line" shows where the error is. Indent with spaces and put the value into quotes; with Maven run "mvn clean package", since it fills in @…@.', zh: '“in ''reader'', line” 后面就是行号。用空格缩进，并给该值加引号；使用 Maven 时执行 mvn clean package，因为 @…@ 由它替换。'}
@@ -186,6 +197,7 @@ patterns:
     reason: '^.*(?:mapping values are not allowed here|org\.yaml\.snakeyaml\.(?:scanner\.Scanner|parser\.Parser|composer\.Composer|constructor\.DuplicateKey)Exception|found duplicate key (?:\S{1,100})|while scanning\W{3}.{0,40}cannot start any token|(?<!.)ScannerException\W{0,8}$|expected ''<document start>'', but found|expected <block end>, but found|while (?:parsing a \w{4,5} (?:mapping|collection)|scanning (?:for the next token|a simple key))$|could not find expected '':'')'
     trouble:
       severity: critical
+      group: yaml-tab
       title: {en: 'a configuration is not valid YAML', zh: '配置不是合法的 YAML'}
       cause: {en: 'Its lines are indented wrongly, a space is missing after a colon, or a key appears there twice.', zh: '缩进错误、冒号后缺少空格，或同一个键出现了两次。'}
       remedy: {en: 'The line after "in ''reader'', line" shows where the error is. Check in the console that the format of the configuration is YAML, and compare with an earlier version of it.', zh: '“in ''reader'', line” 后面就是行号。在控制台确认配置格式为 YAML，并与历史版本对比。'}
@@ -263,6 +275,8 @@ patterns:
     reason: '^.*(?:[Ee]ndpoint is blank|no server available|No server list provider found|server ?[lL]ist is empty)'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: no-address
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'serverAddr is empty, or the configuration that holds it is not read.', zh: 'serverAddr 为空，或它所在的配置没有被读取。'}
       remedy: {en: 'Set serverAddr to HOST:8848 (separate several with commas): in Spring Cloud spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr. If it is set, it may be read too late: put it into the same file and profile as spring.config.import. bootstrap.yml is read only with spring-cloud-starter-bootstrap. If you use endpoint instead, check that the address server returns a list, and use nacos-client 2.2.0 or later. An application that keeps no configuration in Nacos can drop the starter nacos-config.', zh: '把 serverAddr 设为 HOST:8848（多个用逗号分隔）；Spring Cloud 中为 spring.cloud.nacos.discovery.server-addr 和 spring.cloud.nacos.config.server-addr。若已设置，可能是读取得太晚：请与 spring.config.import 写在同一个文件、同一个 profile 中；bootstrap.yml 需要引入 spring-cloud-starter-bootstrap 才会读取。若使用的是 endpoint，请确认地址服务器能返回列表，并使用 2.2.0 及以上的 nacos-client。若应用不在 Nacos 中保存配置，可去掉 nacos-config 依赖。'}
@@ -292,6 +306,7 @@ patterns:
     reason: '^.*(?:dataId invalid|invalid dataId|group invalid|invalid group\b|tenant invalid|invalid tenant)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'dataId, group or namespace contains characters that Nacos does not allow', zh: 'dataId、group 或命名空间含有不允许的字符'}
       cause: {en: 'Only letters, digits and . : - _ are allowed.', zh: '只允许字母、数字以及 . : - _。'}
       remedy: {en: 'Rename it. If the client built the name itself, check that no placeholder was left in it.', zh: '修改名称。若名称由客户端拼接，确认其中没有残留的占位符。'}
@@ -310,6 +325,7 @@ patterns:
     reason: '^.*(?:config content size is over limit|(?:cluster|group|tenant) capacity reach quota)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a configuration because of its size or number', zh: '配置过大或数量过多，被 Nacos 拒绝'}
       cause: {en: 'The capacity check is on. By default a configuration can have 100 KB, and a namespace or group can have 200 configurations.', zh: '容量检查已被开启。默认单个配置最大 100 KB，每个命名空间或分组最多 200 个配置。'}
       remedy: {en: 'Split the configuration, or raise the limit in the tables tenant_capacity and group_capacity. isCapacityLimitCheck=false in conf/application.properties switches the check off.', zh: '拆分配置，或在表 tenant_capacity、group_capacity 中调高上限。在 conf/application.properties 中设置 isCapacityLimitCheck=false 可关闭检查。'}
@@ -358,6 +374,7 @@ patterns:
     reason: '^.*(?:"status":404.{0,300}"path":"/nacos/|No (?:endpoint|mapping for) GET /nacos/|No static resource )prometheus\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the service discovery for Prometheus is not switched on in Nacos', zh: 'Nacos 未开启 Prometheus 服务发现'}
       cause: {en: '/nacos/prometheus lists instances for http_sd_configs and is off by default. The metrics of Nacos itself are at /nacos/actuator/prometheus.', zh: '/nacos/prometheus 为 http_sd_configs 提供实例列表，默认关闭。Nacos 自身的指标在 /nacos/actuator/prometheus。'}
       remedy: {en: 'Set nacos.prometheus.metrics.enabled=true on all nodes and restart them. If it is set, check its spelling, that no # stands before it, and that the server reads this file.', zh: '在所有节点设置 nacos.prometheus.metrics.enabled=true 并重启。若已设置，检查拼写、行首是否有 #，以及服务端读取的是否是该文件。'}
@@ -461,6 +478,7 @@ patterns:
     reason: '^.*No (?:endpoint|mapping for) [A-Z]{3,7} (?<name>/nacos/v\d/[\w/-]{1,150})'
     trouble:
       severity: warning
+      group: no-endpoint
       title: {en: 'the server has nothing at {name}', zh: '服务端没有路径 {name}'}
       cause: {en: 'The path is mistyped, belongs to another version of Nacos, or its module is switched off.', zh: '路径写错、属于其他版本的 Nacos，或对应模块未开启。'}
       remedy: {en: 'Find the caller in the access log. Compare the path with the API of your server version: /nacos/v1 or /nacos/v2 before 3.0, /nacos/v3 in 3.x. If it is an old client, upgrade it. If the path is right, check that the server was not started with -f config or -f naming.', zh: '在 access log 中找到调用方。对照服务端版本的接口文档核对路径：3.0 以前为 /nacos/v1 或 /nacos/v2，3.x 为 /nacos/v3。若是旧客户端，请升级。若路径无误，确认启动时没有带 -f config 或 -f naming。'}
@@ -478,6 +496,7 @@ patterns:
     reason: '^.*"status":404.{0,300}"path":"(?<name>/(?:nacos|v[123]/(?:ns|cs|core|auth|console|admin|client))/[^"]{1,200})"'
     trouble:
       severity: warning
+      group: no-endpoint
       title: {en: 'the server has nothing at {name}', zh: '服务端没有路径 {name}'}
       cause: {en: 'The path is mistyped, belongs to another version, or its module is switched off. In 3.x 8848 serves clients and 8080 the console.', zh: '路径写错、属于其他版本，或对应模块未开启。3.x 中 8848 供客户端使用，8080 供控制台使用。'}
       remedy: {en: 'Compare the path with the API of your server version: /nacos/v1 or /nacos/v2 before 3.0, /nacos/v3 in 3.x. If a client sent it, use one that fits the server. If the path is right, check nacos.server.contextPath (contextPath in the client), any proxy, and that the server was not started with -f config or -f naming.', zh: '对照服务端版本的接口文档核对路径：3.0 以前为 /nacos/v1 或 /nacos/v2，3.x 为 /nacos/v3。若由客户端发出，请换用配套的客户端。若路径无误，检查 nacos.server.contextPath（客户端为 contextPath）、代理，以及启动时是否带了 -f config 或 -f naming。'}
@@ -522,6 +541,7 @@ patterns:
     reason: '^.*(?:[Dd]istro protocol is not initialized|server is DOWN\W{3}.{0,40}Distro protocol|Distro snapshot load failed\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting]
       title: {en: 'a server refuses requests: it has not got the instances from any other node', zh: '服务端拒绝请求：它尚未从任何其他节点获取到实例数据'}
       cause: {en: 'In cluster mode a node refuses all requests until it has received the instances from another member.', zh: '集群模式下，节点从其他成员获取到实例数据之前不提供服务。'}
@@ -561,6 +581,7 @@ patterns:
     reason: '^.*wrong group name prefix of instance service name!'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'nacos-client 2.3.0 refuses instances in any group other than DEFAULT_GROUP', zh: 'nacos-client 2.3.0 拒绝注册非 DEFAULT_GROUP 分组的实例'}
       cause: {en: 'This is a bug in that version. Nothing was sent to the server.', zh: '这是该版本的缺陷，请求并未发往服务端。'}
       remedy: {en: 'Use another version of nacos-client: 2.2.4, or one later than 2.3.0.', zh: '更换 nacos-client 版本：2.2.4，或高于 2.3.0 的版本。'}
@@ -574,6 +595,7 @@ patterns:
     reason: '^.*NacosException: Requested resource does not exist!'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the server has nothing at the address that the Nacos client asks', zh: '服务端没有 Nacos 客户端所请求的地址'}
       cause: {en: 'The address leads to another program or through a proxy with a wrong path, or the server is Nacos 3.x and dropped the API of old clients.', zh: '地址指向了其他程序或代理路径错误；或服务端为 Nacos 3.x，已移除旧客户端接口。'}
       remedy: {en: 'Open http://HOST:8848/nacos/ from the host of the application. With Nacos 3.x use nacos-client 2.x or later.', zh: '在应用主机上访问 http://HOST:8848/nacos/。Nacos 3.x 请使用 nacos-client 2.x 以上。'}
@@ -585,6 +607,8 @@ patterns:
     reason: '^.*http://null/nacos/serverlist'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: no-address
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有 Nacos 服务端地址'}
       cause: {en: 'It was given neither server-addr nor endpoint, so it asks a host called "null" for the list.', zh: '既没有配置 server-addr 也没有配置 endpoint，因此向名为 null 的主机查询列表。'}
       remedy: {en: 'Set spring.cloud.nacos.discovery.server-addr=HOST:8848 and, for configurations, spring.cloud.nacos.config.server-addr in bootstrap.yml.', zh: '设置 spring.cloud.nacos.discovery.server-addr=HOST:8848；配置中心在 bootstrap.yml 中设置 spring.cloud.nacos.config.server-addr。'}

@@ -23,6 +23,7 @@ patterns:
     reason: '^.*code: ?400 msg: ?dom not found: ?(?<name>[^\s,;"<]{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos server is older than the client and does not understand it', zh: 'Nacos 服务端版本低于客户端，无法识别请求'}
       cause: {en: 'Such an answer comes from servers before 1.0. They do not know the groups (DEFAULT_GROUP@@) that later clients send.', zh: '只有 1.0 之前的服务端会这样应答，它不认识新客户端发送的分组（DEFAULT_GROUP@@）。'}
       remedy: {en: 'Update the Nacos server. It may be later than the clients, not earlier.', zh: '升级 Nacos 服务端。服务端可以比客户端新，但不能更旧。'}
@@ -53,6 +54,7 @@ patterns:
     reason: '^.*Unrecognized token ''caused'''
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos answered with an error where the client expected data', zh: 'Nacos 返回了错误信息，而客户端期望的是数据'}
       cause: {en: 'The answer begins with "caused:", which is how a server reports an internal error.', zh: '返回内容以 caused: 开头，这是服务端报告自身错误的格式。'}
       remedy: {en: 'Read on after "Source:" in the next line, or in logs/naming-server.log and logs/nacos.log of the server at the same time.', zh: '查看下一行 Source: 之后的内容，或服务端同一时刻的 logs/naming-server.log 和 logs/nacos.log。'}
@@ -97,6 +99,7 @@ patterns:
     reason: '^.*heart beat interval must less than heart beat timeout'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the heartbeat settings contradict each other, so Nacos refuses the instance', zh: '心跳时间配置相互矛盾，实例注册被拒绝'}
       cause: {en: 'The interval has to be the shortest, then the timeout, then the time after which the instance is deleted.', zh: '心跳间隔必须小于心跳超时，心跳超时必须小于删除超时。'}
       remedy: {en: 'In Spring Cloud set spring.cloud.nacos.discovery.heart-beat-interval < heart-beat-timeout < ip-delete-timeout, all in milliseconds. The defaults are 5000, 15000 and 30000. Otherwise correct the metadata preserved.heart.beat.interval, preserved.heart.beat.timeout and preserved.ip.delete.timeout.', zh: 'Spring Cloud 中应满足 spring.cloud.nacos.discovery.heart-beat-interval < heart-beat-timeout < ip-delete-timeout（毫秒），默认 5000、15000、30000。其他客户端请修正元数据 preserved.heart.beat.interval、preserved.heart.beat.timeout 和 preserved.ip.delete.timeout。'}
@@ -110,6 +113,7 @@ patterns:
     reason: '^.*Cumulative Weight wrong ?, the array length is equal to 0'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'all instances of a service have the weight 0, so none can be chosen', zh: '服务的所有实例权重均为 0，无法选出实例'}
       cause: {en: 'An instance with the weight 0 gets no requests.', zh: '权重为 0 的实例不会收到请求。'}
       remedy: {en: 'In the console open the service and set the weight of at least one instance to 1. If the application sets it itself, check spring.cloud.nacos.discovery.weight.', zh: '在控制台打开该服务，把至少一个实例的权重改为 1。若由应用自身设置，检查 spring.cloud.nacos.discovery.weight。'}
@@ -122,6 +126,7 @@ patterns:
     reason: '^.*no host to srv for service(?:Info)?: ?(?<name>[\w.@:-]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the client found no healthy instance of {name}', zh: '客户端没有找到 {name} 的健康实例'}
       cause: {en: 'selectOneHealthyInstance found nothing: the service is not registered, is unhealthy, or is in another namespace, group or cluster.', zh: 'selectOneHealthyInstance 没有结果：服务未注册、不健康，或位于其他命名空间、分组或集群。'}
       remedy: {en: 'Look for {name} in the console, in the namespace of this application. Pass the group and cluster with the call if they are not the defaults.', zh: '在控制台本应用所在的命名空间中查找 {name}。若分组或集群不是默认值，调用时需一并传入。'}
@@ -137,6 +142,7 @@ patterns:
     reason: '^.*[Rr]equest nacos server failed(?!: -?\d)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [reconnected]
       title: {en: 'a request to Nacos failed, and this line does not say why', zh: '对 Nacos 的请求失败，但该行没有说明原因'}
@@ -154,6 +160,7 @@ patterns:
     reason: '^.*(?:no available server, currentServerAddr ?: ?(?<peer>\S{1,128})|(?:^|ConnectException: )no available server|ERR-CODE: \[NACOS-0002\]|\[NACOS ConnectException httpGet\]\W{0,8}$|(?<!.)get changed dataId exception\W{0,8}$|maximum number of tolerable server reconnection\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected, thrown]
       follows: [reasons-client.own-host, client-naming.http-failed]
       title: {en: 'the client tried all its Nacos servers without success', zh: '客户端依次尝试了所有 Nacos 服务端，均失败'}
@@ -175,6 +182,7 @@ patterns:
     reason: '^.*(?:maximum number of tolerable server reconnection errors has been reached|NACOS HTTP-POST\W{3}.{0,40}error\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       unless: [reconnected]
       title: {en: 'the client gave up after several failed requests to Nacos', zh: '客户端多次请求 Nacos 失败后放弃'}
@@ -190,6 +198,7 @@ patterns:
     reason: '^.*\[get-config\] get failover ok, ?dataId=(?<name>[^,\s]{1,200})'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the application reads {name} from a file on its own disk, not from Nacos', zh: '应用使用本地磁盘上的 {name}，而不是 Nacos 中的配置'}
       cause: {en: 'A file below nacos/config/.../data/config-data in the home directory of its user has priority over the server. Changes in Nacos have no effect as long as it is there.', zh: '用户主目录下 nacos/config/…/data/config-data 中的文件优先于服务端。该文件存在时，在 Nacos 中的修改不会生效。'}
       remedy: {en: 'If nobody put it there on purpose, delete that file.', zh: '若不是有意放置，删除该文件即可。'}
@@ -203,6 +212,7 @@ patterns:
     reason: '^.*\[get-config\] get snapshot ok, ?dataId=(?<name>[^,\s]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the application runs with an old copy of {name}, because Nacos did not answer', zh: 'Nacos 未响应，应用使用了 {name} 的本地旧副本'}
       cause: {en: 'The client keeps the last version of each configuration on disk for this case.', zh: '客户端会在磁盘上保留每个配置的最后版本以备不时之需。'}
@@ -217,6 +227,7 @@ patterns:
     reason: '^.*\[get-config\] get from server error, ?dataId=(?<name>[^,\s]{1,200})(?!.{0,900}?(?:not connected|refused|timed out|40[13]\b))'
     trouble:
       severity: notice
+      group: get-config-failed
       wraps: true
       unless: [reconnected]
       title: {en: 'the client did not get the configuration {name} from the server', zh: '客户端未能从服务端获取配置 {name}'}
@@ -313,6 +324,7 @@ patterns:
     reason: '^.*because "(?:this\.)?(?:configService|namingService)" is null'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the code uses configService or namingService, which is null; usually the Nacos client was not created', zh: '代码使用的 configService 或 namingService 为 null，通常是 Nacos 客户端没有创建成功'}
       cause: {en: 'Its creation failed earlier, or a bean uses it before it is ready.', zh: '之前创建失败，或某个 Bean 在其就绪前就使用了它。'}
       remedy: {en: 'Search further up for the first error with NacosFactory or NacosException. If there is none, let Spring inject NacosConfigManager or NacosServiceManager and call it after the start, not in a constructor.', zh: '向上查找首个与 NacosFactory 或 NacosException 有关的错误。若没有，改为注入 NacosConfigManager 或 NacosServiceManager，并在启动完成后调用，不要在构造方法中调用。'}
@@ -325,6 +337,7 @@ patterns:
     reason: '^.*UNAVAILABLE: Channel shutdown(?:Now)? invoked'
     trouble:
       severity: notice
+      topics: [nacos]
       unless: [reconnected, unattributed]
       title: {en: 'a request came while the connection to Nacos was being closed', zh: '请求到达时与 Nacos 的连接正在关闭'}
       cause: {en: 'The client was switching to another server, or the application was shutting down.', zh: '客户端正在切换服务端，或应用正在退出。'}
@@ -354,6 +367,7 @@ patterns:
     reason: '^.*Nacos Logging don''t find adapter'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the Nacos client writes into the log of the application', zh: 'Nacos 客户端的日志写入应用日志'}
       cause: {en: 'The client finds neither Logback nor Log4j 2 in this application, so it has no log files of its own.', zh: '它在应用中没有识别到 Logback 或 Log4j 2，因此没有单独的日志文件。'}
       remedy: {en: 'It is harmless.', zh: '可以忽略。'}
@@ -485,6 +499,7 @@ patterns:
     reason: '^.*instance format invalid: ?(?<name>[\w.:-]{0,80})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos refuses the instance, since its address or port is wrong: {name}', zh: '实例的地址或端口有误，Nacos 拒绝注册：{name}'}
       cause: {en: '"unknown" or -1 as the port means that the application does not know its own port yet.', zh: '端口位置为 unknown 或 -1，表示应用还不知道自己的端口。'}
       remedy: {en: 'Set server.port, or spring.cloud.nacos.discovery.port and ip. An application that only uses Dubbo or has no web server needs no registration here: spring.cloud.nacos.discovery.register-enabled=false.', zh: '设置 server.port，或 spring.cloud.nacos.discovery.port 和 ip。只使用 Dubbo 或没有 Web 服务器的应用可关闭注册：spring.cloud.nacos.discovery.register-enabled=false。'}
@@ -499,6 +514,7 @@ patterns:
     reason: '^.*after all servers\(\[(?:localhost|127\.0\.0\.1):(?<port>\d{1,5})\]\)(?:[ a-z:]{0,8}$| tried: .{0,300}?(?:refused|ConnectException))'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the application looks for Nacos on its own host, port {port}, where nothing answers', zh: '应用在本机 {port} 端口查找 Nacos，但没有响应'}
       cause: {en: 'Either Nacos does not run here, or the setting with its address is not read. In a container localhost is the container itself.', zh: 'Nacos 没有在本机运行，或地址配置没有生效。在容器中 localhost 指容器自身。'}
@@ -595,6 +611,7 @@ patterns:
     reason: '^.*(?:\[sub-server-error\] +|get server config exception, ?)dataId=(?<name>[^,\s]{1,200})'
     trouble:
       severity: notice
+      group: get-config-failed
       wraps: true
       unless: [reconnected]
       title: {en: 'the client did not get the configuration {name} from the server', zh: '客户端未能从服务端获取配置 {name}'}
@@ -612,6 +629,7 @@ patterns:
     reason: '^.*NacosException: (?:null|java\.lang\.reflect\.InvocationTargetException)\s*$'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'the Nacos client could not be created, and this line does not say why', zh: 'Nacos 客户端创建失败，该行没有说明原因'}
       cause: {en: 'The address of the server is not set when the client is created (serverAddr=''null''), or the classpath has two versions of nacos-client.', zh: '创建客户端时没有服务端地址（serverAddr=''null''），或存在两个版本的 nacos-client。'}
@@ -627,6 +645,7 @@ patterns:
     reason: '^.*HTTP/2 error code: (?<name>CANCEL|INTERNAL_ERROR|PROTOCOL_ERROR|REFUSED_STREAM)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, reconnected]
       title: {en: 'something between client and server cut the stream to port 9848 ({name})', zh: '客户端与 9848 端口之间的流被中断（{name}）'}
       cause: {en: 'A proxy or load balancer ended it, mostly after a fixed time. The client connects again by itself.', zh: '代理或负载均衡在固定时间后断开，客户端会自动重连。'}
@@ -650,6 +669,7 @@ patterns:
     reason: '^.*Exception in thread "com\.alibaba\.nacos\.(?!core\.)[\w.-]{1,100}" java\.lang\.OutOfMemoryError'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a thread of Nacos ran out of memory or could not start another thread', zh: 'Nacos 的线程内存不足或无法再创建线程'}
       cause: {en: 'The thread that reports this need not be the cause. The heap or the thread limit may be too small, or the application creates new Nacos clients and never calls shutDown().', zh: '报错的线程不一定是根源。可能是堆内存或线程数上限太小，也可能是应用不断创建 Nacos 客户端而没有调用 shutDown()。'}
       remedy: {en: 'Count the threads: jstack PID | grep -c com.alibaba.nacos. If the number keeps growing, create one ConfigService and one NamingService and reuse them. If not, raise -Xmx (heap) or ulimit -u (threads), and look for a leak in a heap dump. Then restart.', zh: '统计线程数：jstack PID | grep -c com.alibaba.nacos。若持续增长，整个程序只创建一个 ConfigService 和一个 NamingService 并复用。否则调大 -Xmx（堆）或 ulimit -u（线程），并用堆转储排查泄漏。然后重启。'}
@@ -693,6 +713,7 @@ patterns:
     reason: '^.*(?:refused|no further information|拒绝连接|refused: getsockopt): (?:localhost)?/(?:127\.0\.0\.1|\[?0:0:0:0:0:0:0:1\]?):9848\b'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'port 9848 does not answer at 127.0.0.1', zh: '127.0.0.1 的 9848 端口没有响应'}
       cause: {en: 'A client uses 127.0.0.1 if it reads no server address. Clients 2.0 and later need this port as well as 8848. In a container 127.0.0.1 is the container itself.', zh: '客户端没有读到服务端地址时使用 127.0.0.1。2.0 起的客户端除 8848 外还需要该端口。容器中的 127.0.0.1 指容器自身。'}
@@ -710,6 +731,7 @@ patterns:
     reason: '^.*(?:refused|timed out): \S{0,128}/(?<name>[A-Za-z0-9][A-Za-z0-9.:-]{2,59}):(?<port>\d?9848)\b'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the client cannot reach Nacos: port {port} does not answer at {name}', zh: '客户端连不上 Nacos：{name} 的 {port} 端口不通'}
       cause: {en: 'Clients 2.0 and later need this port as well as 8848. It is always the port in the address plus 1000.', zh: '2.0 起的客户端除 8848 外还需要该端口，它始终是地址中端口加 1000。'}
@@ -740,6 +762,7 @@ patterns:
     reason: '^.*(?:ErrCode: ?403, ErrMsg|code: 403, msg): ?<html><body><h1>Whitelabel'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the request of the client (403)', zh: 'Nacos 拒绝了客户端的请求（403）'}
       cause: {en: 'The server wants a login, and the client sent none or a wrong one.', zh: '服务端要求登录，而客户端没有发送或发送了错误的账号。'}
       remedy: {en: 'Set spring.cloud.nacos.username and .password. The client needs version 1.2 or later for that. If they are set, check that they are loaded: localhost:8848 and an empty namespace in the line are the defaults, and bootstrap.yml needs spring-cloud-starter-bootstrap. Then check the permissions of that user.', zh: '设置 spring.cloud.nacos.username 和 .password。客户端需为 1.2 及以上。若已设置，请确认配置已生效：日志中的 localhost:8848 和空命名空间是默认值，bootstrap.yml 需要 spring-cloud-starter-bootstrap。然后检查该用户的权限。'}
@@ -783,6 +806,7 @@ patterns:
     reason: '^.*FileNotFoundException: (?<name>https?://[^/\s]{3,100}/nacos/[^\s?]{1,150})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos answers 404 for {name}', zh: 'Nacos 对 {name} 返回 404'}
       cause: {en: 'Java reports a 404 as a missing file. The configuration does not exist in this namespace and group, or the server does not have this path (3.x: part of the API v1 is gone).', zh: 'Java 把 404 报告为文件不存在。可能该命名空间和分组中没有此配置，或服务端没有该路径（3.x 移除了部分 v1 接口）。'}
       remedy: {en: 'Call it with curl -i: "config data not exist" means that dataId, group or tenant do not fit.', zh: '用 curl -i 访问：若返回 config data not exist，说明 dataId、group 或 tenant 不匹配。'}
@@ -810,6 +834,7 @@ patterns:
     reason: '^.*(?:(?i:failed to req api\W{1,4}nacos\W[\w/ ]{1,60}after all servers(?:\W{0,3}$| ?[^\s(])|failed to req api\W{1,4}nacos\W[\w/ ]{0,24}$|nacosexception: http error\W{0,3}$)|failed to req API\W{0,8}$|failed to req API\W{3}.{0,40}after all servers\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'an HTTP request of the client to Nacos failed; the reason is cut off', zh: '客户端发往 Nacos 的 HTTP 请求失败，原因部分被截断'}
       cause: {en: 'The rest of the line has the reason. Most often the address is wrong or is still localhost, Nacos does not run, or the login is missing.', zh: '原因在该行的后半部分。最常见的是地址有误或仍为 localhost、Nacos 未运行，或没有配置账号。'}
@@ -827,6 +852,7 @@ patterns:
     reason: '^.*\bout of date data received, ?old-t:'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the client got an instance list with an older time than the one it has', zh: '客户端收到的实例列表比已有的更旧'}
       cause: {en: 'Each list has the time of the server that sent it. A push and a query overtook each other, or the clocks of the nodes differ.', zh: '每份列表都带有发送它的服务端的时间。推送和查询的先后顺序颠倒了，或各节点的时钟不一致。'}
       remedy: {en: 'It does no harm. Only if old-t and new-t (milliseconds) are more than a few seconds apart, compare the clocks of all Nacos nodes and turn on NTP.', zh: '没有影响。仅当 old-t 与 new-t（毫秒）相差数秒以上时，才需核对所有 Nacos 节点的时钟并启用 NTP。'}
@@ -838,6 +864,7 @@ patterns:
     reason: '^.*More than client-side current limit threshold'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the application asks Nacos for the same thing too often, so its client refuses', zh: '应用过于频繁地请求同一内容，被客户端自身限流'}
       cause: {en: 'nacos-client allows five identical requests per second.', zh: 'nacos-client 对相同请求每秒只放行 5 次。'}
       remedy: {en: 'Read a configuration once and add a listener for changes. If many calls are really needed, start with -DlimitTime=50.', zh: '只读取一次配置，用监听器接收变更。确有需要时，启动加上 -DlimitTime=50。'}

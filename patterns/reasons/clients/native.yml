@@ -32,6 +32,7 @@ patterns:
     reason: '^.*(?:grpc conn is empty|check_register error,|conn_bi_stream error,|send msg to ConnManage failed)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Rust client (nacos_rust_client) has no gRPC connection to Nacos', zh: 'Rust 客户端（nacos_rust_client）没有与 Nacos 的 gRPC 连接'}
       cause: {en: 'Port 9848 (the main port + 1000) does not answer, or Nacos refused the login.', zh: '9848 端口（主端口 + 1000）没有响应，或 Nacos 拒绝了登录。'}
       remedy: {en: 'Try from that host: nc -vz HOST 9848 (main port + 1000). Check the user in ClientBuilder::set_auth_info. Where only 8848 is open, call set_use_grpc(false).', zh: '在该主机测试 nc -vz 主机 9848（主端口 + 1000），并检查 ClientBuilder::set_auth_info 中的用户。若只开放了 8848，调用 set_use_grpc(false)。'}
@@ -47,6 +48,7 @@ patterns:
     reason: '^.*terminate called after throwing an instance of ''nacos::'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'a C++ program ended, as it did not catch an error of its Nacos client', zh: 'C++ 程序未捕获 Nacos 客户端的异常而退出'}
       cause: {en: 'The client reported an error, and nothing in the program caught it. The next line, after "what():", says why.', zh: 'Nacos 客户端抛出异常，而程序没有捕获。下一行 what(): 之后是具体原因。'}
@@ -77,6 +79,7 @@ patterns:
     reason: '^.*Connection initialization failed after \d{1,6} attempts'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Rust client got no connection to Nacos at its start', zh: 'Rust 客户端启动时没有连上 Nacos'}
       cause: {en: 'It speaks gRPC, for which a server of 2.x listens 1,000 above its main port. Usually the address is wrong, the server is 1.x, or port 9848 is not open from here.', zh: '客户端使用 gRPC，2.x 服务端在主端口 +1000 上提供。可能是地址错误、服务端为 1.x，或本机无法访问 9848 端口。'}
       remedy: {en: 'From the host of the program: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, write the main port in server_addr, HOST:8848, and look for a proxy between them. ClientProps::max_retries allows more attempts.', zh: '在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，确认 server_addr 写的是主端口 HOST:8848，并排查中间的代理。ClientProps::max_retries 可增加重试次数。'}
@@ -90,6 +93,7 @@ patterns:
     reason: '^.*continuing startup in emergency mode'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the Rust program starts although Nacos is not reachable', zh: 'Nacos 不可达，但 Rust 程序仍继续启动'}
       cause: {en: 'The emergency start is on: it works with the copies on its disk and connects later.', zh: '启用了应急启动，程序使用本地缓存，稍后再连接。'}
@@ -114,6 +118,7 @@ patterns:
     reason: '^.*(?:the server address \S{3,100} is not available|this operate will be retry after \d{1,6} sec|remote client unhealthy failed)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the Rust client has no connection to a Nacos server', zh: 'Rust 客户端没有连上 Nacos 服务端'}
       cause: {en: 'The server is down, or port 9848 (main port + 1000) does not answer from here.', zh: '服务端未运行，或本机无法访问 9848 端口（主端口 + 1000）。'}
@@ -128,6 +133,7 @@ patterns:
     reason: '^.*no available (?<name>\S{1,200}) service instance can be selected'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Rust client finds no healthy instance of {name}', zh: 'Rust 客户端找不到 {name} 的健康实例'}
       cause: {en: 'None is registered under this name, group and namespace, or all are unhealthy or offline.', zh: '该名称、分组和命名空间下没有实例，或实例都不健康、已下线。'}
       remedy: {en: 'Compare service, group and namespace (its id) with the console.', zh: '与控制台核对服务名、分组和命名空间（填 ID）。'}
@@ -310,6 +316,7 @@ patterns:
     reason: '^.*(?:Login failed after all servers are tried|Invalid credential, please check your server settings)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the C++ client cannot log in to Nacos', zh: 'C++ 客户端无法登录 Nacos'}
       cause: {en: 'Username or password is wrong, or no server was reached.', zh: '用户名或密码错误，或没有连上服务端。'}
@@ -337,6 +344,7 @@ patterns:
     reason: '^.*(?:Network down, sleep for 30 secs and retry|No available server when getting access token)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the C++ client cannot reach any Nacos server', zh: 'C++ 客户端无法连接任何 Nacos 服务端'}
       cause: {en: 'The server is down, or its port 8848 does not answer from here.', zh: '服务端未运行，或本机无法访问其 8848 端口。'}
@@ -459,6 +467,7 @@ patterns:
     reason: '^.*all the server is illegal format'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Rust client cannot read the address of Nacos', zh: 'Rust 客户端无法识别 Nacos 地址'}
       cause: {en: 'The client expects HOST:PORT, or several of these separated by commas, without http:// and without a path.', zh: '格式应为 HOST:PORT，多个以逗号分隔，不带 http:// 和路径。'}
       remedy: {en: 'Write for example .server_addr("10.0.0.2:8848,10.0.0.3:8848").', zh: '例如 .server_addr("10.0.0.2:8848,10.0.0.3:8848")。'}
@@ -471,6 +480,7 @@ patterns:
     reason: '^.*Raison:Unable to bind'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the C++ client cannot open the port on which Nacos notifies it of changes', zh: 'C++ 客户端无法打开接收推送的端口'}
       cause: {en: 'Another program on this host uses it, often a second copy of the same one. The client then ends the program.', zh: '本机其他程序占用了该端口，常见的是同一程序启动了两份。客户端随后会终止程序。'}
       remedy: {en: 'Set another UDP_RECEIVER_PORT for each program, or leave it out.', zh: '为每个程序设置不同的 UDP_RECEIVER_PORT，或不设置该项。'}

@@ -19,6 +19,7 @@ patterns:
     reason: '^.*(?:read|write) \w{4,12} ?\(address: ?127\.0\.0\.1:(?<port>77\d\d)\)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Node.js process that talks to Nacos for the others (port {port}) has ended', zh: '代其他进程访问 Nacos 的 Node.js 进程（端口 {port}）已退出'}
       cause: {en: 'On one host a single process talks to Nacos, the others ask it. It was restarted or crashed. Another one takes over after some seconds.', zh: '同一主机上只有一个进程访问 Nacos，其他进程通过它查询。该进程重启或崩溃后，几秒内会由其他进程接替。'}
       remedy: {en: 'There is nothing to do if it happens once at a restart. If it repeats, look for the crash in the log of that process (lsof -i :{port}), and give each application its own port: NODE_CLUSTER_CLIENT_PORT=7778.', zh: '重启时出现一次无需处理。若反复出现，用 lsof -i :{port} 找到该进程并查看其崩溃原因，并为每个应用设置不同端口：NODE_CLUSTER_CLIENT_PORT=7778。'}
@@ -34,6 +35,7 @@ patterns:
     reason: '^.*_client\.(?:getConfigs?|subscribe|publishSingle) is not a function'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos client of Node.js does not work when a bundler has packed it', zh: 'Node.js 的 Nacos 客户端被打包工具处理后无法使用'}
       cause: {en: 'The client finds its parts by names that bundlers such as webpack change or leave out.', zh: '该客户端按名称查找内部组件，而 webpack 等工具会改名或去掉它们。'}
       remedy: {en: 'Leave the package out of the bundle: in webpack externals: ["nacos"] or webpack-node-externals, in Next.js serverExternalPackages. Install it beside the program with npm install nacos.', zh: '不要打包该模块：webpack 设置 externals: ["nacos"] 或使用 webpack-node-externals，Next.js 使用 serverExternalPackages，并在部署目录执行 npm install nacos。'}
@@ -111,6 +113,7 @@ patterns:
     reason: '^.*\[CLIENT-BEAT\] failed to send beat: .{1,800}?, caused by .{0,400}?code: (?<status>\d{3})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos answers the heartbeats of the Node.js program with {status}', zh: 'Nacos 对 Node.js 程序的心跳返回 {status}'}
       cause: {en: '403: usually the login is missing or wrong. 400 or 500: the service may have persistent instances, which do not accept heartbeats. 404, 410 and 501: Nacos 3.2 and later has no API v1.', zh: '403 多为未登录或账号有误；400 或 500 可能是服务为持久实例，不接受心跳；404、410、501 表示 Nacos 3.2 及以后版本没有 v1 接口。'}
       remedy: {en: 'Set username and password in new NacosNamingClient. Compare service, group and "ephemeral" with the console.', zh: '创建 NacosNamingClient 时设置 username 和 password，并与控制台核对服务名、分组和 ephemeral。'}
@@ -125,6 +128,7 @@ patterns:
     reason: '^.*Nacos(?:LongPulling|SyncConfig|UpdateServers)Error'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'the Node.js client could not ask Nacos for changed configurations', zh: 'Node.js 客户端无法向 Nacos 查询配置变更'}
       cause: {en: 'The server was restarted, or a proxy ends the request before its 30 seconds are over. The client asks again by itself.', zh: '服务端重启，或代理在 30 秒等待结束前断开了请求。客户端会自动重试。'}
@@ -175,6 +179,7 @@ patterns:
     reason: '^.*Cannot read propert(?:y|ies) (?:''ip'' of undefined|of undefined \(reading ''(?:ip|hosts)'')'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Node.js program reads an address from a value that is not there, often from an empty list of instances', zh: 'Node.js 程序从不存在的值中读取地址，常见于实例列表为空'}
       cause: {en: 'Nacos has no healthy instance of the service under this name, group and namespace.', zh: 'Nacos 中该名称、分组和命名空间下没有健康实例。'}
       remedy: {en: 'Compare the names with the console, and check the length of the list before instances[0].', zh: '与控制台核对名称，并在使用 instances[0] 前检查列表长度。'}
@@ -202,6 +207,7 @@ patterns:
     reason: '^.*Can''t resolve ''(?:fs|net|cluster|dns)'' in .{1,200}node_modules.(?:nacos|cluster-client)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Nacos client is bundled for a browser, where it cannot run', zh: 'Nacos 客户端被打包到了浏览器端，无法运行'}
       cause: {en: 'It needs files and sockets of Node.js.', zh: '它依赖 Node.js 的文件和网络模块。'}
       remedy: {en: 'Import it only in server code and keep it out of the bundle (externals). Let the page ask your own backend.', zh: '只在服务端代码中引入，并用 externals 排除在打包之外。页面请通过自己的后端获取数据。'}
@@ -242,6 +248,7 @@ patterns:
     reason: '^.*(?:Server no response in \d{1,9}ms, address#127\.0\.0\.1:|ClusterConnectionResponseTimeoutError|leader does not be active in \d{1,9}ms on port:)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the processes of a Node.js application do not reach each other, so none asks Nacos', zh: 'Node.js 应用的多个进程之间无法通信，因此没有访问 Nacos'}
       cause: {en: 'Only one process on a host talks to Nacos, the others ask it at port 7777. Another application or a process left over from an earlier run has that port.', zh: '同一主机上只有一个进程访问 Nacos，其他进程通过 7777 端口向它查询。该端口被另一个应用或残留的旧进程占用。'}
       remedy: {en: 'Find the process that uses port 7777 (lsof -i :7777) and stop the leftover process. Start each application on the host with its own port, e.g. NODE_CLUSTER_CLIENT_PORT=7778.', zh: '用 lsof -i :7777 查看占用者并结束残留进程。同一主机上的每个应用设置不同端口，例如 NODE_CLUSTER_CLIENT_PORT=7778。'}

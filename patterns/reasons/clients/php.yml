@@ -6,6 +6,7 @@ patterns:
     reason: '^.*Na(?:cos|ocs) (?:instance (?:register|delete)|listener) failed: \[(?<status>\d{1,3})\]'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'webman-nacos cannot reach Nacos or is refused', zh: 'webman-nacos 无法访问 Nacos 或被拒绝'}
       cause: {en: 'The reason comes after the number in the same line. 0 means that no answer came at all, 403 a refused login.', zh: '具体原因在同一行的数字之后。0 表示没有收到任何响应，403 表示登录被拒绝。'}
@@ -23,6 +24,7 @@ patterns:
     reason: '^.*nacos\\exception\\ResponseCodeErrorException: (?<name>[^\n]{2,60}?) in /'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos refuses a request of the PHP client: {name}', zh: 'Nacos 拒绝了 PHP 客户端的请求：{name}'}
       cause: {en: '"没有权限" is a missing permission (403), "无法找到资源" a configuration that is not there (404), "服务器内部错误" an error of the server (500).', zh: '“没有权限”对应 403，“无法找到资源”对应 404（配置不存在），“服务器内部错误”对应 500。'}
       remedy: {en: 'For 404 compare dataId, group and the id of the namespace with the console. This old client cannot log in, so for 403 take another, such as workbunny/webman-nacos or hyperf/nacos.', zh: '404 时对照控制台检查 dataId、group 和命名空间 ID。该旧客户端不支持登录，403 时请改用 workbunny/webman-nacos 或 hyperf/nacos。'}
@@ -49,6 +51,7 @@ patterns:
     reason: '^.*(?:The nacos heartbeat failed, caused by |Instance (?<name>[\w.:-]{3,80}) heartbeat failed!)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       wraps: true
       title: {en: 'Hyperf could not send a heartbeat to Nacos', zh: 'Hyperf 向 Nacos 发送心跳失败'}
@@ -64,6 +67,7 @@ patterns:
     reason: '^.*The config of (?<name>\S{1,100}) read failed from Nacos'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Hyperf did not get the configuration "{name}" from Nacos', zh: 'Hyperf 没有从 Nacos 读到配置 {name}'}
       cause: {en: 'There is none with the data_id and group that are at this name, or tenant (the id of the namespace) or login are wrong.', zh: '该名称对应的 data_id 和 group 在 Nacos 中不存在，或 tenant（命名空间 ID）、登录信息错误。'}
@@ -80,6 +84,7 @@ patterns:
     reason: '^.*Cannot select any node from load balancer'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Hyperf finds no instance of the service that it calls', zh: 'Hyperf 找不到所调用服务的实例'}
       cause: {en: 'The list from Nacos is empty or was not read yet: another name, group or namespace, or no healthy instance.', zh: '从 Nacos 得到的列表为空或还没有读到：服务名、分组、命名空间不一致，或没有健康实例。'}
       remedy: {en: 'Compare "name" of the consumer in services.php with the service in the console, and group_name and namespace_id in drivers.nacos on both sides.', zh: '将 services.php 中消费者的 name 与控制台中的服务名核对，并统一双方 drivers.nacos 的 group_name 和 namespace_id。'}
@@ -93,6 +98,7 @@ patterns:
     reason: '^.*(?:Cannot register service, connect service center failed|Failed to create nacos \w{7,8} [^,]{1,200}, {1,3}(?:!|$)|Failed to get nacos service )'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Hyperf could not register its services in Nacos', zh: 'Hyperf 无法把服务注册到 Nacos'}
       cause: {en: 'The lines below have the answer of Nacos or the error of the network. Hyperf tries ten times and then keeps running without being registered.', zh: '下面几行有 Nacos 的响应或网络错误。Hyperf 重试十次后会在未注册的状态下继续运行。'}
@@ -121,6 +127,7 @@ patterns:
     reason: '^.*(?:GRPC module is disable, please set|nacos grpc driver only support ephemeral)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the gRPC settings of Hyperf for Nacos do not fit together', zh: 'Hyperf 中 Nacos 的 gRPC 配置不完整'}
       cause: {en: '"module is disable": gRPC is used but not switched on. "only support ephemeral": persistent instances cannot be registered that way.', zh: 'module is disable 表示使用了 gRPC 但没有启用；only support ephemeral 表示 gRPC 方式不能注册持久实例。'}
       remedy: {en: 'Set ''grpc'' => [''enable'' => true, ''heartbeat'' => 10] and ''ephemeral'' => true in the settings of the nacos driver.', zh: '在 nacos 驱动配置中设置 ''grpc'' => [''enable'' => true, ''heartbeat'' => 10] 和 ''ephemeral'' => true。'}
@@ -133,6 +140,7 @@ patterns:
     reason: '^.*The config ''config_center\.drivers\.nacos\.client'' is missing'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Hyperf has no address of Nacos for its configuration center', zh: 'Hyperf 的配置中心没有配置 Nacos 地址'}
       cause: {en: 'The entry "client" is missing in config/autoload/config_center.php.', zh: 'config/autoload/config_center.php 中缺少 client 一项。'}
       remedy: {en: 'Write there, in drivers.nacos: ''client'' => [''uri'' => '''', ''host'' => ''HOST'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***''].', zh: '在 drivers.nacos 中加入 ''client'' => [''uri'' => '''', ''host'' => ''HOST'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***'']。'}
@@ -144,6 +152,7 @@ patterns:
     reason: '^.*(?:Client|Server) error: `[A-Z]{3,7} \S{0,300}/nacos/\S{1,1000}` resulted in a `(?<status>\d{3}) '
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos answers the PHP program with {status}', zh: 'Nacos 对 PHP 程序返回 {status}'}
       cause: {en: 'What the server said is in the line below. 403: login missing or lacks permission. 404: no such configuration, or Nacos 3.2 and later, which has no API v1. 500: often a wrong namespace or the other kind of instance.', zh: '下一行是服务端的说明。403 表示未登录或没有权限；404 表示配置不存在，或服务端为没有 v1 接口的 3.2 及以后版本；500 常见为命名空间错误或实例类型不符。'}
       remedy: {en: 'Check username, password and namespace (its id) in the settings of the program, and compare group and name with the console.', zh: '检查程序配置中的用户名、密码和命名空间（填 ID），并与控制台核对分组和名称。'}
@@ -219,6 +228,7 @@ patterns:
     reason: '^.*(?:http2 client send request failed caused by closed connection|HttpClientException: Client no connection)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'Hyperf has no gRPC connection to Nacos', zh: 'Hyperf 没有连上 Nacos 的 gRPC 端口'}
       cause: {en: 'Port 9848 (main port + 1000) does not answer from here, or Nacos was restarted.', zh: '本机无法访问 9848 端口（主端口 + 1000），或 Nacos 刚刚重启。'}
@@ -233,6 +243,7 @@ patterns:
     reason: '^.*Http2Client\\Exception\\TimeoutException: Recv timeout'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Hyperf got no answer over gRPC from Nacos in time', zh: 'Hyperf 没有及时收到 Nacos 的 gRPC 响应'}
       cause: {en: 'When the program only registers services and watches no configuration, version 3.1 says this all the time; then it is harmless.', zh: '若程序只注册服务、没有监听配置，3.1 版本会反复输出该信息，可以忽略。'}
       remedy: {en: 'Check in the console whether the service is there and healthy. If it is not, try nc -vz HOST 9848 (main port + 1000) from the host of the program.', zh: '在控制台确认服务是否存在且健康。若不正常，在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。'}

@@ -34,6 +34,7 @@ patterns:
     reason: '^.*(?:EmptyHealthyInstanceError|Error: not found instance)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the client found no healthy instance of the service', zh: '客户端没有找到该服务的健康实例'}
       cause: {en: 'Nothing is registered under that name in this namespace and group, or all instances are unhealthy because nobody sends heartbeats for them.', zh: '该命名空间和分组下没有以此名称注册的实例，或因无人发送心跳而全部不健康。'}
       remedy: {en: 'Look for the service in the console and compare namespace (its id), group and spelling. With use_nacos the provider has to call client.instance.heartbeat, or register with ephemeral=False.', zh: '在控制台查找该服务，核对命名空间 ID、分组和拼写。使用 use_nacos 时，提供方需要调用 client.instance.heartbeat，或以 ephemeral=False 注册。'}
@@ -48,6 +49,7 @@ patterns:
     reason: '^.*Request to Nacos API failed: (?<name>[^\n]{1,160})'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos refuses a request of use_nacos: {name}', zh: 'Nacos 拒绝了 use_nacos 的请求：{name}'}
       cause: {en: 'The words after the colon are the answer of the server. "config data not exist" is a wrong dataId, group or namespace, "user not found" or "unknown user" a wrong login.', zh: '冒号后是服务端的返回内容。config data not exist 表示 dataId、group 或命名空间错误；user not found、unknown user 表示登录信息错误。'}
@@ -115,6 +117,7 @@ patterns:
     reason: '^.*(?:A callback function is needed|subscribe_?[cC]allback is required|config listener can not be null)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Python program listens to Nacos without a callback function', zh: 'Python 程序监听 Nacos 时没有传入回调函数'}
       cause: {en: 'The argument for the function is empty, or it was called at once: "on_change()" in place of "on_change".', zh: '回调参数为空，或写成了立即调用：on_change() 而不是 on_change。'}
       remedy: {en: 'Pass the function itself, without brackets. In v2.nacos it has to be an "async def" function.', zh: '传入函数本身，不要加括号。v2.nacos 中必须是 async def 函数。'}
@@ -193,6 +196,7 @@ patterns:
     reason: '^.*nacos-sdk-python\)? (?:is )?not (?:available|installed)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the program found no Nacos client for Python, so it works without Nacos', zh: '程序没有找到 Python 版 Nacos 客户端，因此不使用 Nacos'}
       cause: {en: 'The package is optional for this program, and is not installed or cannot be imported.', zh: '该包对此程序是可选的，目前未安装或无法导入。'}
       remedy: {en: 'If you do not use Nacos, ignore it. Otherwise run in the environment of the program: python -m pip install nacos-sdk-python', zh: '若不使用 Nacos，可以忽略。否则请在程序所用的环境中执行 python -m pip install nacos-sdk-python'}
@@ -269,6 +273,7 @@ patterns:
     reason: '^.*connection is unregistered, switch server, connectionId='
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       title: {en: 'the Nacos server does not know the connection of the Python client any more', zh: 'Nacos 服务端已不认识该 Python 客户端的连接'}
       cause: {en: 'The server was restarted or considered the client dead. The client connects again by itself.', zh: '服务端重启，或认为客户端已失效。客户端会自动重连。'}
@@ -282,6 +287,7 @@ patterns:
     reason: '^.*\] bi stream broken: '
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [reconnected]
       wraps: true
       title: {en: 'the connection of the Python client to Nacos was cut', zh: 'Python 客户端与 Nacos 的连接已断开'}
@@ -321,6 +327,7 @@ patterns:
     reason: '^.*\[(?:send-heartbeat|auto-beat-task|add-naming-instance)\] (?:exception|beat task error)(?!.{0,400}?(?:refused|timed out|40[13]|not available))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the Python client could not register or keep its instance alive', zh: 'Python 客户端注册实例或发送心跳失败'}
       cause: {en: 'The service has persistent instances, which do not accept heartbeats, or the heartbeat names another group or cluster than the registration.', zh: '服务为持久实例（不接受心跳），或心跳使用的分组、集群与注册时不同。'}
@@ -439,6 +446,7 @@ patterns:
     reason: '^.*KeyError: ''(?<name>accessToken|tokenTtl|hosts|clientBeatInterval|pageItems)\'''
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the answer of Nacos has no field {name}', zh: 'Nacos 的响应中没有 {name} 字段'}
       cause: {en: 'The server sent an error instead, often for a refused login, or its version puts the result below "data".', zh: '服务端返回的是错误（常为登录被拒），或该版本把结果放在 data 之下。'}
       remedy: {en: 'Print the whole answer, or repeat the request with curl. Check user and password, and that the client fits the version of the server.', zh: '打印完整响应，或用 curl 重放请求。检查用户名和密码，并确认客户端与服务端版本配套。'}
@@ -491,6 +499,7 @@ patterns:
     reason: '^.*(?:No module named ''(?:nacos|v2|v2\.nacos)''|module ''nacos'' has no attribute ''NacosClient'')'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Python program does not find the Nacos client that it imports', zh: 'Python 程序找不到要导入的 Nacos 客户端'}
       cause: {en: 'nacos-sdk-python 3 has only "v2.nacos", versions below 2 have only "nacos". Or it is not installed in this environment, or a file of your own is called nacos.py.', zh: 'nacos-sdk-python 3 只有 v2.nacos，2 以前的版本只有 nacos。也可能当前环境没有安装，或自己的文件名为 nacos.py。'}
       remedy: {en: 'For "import nacos" run: pip install "nacos-sdk-python<3". For "from v2.nacos import ..." run: pip install -U nacos-sdk-python', zh: '使用 import nacos 时执行 pip install "nacos-sdk-python<3"；使用 from v2.nacos import ... 时执行 pip install -U nacos-sdk-python'}
@@ -580,6 +589,7 @@ patterns:
     reason: '^.*get access token failed(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the Python client cannot log in to Nacos', zh: 'Python 客户端无法登录 Nacos'}
       cause: {en: 'Username or password may be wrong, the server does not answer, or the address is not its main port, e.g. the console (8080 in 3.x).', zh: '可能是用户名或密码错误、服务端没有响应，或地址不是其主端口，如写成了控制台端口（3.x 为 8080）。'}
       remedy: {en: 'Try from this host: curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***". Without an answer, check address and port. If it is refused, correct the login. If it works, give the client the same values and bypass HTTP_PROXY. If it answers 404, the server has another context path: some versions of this client always log in below /nacos, so go back to that path or update the client.', zh: '在本机执行 curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***"。无响应则检查地址和端口；被拒绝则修正账号密码；若成功，在客户端使用相同的值，并绕过 HTTP_PROXY。若返回 404，说明服务端改了 context path：该客户端的部分版本固定在 /nacos 下登录，请改回 /nacos 或升级客户端。'}
@@ -638,6 +648,7 @@ patterns:
     reason: '^.*-packages[/\\](?:v2[/\\])?nacos[/\\][\w/\\]{1,120}\.py", line \d{1,7}, in <module>'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Python fails while it imports the Nacos client', zh: 'Python 导入 Nacos 客户端时失败'}
       cause: {en: 'A package that nacos-sdk-python needs is missing, or was installed in a newer version that does not fit, such as protobuf, grpcio, pydantic or a2a-sdk.', zh: 'nacos-sdk-python 依赖的包缺失，或安装了不兼容的新版本，例如 protobuf、grpcio、pydantic 或 a2a-sdk。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*Naming Event Publisher (?<name>[\w.$-]{1,100}), stop to handle event'
     trouble:
       severity: critical
+      topics: [nacos]
       lasting: true
       title: {en: '{node} handles no more changes of instances until it is restarted', zh: '{node} 不再处理实例变更，重启后才能恢复'}
       cause: {en: 'The thread that passes changes on has ended after an error. New and removed instances do not reach clients and other nodes from here.', zh: '负责传递变更的线程出错后已结束，本节点上的实例增减不会通知客户端和其他节点。'}
@@ -33,6 +34,7 @@ patterns:
     reason: '^.*Failed to communicate with the node : ?(?:\[|Member\{ip='')?(?<peer>[\w.:-]{3,100})(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: warning
+      topics: [peer]
       unless: [starting, disturbed]
       title: {en: '{node} cannot reach the node {peer}', zh: '{node} 无法访问节点 {peer}'}
       cause: {en: '{peer} does not run, is paused, or port 8848 is closed between the two. In Docker the address has to be one that the other hosts reach, not 172.17.x.', zh: '{peer} 未运行、停顿，或两者之间的 8848 端口不通。Docker 中应使用其他主机可访问的地址，而不是 172.17.x。'}
@@ -54,6 +56,7 @@ patterns:
     reason: '^.*\[DISTRO-FAILED\] (?:Sync distro data failed|Verify distro data failed|verify (?:task failed|data for type)|Combined key for http failed|distro handle with exception)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed]
       title: {en: '{node} could not send its instances to another node', zh: '{node} 未能把实例数据发送给其他节点'}
@@ -73,6 +76,7 @@ patterns:
     reason: '^.*\[DISTRO-INIT\] load snapshot data failed'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting]
       title: {en: '{node} did not get the registered instances from the other nodes at its start', zh: '{node} 启动时未能从其他节点获取已注册的实例'}
@@ -87,6 +91,7 @@ patterns:
     reason: '^.*(?:(?:timed|dispatch) sync task failed|(?:get|sync full) data from [\w.-]{3,100}:\d{2,5} failed)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed]
       title: {en: '{node} could not exchange its instances with another node', zh: '{node} 未能与其他节点同步实例数据'}
@@ -161,6 +166,7 @@ patterns:
     reason: '^.*(?:Raft (?:put|remove) failed, key:|Raft on(?:Put|Remove) failed, datum:)'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: 'the cluster did not save a persistent instance or service', zh: '集群未能保存持久化实例或服务'}
       cause: {en: 'There is no leader, or most nodes do not answer at port 8848. Ephemeral instances still work.', zh: '没有 leader，或多数节点的 8848 端口没有响应。临时实例不受影响。'}
@@ -193,6 +199,7 @@ patterns:
     reason: '^.*(?:\[NACOS-DOM\] (?:received malformed ip|failed to process ip)|RuntimeException: got null instance|Object is not an instance of IPAdress|\[NACOS-SERVICE\] error while processing service update|error while calculating checksum\(md5\))'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: '{node} got a service with an instance that it cannot read', zh: '{node} 收到的服务中含有无法解析的实例'}
       cause: {en: 'A custom program registered it in the wrong format, or nodes run different versions.', zh: '自编程序以错误格式注册，或各节点版本不一致。'}
       remedy: {en: 'Find the service in the exception after this line, and delete and register its instances again.', zh: '从该行之后的异常中找到该服务，删除并重新注册其实例。'}
@@ -210,6 +217,7 @@ patterns:
     reason: '^.*(?:(?:no service|serivce) [^\s;"]{1,300} (?:is not )?found!|request service doesn''t exist|Exception: service not found: ?(?!\S{0,80}@@\d{1,3}\.)(?<service>[^\s;"]{1,300})|got exception\. service not found(?!.{0,80}@@\d{1,3}\.)|serviceName not found: |NacosException: service:? [^\s;"]{1,300} (?:not found[.!]|is not found!)|service not found groupName: )'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not have the service that a request names', zh: 'Nacos 中没有请求所指的服务'}
       cause: {en: 'Nothing is registered under this name, group and namespace, or the service was removed because it had no instances left. Consumers that still ask for it cause the line again and again.', zh: '该名称、分组和命名空间下没有服务，或服务因没有实例而被清理。仍在查询它的消费者会不断产生该行。'}
       remedy: {en: 'Look it up in the console, in the right namespace. If it is gone permanently, remove it from the consumers (Feign, Dubbo references). Versions before 1.0.1 log this line unnecessarily.', zh: '在控制台的对应命名空间中查找。若服务已永久下线，从消费者（Feign、Dubbo 引用）中删除。1.0.1 以前的版本会不必要地输出该行。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*Content-Type ''?application/x-www-form-urlencoded''? is not supported'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a form was sent to a port that does not take forms, such as the gRPC port of Nacos', zh: '表单被发往不接受表单的端口，例如 Nacos 的 gRPC 端口'}
       cause: {en: 'Port 9848 speaks gRPC and does not accept forms. A proxy sends everything there, or the address of the server has that port. The password is not the problem.', zh: '9848 端口只支持 gRPC，不接受表单。可能是代理把所有请求都转到该端口，或服务端地址写成了该端口。与密码无关。'}
       remedy: {en: 'If it is the login of a Nacos client, write the address with port 8848; let a proxy forward /nacos/ to 8848, and its own port + 1000 as plain TCP to 9848. If it is a request to your application, send JSON with Content-Type: application/json.', zh: '若是 Nacos 客户端的登录请求，地址应使用 8848 端口；代理应把 /nacos/ 转发到 8848，把自身端口 + 1000 以 TCP 转发到 9848。若是发往应用的请求，请以 Content-Type: application/json 发送 JSON。'}
@@ -77,6 +78,7 @@ patterns:
     reason: '^.*Failed to bind to address(?:es \[| )[\da-f.:/ \[\]]{1,80}?:(?<port>\d{4,5})\b'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos cannot listen on its gRPC port {port}', zh: 'Nacos 无法监听 gRPC 端口 {port}'}
       cause: {en: 'Another program uses the port, often a Nacos server that still runs or a second one whose main port is too close. One server uses four ports: main, +1000, +1001 and -1000.', zh: '端口被占用，常见于旧的 Nacos 进程仍在运行，或第二个服务的主端口过近。一个服务端占用四个端口：主端口、+1000、+1001 和 -1000。'}
       remedy: {en: 'See what has the port: ss -lntp | grep {port} (Windows: netstat -ano | findstr {port}). If it is an old Nacos, end it. If Windows shows nothing, it may have reserved the port (netsh interface ipv4 show excludedportrange protocol=tcp): restart the service winnat, or change the main port. Several servers on one host need main ports that differ by 10, such as 8848, 8858, 8868.', zh: '查看占用者：ss -lntp | grep {port}（Windows：netstat -ano | findstr {port}）。若是旧的 Nacos，请结束它。若 Windows 上查不到，端口可能被系统保留（netsh interface ipv4 show excludedportrange protocol=tcp）：重启 winnat 服务或更换主端口。同一主机上的多个服务端主端口应间隔 10，例如 8848、8858、8868。'}
@@ -247,6 +249,7 @@ patterns:
     reason: '^.*(?:could not find a PKCS #8 private key|not contain valid private key|Neither RSA, DSA nor EC worked|algid parse error, not a sequence)'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [application]
       title: {en: 'the private key for TLS has a format that Nacos cannot read', zh: 'TLS 私钥格式无法识别'}
       cause: {en: 'Netty needs PKCS #8: the file begins with BEGIN PRIVATE KEY, not with BEGIN RSA PRIVATE KEY.', zh: 'Netty 需要 PKCS #8 格式：文件以 BEGIN PRIVATE KEY 开头，而不是 BEGIN RSA PRIVATE KEY。'}
@@ -275,6 +278,7 @@ patterns:
     reason: '^.*errMsg: (?<name>certChainFile|certPrivateKey|trustCollectionCertFile|trustCollectionChainPath) load fail'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos cannot open the file that the TLS setting {name} names', zh: '无法打开 TLS 配置 {name} 指定的文件'}
       cause: {en: 'A path without file: in front is looked up in the class path. Or the path is wrong, or the user of Nacos may not read the file.', zh: '不带 file: 前缀的路径会在类路径中查找。也可能是路径错误，或运行 Nacos 的用户无权读取。'}
       remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
@@ -351,6 +355,7 @@ patterns:
     reason: '^.*Unrecognized field \"(?<name>[^"]{1,80})\" \(class com\.alibaba\.nacos\.(?:[\w.$]{1,160})\)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a message has the field {name}, which this version of Nacos does not know', zh: '消息中含有当前 Nacos 版本不认识的字段 {name}'}
       cause: {en: 'The sender is newer than the receiver.', zh: '发送方版本高于接收方。'}
       remedy: {en: 'Use similar versions on servers and clients, and finish an upgrade that has stopped half-way.', zh: '让服务端与客户端版本接近，并完成尚未结束的升级。'}
@@ -364,6 +369,7 @@ patterns:
     reason: '^.*\(was java\.util\.ConcurrentModificationException\)'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'the data changed while Nacos was writing them out', zh: 'Nacos 输出数据时内容正好发生变化'}
       cause: {en: 'A node reported itself while its own entry was being updated. The next report, two seconds later, goes through.', zh: '节点上报自身信息时，该信息恰好在更新。两秒后的下一次上报会成功。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
@@ -376,6 +382,7 @@ patterns:
     reason: '^.*Nacos serialize for class \[(?<name>[\w.$<>, ]{1,200})\] failed'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos could not turn {name} into JSON', zh: 'Nacos 无法把 {name} 转换为 JSON'}
       cause: {en: 'In an application another version of jackson is in the class path. Clients of 1.3 and 1.4 also write it after a login that was refused.', zh: '应用的类路径中有其他版本的 jackson。1.3 和 1.4 客户端在登录被拒绝后也会输出该行。'}
       remedy: {en: 'First check the password and the user name. Then look at "mvn dependency:tree | grep jackson": core, databind and annotations need the same version.', zh: '先检查用户名和密码，再用 mvn dependency:tree | grep jackson 确认 core、databind 和 annotations 版本一致。'}
@@ -497,6 +504,7 @@ patterns:
     reason: '^.*Unable to resolve host (?<name>[\w.-]{1,200})'
     trouble:
       severity: warning
+      group: host-unknown
       unless: [starting, disturbed]
       title: {en: 'the name {name} cannot be resolved', zh: '无法解析主机名 {name}'}
       cause: {en: 'DNS does not know it, or in Docker that container does not run or is in another network.', zh: 'DNS 中没有该名称；Docker 中可能是该容器未运行或不在同一网络。'}

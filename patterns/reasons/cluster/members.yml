@@ -5,6 +5,7 @@ patterns:
     reason: '^.*\[Cluster-(?<peer>[\w.-]{1,128}:\d{2,5})\] ?(?:Send request fail.{0,600}?[Cc]lient not connected|[Ff]ail to connect (?:to )?server)'
     trouble:
       severity: info
+      topics: [peer]
       title: {en: 'this node has no gRPC connection to the node {peer}', zh: '本节点与节点 {peer} 之间没有 gRPC 连接'}
       cause: {en: 'Nodes talk to each other on port 9849, not on 9848. The other node is down or still starting, or that port is closed.', zh: '节点之间使用 9849 端口而不是 9848。对方未运行、仍在启动，或该端口不通。'}
       remedy: {en: 'Check that {peer} runs, and try its port 9849 (main port + 1001) from this node with nc -vz. Open or publish that port between all nodes, and 7848 too.', zh: '确认 {peer} 在运行，并在本节点用 nc -vz 测试其 9849 端口（主端口 +1001）。所有节点之间都需放行或映射该端口及 7848。'}
@@ -94,6 +95,7 @@ patterns:
     reason: '^.*The addressing mode exists : ?(?<name>[^\s,]{0,60})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not know the member lookup type {name}', zh: 'Nacos 不支持成员寻址方式 {name}'}
       cause: {en: 'Only file (conf/cluster.conf) and address-server exist.', zh: '只支持 file（conf/cluster.conf）和 address-server。'}
       remedy: {en: 'Set nacos.core.member.lookup.type=file, or remove it.', zh: '设置 nacos.core.member.lookup.type=file，或删除该配置。'}
@@ -119,6 +121,7 @@ patterns:
     reason: '^.*Namespace (?:creation|update) failed'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       wraps: true
       title: {en: 'Nacos could not save a namespace in its embedded database', zh: 'Nacos 未能把命名空间保存到内嵌数据库'}
@@ -133,6 +136,7 @@ patterns:
     reason: '^.*(?<!.)(?!.*Current API will be)(?=.*(?:\b410 \(?(?i:gone)\b|"status": ?410\b|\[410\b)).*(?<name>/nacos/v[12]/(?:console|ns/catalog)/[\w/-]{1,80})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos 3 has switched off {name}, an old API of the console', zh: 'Nacos 3 关闭了旧版控制台接口 {name}'}
       cause: {en: 'The caller was written for Nacos 2.x.', zh: '调用方是按 Nacos 2.x 编写的。'}
       remedy: {en: 'Update the library or tool that calls it. Until then, in 3.0 and 3.1, set nacos.core.api.compatibility.console.enabled=true in conf/application.properties of all nodes and restart them.', zh: '升级发起调用的库或工具。在此之前，3.0 和 3.1 可在所有节点的 conf/application.properties 中设置 nacos.core.api.compatibility.console.enabled=true 并重启。'}
@@ -151,6 +155,7 @@ patterns:
     reason: '^.*(?<!.)(?!.*(?:Current API will be|[Ff]ailed to req API|/v[12]/(?:console|ns/catalog)/))(?=.*(?:\b410 \(?(?i:gone)\b|"status": ?410\b|\[410\b)).*(?<name>/nacos/v[12]/[\w/-]{1,80})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos 3 has switched off {name}', zh: 'Nacos 3 关闭了 {name}'}
       cause: {en: 'The caller was written for Nacos 2.x.', zh: '调用方是按 Nacos 2.x 编写的。'}
       remedy: {en: 'Update the caller, or use the paths below /nacos/v3. Send the same request with curl: the answer names the new path and the setting that brings the old one back in 3.0 and 3.1, usually nacos.core.api.compatibility.admin.enabled=true.', zh: '升级调用方，或改用 /nacos/v3 下的路径。用 curl 发送同样的请求，响应会给出新路径，以及在 3.0 和 3.1 中恢复旧接口的配置，通常是 nacos.core.api.compatibility.admin.enabled=true。'}
@@ -196,6 +201,7 @@ patterns:
     reason: '^.*Ambiguous methods mapped for ''(?<name>[^'']{1,200})'''
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'two parts of Nacos claim the address {name}', zh: 'Nacos 的两个组件同时映射了地址 {name}'}
       cause: {en: 'Jars of two versions are in target/ or plugins/, often after copying a new version over an old one.', zh: 'target/ 或 plugins/ 中有两个版本的 jar，常见于用新版本覆盖旧版本目录。'}
       remedy: {en: 'Unpack the new version into an empty directory, and copy only conf/ (compared by hand) and data/.', zh: '把新版本解压到空目录，只迁移 conf/（人工比对）和 data/。'}
@@ -208,6 +214,7 @@ patterns:
     reason: '^.*(?:server/leave|/cluster/nodes) API not allow to use temporarily'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos cannot remove a node through this API', zh: 'Nacos 不支持通过该接口移除节点'}
       cause: {en: 'This API is switched off in all versions.', zh: '所有版本均未开放。'}
       remedy: {en: 'Take the node out of conf/cluster.conf on all others: they read the file again within seconds. Then stop it.', zh: '从其他所有节点的 conf/cluster.conf 中删除该节点（几秒内自动生效），然后停止它。'}
@@ -247,6 +254,7 @@ patterns:
     reason: '^.*(?:sqlj\.install_jar|SQLJ\.INSTALL_JAR|sqlj\.replace_jar|derby\.database\.classpath(?!=)|SYSCS_EXPORT_QUERY)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'somebody tried to run their own code inside Nacos', zh: '有人试图在 Nacos 中执行外来程序'}
       cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 raft 组 nacos_config 停止。'}
       remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
@@ -293,6 +301,7 @@ patterns:
     reason: '^.*can not find implementation of \S{0,120}ConnectionGeneratorService'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos finds no connection generator', zh: 'Nacos 找不到用于生成连接 ID 的组件'}
       cause: {en: 'A setting names a plugin for it that is not in plugins/.', zh: '配置指定了插件，但 plugins/ 中没有该插件。'}
       remedy: {en: 'Remove the setting of the connection generator from conf/application.properties, or put the jar into plugins/.', zh: '从 conf/application.properties 删除该配置，或把插件 jar 放入 plugins/。'}
@@ -337,6 +346,7 @@ patterns:
     reason: '^.*(?:Validate (?:Identity|Authority) failed|AccessException: resource name invalid)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a request because its login is not valid', zh: '登录信息无效，Nacos 拒绝了请求'}
       cause: {en: 'The token has expired or is from another server, or user and password are wrong.', zh: 'token 已过期或来自其他服务端，或用户名密码错误。'}
       remedy: {en: 'Log in again. In clients set username and password; all nodes need the same nacos.core.auth.plugin.nacos.token.secret.key.', zh: '重新登录。客户端需配置 username 和 password；所有节点的 nacos.core.auth.plugin.nacos.token.secret.key 必须一致。'}
@@ -350,6 +360,7 @@ patterns:
     reason: '^.*(?:Must be a file directory : ?(?<name>\S{1,200})|WatchFileCenter already shutdown)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos cannot watch a directory for changes', zh: 'Nacos 无法监听目录变化'}
       cause: {en: 'The path is a file or a link to a file, or the server is shutting down. Changes there are not noticed until a restart.', zh: '该路径是文件或指向文件的链接，或服务端正在停止。其中的修改在重启前不会生效。'}
       remedy: {en: 'Make conf/ a real directory. In containers mount the directory, not single files.', zh: '让 conf/ 为真实目录。容器中挂载整个目录，而不是单个文件。'}
@@ -363,6 +374,7 @@ patterns:
     reason: '^.*IllegalStateException: Nacos don''t start up'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'a part of Nacos was called before Nacos had begun to start', zh: 'Nacos 启动之前就有组件被调用'}
       cause: {en: 'The main class was not used, as when your own program starts parts of Nacos.', zh: '没有使用主类启动，例如自编程序只启动了部分组件。'}
       remedy: {en: 'Start with bin/startup.sh, or in an IDE the class com.alibaba.nacos.bootstrap.NacosBootstrap.', zh: '使用 bin/startup.sh 启动；IDE 中运行 com.alibaba.nacos.bootstrap.NacosBootstrap。'}
@@ -374,6 +386,7 @@ patterns:
     reason: '^.*NacosLockException: (?:lockType or lockKey is null|lockType: (?<name>\S{1,80}) is not exist|lockOperation is not exist|(?:try|un)Lock error)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a distributed lock', zh: 'Nacos 拒绝了分布式锁请求'}
       cause: {en: 'The request lacks the key or the type, or names a type that this server does not have. NACOS_LOCK is the one that is built in.', zh: '请求缺少 key 或类型，或服务端没有该类型。内置类型为 NACOS_LOCK。'}
       remedy: {en: 'Use LockInstance of nacos-client of the same version as the server. If "tryLock error" comes, check that raft has a leader.', zh: '使用与服务端同版本 nacos-client 的 LockInstance。若提示 tryLock error，检查 raft 是否有 leader。'}
@@ -390,6 +403,7 @@ patterns:
     reason: '^.*\"message\": ?\"(?:server error|resource not found|access denied|service not exist|parameter missing)\", ?\"data\": ?(?:\"?null|\"\"|\"java\.lang\.\w{1,60}\")'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos refuses a request, and the answer does not say more than its code', zh: 'Nacos 拒绝了请求，应答只给出了代码'}
       cause: {en: '30000: an error inside of the server. 20004 and 21008: not found in this namespace and group. 10001: no login or no permission. 10000: a parameter is missing.', zh: '30000：服务端内部错误。20004、21008：该命名空间和分组中不存在。10001：未登录或无权限。10000：缺少参数。'}
@@ -452,6 +466,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.core\.cluster\.(?:ServerMemberManager\.init\w{0,30}|lookup\.\w{1,40}\.(?:doStart|start|run))\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the start of Nacos failed while it set up the list of its nodes', zh: 'Nacos 在初始化节点列表时启动失败'}
       cause: {en: 'These lines do not say why. Usually it was started as a cluster (startup.sh does that without -m standalone), and conf/cluster.conf is missing or has a mistake.', zh: '这些行没有说明原因。通常是以集群模式启动（startup.sh 不带 -m standalone 时即为集群），而 conf/cluster.conf 缺失或有误。'}
@@ -488,6 +503,7 @@ patterns:
     reason: '^.*(?:jmenv\.tbsite\.net|cannot get serverlist, so exit)'
     trouble:
       severity: critical
+      topics: [nacos]
       follows: [reasons-start.member-lookup]
       title: {en: 'no server address is set, so Nacos uses Alibaba''s default address server', zh: '没有配置服务端地址，因此访问了阿里内部的默认地址'}
       cause: {en: 'A node without cluster.conf, or a client without a server address, asks http://jmenv.tbsite.net:8080, which exists only inside Alibaba.', zh: '没有 cluster.conf 的节点，或没有配置服务端地址的客户端，会访问 http://jmenv.tbsite.net:8080，而它只存在于阿里内部。'}

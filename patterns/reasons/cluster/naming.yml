@@ -5,6 +5,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.naming\.core\.Cluster\.updateIps\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos failed while it updated the instances of a service, usually because one has no port', zh: 'Nacos 更新服务的实例时出错，通常是某个实例没有端口'}
       cause: {en: 'Nacos 1.x fails on a service in which one host is registered both with port 0 and with a real port.', zh: '同一主机既以端口 0 又以真实端口注册时，Nacos 1.x 处理该服务会失败。'}
       remedy: {en: 'Give the application that registers port 0 its real port (spring.cloud.nacos.discovery.port).', zh: '为以端口 0 注册的应用设置真实端口（spring.cloud.nacos.discovery.port）。'}
@@ -18,6 +19,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.naming\.core\.ServiceManager\.setValid\('
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a change of instances failed, usually because two requests changed one service at once', zh: '实例变更失败，通常是两个请求同时修改了同一服务'}
       cause: {en: 'Nacos 1.x does not lock that list. Registrations and heartbeats come again by themselves; a change made by hand does not.', zh: 'Nacos 1.x 没有保护该列表。注册和心跳会自动重试，手工修改则不会。'}
       remedy: {en: 'Repeat the change if it was made in the console or through the API. 2.x does not have this.', zh: '若是在控制台或通过 API 修改的，请重新执行。2.x 没有此问题。'}
@@ -72,6 +74,7 @@ patterns:
     reason: '^.*(?:Instance ''clusterName'' should be characters with only 0-9a-zA-Z-(?:\. \(current: (?<name>[^)]{0,100})\))?|cluster name can only have these characters: 0-9a-zA-Z-)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the cluster name of an instance has characters that Nacos does not allow', zh: '实例的集群名含有 Nacos 不允许的字符'}
       cause: {en: 'Only letters, digits and the hyphen are allowed: no underscore, dot, blank or Chinese. Old clients of 0.x send a whole JSON text there, which causes the same error.', zh: '只允许字母、数字和连字符，不能有下划线、点、空格或中文。0.x 旧客户端会在此处发送整段 JSON，也会报此错误。'}
       remedy: {en: 'In Spring set spring.cloud.nacos.discovery.cluster-name to e.g. SHANGHAI-1. If the name in the message is a JSON text, update nacos-client to 1.x or later.', zh: 'Spring 中把 spring.cloud.nacos.discovery.cluster-name 改为例如 SHANGHAI-1。若提示中的名称是一段 JSON，请把 nacos-client 升级到 1.x 及以后版本。'}
@@ -86,6 +89,7 @@ patterns:
     reason: '^.*Instance ''heart beat interval'' must less than'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the heartbeat settings of an instance contradict each other', zh: '实例的心跳配置互相矛盾'}
       cause: {en: 'The interval has to be shorter than the time after which the instance counts as unhealthy and the time after which it is deleted.', zh: '心跳间隔必须小于不健康判定时间和删除时间。'}
       remedy: {en: 'The defaults are 5000, 15000 and 30000 ms. Correct the metadata preserved.heart.beat.interval, preserved.heart.beat.timeout and preserved.ip.delete.timeout; in Spring heart-beat-interval, heart-beat-timeout and ip-delete-timeout.', zh: '默认值为 5000、15000 和 30000 毫秒。修正元数据 preserved.heart.beat.interval、preserved.heart.beat.timeout 和 preserved.ip.delete.timeout；Spring 中为 heart-beat-interval、heart-beat-timeout 和 ip-delete-timeout。'}
@@ -97,6 +101,7 @@ patterns:
     reason: '^.*(?:Batch registration does not allow persistent instance registration|Batch registration should have at least one instance|instances? list is empty when batch regist)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a registration of several instances at once', zh: 'Nacos 拒绝了批量注册'}
       cause: {en: 'Batch registration accepts only ephemeral instances, and needs at least one.', zh: '批量注册只支持临时实例，且至少需要一个。'}
       remedy: {en: 'Call instance.setEphemeral(true) for each of them, or register persistent ones one by one with registerInstance.', zh: '对每个实例调用 instance.setEphemeral(true)，持久化实例用 registerInstance 逐个注册。'}
@@ -111,6 +116,7 @@ patterns:
     reason: '^.*(?:instance format invalid: The weights range from |WEIGHT_ERROR|\"weight error\")'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the weight of an instance', zh: 'Nacos 拒绝了实例的权重'}
       cause: {en: 'The weight has to be between 0 and 10000.', zh: '权重必须在 0 到 10000 之间。'}
       remedy: {en: 'Correct it in the application (spring.cloud.nacos.discovery.weight) or in the request. 1 is the default; 0 takes the instance out of traffic.', zh: '在应用（spring.cloud.nacos.discovery.weight）或请求中修正。默认为 1，设为 0 则不接收流量。'}
@@ -126,6 +132,7 @@ patterns:
     reason: '^.*(?:instance format invalid: Your IP address is spelled incorrectly|malformed ip config: (?!\w{0,4}:\w{0,4}:)|defIPPort can not be 0)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses an instance because its address is not valid', zh: '实例地址无效，Nacos 拒绝注册'}
       cause: {en: 'The IP address has a part above 255 or too many parts, or the port is missing.', zh: 'IP 地址某段大于 255、段数不对，或缺少端口。'}
       remedy: {en: 'Correct the ip and port that the application registers: the parameters of its call, or in Spring Cloud spring.cloud.nacos.discovery.ip and .port.', zh: '修正应用注册的 IP 和端口：即调用时传入的参数，Spring Cloud 为 spring.cloud.nacos.discovery.ip 和 .port。'}
@@ -155,6 +162,7 @@ patterns:
     reason: '^.*(?:no ips found for cluster (?<cluster>\S{1,100}) in service|no matched ip found!|instance not exist: |IllegalArgumentException: instance not found|\"instance not found\"|not locate instances, input instances|instances from consistencyService not exist)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not know the instance that a request names', zh: 'Nacos 中没有请求所指的实例'}
       cause: {en: 'The instance is gone (no heartbeat for 30 seconds, or the application ended), or the request uses a group, cluster, port or namespace that differs from the registration.', zh: '实例已下线（30 秒没有心跳或应用已停止），或请求中的分组、集群、端口、命名空间与注册时不同。'}
       remedy: {en: 'Check the service in the console and take groupName, clusterName, ip, port and the id of the namespace from there. For persistent instances add ephemeral=false.', zh: '在控制台查看该服务，按其中的 groupName、clusterName、ip、port 和命名空间 ID 填写。持久化实例需加 ephemeral=false。'}
@@ -186,6 +194,7 @@ patterns:
     reason: '^.*(?:health check is still working, service: ?(?<service>[^\s,;"]{1,300})|\"health check still running\")'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not let you set the health of an instance by hand', zh: 'Nacos 不允许手动设置该实例的健康状态'}
       cause: {en: 'Nacos checks persistent instances of that service itself (type TCP, HTTP or MYSQL), and would overwrite your value.', zh: 'Nacos 正在自行检查该服务的持久化实例（TCP、HTTP 或 MYSQL），会覆盖手动设置的值。'}
       remedy: {en: 'In the console open the service, edit the cluster, and set the health check to NONE. Then send the request again. This works for persistent instances only.', zh: '在控制台打开该服务，编辑集群，把健康检查类型改为 NONE，然后重新发送请求。该接口只适用于持久化实例。'}
@@ -199,6 +208,7 @@ patterns:
     reason: '^.*(?:unknown health check type: ?(?<name>[^\s;"]{0,100})|can''t find extend processor class name|An unmatched processor and healthChecker are detected|More than one (?:processor|healthChecker) of the same type was found)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not know the requested health check type', zh: 'Nacos 不支持所指定的健康检查类型'}
       cause: {en: 'Only TCP, HTTP, MYSQL and NONE are built in. Others need a plugin with exactly one checker and one processor of that type.', zh: '内置类型只有 TCP、HTTP、MYSQL 和 NONE。其他类型需要插件，且每种类型各有一个 checker 和一个 processor。'}
       remedy: {en: 'Send e.g. healthChecker with type TCP as JSON. If it happens at the start, remove the plugin from plugins/ or install its complete set of jars.', zh: 'healthChecker 以 JSON 发送，type 为 TCP。若启动时出现，从 plugins/ 删除该插件，或补全其 jar。'}
@@ -227,6 +237,7 @@ patterns:
     reason: '^.*(?:not match any type of selector!|Selector parses failed: |(?:NacosException|errMsg): ?parse expression failed!|Parse Selector failed, type: )'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos cannot read the selector of a service', zh: 'Nacos 无法解析服务的选择器'}
       cause: {en: 'Its type is neither none nor label, or the expression has a mistake.', zh: '类型不是 none 或 label，或表达式有误。'}
       remedy: {en: 'Leave the selector out (type none) unless you use a CMDB. A label expression looks like: CONSUMER.label.zone = PROVIDER.label.zone', zh: '不使用 CMDB 时不要设置选择器（类型 none）。label 表达式形如：CONSUMER.label.zone = PROVIDER.label.zone'}
@@ -242,6 +253,7 @@ patterns:
     reason: '^.*metadata format incorrect ?: ?(?<name>[^;"]{0,200}+)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos cannot read the metadata of a request', zh: 'Nacos 无法解析请求中的元数据'}
       cause: {en: 'The metadata is neither JSON nor a list of name=value pairs with commas between them.', zh: '元数据既不是 JSON，也不是以逗号分隔的 name=value。'}
       remedy: {en: 'Send metadata=zone=east,version=2 or a JSON object encoded for a URL. Commas and = inside a value need the JSON form.', zh: '发送 metadata=zone=east,version=2，或经 URL 编码的 JSON 对象。值中含逗号或等号时使用 JSON 形式。'}
@@ -254,6 +266,7 @@ patterns:
     reason: '^.*(?:min check time for http or tcp is too small|max check time for http or tcp is too small|IllegalArgumentException: malformed factor|distroThreshold can not be zero or negative|min (?:default )?cache time .{0,20}is too small|SynchronizationPeriodMillis is too small|illegal version, must match: |unsupported client type: |invalid input for limited urls|illegal normal status code: |upper limit must be greater than 0)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the new value of a switch', zh: 'Nacos 拒绝了开关的新值'}
       cause: {en: 'A value given to /ns/operator/switches is too small or has the wrong format for that switch.', zh: '通过 /ns/operator/switches 设置的值过小，或格式不符合该开关的要求。'}
       remedy: {en: 'The message names the limit. See the present values with: curl "http://HOST:8848/nacos/v1/ns/operator/switches" (3.x: /nacos/v3/admin/ns/ops/switches).', zh: '提示中给出了下限。用 curl "http://HOST:8848/nacos/v1/ns/operator/switches" 查看当前值（3.x 为 /nacos/v3/admin/ns/ops/switches）。'}
@@ -336,6 +349,7 @@ patterns:
     reason: '^.*The InstanceIdGenerator type is not found ?(?<name>[\w.-]{0,60})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos has no generator for instance ids of the type {name}', zh: 'Nacos 没有类型为 {name} 的实例 ID 生成器'}
       cause: {en: 'An instance carries the metadata preserved.instance.id.generator, and only simple and snowflake are built in.', zh: '实例带有元数据 preserved.instance.id.generator，内置类型只有 simple 和 snowflake。'}
       remedy: {en: 'Remove that metadata from the application, or set it to snowflake.', zh: '删除应用中的该元数据，或改为 snowflake。'}
@@ -348,6 +362,7 @@ patterns:
     reason: '^.*\[DISTRO-FAILED\] Get (?:data|snapshot) request to (?<peer>[^\s,]{3,120}) failed, code: (?<status>-?\d{1,6})'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: '{peer} did not send its instances (code {status})', zh: '{peer} 未提供其实例数据（代码 {status}）'}
       cause: {en: 'The other node is still starting, or stopped with an internal error. Until then this node may show fewer instances than there are.', zh: '该节点仍在启动或内部出错。在此期间本节点显示的实例可能偏少。'}
@@ -363,6 +378,7 @@ patterns:
     reason: '^.*(?:DistroException: .{0,24}Get \w{4,8} from (?<peer>[^\s,]{3,120}) failed|\[DISTRO-FAILED\] Get distro \w{4,8} failed)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed]
       title: {en: '{node} did not get the instances that another node knows', zh: '{node} 未能取得其他节点的实例数据'}
@@ -428,6 +444,7 @@ patterns:
     reason: '^.*(?:provide ''authInfo'' or ''token'' to access this service|invalid token or malformed auth info|un-registered SDK app|dom already exists and you''re not among the owners)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'an API of Nacos 1.1 and earlier requires a service token', zh: 'Nacos 1.1 及以前的接口要求提供服务的 token'}
       cause: {en: 'These old addresses (/nacos/v1/ns/api/…) are for clients before 0.8.', zh: '这些旧地址（/nacos/v1/ns/api/…）供 0.8 以前的客户端使用。'}
       remedy: {en: 'Use /nacos/v1/ns/instance and /nacos/v1/ns/service, and a newer client.', zh: '改用 /nacos/v1/ns/instance 和 /nacos/v1/ns/service，并使用较新的客户端。'}
@@ -495,6 +512,7 @@ patterns:
     reason: '^.*unable to find ackEntry for key: (?:0:){5}ffff:'
     trouble:
       severity: warning
+      topics: [nacos]
       after: {count: 3}
       title: {en: 'a client confirms pushes from an address that Nacos reads as IPv6, so they count as lost', zh: '客户端确认推送所用的地址被 Nacos 当作 IPv6，推送因此被视为丢失'}
       cause: {en: 'The client has a link-local address (169.254.x.x), often of an unused network card. It gets the pushes; Nacos only sends them again.', zh: '客户端使用了链路本地地址（169.254.x.x），通常来自未使用的网卡。它能收到推送，只是 Nacos 会重复发送。'}
@@ -507,6 +525,7 @@ patterns:
     reason: '^.*unable to find ackEntry for key: '
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'a client confirmed a push after Nacos had stopped waiting', zh: '推送确认在 Nacos 放弃等待之后才到达'}
       cause: {en: 'The client answered late. It does no harm.', zh: '客户端应答较晚，没有影响。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
@@ -518,6 +537,7 @@ patterns:
     reason: '^.*Param ''serviceName'' is illegal, (?:it should be format as|groupName can''t be empty)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a request names its service in a format that Nacos does not accept', zh: '请求中的服务名格式不正确'}
       cause: {en: 'Here Nacos expects GROUP@@SERVICE, and one of the two is missing.', zh: '此处需要“分组@@服务名”，缺少其中之一。'}
       remedy: {en: 'Write the name as DEFAULT_GROUP@@orders; neither part may be empty or contain @@. If the v2 API of an early 2.x server refuses a plain name, update the server (2.3.1 accepts it).', zh: '写成 DEFAULT_GROUP@@orders，两部分都不能为空或包含 @@。若早期 2.x 服务端的 v2 接口拒绝不带分组的名称，请升级服务端（2.3.1 可以接受）。'}
@@ -541,6 +561,7 @@ patterns:
     reason: '^.*dom name can only have these characters: '
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the name of a service', zh: 'Nacos 拒绝了服务名'}
       cause: {en: 'Only letters, digits and the characters - . _ : @ are allowed.', zh: '只允许字母、数字以及 - . _ : @。'}
       remedy: {en: 'Rename the service, in Spring with spring.application.name or spring.cloud.nacos.discovery.service.', zh: '修改服务名，Spring 中为 spring.application.name 或 spring.cloud.nacos.discovery.service。'}
@@ -552,6 +573,7 @@ patterns:
     reason: '^.*ip list can not be empty, service: '
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a registration reached Nacos without any instance', zh: '注册请求中没有任何实例'}
       cause: {en: 'An old client or a custom program sent an empty list.', zh: '旧客户端或自编程序发送了空列表。'}
       remedy: {en: 'Send ip and port, or delete the service in the console if that is what you wanted.', zh: '提供 ip 和 port；若本意是删除服务，请在控制台删除。'}
@@ -564,6 +586,7 @@ patterns:
     reason: '^.*(?:[Mm]sg: ?|caused: ?|<div>|\"message\": ?\")receive invalid redirect request from peer (?<peer>[\w.:]{3,60})'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: 'the nodes disagree about which of them is responsible for an instance', zh: '各节点对实例的责任节点认定不一致'}
       cause: {en: 'One node forwarded the request to another, which thinks that a third node is responsible. Their member lists differ, or a node was just joining.', zh: '一个节点把请求转发给另一个节点，而后者认为应由第三个节点负责：成员列表不一致，或有节点刚刚加入。'}
@@ -599,6 +622,7 @@ patterns:
     reason: '^.*Current service (?<name>\S{1,200}) is (?:persistent|ephemeral) service, can''t '
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses an instance because {name} has the other kind of instances', zh: '{name} 的实例类型与请求不一致，Nacos 拒绝注册'}
       cause: {en: 'All instances of a service are either ephemeral (the default of the Java client) or persistent. The kind is fixed when the service is created; one that was created in the console is persistent by default.', zh: '一个服务的实例要么全是临时的（Java 客户端的默认值），要么全是持久的。类型在服务创建时确定，在控制台创建的服务默认是持久的。'}
       remedy: {en: 'Stop or deregister the existing instances, delete the empty service in the console and register again. To keep the kind of the service, register with the other value of "ephemeral" (Spring Cloud: spring.cloud.nacos.discovery.ephemeral; other clients have an option of that name). If that is set already, the client does not send it: look at its request, and upgrade it.', zh: '停止或注销已有实例，在控制台删除空服务后重新注册。若要保留服务的类型，注册时改用另一种 ephemeral 值（Spring Cloud 为 spring.cloud.nacos.discovery.ephemeral，其他客户端有同名选项）。若已经这样配置，说明客户端没有发送该值：请查看它发出的请求，并升级客户端。'}
@@ -614,6 +638,7 @@ patterns:
     reason: '^.*Get data failed, key: com\.alibaba\.nacos\.naming\.iplist\.'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 raft 中读取服务数据'}
       cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
       remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 raft 日志。'}
@@ -654,6 +679,7 @@ patterns:
     reason: '^.*(?:is not empty, can''t be delete|specified service has instances)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a service cannot be deleted while it has instances', zh: '服务下仍有实例，无法删除'}
       cause: {en: 'Ephemeral instances disappear when their application stops. Persistent ones stay until somebody deregisters them.', zh: '临时实例会随应用停止而消失，持久化实例需手动注销。'}
       remedy: {en: 'Stop the applications. For a persistent instance run: curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=IP&port=PORT&ephemeral=false"', zh: '停止相关应用。持久化实例执行：curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=IP&port=PORT&ephemeral=false"'}
@@ -667,6 +693,7 @@ patterns:
     reason: '^.*(?:service not found, namespace: \S{1,128}, service(?:Name)?: |specified service not exist, serviceName : |service (?=[\w.-]{1,128}+@@\S{1,300} (?:is )?not found!))(?<name>[^\s;]{1,300}+)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has no service {name}', zh: 'Nacos 中没有服务 {name}'}
       cause: {en: 'Nothing is registered under that name in this group and namespace. In 2.0 and later a service without instances is deleted after about a minute.', zh: '该分组和命名空间下没有以此名称注册的实例。2.0 起没有实例的服务约一分钟后会被删除。'}
       remedy: {en: 'Look for it in the console in all namespaces. A caller of the API names the namespace by its id and the group in groupName.', zh: '在控制台的各个命名空间中查找。调用接口时，命名空间填 ID，分组用 groupName 指定。'}
@@ -700,6 +727,7 @@ patterns:
     reason: '^.*malfor?med ip config: ?(?<name>\S{3,160})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos cannot read the address of an instance: {name}', zh: 'Nacos 无法解析实例地址 {name}'}
       cause: {en: 'Versions before 1.4.1 accept IPv4 addresses only; from 1.4.1 on an IPv6 address needs brackets. Spaces are not allowed.', zh: '1.4.1 之前仅支持 IPv4；1.4.1 起 IPv6 地址须加方括号。地址不能含空格。'}
       remedy: {en: 'Register the instance with its IPv4 address, in Spring Cloud spring.cloud.nacos.discovery.ip, or update the servers to 2.1.2 or later.', zh: '使用 IPv4 地址注册（Spring Cloud 为 spring.cloud.nacos.discovery.ip），或把服务端升级到 2.1.2 及以后版本。'}
@@ -716,6 +744,7 @@ patterns:
     reason: '^.*(?:http check started before last one finished|http:Connection lease request time out|http:\d{2,5} milliseconds timeout on connection)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'this node cannot keep up with the health checks of persistent instances', zh: '该节点来不及完成持久化实例的健康检查'}
       cause: {en: 'Each instance has to answer within half a second, every few seconds. With very many instances, or slow ones, healthy ones are shown as unhealthy.', zh: '每个实例需在半秒内响应，每隔几秒检查一次。实例过多或响应过慢时，健康实例也会被标为不健康。'}
       remedy: {en: 'Add Nacos nodes: they share the checks. Or use a TCP check in place of HTTP, or none for services that are watched elsewhere: edit the cluster of the service in the console.', zh: '增加 Nacos 节点以分担检查；或在控制台编辑服务的集群，把 HTTP 检查改为 TCP，已有其他监控的服务可关闭检查。'}
@@ -731,6 +760,7 @@ patterns:
     reason: '^.*(?:failed to added push client .{0,160}|schedule push for: )resolve_failed:\d'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a client does not know the address of its own host, so Nacos cannot push changes to it', zh: '某客户端无法解析自身主机名，Nacos 不能向它推送变更'}
       cause: {en: 'A client of version 1 sends the word "resolve_failed" in place of its address. It still asks for changes by itself, every 10 seconds.', zh: '1.x 客户端把 “resolve_failed” 当作自己的地址发送给服务端。它仍会每 10 秒主动查询变更。'}
       remedy: {en: 'On the host of that client add its name to /etc/hosts: echo "127.0.0.1 $(hostname)" >> /etc/hosts, then restart the application. The access log of Nacos has its address. Clients of version 2 do not need it.', zh: '在该客户端所在主机把主机名写入 /etc/hosts：echo "127.0.0.1 $(hostname)" >> /etc/hosts，然后重启应用。Nacos 的访问日志中有该客户端的地址。2.x 客户端不存在此问题。'}
@@ -771,6 +801,7 @@ patterns:
     reason: '^.*caused by target server (?<peer>[^\s]{1,128}) unhealthy'
     trouble:
       severity: info
+      group: peer-unhealthy
       title: {en: '{node} considers {peer} unhealthy', zh: '{node} 认为 {peer} 不健康'}
       cause: {en: 'The node has no connection to port 9849 of the other node, or got no answer to its reports.', zh: '它与对方的 9849 端口没有连接，或上报没有得到响应。'}
       remedy: {en: 'Check that {peer} runs and is reachable from {node} at port 9849 (8848 + 1001).', zh: '确认 {peer} 在运行，且 {node} 能访问其 9849 端口（8848 + 1001）。'}
@@ -783,6 +814,7 @@ patterns:
     reason: '^.*\[AUTO-DELETE-IP\] service: (?!.*ip: \{.*\})'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the server removed an instance because its heartbeats stopped', zh: '实例心跳中断，被服务端自动删除'}
       cause: {en: 'An instance that registers over HTTP is removed after 30 seconds without a heartbeat, unless it sets another limit.', zh: '通过 HTTP 注册的实例默认 30 秒没有心跳就会被删除。'}
       remedy: {en: 'If the application was stopped, there is nothing to do. Otherwise check that it sends a heartbeat every 5 seconds, with the same namespace, group, cluster, ip and port as it registered, and look for pauses or heartbeat errors in its log. An instance that sends no heartbeats has to register with ephemeral=false.', zh: '若应用已停止，无需处理。否则确认它每 5 秒发送一次心跳，且命名空间、分组、集群、IP 和端口与注册时一致，并查看其日志中是否有停顿或心跳错误。不发送心跳的实例须以 ephemeral=false 注册。'}

@@ -6,6 +6,7 @@ patterns:
     reason: '^.*librocksdbjni.{0,300}(?:incompatible architecture|wrong architecture|no suitable image found)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'this Nacos has no library for the processor of a new Mac (M1 and later)', zh: '该版本 Nacos 没有适用于新款 Mac 处理器（M1 及以后）的库'}
       cause: {en: 'The library that stores the raft log (RocksDB) is made for Intel in versions before 2.2.1.', zh: '2.2.1 以前的版本中，保存 raft 日志的库（RocksDB）只支持 Intel 处理器。'}
       remedy: {en: 'Use Nacos 2.2.1 or later. To keep the old version, start it with a Java for Intel (x64): macOS runs it through Rosetta. "java -XshowSettings:properties -version" shows os.arch.', zh: '使用 Nacos 2.2.1 及以后版本。若需保留旧版本，请用 Intel（x64）版 Java 启动，macOS 会通过 Rosetta 运行。用 java -XshowSettings:properties -version 查看 os.arch。'}
@@ -57,6 +58,7 @@ patterns:
     reason: '^.*(?:Unknown Footer version|newer version of RocksDB\?|RocksDBException:.{0,40} unknown (?:WriteBatch|checksum type)|VersionEdit: )'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the raft data of {node} were written by a newer version of Nacos', zh: '{node} 的 raft 数据由更高版本的 Nacos 写入'}
       cause: {en: 'The server was downgraded to an older version, and its RocksDB cannot read what the newer one left in data/protocol/raft.', zh: '服务端被回退到旧版本，旧版 RocksDB 无法读取新版留在 data/protocol/raft 中的文件。'}
       remedy: {en: 'Go back to the newer version.', zh: '恢复为较新的版本。'}
@@ -227,6 +229,7 @@ patterns:
     reason: '^.*(?:Column famil(?:y not found|ies not opened): |You have to open all column families)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the raft data of {node} are incomplete or do not belong to Nacos', zh: '{node} 的 raft 数据不完整，或不是 Nacos 的数据'}
       cause: {en: 'The first start ended before the files were complete, or another program keeps its data in the same directory.', zh: '首次启动在文件写完之前中断，或其他程序把数据放在了同一目录。'}
       remedy: {en: 'Check that {node} uses its own data directory, and restart it.', zh: '确认 {node} 使用的是自己的数据目录，然后重启。'}
@@ -390,6 +393,7 @@ patterns:
     reason: '^.*Unable to load the RocksDB shared library'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos could not load its storage library, RocksDB', zh: 'Nacos 无法加载存储库 RocksDB'}
       cause: {en: 'The temporary directory is full, not writable, or does not allow programs to run from it (noexec).', zh: '临时目录已满、不可写，或不允许从中执行程序（noexec）。'}
       remedy: {en: 'Use another directory: create /home/nacos/tmp and start with JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh', zh: '改用其他目录：先创建 /home/nacos/tmp，再以 JAVA_OPT=-Djava.io.tmpdir=/home/nacos/tmp bash bin/startup.sh 启动。'}
@@ -463,6 +467,7 @@ patterns:
     reason: '^.*\bat org\.rocksdb\.RocksDB\.open\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot open RocksDB, in which raft keeps its log', zh: 'Nacos 无法打开保存 raft 日志的 RocksDB'}
       cause: {en: 'The files in data/protocol/raft are damaged, not writable, or in use by another Nacos. On Windows a path with Chinese characters fails too.', zh: 'data/protocol/raft 中的文件损坏、不可写，或被另一个 Nacos 占用；Windows 上路径含中文也会失败。'}
@@ -479,6 +484,7 @@ patterns:
     reason: '^.*\bat org\.rocksdb\.(?:RocksDB\.(?:loadLibrary|<clinit>)|NativeLibraryLoader\.\w{1,40})\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot load RocksDB, in which raft keeps its log', zh: 'Nacos 无法加载保存 raft 日志的 RocksDB'}
       cause: {en: 'The system lacks a library (Alpine, Windows without the Visual C++ runtime), Java is 32-bit, or an old version runs on arm64.', zh: '系统缺少依赖库（Alpine、未安装 Visual C++ 运行库的 Windows）、Java 为 32 位，或在 arm64 上运行旧版本。'}
@@ -569,6 +575,7 @@ patterns:
     reason: '^.*(?:LinkError: [A-Z]:\\[^:]{0,200}librocksdbjni\w{0,30}(?:\.dll)?\W{0,4}$|librocksdbjni.{0,200}(?:dependent libraries|找不到指定的模块)|Can''t find dependent libraries\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Windows lacks a library that Nacos needs', zh: 'Windows 缺少 Nacos 所需的运行库'}
       cause: {en: 'RocksDB, in which raft keeps its log, needs the runtime of Visual C++.', zh: 'raft 用来保存日志的 RocksDB 依赖 Visual C++ 运行库。'}
       remedy: {en: 'Install the Microsoft Visual C++ Redistributable for Visual Studio 2015 to 2022 (x64), then start Nacos again with a 64-bit Java.', zh: '安装 Microsoft Visual C++ Redistributable 2015-2022（x64），然后用 64 位 Java 重新启动 Nacos。'}
@@ -609,6 +616,7 @@ patterns:
     reason: '^.*(?:librocksdbjni.{0,200}(?:failed to map segment from shared object|Operation not permitted|Permission denied)| shared object: (?:Permission denied|Operation not permitted))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos is not allowed to load a library from /tmp', zh: 'Nacos 无法执行 /tmp 中的库文件'}
       cause: {en: 'At its start it unpacks the library of RocksDB there, but the directory is mounted noexec, or the system does not allow new files to run.', zh: '启动时会把 RocksDB 的库解压到该目录，但它以 noexec 挂载，或系统禁止执行新文件。'}
       remedy: {en: 'Start it with -Djava.io.tmpdir=/home/nacos/tmp (add it to JAVA_OPT), a directory from which programs may run. Or: mount -o remount,exec /tmp. In a container also check its security settings (SELinux, seccomp).', zh: '在 JAVA_OPT 中加入 -Djava.io.tmpdir=/home/nacos/tmp，指向允许执行程序的目录；或执行 mount -o remount,exec /tmp。容器中还需检查安全设置（SELinux、seccomp）。'}
@@ -647,6 +655,8 @@ patterns:
     reason: '^.*\bC {1,3}\[librocksdbjni[\w-]{0,40}\.dll\+0x'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: crash-rocksdb
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'This build of RocksDB uses an instruction that the CPU lacks (EXCEPTION_ILLEGAL_INSTRUCTION). Old processors and virtual machines are affected.', zh: '该版本的 RocksDB 使用了 CPU 不支持的指令（EXCEPTION_ILLEGAL_INSTRUCTION），常见于较旧的处理器和虚拟机。'}
       remedy: {en: 'Use another version of Nacos, which brings another RocksDB, or a machine with a newer CPU. In a virtual machine pass the CPU features of the host through. Another Java does not help.', zh: '换一个 Nacos 版本（自带的 RocksDB 不同），或换用 CPU 更新的机器；虚拟机请开启 CPU 直通。更换 Java 无效。'}
@@ -661,6 +671,8 @@ patterns:
     reason: '^.*\bC {1,3}\[librocksdbjni[\w-]{0,40}\.(?:so|jnilib)\+0x'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: crash-rocksdb
       title: {en: 'Java crashed in RocksDB, the library in which Nacos keeps its raft log', zh: 'Java 在 RocksDB（Nacos 保存 raft 日志的库）中崩溃'}
       cause: {en: 'After SIGILL, the CPU lacks an instruction that this build uses. After SIGSEGV, the library usually does not match the system (Alpine, or an image for another processor). After SIGBUS, a disk or /tmp is usually full.', zh: 'SIGILL 表示 CPU 不支持该版本使用的指令；SIGSEGV 多为该库与系统不匹配（Alpine，或镜像与处理器架构不符）；SIGBUS 多为磁盘或 /tmp 已满。'}
       remedy: {en: 'Run Nacos on a system with glibc, or in the official image for this processor, and check df -h /tmp. After SIGILL use another version of Nacos or a newer CPU; in a virtual machine pass the CPU features of the host through.', zh: '在带 glibc 的系统或与处理器架构一致的官方镜像中运行，并检查 df -h /tmp。若为 SIGILL，请换一个 Nacos 版本或更新的 CPU；虚拟机请开启 CPU 直通。'}

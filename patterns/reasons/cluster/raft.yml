@@ -19,6 +19,7 @@ patterns:
     reason: '^.*The Raft Group \[(?<name>\w{4,60})\] did not find the Leader node'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: 'the raft group {name} of Nacos has no leader, so nothing can be taken offline or changed', zh: 'Nacos 的 raft 组 {name} 没有 leader，无法执行下线或修改'}
       cause: {en: 'During a start the election may simply not be over. Later on, in a cluster, most nodes are down or do not reach port 7848. On a single server its address has usually changed (another network, a new container), and raft still waits for the old one.', zh: '启动期间可能只是选主尚未完成。若持续出现，集群中多为多数节点未运行或 7848 端口不通；单机多为 IP 变化（换了网络、重建了容器），而 raft 仍在等待旧地址。'}
@@ -36,6 +37,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.naming\.(?:consistency\.persistent\.)?raft\.(?:RaftCore\.signal(?:Publish|Delete)|(?:Raft)?PeerSet\.isLeader)\('
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting, disturbed]
       title: {en: 'a Nacos 1.x cluster could not save a change, usually because it has no leader', zh: 'Nacos 1.x 集群未能保存变更，通常是没有 leader'}
       cause: {en: 'Most of its nodes do not run, or they do not reach each other at port 8848.', zh: '多数节点未运行，或节点间无法访问 8848 端口。'}
@@ -68,6 +70,7 @@ patterns:
     reason: '^.*''raftCore''.{0,300}(?:JSONException|Nacos deserialize)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a file in data/naming is empty or damaged, so Nacos does not start', zh: 'data/naming 中的文件为空或损坏，Nacos 无法启动'}
       cause: {en: 'Nacos 1.x keeps its persistent data there. A hard stop or a full disk leaves half a file behind.', zh: 'Nacos 1.x 将持久化数据保存在该目录，异常断电或磁盘写满会留下不完整的文件。'}
       remedy: {en: 'See "df -h". Find empty files: find data/naming -type f -size 0. Move them away and start Nacos.', zh: '先用 df -h 检查磁盘。用 find data/naming -type f -size 0 找出空文件，移走后启动。'}
@@ -100,6 +103,7 @@ patterns:
     reason: '^.*\bat com\.alipay\.sofa\.jraft\.RaftServiceFactory\.createAndInitRaftNode\('
     trouble:
       severity: critical
+      group: raft-start
       wraps: true
       title: {en: 'a raft group of {node} does not start', zh: '{node} 的 raft 组无法启动'}
       cause: {en: 'Raft cannot open its files in data/protocol/raft: another Nacos uses them, the path is not writable or on Windows has Chinese characters, or they are damaged.', zh: 'raft 无法打开 data/protocol/raft 中的文件：被另一个 Nacos 占用、路径不可写或在 Windows 上含有中文，或文件已损坏。'}
@@ -442,6 +446,7 @@ patterns:
     reason: '^.*Check connection\[(?<peer>[^\]]{3,120})\] fail and try to create new one'
     trouble:
       severity: info
+      topics: [peer]
       title: {en: 'there was no connection to the raft port of {peer}', zh: '与 {peer} 的 raft 端口没有连接'}
       cause: {en: 'That node does not run, or port 7848 (its main port - 1000) is blocked between the two.', zh: '该节点未运行，或两者之间的 7848 端口（主端口 -1000）被拦截。'}
       remedy: {en: 'From this node, try {peer} with nc -vz. Open that port in the firewall, the security group and the container.', zh: '在本节点用 nc -vz 测试 {peer}，并在防火墙、安全组和容器中放行该端口。'}
@@ -546,6 +551,7 @@ patterns:
     reason: '^.*\bat com\.alipay\.sofa\.jraft\.(?:core\.NodeImpl\.init|RaftGroupService\.start|storage\.impl\.RocksDBLogStorage\.\w{1,40})\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'an error came up while Nacos started raft or used its log', zh: 'Nacos 在启动 raft 或读写 raft 日志时出错'}
       cause: {en: 'Port 7848 is taken, the files in data/protocol/raft are damaged or in use, or the node does not find its own address in the list of the nodes.', zh: '7848 端口被占用、data/protocol/raft 中的文件损坏或被占用，或节点在集群列表中找不到自己的地址。'}
@@ -717,6 +723,7 @@ patterns:
     reason: '^.*com\.caucho\.hessian\.io\.SerializerFactory\.\w{3,40}\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Hessian failed while it set up a serializer, often because an old version conflicts with Nacos', zh: 'Hessian 创建序列化器时失败，常因旧版本与 Nacos 冲突'}
       cause: {en: 'The server was built into a program of your own, and another library brings hessian 3.', zh: 'Nacos 服务端被集成到自己的程序中，而其他依赖引入了 hessian 3。'}
@@ -730,6 +737,7 @@ patterns:
     reason: '^.*consistency\.entity\.WriteRequest cannot be cast to '
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a test version of Nacos 2.0 has a bug in raft', zh: 'Nacos 2.0 的测试版自身的 raft 有缺陷'}
       cause: {en: '2.0.0-ALPHA.1 answers a write with the wrong kind of message.', zh: '2.0.0-ALPHA.1 对写请求返回了错误类型的消息。'}
       remedy: {en: 'Install a final version, 2.0.4 or later.', zh: '安装 2.0.4 及以后的正式版本。'}
@@ -822,6 +830,7 @@ patterns:
     reason: '^.*(?:Fail to init node, please see|Fail to init node\W{0,8}$)'
     trouble:
       severity: critical
+      group: raft-start
       wraps: true
       title: {en: 'a raft group of {node} does not start', zh: '{node} 的 raft 组无法启动'}
       cause: {en: 'The data in data/protocol/raft are damaged, or another Nacos uses the same data directory: an old process, or a container with the same volume.', zh: 'data/protocol/raft 中的数据损坏，或另一个 Nacos（旧进程、挂载同一个卷的容器）在使用同一数据目录。'}

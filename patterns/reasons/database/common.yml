@@ -76,6 +76,7 @@ patterns:
     reason: '^.*\[MapperManager\] Failed to find the datasource, ?dataSource: ?(?!null\b)(?<name>\w[^\s;]{0,63})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos has no plugin for the database {name}', zh: 'Nacos 没有数据库 {name} 的插件'}
       cause: {en: 'Since 2.2 spring.sql.init.platform names the kind of database. Nacos itself knows mysql and derby, the others need a plugin.', zh: '2.2 起由 spring.sql.init.platform 指定数据库类型。Nacos 自带 mysql 和 derby，其他数据库需要插件。'}
       remedy: {en: 'Set spring.sql.init.platform=mysql in conf/application.properties (in containers SPRING_DATASOURCE_PLATFORM=mysql). For another database put its datasource plugin and its driver into the plugins/ directory.', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。使用其他数据库时，把对应的数据源插件和驱动放入 plugins/ 目录。'}
@@ -90,6 +91,7 @@ patterns:
     reason: '^.*(?:dataSource or tableName is null|Failed to find the datasource, ?dataSource: ?(?:""|null\b|;|$))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the settings do not say which kind of database the Nacos server uses', zh: '配置中没有指明 Nacos 服务端使用哪种数据库'}
       cause: {en: 'Since 2.2 a server with an external database does not start without this setting.', zh: '2.2 起使用外部数据库时必须配置数据库类型，否则无法启动。'}
       remedy: {en: 'Set spring.sql.init.platform=mysql in conf/application.properties (up to 2.2 spring.datasource.platform; in containers SPRING_DATASOURCE_PLATFORM=mysql).', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（2.2 及以前为 spring.datasource.platform；容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。'}
@@ -460,6 +462,7 @@ patterns:
     reason: '^.*(?:NoClassDefFoundError|ClassNotFoundException|NoSuchMethodError|AbstractMethodError): ?.{0,200}?com[./]alibaba[./]nacos[./]plugin[./]datasource[./]'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the datasource plugin was made for another version of Nacos', zh: '数据源插件与当前 Nacos 版本不匹配'}
       cause: {en: 'The plugin and the server use different class or method names. These names change in nearly every Nacos version.', zh: '插件与服务端互相调用的类或方法在另一方不存在，几乎每个 Nacos 版本都有变化。'}
       remedy: {en: 'Put the release of the plugin that belongs to this version into plugins/, and remove all older jar files of it.', zh: '把与当前版本对应的插件放入 plugins/，并删除旧的 jar 文件。'}
@@ -543,6 +546,7 @@ patterns:
     reason: '^.*(?:Table ''(?:[^''.]{1,64}\.)?+|Table/View ''|relation ")(?![Cc][Oo][Nn][Ff][Ii][Gg]_[Ii][Nn][Ff][Oo]_(?:[Bb][Ee][Tt][Aa]|[Tt][Aa][Gg][''"]))(?<name>[^''".]{1,64})[''"] (?:doesn''t|does not) exist'
     trouble:
       severity: critical
+      group: table-missing
       title: {en: 'the table {name} is missing in the database', zh: '数据库中缺少表 {name}'}
       cause: {en: 'The schema was not imported, or is that of an older version: Nacos does not add tables by itself.', zh: '没有导入建表脚本，或导入的是旧版本的脚本：Nacos 不会自动补建表。'}
       remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. Before 2.1.2 the file for MySQL is conf/nacos-mysql.sql. If the table is there, check that the URL names that database and schema. A table that is not in those files belongs to your application.', zh: '按所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。2.1.2 之前 MySQL 的脚本为 conf/nacos-mysql.sql。若表已存在，确认 URL 指向的库和 schema 正确。脚本中没有的表属于应用自身。'}
@@ -655,6 +659,7 @@ patterns:
     reason: '^.*\[db-error\] (?:master|slave) db down'
     trouble:
       severity: warning
+      topics: [nacos]
       follows: [reasons-database.kind-unknown, reasons-database.kind-missing, reasons-database.plugin-old,
         reasons-database.settings-missing, reasons-database.column-default, reasons-database.column-unknown, reasons-database.text-too-long,
         reasons-database.missing, reasons-database.too-many-connections, reasons-database.host-blocked, reasons-database.host-refused,

@@ -21,6 +21,7 @@ patterns:
     harmless: true
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a bug in an old Nacos keeps it from deleting old versions of configurations in the embedded database', zh: '旧版 Nacos 的缺陷导致无法清理内嵌数据库中的配置历史'}
       cause: {en: 'Nacos sends a statement that Derby does not understand, every ten minutes. The configurations are not affected; only their history grows.', zh: 'Nacos 每十分钟发送一条 Derby 不支持的语句。配置本身不受影响，只是历史记录不断增长。'}
       remedy: {en: 'Nothing is urgent, and data/derby-data is not damaged. To end the error, update Nacos (2.2.3 no longer has it) or use MySQL.', zh: '无需紧急处理，data/derby-data 也没有损坏。要消除该错误，请升级 Nacos（2.2.3 已无此问题）或改用 MySQL。'}
@@ -78,6 +79,7 @@ patterns:
     reason: '^.*(?:has an incompatible format with the current version of the software|ERROR XSLAN)'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [unattributed]
       title: {en: 'the data of the embedded database were written by a newer Nacos', zh: '内嵌数据库的数据由更新版本的 Nacos 写入'}
       cause: {en: 'This version was installed in place of a newer one, and its Derby cannot read them.', zh: '版本回退后，旧版 Derby 无法读取这些数据。'}
@@ -136,6 +138,7 @@ patterns:
     reason: '^.*Connection authentication failure occurred'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [unattributed]
       title: {en: 'the embedded database refuses the login of Nacos', zh: '内嵌数据库拒绝 Nacos 登录'}
       cause: {en: 'Nacos always uses "nacos" for it, as user name and as password. A derby.properties beside the start script, or a setting db.pool.config.*, asks for others.', zh: 'Nacos 固定使用 nacos 作为用户名和密码。启动目录下的 derby.properties 或 db.pool.config.* 设置要求了其他账号。'}
@@ -204,6 +207,7 @@ patterns:
     reason: '^.*\bat (?:org\.apache\.derby\.|com\.alibaba\.nacos\.\S{1,80}\.LocalDataSourceServiceImpl\.)'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'an error came up in the embedded database of Nacos (Derby)', zh: 'Nacos 的内嵌数据库（Derby）中出现错误'}
       cause: {en: 'These lines do not say why. A statement may have failed. If Nacos does not start, usually another one still runs in the same directory, or data/ is not writable.', zh: '这些行没有说明原因，可能只是某条语句失败。若 Nacos 无法启动，通常是同一目录下另一个 Nacos 仍在运行，或 data/ 不可写。'}
@@ -297,6 +301,7 @@ patterns:
     reason: '^.*(?:Another instance of Derby|Derby may have already booted|ERROR XSDB6)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos is already running, or another process uses its embedded database', zh: 'Nacos 已在运行，或另一个进程正在使用其内嵌数据库'}
       cause: {en: 'The other process may be this very server, already running or left over from an earlier start. Or two servers run from one directory.', zh: '另一个进程可能就是本服务端：它已在运行，或是上次启动的残留。也可能是两个服务端使用同一目录。'}
       remedy: {en: 'See with jps -l whether this Nacos is already running. If it is and works, do not start it a second time. Otherwise end the other process, then start the node again. Containers must not share data/derby-data. If you are sure that no process or container uses it, delete db.lck and dbex.lck in that directory.', zh: '用 jps -l 查看本 Nacos 是否已在运行。若已运行且工作正常，无需再次启动；否则结束另一个进程，再启动节点。多个容器不能共用 data/derby-data。确认没有任何进程或容器使用该目录时，可删除其中的 db.lck 和 dbex.lck。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*Unknown error 1045\b'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'MySQL refuses the login of Nacos (error 1045)', zh: 'MySQL 拒绝用户名或密码（错误 1045）'}
       cause: {en: 'The password is wrong, or the user may not log in from this host. A # or $ in it can get lost in env files.', zh: '该用户不允许从本机登录，或密码不正确。密码中的 # 或 $ 在环境变量文件中可能丢失。'}
       remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h HOST. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
@@ -133,6 +134,7 @@ patterns:
     reason: '^.*Duplicate entry ''(?<name>[^'']{0,200})'' for key ''(?:tenant_info\.)?uk_tenant_info_kptenantid'''
     trouble:
       severity: notice
+      group: namespace-there
       title: {en: 'a namespace with this ID already exists', zh: '已存在该 ID 的命名空间'}
       cause: {en: 'Nacos tried to add {name} a second time. Namespaces may share a name, but not an ID.', zh: 'Nacos 再次添加 {name}。命名空间可以重名，但 ID 不能重复。'}
       remedy: {en: 'Choose another namespace ID, or use the one that is there. See them all: SELECT tenant_id, tenant_name FROM tenant_info', zh: '换一个命名空间 ID，或直接使用已有的。查看全部：SELECT tenant_id, tenant_name FROM tenant_info'}
@@ -190,6 +192,7 @@ patterns:
     reason: '^.*Duplicate entry ''(?<name>[^'']{1,60})'' for key ''users\.PRIMARY'''
     trouble:
       severity: notice
+      group: user-there
       title: {en: 'the user {name} already exists', zh: '用户 {name} 已存在'}
       cause: {en: 'The user was added a second time, or a script with the first user was run twice.', zh: '重复添加了用户，或重复执行了初始化用户的脚本。'}
       remedy: {en: 'There is nothing to do if a script caused this. Otherwise choose another name, or change the password of {name} in the console.', zh: '若由脚本产生，无需处理。否则换一个用户名，或在控制台修改 {name} 的密码。'}
@@ -337,6 +340,7 @@ patterns:
     reason: '^.*Can''t connect to (?:MySQL|MariaDB) server on ''(?<peer>[^'']{1,128})'''
     trouble:
       severity: critical
+      topics: [peer]
       title: {en: 'MySQL does not answer at {peer}', zh: '{peer} 上的 MySQL 没有响应'}
       cause: {en: 'It does not run there, listens only on localhost (bind-address), or a firewall is in the way.', zh: 'MySQL 没有运行、只监听本机（bind-address），或被防火墙拦截。'}
       remedy: {en: 'On that host run "ss -ltnp | grep 3306". If it says 127.0.0.1:3306, set bind-address=0.0.0.0 in my.cnf and restart MySQL.', zh: '在该主机执行 ss -ltnp | grep 3306。若显示 127.0.0.1:3306，在 my.cnf 中设置 bind-address=0.0.0.0 并重启 MySQL。'}
@@ -852,6 +856,7 @@ patterns:
     reason: '^.*[Aa]ccess denied for user '
     trouble:
       severity: critical
+      group: login-other
       until: [client-reached.database]
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
       cause: {en: 'db.user.0 and db.password.0 do not match the database account, or that user is not allowed to connect from this host.', zh: 'db.user.0 与 db.password.0 不正确，或该用户不允许从本机连接。'}

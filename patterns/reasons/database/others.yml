@@ -432,6 +432,7 @@ patterns:
     reason: '^.*(?:column "?(?:[\w.]{1,64})"? (?:of relation "?\w{1,64}"? )?does not exist|Invalid column name ''(?:[^'']{1,64})''|''(?:[A-Z_]{1,64})'' is not a column in table)'
     trouble:
       severity: critical
+      group: column-unknown
       unless: [application]
       title: {en: 'a column is missing in the database', zh: '数据库的表缺少一列'}
       cause: {en: 'The tables come from an older version.', zh: '数据库的表结构属于旧版本。'}
@@ -449,6 +450,7 @@ patterns:
     reason: '^.*(?:password authentication failed for user "(?:[^"]{1,64})"|ORA-01017|ORA-28000|Login failed for user ''(?:[^'']{1,64})''|Password 认证失败|DMException: 用户名或密码错误|Invalid username/password, ?login denied)'
     trouble:
       severity: critical
+      group: login-other
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
       cause: {en: 'db.user.0 and db.password.0 do not match the database account, or the account is locked.', zh: 'db.user.0 与 db.password.0 不正确，或账号被锁定。'}
       remedy: {en: 'On this host, log in with the database client and the same user and password, then correct them in the settings of the program. A Nacos server has them in conf/application.properties.', zh: '在本机用数据库客户端以相同的用户名和密码登录，然后修正程序的配置。在 Nacos 服务端，配置在 conf/application.properties 中。'}
@@ -544,6 +546,7 @@ patterns:
     reason: '^.*关系 ?"(?:\w{1,64}\.)?(?<name>(?:his_)?config_\w{1,30}|tenant_\w{1,20}|group_capacity|users|roles|permissions)" ?不存在'
     trouble:
       severity: critical
+      group: table-missing
       title: {en: 'the table {name} is missing in the database', zh: '数据库缺少表 {name}'}
       cause: {en: 'The schema file of the datasource plugin was not run, or the user sees another schema.', zh: '没有执行数据源插件自带的建表脚本，或该用户看到的是另一个 schema。'}
       remedy: {en: 'Run the schema file of the plugin as the user of db.user.0. If the table is there, name its schema in db.url.0: ?currentSchema=nacos', zh: '以 db.user.0 的用户执行插件自带的建表脚本。若表已存在，在 db.url.0 中指定其 schema：?currentSchema=nacos'}
@@ -568,6 +571,7 @@ patterns:
     reason: '^.*(?:字段 ?"[^"]{1,64}" ?不存在|ORA-00904|DMException: .{0,60}无效的列名)'
     trouble:
       severity: critical
+      group: column-unknown
       title: {en: 'a column is missing in the database', zh: '数据库的表缺少一列'}
       cause: {en: 'The tables are older than the program that uses them.', zh: '表结构比使用它的程序旧。'}
       remedy: {en: 'On a Nacos server compare the tables with the schema file of the datasource plugin for this version, and add what is missing.', zh: 'Nacos 服务端请对照与当前版本对应的数据源插件中的建表脚本，补上缺少的列。'}
@@ -600,6 +604,7 @@ patterns:
     reason: '^.*ORA-\d{5}.{0,200}1 FROM config_info_(?:tag|beta) LIMIT\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos tests for a table with a statement that is made for MySQL', zh: 'Nacos 用 MySQL 专用的语句检测表是否存在'}
       cause: {en: 'Nacos 2.4.1 has "LIMIT 1" in its own code here, so no datasource plugin can change it.', zh: 'Nacos 2.4.1 在自身代码中写死了 LIMIT 1，数据源插件无法改变它。'}
       remedy: {en: 'Update Nacos to 2.4.2 or later.', zh: '把 Nacos 升级到 2.4.2 或更高版本。'}
@@ -717,6 +722,7 @@ patterns:
     reason: '^.*(?:PostgreSQL schema is incompatible|pg-upgrade-null-tenant-id\.sql)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos does not start: the column tenant_id in PostgreSQL is not as this version needs it', zh: 'Nacos 无法启动：PostgreSQL 中的 tenant_id 列不符合该版本的要求'}
       cause: {en: 'Since 3.2.2 Nacos checks at its start that tenant_id is NOT NULL DEFAULT '''' in config_info, config_info_gray, config_tags_relation and his_config_info.', zh: '3.2.2 起，Nacos 启动时会检查 config_info、config_info_gray、config_tags_relation 和 his_config_info 的 tenant_id 是否为 NOT NULL DEFAULT ''''。'}
       remedy: {en: 'Back up the database and run pg-upgrade-null-tenant-id.sql; the image of 3.2.2 lacks it, so take it from the source of Nacos. If the error stays, look at column_default in information_schema.columns: a database that stores '''' as NULL does not pass the check.', zh: '备份数据库后执行 pg-upgrade-null-tenant-id.sql；3.2.2 的镜像中没有该文件，请从 Nacos 源码获取。若仍报错，查看 information_schema.columns 中的 column_default：把 '''' 存为 NULL 的数据库无法通过该检查。'}

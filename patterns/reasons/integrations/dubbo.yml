@@ -6,6 +6,7 @@ patterns:
     reason: '^.*No such extension com\.alibaba\.dubbo\.registry\.RegistryFactory by name nacos'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Dubbo 2.6 lacks its module for Nacos', zh: 'Dubbo 2.6 缺少 Nacos 注册中心模块'}
       cause: {en: 'The class com.alibaba.dubbo belongs to Dubbo 2.6. The module org.apache.dubbo:dubbo-registry-nacos is for 2.7 and later, so Dubbo 2.6 does not find it.', zh: 'com.alibaba.dubbo 属于 Dubbo 2.6，而 org.apache.dubbo:dubbo-registry-nacos 只适用于 2.7 及以后版本，因此找不到该扩展。'}
       remedy: {en: 'Add com.alibaba:dubbo-registry-nacos:2.6.7 in place of the one of org.apache.dubbo, or change everything to org.apache.dubbo.', zh: '改用 com.alibaba:dubbo-registry-nacos:2.6.7，或整体升级到 org.apache.dubbo。'}
@@ -41,6 +42,7 @@ patterns:
     reason: '^.*NoSuchMethodError: ?''?(?:boolean )?com\.alibaba\.nacos\.api\.config\.ConfigService\.publishConfigCas'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Dubbo 3 needs version 2 of the Nacos client', zh: 'Dubbo 3 需要 2.x 版本的 nacos-client'}
       cause: {en: 'An older nacos-client (1.x) is in the application, as Spring Cloud Alibaba up to 2021.0.1 brings it.', zh: '应用中的 nacos-client 是 1.x，Spring Cloud Alibaba 2021.0.1 及以前默认引入该版本。'}
       remedy: {en: 'Set com.alibaba.nacos:nacos-client to 2.x in dependencyManagement, and see with "mvn dependency:tree -Dincludes=com.alibaba.nacos" that it is the only one. The server has to be 2.x too, with port 9848 open.', zh: '在 dependencyManagement 中将 com.alibaba.nacos:nacos-client 设为 2.x，并用 mvn dependency:tree -Dincludes=com.alibaba.nacos 确认只有一个版本。服务端也需为 2.x，并开放 9848 端口。'}
@@ -124,6 +126,7 @@ patterns:
     reason: '^.*Registry protocol new exporter error, registry is '
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'dubbo-go could not register the service in Nacos', zh: 'dubbo-go 未能把服务注册到 Nacos'}
       cause: {en: 'The reason is in the previous line, after "error message is". Most often Nacos requires a login, port 9848 does not answer, or the interface has a "$" in its name, which Nacos does not accept.', zh: '具体原因在上一行的 error message is 之后。常见为：Nacos 开启了鉴权、9848 端口不通，或接口名中含有 Nacos 不支持的 $。'}
@@ -178,6 +181,7 @@ patterns:
     reason: '^.*[Nn]o provider available from registry localhost:9090 for service (?<name>[\w.:/-]{1,200})'
     trouble:
       severity: warning
+      group: no-provider
       title: {en: 'Dubbo finds no provider of {name}', zh: 'Dubbo 找不到 {name} 的提供者'}
       cause: {en: 'localhost:9090 is not a real server: spring-cloud-starter-dubbo writes it in place of Nacos. It asks each provider for its list, and misses one that starts after the consumer. It is no longer developed.', zh: 'localhost:9090 并非真实地址，而是 spring-cloud-starter-dubbo 的占位写法。它向各提供者获取服务列表，若提供者晚于消费者启动就可能漏掉。该 starter 已停止维护。'}
       remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://HOST:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://HOST:8848。'}
@@ -193,6 +197,7 @@ patterns:
     reason: '^.*[Nn]o provider available from registry localhost:9090(?! for service [\w.:/-])'
     trouble:
       severity: warning
+      group: no-provider-cut
       title: {en: 'Dubbo finds no provider of a service', zh: 'Dubbo 找不到服务的提供者'}
       cause: {en: 'localhost:9090 is not a real server: spring-cloud-starter-dubbo writes it in place of Nacos. It can miss a provider that restarts, or that starts after the consumer.', zh: 'localhost:9090 并非真实地址，而是 spring-cloud-starter-dubbo 的占位写法。提供者重启或晚于消费者启动时可能被漏掉。'}
       remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://HOST:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://HOST:8848。'}
@@ -235,6 +240,7 @@ patterns:
     reason: '^.*Forbid consumer (?<peer>\S{1,80}) access service (?<name>[\w.$/:-]{1,200}) from registry'
     trouble:
       severity: critical
+      group: no-provider
       title: {en: 'Dubbo finds no provider of {name}', zh: 'Dubbo 找不到 {name} 的提供者'}
       cause: {en: 'The word "Forbid" is misleading: mostly the registry has no instance of it, or it was switched off in Dubbo Admin.', zh: '“Forbid” 容易误解：通常是注册中心中没有该服务的实例，或在 Dubbo Admin 中被禁用。'}
       remedy: {en: 'Look in the console of Nacos for "providers:" with that interface, in the namespace and group of the consumer. Compare also version and group in @DubboReference and @DubboService.', zh: '在 Nacos 控制台消费者所在的命名空间和分组中查找 “providers:” 加接口名的服务，并核对 @DubboReference 与 @DubboService 的 version 和 group。'}
@@ -248,6 +254,7 @@ patterns:
     reason: '^.*Failed to check the status of the service (?<name>[\w.$/-]{1,200}?) ?\. No provider available(?: for the service)?[ .]{0,4}$'
     trouble:
       severity: critical
+      group: no-provider
       title: {en: 'Dubbo finds no provider of {name}', zh: 'Dubbo 找不到 {name} 的提供者'}
       cause: {en: 'A consumer checks at its start that a provider is registered.', zh: '消费者启动时会检查是否已有提供者注册。'}
       remedy: {en: 'Start the provider first, or set dubbo.consumer.check=false. If it runs, look for it in the console, and compare namespace, group, version and the package of the interface on both sides.', zh: '先启动提供者，或设置 dubbo.consumer.check=false。若它已运行，在控制台查找它，并核对两端的命名空间、分组、版本和接口的包名。'}
@@ -261,6 +268,7 @@ patterns:
     reason: '^.*Failed to (?<state>register|subscribe|unregister|lookup) (?:dubbo|consumer|tri|rest|provider)://(?!.{1,3000}?(?:not connected|refused|timed out))'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Dubbo could not {state} a service at Nacos', zh: 'Dubbo 向 Nacos 执行 {state} 失败'}
       cause: {en: 'Dubbo has no connection to Nacos, or its login is missing.', zh: 'Dubbo 无法连接 Nacos，或缺少登录信息。'}
@@ -320,6 +328,7 @@ patterns:
     reason: '^.*(?:[Rr]eceived empty (?:url )?address list and empty protection is disabled|[Rr]eceived url with EMPTY protocol)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos notified Dubbo that a service has no provider any more', zh: 'Nacos 通知 Dubbo 某服务已没有提供者'}
       cause: {en: 'All providers went offline or lost their connection, or Nacos was just starting.', zh: '提供者全部下线或断开连接，或 Nacos 刚启动。'}
       remedy: {en: 'Look for the service in the console. To keep the last known addresses in such moments set dubbo.registry.enable-empty-protection=true.', zh: '在控制台查看该服务。若希望保留最近的地址，设置 dubbo.registry.enable-empty-protection=true。'}
@@ -334,6 +343,7 @@ patterns:
     reason: '^.*Failed register interface application mapping for service (?<name>[\w.$/:-]{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Dubbo could not record in Nacos which application provides {name}', zh: 'Dubbo 未能在 Nacos 中写入 {name} 与应用的对应关系'}
       cause: {en: 'It stores that as a configuration in the group "mapping". The user has no write permission there, or many providers wrote at the same time.', zh: '该信息以配置形式保存在 “mapping” 分组。可能是用户没有写权限，或多个提供者同时写入。'}
@@ -372,6 +382,7 @@ patterns:
     reason: '^.*(?:Can not create registry (?:nacos://|service-discovery-registry://.{0,2000}?registry=nacos)|Failed to register .{1,2000}? to nacos nacos://|Can not create registry\W{0,8}$|Failed to register\W{3}.{0,40}to nacos\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Dubbo could not use Nacos as its registry', zh: 'Dubbo 无法使用 Nacos 注册中心'}
       cause: {en: 'The last "Caused by" below says why. Most often the gRPC port of Nacos (the main port plus 1000) is not reachable, the address is wrong, or the login is refused.', zh: '原因见下方最后一个 “Caused by”。最常见的是 Nacos 的 gRPC 端口（主端口 +1000）不通、地址有误或登录被拒绝。'}
@@ -410,6 +421,7 @@ patterns:
     reason: '^.*Failed to check the status of the service (?<name>[\w.$/-]{1,200}?) ?\. No provider available for the service to the consumer'
     trouble:
       severity: critical
+      group: dubbo-go
       title: {en: 'dubbo-go finds no provider of {name}, so the consumer does not start', zh: 'dubbo-go 找不到 {name} 的提供者，消费者无法启动'}
       cause: {en: 'No provider is registered under this interface, group and version, or the program does not import the registry for Nacos.', zh: '没有提供者以该接口、分组和版本注册，或程序没有导入 Nacos 注册中心组件。'}
       remedy: {en: 'Look for "providers:{name}" in the console. Start the provider first, or set "check: false" for the reference in the consumer.', zh: '在控制台查找 providers:{name}。先启动提供者，或在消费者的引用中设置 check: false。'}
@@ -487,6 +499,7 @@ patterns:
     reason: '^.*nacos instance metadata (?:does not have|is empty)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'dubbo-go skips an instance that is not a Dubbo provider', zh: 'dubbo-go 跳过了一个不是 Dubbo 提供者的实例'}
       cause: {en: 'An instance under this service name has no Dubbo data: it was registered by hand, by a Spring Cloud application or by another client.', zh: '该服务名下有实例没有 Dubbo 元数据：可能是手动注册，或由 Spring Cloud 应用、其他客户端注册。'}
       remedy: {en: 'Check the instance in the console, and give the other program another service name or group.', zh: '在控制台查看该实例，并让另一个程序使用不同的服务名或分组。'}
@@ -499,6 +512,7 @@ patterns:
     reason: '^.*registry \[(?<name>[^\]]{1,200})\] to +nacos failed'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos did not accept the registration of {name}', zh: 'Nacos 没有接受 {name} 的注册'}
       cause: {en: 'The server answered, but did not confirm. Often the user has no write permission for the namespace, or the namespace is given by its name in place of its id.', zh: '服务端有响应但没有成功。常见原因是用户没有命名空间的写权限，或填写的是命名空间名称而不是 ID。'}
       remedy: {en: 'nacos-sdk.log beside the program has the answer of the server. Check username, password and namespace below "registries".', zh: '程序旁的 nacos-sdk.log 中有服务端的响应。检查 registries 下的 namespace、username 和 password。'}
@@ -511,6 +525,7 @@ patterns:
     reason: '^.*register nacos instances failed, err: ?\{?(?!.{0,3000}?(?:not connected|refused|timeout|deadline|no such host|403|400|invalid memory))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'dubbo-go could not register its services in Nacos', zh: 'dubbo-go 无法把服务注册到 Nacos'}
       cause: {en: 'Nacos was not reached or refused the request. An earlier line, "register registry ... error", has the reason.', zh: '无法访问 Nacos，或请求被拒绝。前面的 register registry ... error 一行有原因。'}
@@ -532,6 +547,7 @@ patterns:
     reason: '^.*register timed out for service[:=] ?(?<name>[\w.:/-]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos did not answer the registration of {name} in time', zh: 'Nacos 没有及时响应 {name} 的注册'}
       cause: {en: 'Port 9848 of Nacos does not answer from this host, or the server is overloaded.', zh: '本机无法访问 Nacos 的 9848 端口，或服务端过载。'}
       remedy: {en: 'From the host of the program: nc -vz HOST 9848 (main port + 1000). If the server is only slow, raise "timeout" below "registries" in dubbogo.yaml.', zh: '在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。若只是服务端较慢，可调大 dubbogo.yaml 中 registries 下的 timeout。'}
@@ -546,6 +562,7 @@ patterns:
     reason: '^.*(?:No provider is available because can''t connect server|can''t dial the server: )'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the consumer finds the Dubbo provider in Nacos but cannot reach it', zh: '消费者在 Nacos 中找到了 Dubbo 提供者，但无法连接'}
       cause: {en: 'The provider registered an address that is valid only on its own host or in its container network, e.g. 127.0.0.1 or 172.17.0.x, or a firewall is between the two.', zh: '提供者注册了只在本机或容器网络内有效的地址（如 127.0.0.1、172.17.0.x），或中间有防火墙。'}
       remedy: {en: 'Check the address of the instance in the console and try it from the consumer: nc -vz HOST PORT. In the provider set "ip" of the protocol, or DUBBO_IP_TO_REGISTRY for one in Java.', zh: '在控制台查看实例地址，并在消费者主机执行 nc -vz HOST PORT。在提供者的协议配置中设置 ip，Java 提供者使用 DUBBO_IP_TO_REGISTRY。'}
@@ -558,6 +575,7 @@ patterns:
     reason: '^.*Dynamic config center has started, but (?:got empty config|config may not be initialized)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'dubbo-go read nothing from the configuration center in Nacos', zh: 'dubbo-go 没有从 Nacos 配置中心读到内容'}
       cause: {en: 'There is no configuration with that data-id and group in the namespace, or the login may not read it.', zh: '该命名空间中没有对应 data-id 和 group 的配置，或用户没有读取权限。'}
       remedy: {en: 'Compare data-id, group and namespace (its id) below "config-center" in dubbogo.yaml with the console. If you want no configuration center, remove that block.', zh: '将 dubbogo.yaml 中 config-center 的 data-id、group 和 namespace（填 ID）与控制台核对。不需要配置中心时删除该段。'}
@@ -581,6 +599,7 @@ patterns:
     reason: '^.*(?:exceeds Nacos maximum 10000, setting to 10000|invalid weight (?:override )?value )'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'dubbo-go corrected the weight of an instance', zh: 'dubbo-go 修正了实例权重'}
       cause: {en: 'The weight in the settings is not a number, or is above 10000, the highest that Nacos accepts.', zh: '配置的权重不是数字，或超过 Nacos 允许的最大值 10000。'}
       remedy: {en: 'Set a weight between 0 and 10000. Nothing else is wrong.', zh: '把权重设置为 0 到 10000，其他无需处理。'}
@@ -647,6 +666,7 @@ patterns:
     reason: '^.*[Nn]o provider available of the service (?<name>[\w.$/-]{1,200}?)\.? ?please check configuration'
     trouble:
       severity: critical
+      group: dubbo-go
       title: {en: 'dubbo-go finds no provider of {name}, so the consumer does not start', zh: 'dubbo-go 找不到 {name} 的提供者，消费者无法启动'}
       cause: {en: 'No provider is registered under this interface, group and version, or it registers as an application while the consumer looks for interfaces.', zh: '没有提供者以该接口、分组和版本注册，或提供者按应用注册而消费者按接口查找。'}
       remedy: {en: 'Start the provider first, and use the same registry-type, namespace and group on both sides. "check: false" in the consumer lets it start without a provider.', zh: '先启动提供者，并让两端的 registry-type、namespace 和 group 一致。消费者设置 check: false 可在没有提供者时启动。'}
@@ -672,6 +692,7 @@ patterns:
     reason: '^.*(?:Failed to put .{1,3000}? to nacos .{1,20000}?, cause: |publish nacos metadata failed)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Dubbo could not keep its metadata in Nacos', zh: 'Dubbo 无法把元数据写入 Nacos'}
       cause: {en: 'Its metadata center is the configuration part of Nacos. The login is missing or has no write permission, the namespace does not exist, or the client has no connection.', zh: '元数据中心使用 Nacos 的配置功能。登录信息缺失、没有写权限，命名空间不存在，或客户端没有连接。'}
@@ -707,6 +728,7 @@ patterns:
     reason: '^.*[Nn]o provider available (?:from registry .{1,200}? )?for (?:the )?service (?<name>[\w.:/-]{1,200})'
     trouble:
       severity: warning
+      group: no-provider
       title: {en: 'Dubbo finds no provider of {name}', zh: 'Dubbo 找不到 {name} 的提供者'}
       cause: {en: 'No provider is registered in the same namespace and group with the same version, or it registered an address that cannot be reached.', zh: '同一命名空间和分组中没有相同版本的提供者，或其注册的地址无法访问。'}
       remedy: {en: 'Look in the console for a service that begins with providers: or has the name of the provider application. If there is none, start the provider first (or set dubbo.consumer.check=false). If there is one, compare namespace, group and version, and test its address (DUBBO_IP_TO_REGISTRY sets it).', zh: '在控制台查找以 providers: 开头或与提供方应用同名的服务。没有则先启动提供方（或设置 dubbo.consumer.check=false）；有则核对命名空间、分组和版本，并测试其地址是否可达（可用 DUBBO_IP_TO_REGISTRY 指定）。'}
@@ -725,6 +747,7 @@ patterns:
     reason: '^.*[Nn]o provider available from registry (?!localhost:9090)(?!.{1,200}? service [\w.:/-])'
     trouble:
       severity: warning
+      group: no-provider-cut
       title: {en: 'Dubbo finds no provider of a service', zh: 'Dubbo 找不到服务的提供者'}
       cause: {en: 'The provider may not be running, or it may be registered with another namespace, group or version.', zh: '可能是提供者未运行，或注册时使用了不同的命名空间、分组或版本。'}
       remedy: {en: 'Look for the provider in the list of services in the console. If it is not there, start it and read its log. If it is there, compare namespace, group and version with those of the consumer.', zh: '在控制台的服务列表中查找提供者。没有则启动提供者并查看其日志；有则核对其命名空间、分组和版本是否与消费者一致。'}
@@ -737,6 +760,7 @@ patterns:
     reason: '^.*Failed to (?:create nacos (?:naming|config) service client|connect to nacos (?:naming|config) server)(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Dubbo cannot connect to Nacos', zh: 'Dubbo 连不上 Nacos'}
       cause: {en: 'The address in dubbo.registry.address (or dubbo.metadata-report.address, dubbo.config-center.address) does not answer on 8848 or 9848. A running server can also report itself as DOWN, e.g. 2.4.0 while raft has no leader.', zh: 'dubbo.registry.address（或 dubbo.metadata-report.address、dubbo.config-center.address）的 8848 或 9848 端口不通。运行中的服务端也可能自报 DOWN，如 2.4.0 在 raft 没有 leader 时。'}
       remedy: {en: 'Run on this host: nc -vz HOST 9848 (the port in your address + 1000; Docker has to publish that one). If it fails, start Nacos or open the port. If it answers, run curl http://HOST:8848/nacos/v1/ns/operator/metrics. For DOWN read logs/alipay-jraft.log of the server. For UP check address and login in all three Dubbo addresses, and the version of nacos-client. If a 3.x server answers 404 or 410, it no longer offers the API that this check uses: upgrade nacos-client, or add nacos.check=false to the addresses.', zh: '在本机执行 nc -vz HOST 9848（地址中的端口 + 1000，Docker 需映射该端口）。不通则启动 Nacos 或放行端口；若能通，执行 curl http://HOST:8848/nacos/v1/ns/operator/metrics。返回 DOWN 则查看服务端的 logs/alipay-jraft.log；返回 UP 则检查 Dubbo 三处地址及账号，以及 nacos-client 的版本。若 3.x 服务端返回 404 或 410，说明它不再提供该检查所用的接口：升级 nacos-client，或在地址中加上 nacos.check=false。'}

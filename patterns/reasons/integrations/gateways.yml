@@ -37,6 +37,7 @@ patterns:
     reason: '^.*\(type=Service Unavailable, status=503\)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the answer was 503; most often the gateway found no instance of the service', zh: '返回了 503，通常是网关找不到目标服务的实例'}
       cause: {en: 'spring-cloud-starter-loadbalancer is missing (needed since Spring Cloud 2020), so routes with lb:// lead nowhere. Otherwise no healthy instance has that name in the namespace and group of the gateway.', zh: '缺少 spring-cloud-starter-loadbalancer（Spring Cloud 2020 起必需），lb:// 路由无法解析。否则是网关所在命名空间和分组中没有该名称的健康实例。'}
       remedy: {en: 'Look in the console for the name after lb://, in the namespace and group of the gateway. If it has no healthy instance, check that service. If it has one, add org.springframework.cloud:spring-cloud-starter-loadbalancer to the gateway.', zh: '在控制台中网关所在的命名空间和分组下查找 lb:// 之后的服务名。没有健康实例则检查该服务；若有，给网关引入 org.springframework.cloud:spring-cloud-starter-loadbalancer。'}
@@ -49,6 +50,7 @@ patterns:
     reason: '^.*Publishing config (?<name>\S{4,120}) to namespace \S{1,80} failed with (?<status>\d{3})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Higress could not write its configuration {name} into Nacos: {status}', zh: 'Higress 无法把配置 {name} 写入 Nacos：{status}'}
       cause: {en: 'Higress keeps its settings in that Nacos. For 403 the login is wrong; for 500 Nacos could not save it, most often because of its database.', zh: 'Higress 把自身配置保存在该 Nacos 中。403 表示登录信息错误；500 表示 Nacos 保存失败，通常是数据库问题。'}
       remedy: {en: 'Publish any configuration in the console of that Nacos. If that fails too, read logs/config-fatal.log there. Higress itself wants Nacos 2.x for this, or files: add Nacos 3 as a service source instead.', zh: '在该 Nacos 控制台中手工发布一条配置。若同样失败，查看其 logs/config-fatal.log。Higress 自身的配置存储需要 Nacos 2.x 或文件方式；Nacos 3 请作为服务来源添加。'}
@@ -76,6 +78,7 @@ patterns:
     reason: '^.*failed to initial (?:nacos|naming) config client: (?!.{0,600}(?:refused|timeout|not connected))'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the MCP registry in Higress cannot use Nacos', zh: 'Higress 的 MCP 注册中心无法使用 Nacos'}
       cause: {en: 'The settings of the server of type nacos-mcp-registry are incomplete: serverAddr, namespace, username and password are read from there.', zh: 'nacos-mcp-registry 类型的服务配置不完整，其中应有 serverAddr、namespace、username 和 password。'}
       remedy: {en: 'In the ConfigMap higress-config, below mcpServer: servers: config:, write serverAddr as HOST:8848 and the namespace by its id.', zh: '在 ConfigMap higress-config 的 mcpServer: servers: config: 下，serverAddr 写作 HOST:8848，namespace 填 ID。'}
@@ -92,6 +95,7 @@ patterns:
     reason: '^.*nacos shared dict not available'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'APISIX has no memory for the list of Nacos', zh: 'APISIX 没有为 Nacos 列表分配共享内存'}
       cause: {en: 'Its nginx.conf was not made by this version of APISIX, or was changed by hand.', zh: 'nginx.conf 不是由当前版本的 APISIX 生成的，或被手动修改过。'}
       remedy: {en: 'Make it again: apisix init, then apisix restart. In your own nginx.conf add lua_shared_dict nacos 64m; to the http block.', zh: '执行 apisix init 重新生成，再执行 apisix restart。自行维护的 nginx.conf 需在 http 块中加入 lua_shared_dict nacos 64m;'}
@@ -127,6 +131,7 @@ patterns:
     reason: '^.*(?:failed to find valid upstream server, all upstream servers tried|proxy retry timeout, retry count: )'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'all instances of a service failed behind APISIX', zh: 'APISIX 后端的所有实例都请求失败'}
       cause: {en: 'Each one refused the connection or did not answer. Often the addresses in Nacos are valid only inside another network, e.g. 172.17.0.x of Docker.', zh: '每个实例都拒绝连接或没有响应。常见原因是 Nacos 中的地址只在其他网络内有效，例如 Docker 的 172.17.0.x。'}
       remedy: {en: 'The lines above name each address. Try one from the host of APISIX: curl -i http://ADDRESS/', zh: '上方几行列出了每个地址，在 APISIX 所在主机测试 curl -i http://地址/'}
@@ -139,6 +144,7 @@ patterns:
     reason: '^.*init\.lua:\d{1,5}: nodes\(\): wait init'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'APISIX waits for its first list from Nacos', zh: 'APISIX 正在等待首次从 Nacos 获取列表'}
       cause: {en: 'That is normal for some seconds after its start. If it lasts, Nacos is not reached or answers slowly.', zh: '启动后几秒内属正常。若持续出现，说明无法访问 Nacos 或响应很慢。'}
       remedy: {en: 'If this continues, look for "get_url" or "nacos login fail" in the error log, and try curl -i http://HOST:8848/nacos/ from the host of APISIX.', zh: '若持续出现，在错误日志中查找 get_url 或 nacos login fail，并在 APISIX 所在主机测试 curl -i http://HOST:8848/nacos/'}
@@ -151,6 +157,7 @@ patterns:
     reason: '^.*(?:property \"(?<name>host|prefix|discovery|nacos)\" (?:validation failed|is required))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the settings for Nacos in the config.yaml of APISIX are not valid', zh: 'APISIX 的 config.yaml 中 Nacos 配置无效'}
       cause: {en: '"host" has to be a list, each entry on its own line after "- ", and the prefix begins and ends with a slash.', zh: 'host 必须是列表，每项单独一行并以 “- ” 开头；prefix 以斜杠开头和结尾。'}
       remedy: {en: 'Write below discovery: nacos: host: the line - "http://10.0.0.2:8848", and prefix: "/nacos/v1/". Then apisix test.', zh: '在 discovery: nacos: host: 下写一行 - "http://10.0.0.2:8848"，并设置 prefix: "/nacos/v1/"，然后执行 apisix test 检查。'}
@@ -171,6 +178,7 @@ patterns:
     reason: '^.*get auth secret (?<name>[\w.-]{1,100}) in namespace (?<namespace>[\w.-]{1,100}) error:'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Higress does not find the secret {name} with the login for Nacos', zh: 'Higress 找不到保存 Nacos 登录信息的 Secret {name}'}
       cause: {en: 'The service source names a Secret that does not exist in the namespace {namespace}.', zh: '服务来源引用的 Secret 在命名空间 {namespace} 中不存在。'}
       remedy: {en: 'Run: kubectl -n {namespace} create secret generic {name} --from-literal=nacosUsername=USER --from-literal=nacosPassword=***', zh: '执行 kubectl -n {namespace} create secret generic {name} --from-literal=nacosUsername=用户 --from-literal=nacosPassword=***'}
@@ -208,6 +216,7 @@ patterns:
     reason: '^.*(?:subscribe (?:failed, err|service error):.{1,600}?(?:service(?:Name)?:)|empty endpoints will not be pushed, host:)(?<name>[\w.@:/-]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Higress has no instances of {name} from Nacos', zh: 'Higress 没有从 Nacos 得到 {name} 的实例'}
       cause: {en: 'The service is empty in Nacos, or the watch could not be set up. Higress then keeps what it knew.', zh: 'Nacos 中该服务没有实例，或订阅失败。Higress 会保留之前的数据。'}
       remedy: {en: 'Check the service in the console. In the McpBridge nacosGroups has to list its group, and nacosNamespaceId the id of its namespace.', zh: '在控制台查看该服务。McpBridge 的 nacosGroups 要包含其分组，nacosNamespaceId 填命名空间 ID。'}
@@ -224,6 +233,7 @@ patterns:
     reason: '^.*get nacos address failed, (?:err|statusCode):'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Higress got no list of Nacos servers from the address server', zh: 'Higress 没有从地址服务器获取到 Nacos 节点列表'}
       cause: {en: '"nacosAddressServer" is set in the service source, and that page is not there or answers with an error.', zh: '服务来源设置了 nacosAddressServer，而该地址不可用或返回错误。'}
       remedy: {en: 'Without an address server remove nacosAddressServer and set domain and port of Nacos itself.', zh: '没有地址服务器时，删除 nacosAddressServer，直接填写 Nacos 的 domain 和 port。'}
@@ -456,6 +466,7 @@ patterns:
     reason: '^.*open\(\) \"[^\"]{1,200}/(?:nacos|v3/console)\b[^\"]{0,300}\" failed \(2: '
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'nginx looks for a file in place of asking Nacos', zh: 'nginx 在本地查找文件，而没有转发给 Nacos'}
       cause: {en: 'No "location" with proxy_pass fits the path, or another one that serves files comes first.', zh: '没有匹配该路径的 proxy_pass 规则，或被提供静态文件的 location 抢先匹配。'}
       remedy: {en: 'Add to the server block: location ^~ /nacos/ with proxy_pass http://HOST:8848; without a path after the port. Then nginx -t && nginx -s reload', zh: '在 server 块中加入 location ^~ /nacos/，其中写 proxy_pass http://HOST:8848;（端口后不要带路径），然后执行 nginx -t && nginx -s reload'}
@@ -536,6 +547,7 @@ patterns:
     reason: '^.*List mcp server configs for page size \d{1,5}, page number \d{1,5} (?:null|error)(?!.{0,500}(?:not connected|refused|timeout))'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Higress got no list of MCP servers from Nacos', zh: 'Higress 没有从 Nacos 得到 MCP 服务列表'}
       cause: {en: 'The login of the service source may not read the namespace in which the MCP servers are, or port 9848 of Nacos does not answer.', zh: '服务来源的用户没有 MCP 服务所在命名空间的读取权限，或 Nacos 的 9848 端口没有响应。'}
       remedy: {en: 'Try it with the login of an administrator. From the controller: nc -vz HOST 9848 (main port + 1000). The source needs the type Nacos 3.x and the id of the namespace.', zh: '先用管理员账号测试，并在控制器中执行 nc -vz HOST 9848（主端口 + 1000）。服务来源类型应为 Nacos 3.x，命名空间填 ID。'}
@@ -553,6 +565,7 @@ patterns:
     reason: '^.*discovery nacos is uninitialized'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'APISIX does not know where Nacos is', zh: 'APISIX 没有启用 Nacos 服务发现'}
       cause: {en: 'config.yaml has no "discovery: nacos:" at its top level, it is indented wrongly, or APISIX still runs with the old file.', zh: 'config.yaml 顶层没有 discovery: nacos:、缩进错误，或 APISIX 仍在使用旧配置。'}
       remedy: {en: 'Write discovery, below it nacos, below that host: ["http://USER:***@HOST:8848"], beginning in the first column. Then restart APISIX; a reload of routes is not enough.', zh: '从行首写 discovery，其下为 nacos，再其下为 host: ["http://用户:***@HOST:8848"]，然后重启 APISIX，只重新加载路由不会生效。'}
@@ -565,6 +578,7 @@ patterns:
     reason: '^.*discovery/nacos/init\.lua:\d{1,5}: attempt to index upvalue ''applications'''
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'APISIX was asked for a service before it had read the list from Nacos', zh: 'APISIX 尚未从 Nacos 读取服务列表就收到了请求'}
       cause: {en: 'Versions before 3.5 answer 500 in that case. The error continues if Nacos cannot be reached from APISIX.', zh: '3.5 以前的版本此时返回 500。若 APISIX 无法访问 Nacos，会一直如此。'}
       remedy: {en: 'Update to APISIX 3.5 or later. If this continues, look for "get_url" in error.log: that line says why the list cannot be read.', zh: '升级到 APISIX 3.5 或更高版本。若持续出现，在 error.log 中查找 get_url，该行说明了无法读取列表的原因。'}
@@ -577,6 +591,7 @@ patterns:
     reason: '^.*(?:get_url: ?\S{1,400} err: ?|nacos login fail: ?|failed to fetch nacos registry from all hosts)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'APISIX cannot read the services of Nacos', zh: 'APISIX 无法从 Nacos 读取服务'}
       cause: {en: 'What Nacos answered comes after "err:". 403 is a missing or wrong login; 404, 410 and 501 come from Nacos 3.2 and later, which has no API v1.', zh: 'err: 后面是 Nacos 的响应。403 表示登录信息缺失或错误；404、410、501 来自 3.2 及以后版本的 Nacos，已没有 v1 接口。'}
@@ -592,6 +607,7 @@ patterns:
     reason: '^.*(?:can not create naming client, err:|fetch all services error:|fetch nacos service list failed, err:|new nacos2 watcher timeout|new nacos mcp server watcher timeout)(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Higress cannot read the services of Nacos', zh: 'Higress 无法从 Nacos 读取服务'}
       cause: {en: 'It cannot reach port 8848 or 9848 of the server, or its login is refused.', zh: '无法访问服务端的 8848 或 9848 端口，或登录被拒绝。'}
       remedy: {en: 'Try both ports from the pod of higress-controller. Check address, namespace id, username and password of the service source in the Higress console.', zh: '在 higress-controller 的 Pod 中测试这两个端口，并在 Higress 控制台检查服务来源的地址、命名空间 ID、用户名和密码。'}
@@ -611,6 +627,7 @@ patterns:
     reason: '^.*(?:(?<!closed: 14, )no healthy upstream|no valid upstream node|failure to get a peer from the ring-balancer|[Cc]an ?not find healthy upstream url)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the gateway has no healthy instance to which it could forward', zh: '网关没有可转发的健康实例'}
       cause: {en: 'The service has none, or the gateway looks for it under another name, group or namespace than the one in Nacos.', zh: '该服务没有健康实例，或网关使用的服务名、分组、命名空间与 Nacos 中不一致。'}
       remedy: {en: 'Check the service in the console of Nacos: instances have to be healthy and online. Then compare name, group and namespace id with the route of the gateway (APISIX: discovery_args).', zh: '在 Nacos 控制台查看该服务，实例必须健康且在线。再与网关路由中的服务名、分组和命名空间 ID 核对（APISIX 为 discovery_args）。'}
@@ -660,6 +677,7 @@ patterns:
     reason: '^.*(?:/nacos\S{0,200} returns 000\b|Nacos server doesn''t get ready within|wait-for-it\S{0,3}: timeout occurred after waiting \d{1,6} seconds for \S{1,100}:[89]848)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'a script waits for Nacos and does not find it ready', zh: '脚本一直在等待 Nacos 就绪'}
       cause: {en: 'Nacos has not started, or its name or port cannot be reached from where the script runs. Status 000 means that no HTTP answer came at all.', zh: 'Nacos 尚未启动，或从脚本所在位置无法访问其域名或端口。状态码 000 表示完全没有收到 HTTP 响应。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*Protocol of mcp server: ?(?<name>[^,]{1,120}), ?version ?: ?[^\s,]{0,60} must be (?<state>sse|streamable)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the MCP server {name} is not in Nacos with the protocol {state}', zh: 'Nacos 中 MCP 服务 {name} 的协议不是 {state}'}
       cause: {en: 'The client takes only servers whose entry in the MCP list names that protocol. An HTTP service that Nacos turned into an MCP server may be there with another one.', zh: '客户端只接受 MCP 列表中协议为该值的服务。由 Nacos 将存量 HTTP 服务转换的 MCP 服务，其协议可能不同。'}
       remedy: {en: 'Look up the protocol of {name} in the MCP list of the console, and use the client for that protocol (sse or streamable). A server converted by Nacos is reached through a gateway, such as Higress or the Nacos MCP router.', zh: '在控制台 MCP 列表查看 {name} 的协议，改用对应协议（sse 或 streamable）的客户端。由 Nacos 转换的服务需通过网关访问，例如 Higress 或 nacos-mcp-router。'}
@@ -38,6 +39,7 @@ patterns:
     reason: '^.*KeyError\W{1,30}(?:error details: )?.?nacos_(?:accessKey|secretKey)\b'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos plugin of Dify lacks a field of its credentials', zh: 'Dify 的 Nacos 插件缺少一个凭据字段'}
       cause: {en: 'Old versions of the plugin want accessKey and secretKey even where you log in by user name. Dify 1.7 and later no longer hands over fields that are empty.', zh: '旧版插件即使使用用户名登录也要求 accessKey 和 secretKey。Dify 1.7 起不再传递空字段。'}
       remedy: {en: 'Update the plugin Nacos MCP to 0.0.4 or later, delete its authorization and enter it again. Until then write any word into accessKey and secretKey, if the form shows them.', zh: '将 Nacos MCP 插件升级到 0.0.4 或更高版本，删除授权后重新填写。在此之前，若表单中有 accessKey 和 secretKey，可填入任意内容。'}
@@ -67,6 +69,7 @@ patterns:
     reason: '^.*(?:failed to request with NACOS server, uri: .{1,400}?, code: (?<status>\d{3})|failed to get mcp server list\b)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'nacos-mcp-router cannot read the MCP servers of Nacos', zh: 'nacos-mcp-router 无法读取 Nacos 中的 MCP 服务'}
       cause: {en: '403: username or password is wrong. 404: the server is older than 3.0, or the address leads to the console (8080).', zh: '403 表示用户名或密码错误；404 表示服务端低于 3.0，或地址指向控制台（8080）。'}
       remedy: {en: 'Set NACOS_ADDR to HOST:8848 of a Nacos 3.x, and a login that works in its console.', zh: '把 NACOS_ADDR 设为 Nacos 3.x 的 HOST:8848，并使用能登录控制台的账号。'}
@@ -108,6 +111,7 @@ patterns:
     reason: '^.*can not found McpServer info from nacos'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'Nacos does not have this MCP server yet; that is normal at its first start', zh: 'Nacos 中还没有该 MCP 服务，首次启动时属正常'}
       cause: {en: 'The program looks first, and then registers itself.', zh: '程序先查询，再注册自己。'}
       remedy: {en: 'Check in the MCP page of the console whether it appears after some seconds.', zh: '几秒后在控制台的 MCP 页面确认它是否出现。'}
@@ -120,6 +124,7 @@ patterns:
     reason: '^.*mcp server info is not compatible, ?(?<name>[\w.-]{1,100})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the MCP server {name} is in Nacos with other data under the same version', zh: 'Nacos 中同一版本的 MCP 服务 {name} 信息不一致'}
       cause: {en: 'Kind, address or tools changed, and a version that is published is not overwritten.', zh: '协议、地址或工具有变化，而已发布的版本不会被覆盖。'}
       remedy: {en: 'Raise "version" in the program, or delete the old entry in the MCP page of the console.', zh: '在程序中提高 version，或在控制台的 MCP 页面删除旧条目。'}
@@ -132,6 +137,7 @@ patterns:
     reason: '^.*Failed to register mcp server (?:service )?to nacos$'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'an MCP server could not register at Nacos', zh: 'MCP 服务未能注册到 Nacos'}
       cause: {en: 'The exception below names the reason. Often port 9848 does not answer, the login is missing, or the Nacos server is older than 3.0.', zh: '下面的异常写有原因。常见为 9848 端口没有响应、缺少登录信息，或 Nacos 服务端低于 3.0。'}
@@ -171,6 +177,7 @@ patterns:
     reason: '^.*Can not find mcp server from nacos: ?(?<name>\S{1,150})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application does not find the MCP server {name} in Nacos', zh: '应用在 Nacos 中找不到 MCP 服务 {name}'}
       cause: {en: 'It is not registered, has another name or version, or is in another namespace.', zh: '该服务没有注册，名称或版本不同，或在其他命名空间。'}
       remedy: {en: 'Compare name and version in the client''s settings (spring.ai.alibaba.mcp.nacos.client...) with the MCP list of the console. The MCP server has to be started first.', zh: '核对客户端配置（spring.ai.alibaba.mcp.nacos.client…）与控制台 MCP 列表中的名称和版本。需要先启动 MCP 服务。'}
@@ -183,6 +190,7 @@ patterns:
     reason: '^.*Failed to get or parse nacos mcp (?:server|service tools) info \('
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the description of an MCP server could not be read from Nacos', zh: '无法从 Nacos 读取 MCP 服务描述'}
       cause: {en: 'The request failed, or the content is from another version of Nacos.', zh: '请求失败，或内容来自其他版本的 Nacos。'}
@@ -196,6 +204,7 @@ patterns:
     reason: '^.*No (?:tools defined|service detail info found) for service: ?(?<name>[\w.@-]{1,150})'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the MCP server {name} has no tools in Nacos', zh: 'Nacos 中的 MCP 服务 {name} 没有工具'}
       cause: {en: 'Its description was made without tools, or is not there.', zh: '创建描述时没有添加工具，或没有该描述。'}
       remedy: {en: 'Open it in the MCP list of the console and add tools there, or let the server register them itself.', zh: '在控制台的 MCP 列表中打开并添加工具，或由服务自动注册。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*(?:"response_flags": ?"UH"|no_healthy_upstream)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the gateway knows no healthy instance of the service', zh: '网关没有该服务的健康实例'}
       cause: {en: '"upstream_cluster" in the line names the service. Its instances are gone from Nacos or not healthy there, or the gateway got no list.', zh: '该行的 upstream_cluster 即服务名。实例在 Nacos 中已不存在或不健康，或网关没有收到列表。'}
       remedy: {en: 'Look for the service in the console, in the namespace and group that the cluster name has. If it is healthy there, check whether the gateway still has its connection: nc -vz HOST 9848 (main port + 1000) from its pod, then restart the controller of the gateway.', zh: '在控制台按集群名中的命名空间和分组查找该服务。若其中显示健康，从网关 Pod 中测试 nc -vz 主机 9848（主端口 + 1000），再重启网关控制器。'}
@@ -84,6 +85,7 @@ patterns:
     reason: '^.*(?:\"response_flags\": ?\"(?:UF|URX|UF,URX)\"|upstream_reset_before_response_started\{connection_(?:failure|termination))'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the proxy (Envoy) did not reach the instance behind it', zh: '代理（Envoy）无法连接后端实例'}
       cause: {en: 'UF: the connection failed. UH: no instance is healthy. The address in Nacos may be valid only in another network, or only one side uses mutual TLS.', zh: 'UF 表示连接失败，UH 表示没有健康实例。可能是 Nacos 中的地址只在其他网络内有效，或只有一端启用了双向 TLS。'}
       remedy: {en: 'Check "upstream_host" in the line and try that address from the pod of the proxy. Compare it with the instance in the console of Nacos.', zh: '查看该行的 upstream_host，从代理所在 Pod 测试该地址，并与 Nacos 控制台中的实例核对。'}
@@ -111,6 +113,7 @@ patterns:
     reason: '^.*failed to dial XDS (?<peer>[\w.:/-]{4,200})'
     trouble:
       severity: warning
+      topics: [peer]
       title: {en: 'Istio cannot reach the source {peer}', zh: 'Istio 无法连接服务来源 {peer}'}
       cause: {en: 'For Nacos this is port 18848. Its Istio module is off by default, or the port is not open.', zh: 'Nacos 使用 18848 端口。其 Istio 模块默认关闭，或端口没有开放。'}
       remedy: {en: 'On Nacos set nacos.istio.mcp.server.enabled=true, restart it and open port 18848. In the mesh configuration list both sources: address: xds://NACOS:18848 and address: k8s://.', zh: '在 Nacos 设置 nacos.istio.mcp.server.enabled=true，重启并开放 18848 端口。网格配置的 configSources 同时填写 address: xds://NACOS:18848 和 address: k8s://。'}
@@ -124,6 +127,7 @@ patterns:
     reason: '^.*no nacos server avialible'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the DNS plugin for Nacos has no server to ask', zh: 'Nacos DNS 插件没有可用的服务端'}
       cause: {en: 'The line nacos_server in the Corefile is empty, or none of the servers answers at its port.', zh: 'Corefile 中的 nacos_server 为空，或所有服务端都没有响应。'}
       remedy: {en: 'In the block of the plugin write nacos_server 10.0.0.2,10.0.0.3 and nacos_server_port 8848. The plugin uses API v1, which Nacos 3.2 and later does not have.', zh: '在插件配置块中写 nacos_server 10.0.0.2,10.0.0.3 和 nacos_server_port 8848。该插件使用 v1 接口，Nacos 3.2 及以后版本已没有。'}
@@ -160,6 +164,7 @@ patterns:
     reason: '^.*(?:either endpoint or serverAddr should be set|invalid ServerAddr: (?<name>\S{0,200}))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'nacos-controller was not given a usable address of Nacos', zh: 'nacos-controller 没有可用的 Nacos 地址'}
       cause: {en: 'The resource names neither endpoint nor serverAddr below nacosServer, or the address is not in the form HOST:PORT.', zh: '资源的 nacosServer 下没有 endpoint 或 serverAddr，或地址不是 HOST:PORT 形式。'}
       remedy: {en: 'In the DynamicConfiguration write nacosServer: serverAddr: HOST:8848. "endpoint" is only for an address server.', zh: '在 DynamicConfiguration 中写 nacosServer: serverAddr: HOST:8848。endpoint 仅用于地址服务器。'}
@@ -173,6 +178,7 @@ patterns:
     reason: '^.*unsupported nacos auth reference type'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'nacos-controller cannot read the login for Nacos from this object', zh: 'nacos-controller 不支持从该对象读取 Nacos 登录信息'}
       cause: {en: 'authRef has to name a Secret of apiVersion v1.', zh: 'authRef 必须引用 apiVersion 为 v1 的 Secret。'}
       remedy: {en: 'Write authRef: apiVersion: v1, kind: Secret, name: NAME. The Secret holds username and password, or accessKey and secretKey.', zh: '写作 authRef: apiVersion: v1、kind: Secret、name: 名称。Secret 中包含 username 和 password，或 accessKey 和 secretKey。'}
@@ -184,6 +190,7 @@ patterns:
     reason: '^.*(?:sync Config error: |(?:publish|listen|delete|get) (?:Config (?:to|from) nacos server|nacos server config|local content) error)(?!.{0,800}(?:not connected|refused|timeout|deadline|no such host|forbidden|403))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'nacos-controller could not copy a configuration between Nacos and Kubernetes', zh: 'nacos-controller 无法在 Nacos 与 Kubernetes 之间同步配置'}
       cause: {en: 'The reason comes after "error" in the line, and in the status of the resource.', zh: '原因在该行 error 字段中，也记录在资源的 status 里。'}
@@ -260,6 +267,7 @@ patterns:
     reason: '^.*Unknown directive ''nacos'''
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'this CoreDNS was built without the plugin for Nacos', zh: '该 CoreDNS 没有编译 Nacos 插件'}
       cause: {en: 'The usual builds and images do not contain it.', zh: '官方发行版和镜像都不包含该插件。'}
       remedy: {en: 'Build CoreDNS with nacos-coredns-plugin (bin/build.sh there) and use that program.', zh: '用 nacos-coredns-plugin 中的 bin/build.sh 编译 CoreDNS，并使用编译出的程序。'}
@@ -310,6 +318,7 @@ patterns:
     reason: '^.*(?:Discarding incoming MCP resource: validation failed|domain name \"[^\"]{1,200}\" invalid \(label)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Istio refuses a service of Nacos because of its name', zh: 'Istio 因服务名不合法拒绝了 Nacos 的服务'}
       cause: {en: 'Names of Dubbo services have colons and dots, which a domain name must not have.', zh: 'Dubbo 服务名含有冒号等域名中不允许的字符。'}
       remedy: {en: 'Register by application, as Dubbo 3 does: dubbo.application.register-mode=instance. Services with plain names are still imported.', zh: '改用应用级注册（Dubbo 3）：dubbo.application.register-mode=instance。名称合法的服务不受影响。'}

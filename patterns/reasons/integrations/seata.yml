@@ -90,6 +90,8 @@ patterns:
     reason: '^.*can not connect to (?<peer>[\w.-]{1,128}:\d{2,5}) cause:'
     trouble:
       severity: warning
+      topics: [peer]
+      group: seata-address
       until: [client-reached.seata]
       title: {en: 'the application cannot reach the Seata server at {peer}', zh: '应用无法访问 Seata 服务端 {peer}'}
       cause: {en: 'The Seata server does not run, or registered an address that others cannot reach (Docker, several network cards). 127.0.0.1:8091 is also the default of a client that does not look in Nacos.', zh: 'Seata 服务端未运行，或注册了其他主机无法访问的地址（Docker、多网卡）。客户端不从 Nacos 查找时，默认地址也是 127.0.0.1:8091。'}
@@ -178,6 +180,7 @@ patterns:
     reason: '^.*Raft store mode not support other Registration Center'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a Seata server that stores with raft cannot register at Nacos', zh: 'Seata 使用 raft 存储时不能注册到 Nacos'}
       cause: {en: 'In this mode the clients ask the Seata nodes themselves.', zh: '该模式下客户端直接向 Seata 节点查询。'}
       remedy: {en: 'Set seata.registry.type=file at the server, and at the applications seata.registry.type=raft with seata.registry.raft.server-addr. Or store in a database (store.mode=db) to keep Nacos.', zh: '服务端设置 seata.registry.type=file，应用设置 seata.registry.type=raft 和 seata.registry.raft.server-addr。若要继续使用 Nacos，改为 store.mode=db。'}
@@ -189,6 +192,8 @@ patterns:
     reason: '^.*can not connect to \[(?<peer>\d[\d.:, ]{6,300})\]'
     trouble:
       severity: warning
+      topics: [peer]
+      group: seata-address
       until: [client-reached.seata]
       title: {en: 'the application cannot reach the Seata server at {peer}', zh: '应用无法连接 Seata 服务端 {peer}'}
       cause: {en: 'The Seata server may be stopped, or a firewall blocks its port. In a container it registers its inner address at Nacos, which others cannot reach.', zh: '可能是 Seata 服务端已停止或端口被防火墙拦截。在容器中它会把内部地址注册到 Nacos，其他主机无法访问。'}
@@ -220,6 +225,7 @@ patterns:
     reason: '^.*no available service ''(?<name>[^'']{0,100})'' found, please make sure registry config correct'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the application finds no Seata server for the cluster "{name}" in Nacos', zh: '应用在 Nacos 中找不到集群“{name}”的 Seata 服务端'}
       cause: {en: 'The server is not registered, or in another namespace, group, cluster or under another name than the application looks for.', zh: 'Seata 服务端没有注册，或注册的命名空间、分组、集群、服务名与应用查找的不同。'}
       remedy: {en: 'Open the service seata-server in the console. In the application set seata.registry.nacos.application, group (SEATA_GROUP), namespace and seata.service.vgroup-mapping.YOUR_GROUP to what is there.', zh: '在控制台打开 seata-server 服务。在应用中让 seata.registry.nacos.application、group（SEATA_GROUP）、namespace 以及 seata.service.vgroup-mapping.事务组 与之一致。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*(?:converter|Converter) can not convert rules because source is empty'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Sentinel finds no rules in Nacos, so it limits nothing', zh: 'Sentinel 在 Nacos 中没有读到规则，限流不生效'}
       cause: {en: 'The configuration named in spring.cloud.sentinel.datasource does not exist there or is empty. If you have made no rules, this is normal.', zh: 'spring.cloud.sentinel.datasource 指向的配置不存在或为空。若未配置规则，属正常现象。'}
       remedy: {en: 'If you want rules, compare data-id, group-id and namespace (its ID, empty for public) below spring.cloud.sentinel.datasource.NAME.nacos with the console. If the server asks for a login, add username and password.', zh: '若需要规则，将 spring.cloud.sentinel.datasource.名称.nacos 下的 data-id、group-id、namespace（填命名空间 ID，public 留空）与控制台核对。服务端开启鉴权时还需在此设置 username 和 password。'}
@@ -34,6 +35,7 @@ patterns:
     reason: '^.*(?:sentinel rule convert error|convert error: convert \d{1,6} rules but)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Sentinel cannot use the rules that are in Nacos', zh: 'Sentinel 无法使用 Nacos 中的规则'}
       cause: {en: 'The rules are not a JSON list, or do not match rule-type.', zh: '内容不是 JSON 数组，或与 rule-type 不符。'}
       remedy: {en: 'The configuration has to be a list, in square brackets, each rule with resource, grade and count. rule-type has to fit: flow, degrade, param-flow, system, authority, gw-flow.', zh: '配置内容必须是数组，用方括号括起，每条规则包含 resource、grade、count。rule-type 需匹配：flow、degrade、param-flow、system、authority、gw-flow。'}
@@ -48,6 +50,7 @@ patterns:
     reason: '^.*\[NacosDataSource\] Error (?:when loading initial config|occurred when initializing)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       title: {en: 'Sentinel could not read its rules from Nacos', zh: 'Sentinel 未能从 Nacos 读取规则'}
       cause: {en: 'The exception below says why: mostly no connection or a missing login.', zh: '下方的异常说明了原因，通常是无法连接或缺少登录。'}
@@ -61,6 +64,7 @@ patterns:
     reason: '^.*\[NacosDataSource\] WARN: initial config is null'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has no configuration with the rules of Sentinel', zh: 'Nacos 中没有 Sentinel 规则配置'}
       cause: {en: 'data-id, group-id or namespace differ from those in the console.', zh: 'data-id、group-id 或 namespace 与控制台中不一致。'}
       remedy: {en: 'Compare them below spring.cloud.sentinel.datasource. Give the namespace by its ID.', zh: '核对 spring.cloud.sentinel.datasource 下的配置，namespace 应填 ID。'}

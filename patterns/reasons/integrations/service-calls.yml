@@ -48,6 +48,7 @@ patterns:
     reason: '^.*Can not get service instances from nacos, serviceId=null'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a load balancer (Ribbon) asks Nacos for a service without a name', zh: '负载均衡（Ribbon）向 Nacos 查询时没有服务名'}
       cause: {en: 'Two versions of Ribbon are in the project, or a bean of type IRule, IPing or ServerList is made for all services in a class that the main scan finds.', zh: '项目中存在两个版本的 Ribbon，或某个被主程序扫描到的配置类为所有服务定义了 IRule、IPing 或 ServerList。'}
       remedy: {en: 'Take ribbon dependencies that you wrote yourself out of the pom; the starter brings them. Move that configuration class outside the package of the main class and name it in @RibbonClient(configuration=...).', zh: '从 pom 中删除自行添加的 ribbon 依赖，starter 会自带。把该配置类移到主类所在包之外，并在 @RibbonClient(configuration=...) 中指定。'}
@@ -78,6 +79,7 @@ patterns:
     reason: '^.*request for "https?://(?<name>[A-Za-z][\w-]{0,100}+)/[^"]{0,500}+": (?:不知道这样的主机。 \()?(?P=name)(?:\)|;|$)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the application asks DNS for the service {name}, not Nacos', zh: '应用把服务名 {name} 交给了 DNS，而不是 Nacos'}
       cause: {en: 'Its RestTemplate has no @LoadBalanced, or the dependency spring-cloud-starter-loadbalancer is missing.', zh: 'RestTemplate 没有加 @LoadBalanced，或缺少依赖 spring-cloud-starter-loadbalancer。'}
       remedy: {en: 'Put @LoadBalanced on the @Bean method of the RestTemplate. From Spring Cloud 2020 on also add org.springframework.cloud:spring-cloud-starter-loadbalancer.', zh: '在创建 RestTemplate 的 @Bean 方法上加 @LoadBalanced。Spring Cloud 2020 起还需添加 org.springframework.cloud:spring-cloud-starter-loadbalancer。'}
@@ -98,6 +100,7 @@ patterns:
     reason: '^.*?[ (](?<name>[A-Za-z][\w-]{0,100}+)\)? executing [A-Z]{3,7} https?://(?P=name)/'
     trouble:
       severity: warning
+      topics: [nacos]
       follows: [reasons-spring.no-instance]
       title: {en: 'Feign asks DNS for the service {name}, not Nacos', zh: 'Feign 把服务名 {name} 交给了 DNS，而不是 Nacos'}
       cause: {en: 'The load balancer is missing, or the @FeignClient has a url, which switches it off.', zh: '缺少负载均衡组件，或 @FeignClient 设置了 url，此时不会使用负载均衡。'}
@@ -146,6 +149,7 @@ patterns:
     reason: '^.*(?:Connection refused|[Cc]onnect\w{0,3} timed out|[Nn]o route to host).{0,100}? executing [A-Z]{3,7} https?://(?<name>[\w.:-]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Feign reaches no instance of {name}', zh: 'Feign 无法访问 {name} 的实例'}
       cause: {en: 'Nacos has an instance of it, but its address does not answer: it has just ended, or registered an address that is valid only in its own network (Docker, VPN, a second network card).', zh: 'Nacos 中有其实例，但地址没有响应：实例刚刚停止，或注册了只在自身网络内有效的地址（Docker、VPN、第二块网卡）。'}
       remedy: {en: 'Look up the address of {name} in the console and try it from here: nc -vz IP PORT. If it is the wrong one, set spring.cloud.nacos.discovery.ip in that service.', zh: '在控制台查看 {name} 的地址，并在本机测试 nc -vz IP PORT。若地址不对，在该服务中设置 spring.cloud.nacos.discovery.ip。'}
@@ -163,6 +167,8 @@ patterns:
     reason: '^.*(?<!shaded\.)io\.netty\.channel\.(?:ConnectTimeoutException: connection timed out[\w ]{0,20}|AbstractChannel\$AnnotatedConnectException: (?:finishConnect\(\.\.\) failed: )?Connection refused(?:: no further information)?): (?:[\w.-]{0,200}/)?(?<peer>[\d.]{7,15}:\d{2,5})\b(?<!:6379)(?<!:8091)(?<!:2088\d)(?<![789]84[89])'
     trouble:
       severity: warning
+      topics: [peer]
+      group: okhttp-refused
       follows: [reasons-applications.seata-address, reasons-project-beside.seata-connect]
       title: {en: 'the application cannot reach {peer}', zh: '应用无法访问 {peer}'}
       cause: {en: 'A gateway takes such addresses from the list in Nacos. That instance has ended, or registered an address that is valid only in its own network: that of Docker, of a VPN, or of the computer of a developer.', zh: '网关使用的地址来自 Nacos 的实例列表。实例已停止，或注册了只在自身网络内有效的地址，例如 Docker、VPN 或开发人员的电脑。'}
@@ -184,6 +190,7 @@ patterns:
     reason: '^.*A cross-cluster call occurs(?:，|, ?)name ?= ?(?<name>[^,\s]{1,200})'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'no instance of {name} runs in the cluster of this application, so it calls an instance in another cluster', zh: '{name} 在本集群没有实例，改为调用其他集群的实例'}
       cause: {en: 'The load balancer prefers instances with the same cluster name and found none.', zh: '负载均衡优先选择集群名相同的实例，但没有找到。'}
       remedy: {en: 'It is harmless unless the other cluster is far away. Otherwise start {name} with the same spring.cloud.nacos.discovery.cluster-name.', zh: '若跨集群访问延迟可接受则无需处理。否则用相同的 spring.cloud.nacos.discovery.cluster-name 启动 {name}。'}
@@ -253,6 +260,7 @@ patterns:
     reason: '^.*(?:[Uu]nable to find instance for|[Nn]o instances available for|does not contain an instance for the service|does not have available server for client:|[Nn]o servers available for service:) (?<name>[\w.-]{1,128})'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [disturbed, offered]
       title: {en: 'the application finds no instance of {name}', zh: '应用找不到服务 {name} 的实例'}
       cause: {en: 'No instance is registered under that name in the same namespace and group, the instances are unhealthy, or a gateway has no load balancer.', zh: '同一命名空间和分组中没有以该名称注册的实例，或实例不健康，或网关缺少负载均衡组件。'}

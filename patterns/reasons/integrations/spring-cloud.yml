@@ -121,6 +121,7 @@ patterns:
     reason: '^.*Only support to inject types\[.{0,400}actual injected type \[(?:interface )?(?<name>[\w.$]{1,160})\]'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: '@NacosInjected cannot give a {name}, because that part is not switched on', zh: '@NacosInjected 无法注入 {name}，对应功能未启用'}
       cause: {en: 'nacos-config-spring-boot-starter gives ConfigService, nacos-discovery-spring-boot-starter gives NamingService. The one for this type is missing.', zh: 'nacos-config-spring-boot-starter 提供 ConfigService，nacos-discovery-spring-boot-starter 提供 NamingService，此处缺少对应的依赖。'}
       remedy: {en: 'For NamingService add nacos-discovery-spring-boot-starter and set nacos.discovery.server-addr, for ConfigService add nacos-config-spring-boot-starter and set nacos.config.server-addr.', zh: '注入 NamingService：添加 nacos-discovery-spring-boot-starter 并设置 nacos.discovery.server-addr。注入 ConfigService：添加 nacos-config-spring-boot-starter 并设置 nacos.config.server-addr。'}
@@ -151,6 +152,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.cloud\.nacos\.discovery\.NacosServiceDiscovery\.hostToServiceInstance\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Spring Cloud Alibaba cannot read an instance from Nacos', zh: 'Spring Cloud Alibaba 无法读取 Nacos 中的某个实例'}
       cause: {en: 'With a NullPointerException it is an instance without metadata, as other clients and calls by hand register it.', zh: '若为 NullPointerException，则是某个实例没有元数据，多由其他语言的客户端或手工调用接口注册。'}
       remedy: {en: 'Open the service in the console and give each instance some metadata, such as owner=me. Update Spring Cloud Alibaba if you can.', zh: '在控制台打开该服务，为每个实例填写任意元数据，例如 owner=me。条件允许时升级 Spring Cloud Alibaba。'}
@@ -260,6 +262,7 @@ patterns:
     harmless: true
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the application stops, and a helper of its Nacos client ends too late', zh: '应用正在停止，Nacos 客户端的辅助任务结束得太晚'}
       cause: {en: 'The web server was gone already when the helper wanted to read its settings.', zh: '辅助任务读取配置时，Web 服务器已经关闭。'}
       remedy: {en: 'There is nothing to do.', zh: '无需处理。'}
@@ -342,6 +345,7 @@ patterns:
     reason: '^.*Application failed to connect to Nacos server: "(?!null")(?<name>[^"]{1,200})"(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application could not create its Nacos client', zh: '应用未能创建 Nacos 客户端'}
       cause: {en: 'A class of the client is missing or exists in two versions, or a setting is wrong. Despite the message, the cause is almost never the network to {name}.', zh: '尽管字面如此，通常并不是与 {name} 的网络问题，而是客户端的某个类缺失、版本冲突，或配置有误。'}
       remedy: {en: 'Read the error of NacosConfigManager above it, or start with --debug to see the exception. "mvn dependency:tree" must show one nacos-client only.', zh: '查看上方 NacosConfigManager 的错误，或加 --debug 启动以看到完整异常。用 mvn dependency:tree 确认只有一个 nacos-client。'}
@@ -359,6 +363,7 @@ patterns:
     reason: '^.*Application failed to connect to Nacos server: "(?:null)?"'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application has no address of Nacos when it starts', zh: '应用启动时没有 Nacos 地址'}
       cause: {en: 'spring.cloud.nacos.config.server-addr is not in any file that is read so early. Since Spring Boot 2.4 bootstrap.yml is read only with spring-cloud-starter-bootstrap.', zh: '启动初期读取的文件中没有 spring.cloud.nacos.config.server-addr。Spring Boot 2.4 起，只有引入 spring-cloud-starter-bootstrap 才会读取 bootstrap.yml。'}
       remedy: {en: 'Set it in application.yml and import the configuration with spring.config.import, or add spring-cloud-starter-bootstrap and keep bootstrap.yml.', zh: '在 application.yml 中设置它，并用 spring.config.import 导入配置；或引入 spring-cloud-starter-bootstrap 并保留 bootstrap.yml。'}
@@ -372,6 +377,7 @@ patterns:
     reason: '^.*illegal URI: (?<name>https?://.{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the address of Nacos contains an invalid character', zh: 'Nacos 地址中含有非法字符'}
       cause: {en: '{name} contains a space, a line break, or a placeholder that got no value.', zh: '{name} 中含有空格、换行，或没有取到值的占位符。'}
       remedy: {en: 'Write spring.cloud.nacos.config.server-addr as HOST:8848. In containers look at the variable that it comes from: echo "[$NAME]" shows spaces.', zh: '把 spring.cloud.nacos.config.server-addr 写成 HOST:8848。容器中请检查对应的环境变量，echo "[$NAME]" 可以看出空格。'}
@@ -414,6 +420,7 @@ patterns:
     reason: '^.*For input string: "\$\{(?<name>[\w.-]{1,150})'
     trouble:
       severity: critical
+      group: setting-missing
       follows: [client-spring.configuration-unread]
       title: {en: 'the setting {name} has no value', zh: '配置项 {name} 没有值'}
       cause: {en: 'A number is expected there, and the placeholder itself was read: no configuration that was loaded has {name}.', zh: '此处需要数字，却读到了占位符本身：已加载的配置中没有 {name}。'}
@@ -428,6 +435,7 @@ patterns:
     reason: '^.*bean of type ''com\.alibaba\.nacos\.api\.(?:config\.ConfigService|naming\.NamingService)'''
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the Nacos client is no bean of the application', zh: 'Nacos 客户端不是应用中的 bean'}
       cause: {en: 'Spring Cloud Alibaba keeps ConfigService and NamingService inside its managers, so they cannot be injected.', zh: 'Spring Cloud Alibaba 把 ConfigService 和 NamingService 放在各自的 manager 中，不能直接注入。'}
       remedy: {en: 'Inject NacosConfigManager and call getConfigService(), or NacosServiceManager and getNamingService(). With nacos-spring-boot use @NacosInjected in place of @Autowired.', zh: '注入 NacosConfigManager 并调用 getConfigService()，或注入 NacosServiceManager 并调用 getNamingService()。使用 nacos-spring-boot 时，用 @NacosInjected 代替 @Autowired。'}
@@ -441,6 +449,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.cloud\.nacos\.refresh\.NacosSnapshotConfigManager\.putConfigSnapshot\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the application failed on a configuration from Nacos, usually one that was deleted', zh: '应用处理 Nacos 配置时出错，通常是该配置已被删除'}
       cause: {en: 'The configuration now has no content, and some versions of Spring Cloud Alibaba cannot handle that. The application continues with the old values.', zh: '新内容为空，部分版本的 Spring Cloud Alibaba 无法处理。应用仍使用旧值继续运行。'}
       remedy: {en: 'If it was deleted on purpose, there is nothing to do; a newer Spring Cloud Alibaba does not log this. Otherwise restore it in the console (history of the configuration).', zh: '若是有意删除则无需处理，较新的 Spring Cloud Alibaba 不再输出该错误。否则在控制台的历史版本中恢复该配置。'}
@@ -506,6 +515,7 @@ patterns:
     reason: '^.*parse data from Nacos error, ?dataId: ?(?<name>[^,\s]{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the configuration {name} was read from Nacos, but cannot be parsed', zh: '已从 Nacos 读到配置 {name}，但无法解析'}
       cause: {en: 'It has a syntax error, has Chinese characters that Java reads in the wrong character set, or does not match its file extension.', zh: '内容有语法错误，或其中的中文被 Java 按错误的字符集读取，或内容与扩展名不符。'}
@@ -521,6 +531,7 @@ patterns:
     reason: '^.*illegal preference value: .{0,80}using default preference'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'an import from Nacos has an empty or unknown preference, so the default is used; the configuration is loaded all the same', zh: 'Nacos 导入项的 preference 为空或无效，已使用默认值；配置仍会正常加载'}
       cause: {en: 'preference says whether local settings or those from Nacos win. It can be local or remote.', zh: 'preference 决定本地配置还是 Nacos 配置优先，取值为 local 或 remote。'}
       remedy: {en: 'You can ignore it. To end the message, add ?preference=local or ?preference=remote to the entry in spring.config.import (with & if it has a ? already).', zh: '可以忽略。要消除该消息，请在 spring.config.import 的条目后加上 ?preference=local 或 ?preference=remote（已有 ? 时用 &）。'}
@@ -604,6 +615,7 @@ patterns:
     reason: '^.*Listening on Nacos Config exceeds timeout (?<name>\d{1,9}) ?ms'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a @NacosConfigListener took longer than {name} ms', zh: '某个 @NacosConfigListener 执行超过 {name} 毫秒'}
       cause: {en: 'The listener is cancelled after that time, so the change may be applied only in part.', zh: '超时后任务被放弃，变更可能只生效了一部分。'}
       remedy: {en: 'Do slow work in another thread, or set timeout in @NacosConfigListener.', zh: '把耗时操作放到其他线程，或在 @NacosConfigListener 中设置 timeout。'}
@@ -617,6 +629,7 @@ patterns:
     reason: '^.*There is no content for ?Nacos ?PropertySource from dataId\[(?<name>[^\]]{1,200})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has no configuration {name} for this application', zh: 'Nacos 中没有该应用所需的配置 {name}'}
       cause: {en: 'dataId, group or namespace differ from those in the console, or the content is empty.', zh: 'dataId、group 或 namespace 与控制台中的不一致，或内容为空。'}
       remedy: {en: 'Compare all three. Give the namespace by its ID, not its name: nacos.config.namespace=ID. With the default namespace leave it out.', zh: '逐一核对。namespace 应填 ID 而不是名称：nacos.config.namespace=ID；默认命名空间则不填。'}
@@ -641,6 +654,7 @@ patterns:
     reason: '^.*create config service error!properties=NacosConfigProperties\{serverAddr=''(?:null)?'','
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the application has no address of Nacos when it loads its configuration', zh: '应用读取配置时没有 Nacos 地址'}
       cause: {en: 'spring.cloud.nacos.config.server-addr is in application.yml, which is read later, or not at all.', zh: 'spring.cloud.nacos.config.server-addr 写在较晚读取的 application.yml 中，或没有设置。'}
       remedy: {en: 'Write spring.cloud.nacos.config.server-addr=HOST:8848 into bootstrap.yml; since Spring Cloud 2020.0 that file needs spring-cloud-starter-bootstrap. If you do not use Nacos for configurations, remove spring-cloud-starter-alibaba-nacos-config.', zh: '把 spring.cloud.nacos.config.server-addr=HOST:8848 写入 bootstrap.yml；自 Spring Cloud 2020.0 起读取该文件需要 spring-cloud-starter-bootstrap。若不用 Nacos 管理配置，移除 spring-cloud-starter-alibaba-nacos-config。'}
@@ -714,6 +728,8 @@ patterns:
     reason: '^.*(?:Add a spring\.config\.import=nacos: property|add spring\.config\.import=optional:nacos: instead|spring\.cloud\.nacos\.config\.import-check\.enabled=false)'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: import-missing
       wraps: true
       title: {en: 'the application does not say that its configuration comes from Nacos', zh: '应用没有声明从 Nacos 读取配置'}
       cause: {en: 'Spring Boot 2.4 and later do not read bootstrap.yml by themselves any more.', zh: 'Spring Boot 2.4 起默认不再读取 bootstrap.yml。'}
@@ -744,6 +760,7 @@ patterns:
     reason: '^.*Please check your Nacos server config'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the application could not reach Nacos at its start', zh: '应用启动时无法连接 Nacos'}
       cause: {en: 'The address is missing or wrong, or port 9848 does not answer. The line above names the address: "null" means that none was read.', zh: '地址缺失或错误，或 9848 端口没有响应。上一行写有地址，null 表示没有读到。'}
@@ -771,6 +788,7 @@ patterns:
     reason: '^.*Failed to start bean ''(?:webServerStartStop|nacosWatch)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the application failed in the last step of its start, most often while it registered at Nacos', zh: '应用在启动的最后阶段失败，通常是注册到 Nacos 时出错'}
       cause: {en: 'Nacos does not answer at port 8848 or 9848, or it refuses the login of the application. The last "Caused by" below says which.', zh: 'Nacos 的 8848 或 9848 端口没有响应，或拒绝了应用的登录。下面最后一个 Caused by 写有具体原因。'}
@@ -790,6 +808,7 @@ patterns:
     reason: '^.*Error creating bean with name ''nacosAutoServiceRegistration\b(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Spring could not create the part that registers the application at Nacos', zh: 'Spring 无法创建负责向 Nacos 注册应用的组件'}
       cause: {en: 'The name of the bean does not say why. At a start it is usually a wrong setting or versions that do not fit. At a stop Spring asks for this part after it has removed it.', zh: '仅凭 Bean 名称无法判断原因。启动时通常是配置有误或版本不匹配；停止时则是 Spring 在销毁该组件之后又去获取它。'}
@@ -935,6 +954,7 @@ patterns:
     reason: '^.*(?:NoClassDefFoundError|ClassNotFoundException|NoSuchMethodError|NoSuchFieldError|AbstractMethodError|IncompatibleClassChangeError): ?.{0,200}?com[./]alibaba[./]nacos[./](?!shaded[./]io[./]perfmark|consistency[./])(?<name>[\w./$]{1,150})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a class or method of the Nacos client is missing or cannot be loaded', zh: 'Nacos 客户端的某个类或方法缺失或无法加载'}
       cause: {en: 'Java could not use {name}. Most often nacos-client is present, but the calling library needs another version. The class may also have failed to initialise earlier.', zh: 'Java 无法使用 {name}。最常见的是 nacos-client 与使用它的库版本不匹配；也可能是该类此前初始化失败。'}
       remedy: {en: 'Run "mvn dependency:tree": there must be one nacos-client, in the version that the starter brings, and from 2.1 on no nacos-api or nacos-common next to it. If this is already true, or the line says "Could not initialize class", read the first error in the log. On a Nacos server start once without the jars in plugins/, then use plugins built for this version.', zh: '执行 mvn dependency:tree：应只有一个 nacos-client，版本由 starter 决定，2.1 起不要再单独引入 nacos-api 或 nacos-common。若依赖无误，或该行是 Could not initialize class，请查看日志中的第一条错误。在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为该版本构建的插件。'}
@@ -1021,6 +1041,7 @@ patterns:
     reason: '^.*Injection of @\S{0,120}NacosValue dependencies is failed'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'a field with @NacosValue could not be filled', zh: '带 @NacosValue 的字段注入失败'}
       cause: {en: 'The configuration was not loaded, or lacks that key.', zh: '配置没有加载，或其中缺少该键。'}
@@ -1034,6 +1055,7 @@ patterns:
     reason: '^.*Injection of @\S{0,120}Value dependencies is failed; nested exception is java\.lang\.NullPointerException'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a field with @Value or @NacosValue could not be filled', zh: 'nacos-spring-context 无法注入带 @Value 或 @NacosValue 的字段'}
       cause: {en: 'The value comes out as null, which nacos-spring-context cannot inject: the default is null, or the setting for a number is empty. Version 2.1.1 handles @Value too. @NacosValue on a method can fail the same way.', zh: '取值结果为 null，而该库无法注入 null：默认值为 null，或数字类型的配置项为空。2.1.1 版本也会处理 @Value。把 @NacosValue 写在方法上也可能出现同样的错误。'}
       remedy: {en: 'In the bean that the line names, give each such field a value or a default that is not null, and put @NacosValue on fields. If it began with an update of nacos-spring-context, go back to the earlier version.', zh: '在该行提到的 Bean 中，为这些字段设置非 null 的值或默认值，并把 @NacosValue 写在字段上。若是升级 nacos-spring-context 后出现的，请退回原版本。'}
@@ -1047,6 +1069,7 @@ patterns:
     reason: '^.*Injection of @\S{0,120}NacosInjected dependencies is failed'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the Nacos client for a field with @NacosInjected could not be created', zh: '无法为带 @NacosInjected 的字段创建 Nacos 客户端'}
       cause: {en: 'The server address is not set for this kind of client, or the starter does not fit this Spring Boot. A native image may lack the reflection hints for the client.', zh: '未为这类客户端设置服务端地址，或 starter 与当前 Spring Boot 不匹配。原生镜像中也可能缺少该客户端的反射配置。'}
@@ -1104,6 +1127,7 @@ patterns:
     reason: '^.*(?:get service name from nacos server fail|Can not get hosts from nacos server)'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed, reconnected]
       title: {en: 'the application could not ask Nacos for services or instances', zh: '应用未能向 Nacos 查询服务或实例'}
@@ -1119,6 +1143,7 @@ patterns:
     reason: '^.*ERR_NACOS_DEREGISTER'
     trouble:
       severity: notice
+      topics: [nacos]
       wraps: true
       unless: [starting, disturbed]
       title: {en: 'the application could not take its instance out of Nacos when it stopped', zh: '应用停止时未能从 Nacos 注销实例'}
@@ -1133,6 +1158,7 @@ patterns:
     reason: '^.*(?:There is no content for ?Nacos ?PropertySource(?! from dataId\[)|Ignore the empty nacos configuration(?! and get it based on dataId ?\[)|\[Nacos Config\] config\W{3}.{0,40}is empty\W{0,8}$)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the application found no configuration in Nacos where it looked', zh: '应用在 Nacos 中没有找到所需的配置'}
       cause: {en: 'dataId, group or namespace differ from those in the console, or the content is empty.', zh: 'dataId、group 或 namespace 与控制台中的不一致，或内容为空。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*error calling getvs?: key does not exist: (?<name>\S{1,200})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'confd finds no {name} in Nacos', zh: 'confd 在 Nacos 中找不到 {name}'}
       cause: {en: 'Either it reached no server, or no such dataId is there. confd turns /myapp/database/url into the dataId myapp.database.url.', zh: '可能没有连接到服务端，或不存在对应的 dataId。confd 会把 /myapp/database/url 转换为 dataId myapp.database.url。'}
       remedy: {en: 'Start it with the address of the server: confd -backend nacos -node http://HOST:8848 -namespace ID -group DEFAULT_GROUP. "-endpoint" is for Alibaba Cloud. Then compare the dataId in the console.', zh: '使用服务端地址启动：confd -backend nacos -node http://主机:8848 -namespace ID -group DEFAULT_GROUP。-endpoint 仅用于阿里云。然后在控制台核对 dataId。'}
@@ -21,6 +22,7 @@ patterns:
     reason: '^.*(?:[Ss]ync|[Dd]elete a?) ?task from (?<name>\w{4,10} to \w{2,10}) (?:was )?failed, ?taskId:'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos-Sync could not copy a service ({name})', zh: 'Nacos-Sync 同步服务失败（{name}）'}
       cause: {en: 'The exception below has the reason: mostly one of the two registries is not reached or its address has a wrong form.', zh: '下面的异常是具体原因：多为其中一个注册中心无法访问，或地址格式错误。'}
@@ -72,6 +74,7 @@ patterns:
     reason: '^.*zk address: (?<peer>\S{3,200}) client state (?:LOST|SUSPENDED)'
     trouble:
       severity: warning
+      topics: [nacos, peer]
       title: {en: 'Nacos-Sync lost its connection to ZooKeeper at {peer}', zh: 'Nacos-Sync 与 ZooKeeper {peer} 的连接已断开'}
       cause: {en: 'ZooKeeper was restarted, is overloaded or not reachable. Changes are not copied until it is back.', zh: 'ZooKeeper 重启、过载或无法访问。恢复前不会同步变更。'}
       remedy: {en: 'Try: echo ruok | nc HOST 2181. Restart Nacos-Sync if services are still missing after the connection is back.', zh: '执行 echo ruok | nc HOST 2181 测试。连接恢复后服务仍缺失时重启 Nacos-Sync。'}
@@ -86,6 +89,7 @@ patterns:
     reason: '^.*(?:Please check if the source or target cluster exists|请检查源或者目标集群是否存在)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos-Sync does not know one of the two clusters of a task', zh: 'Nacos-Sync 找不到任务的源集群或目标集群'}
       cause: {en: 'A cluster was deleted or added again and got another id.', zh: '集群被删除，或重新添加后 ID 已改变。'}
       remedy: {en: 'Delete the task in the page of Nacos-Sync and add it again with the clusters that exist now.', zh: '在 Nacos-Sync 页面删除该任务，并用现有集群重新添加。'}
@@ -98,6 +102,7 @@ patterns:
     reason: '^.*(?:current sync type not supported|only support sync type that the source of the Nacos|不支持当前同步类型)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos-Sync cannot copy between these two kinds of registries', zh: 'Nacos-Sync 不支持这两种注册中心之间的同步'}
       cause: {en: 'One of the two has to be Nacos.', zh: '其中一方必须是 Nacos。'}
       remedy: {en: 'Copy in two steps, first into a Nacos, then from there. Services from ZooKeeper have to be those of Dubbo, from Eureka and Consul those of Spring Cloud.', zh: '分两步同步：先同步到 Nacos，再从 Nacos 同步出去。ZooKeeper 只支持 Dubbo 服务，Eureka 和 Consul 只支持 Spring Cloud 服务。'}
@@ -111,6 +116,7 @@ patterns:
     reason: '^.*clusterId=(?<name>\w{4,64}), ?start server failed'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos-Sync cannot connect to the cluster {name}', zh: 'Nacos-Sync 无法连接集群 {name}'}
       cause: {en: 'The exception below has the reason, mostly an address in a wrong form or a server that does not answer.', zh: '下面的异常是具体原因，多为地址格式错误或服务端无响应。'}

@@ -264,6 +264,7 @@ patterns:
     reason: '^.*[Cc]ould not resolve placeholder ''(?<name>NACOS_AUTH_\w{1,40})'''
     trouble:
       severity: critical
+      group: login-variable
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image 2.2.1 does not start without the three variables for logins, even with authentication off.', zh: '2.2.1 镜像必须设置三个鉴权变量才能启动，即使没有开启鉴权。'}
       remedy: {en: 'Set NACOS_AUTH_TOKEN (openssl rand -base64 32), NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE (any words), the same on all nodes.', zh: '设置 NACOS_AUTH_TOKEN（用 openssl rand -base64 32 生成）、NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE（任意字符串），所有节点保持一致。'}
@@ -278,6 +279,7 @@ patterns:
     reason: '^.*(?:UnknownHostException: \$\{|[Cc]ould not resolve placeholder '')(?<name>MYSQL_\w{1,40})'
     trouble:
       severity: critical
+      group: login-variable
       title: {en: 'the container lacks the variable {name}', zh: '容器缺少环境变量 {name}'}
       cause: {en: 'The image takes the address of the database from it.', zh: '镜像通过该变量获取数据库地址。'}
       remedy: {en: 'Set {name}, and all the variables of the database that begin alike: MYSQL_SERVICE_HOST with those for port, database name, user and password. Old images call them MYSQL_MASTER_SERVICE_*. Without SPRING_DATASOURCE_PLATFORM=mysql a single server uses its own database.', zh: '请设置 {name} 及同前缀的其它数据库变量，即 MYSQL_SERVICE_HOST 和端口、库名、用户、密码对应的变量。旧镜像中它们名为 MYSQL_MASTER_SERVICE_*。不设置 SPRING_DATASOURCE_PLATFORM=mysql 时，单机使用内嵌数据库。'}
@@ -384,6 +386,7 @@ patterns:
     reason: '^.*(?:exit|Exit)[^\d/]{0,16}143\b'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the process was asked to stop (143); this is not a Nacos failure', zh: '进程收到停止信号后退出（143），不是 Nacos 自身故障'}
       cause: {en: 'It got the stop signal: from docker stop, a new rollout, systemctl stop, or Kubernetes after a failed liveness probe.', zh: '停止信号来自 docker stop、重新发布、systemctl stop，或 Kubernetes 存活探针失败。'}
       remedy: {en: 'If nobody wanted that, check the events: kubectl describe pod NAME, or journalctl around that time.', zh: '若并非人为操作，用 kubectl describe pod 名称 或 journalctl 查看当时的事件。'}
@@ -410,6 +413,7 @@ patterns:
     reason: '^.*nacos[\w.-]{0,64} exited with code 0\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the container of Nacos ended without an error', zh: 'Nacos 容器正常退出，没有报错'}
       cause: {en: 'Its start command is startup.sh, which starts Java in the background and ends. The container ends with it.', zh: '用 startup.sh 作为启动命令：它在后台启动 Java 后就结束，容器随之退出。'}
       remedy: {en: 'Use the image nacos/nacos-server as it is, or let the container run java in the foreground: exec java … -jar target/nacos-server.jar', zh: '直接使用官方镜像 nacos/nacos-server，或让容器在前台运行 Java：exec java … -jar target/nacos-server.jar。'}
@@ -684,6 +688,7 @@ patterns:
     reason: '^.*docker-startup\.sh: (?:line \d{1,4}: )?syntax error'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the start script of the Nacos image is damaged', zh: 'Nacos 镜像的启动脚本有语法错误'}
       cause: {en: 'The image was built with a mistake, or a script of your own was mounted over it with Windows line endings.', zh: '该镜像构建有误，或用自己的脚本覆盖时带有 Windows 换行符。'}
       remedy: {en: 'Pull the image again (docker pull nacos/nacos-server:TAG) or take another tag. Convert your own script: sed -i "s/\r$//" FILE.', zh: '重新拉取镜像（docker pull nacos/nacos-server:TAG）或更换标签。自己的脚本用 sed -i "s/\r$//" 文件 转换。'}

@@ -248,6 +248,7 @@ patterns:
     reason: '^.*(?:did not respond to the start or control request|没有及时响应启动或控制请求|[Ee]rror 1067|错误 ?1067)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos does not run as a Windows service in this way', zh: 'Nacos 无法以这种方式作为 Windows 服务运行'}
       cause: {en: 'startup.cmd does not communicate with the service manager of Windows (1053), or it ended at once (1067).', zh: 'startup.cmd 不会响应 Windows 服务管理器（1053），或启动后立即退出（1067）。'}
       remedy: {en: 'Let WinSW or NSSM run: java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar. Their log says why Java ended.', zh: '用 WinSW 或 NSSM 运行 java -Dnacos.standalone=true -Dnacos.home=D:\nacos -jar D:\nacos\target\nacos-server.jar，Java 退出的原因在其日志中。'}
@@ -519,6 +520,8 @@ patterns:
     reason: '^.*PID file \S{1,200} not readable \(yet\?\) after start'
     trouble:
       severity: critical
+      topics: [nacos]
+      group: unit-kind
       title: {en: 'systemd waits for a file that Nacos does not write', zh: 'systemd 在等待 Nacos 不会生成的 PID 文件'}
       cause: {en: 'The file never appears, so systemd treats the start as failed and stops Nacos.', zh: '因此它认为启动失败并终止 Nacos。'}
       remedy: {en: 'In the unit keep Type=forking and remove the line PIDFile=. Then run systemctl daemon-reload and start again.', zh: '在 unit 文件中保留 Type=forking，删除 PIDFile= 一行，执行 systemctl daemon-reload 后重新启动。'}
@@ -625,6 +628,7 @@ patterns:
     reason: '^.*(?:UnknownHostException: |dial tcp: lookup |getaddrinfo (?:ENOTFOUND|EAI_AGAIN) )(?<name>[^\s:\]]{1,200}+)'
     trouble:
       severity: warning
+      group: host-unknown
       after: {count: 3, seconds: 60}
       about: name
       unless: [starting, disturbed]

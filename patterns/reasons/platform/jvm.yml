@@ -91,6 +91,7 @@ patterns:
     reason: '^.*(?:Function not implemented|函数未实现)'
     trouble:
       severity: critical
+      topics: [nacos]
       unless: [application]
       title: {en: 'the image was made for another processor: Nacos cannot watch its files', zh: '镜像与本机处理器架构不符：Nacos 无法监视文件'}
       cause: {en: 'An amd64 image runs on an ARM machine (Apple M1 and later) through emulation, which lacks that function.', zh: 'amd64 镜像在 ARM 机器（Apple M1 及以后）上通过模拟运行，而模拟环境不支持该功能。'}

@@ -6,6 +6,7 @@ patterns:
     reason: '^.*no matches for kind \"CustomResourceDefinition\" in version \"apiextensions\.k8s\.io/v1beta1\"'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the file of the Nacos operator is too old for this Kubernetes (1.22 and later)', zh: 'Nacos operator 的部署文件不适用于该 Kubernetes（1.22 及以后）'}
       cause: {en: 'It describes the resource Nacos in a form that Kubernetes removed in 1.22. Changing the version in it is not enough.', zh: '文件中 Nacos 资源的定义格式已在 Kubernetes 1.22 中移除，只改版本号并不够。'}
       remedy: {en: 'In nacos-k8s/operator run: kubectl apply -f chart/nacos-operator/crds/crd.yaml. Remove the part "kind: CustomResourceDefinition" from nacos-operator-all.yaml and apply that.', zh: '在 nacos-k8s/operator 中执行 kubectl apply -f chart/nacos-operator/crds/crd.yaml，再删除 nacos-operator-all.yaml 中 kind: CustomResourceDefinition 的部分后部署。'}
@@ -219,6 +220,7 @@ patterns:
     reason: '^.*probe failed: HTTP probe failed with statuscode: 410'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the probe of Kubernetes asks for an old path that Nacos 3.x has switched off', zh: 'Kubernetes 探针访问的旧路径已被 Nacos 3.x 关闭'}
       cause: {en: 'The chart or manifest was written for 2.x.', zh: 'Chart 或清单是为 2.x 编写的。'}
       remedy: {en: 'Let the probes ask port 8848 for /nacos/v3/admin/core/state/readiness and /nacos/v3/admin/core/state/liveness.', zh: '把探针改为访问 8848 端口的 /nacos/v3/admin/core/state/readiness 和 /nacos/v3/admin/core/state/liveness。'}
@@ -352,6 +354,7 @@ patterns:
     reason: '^.*(?:didn''t match|didn''t satisfy) .{0,40}anti-affinity'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'there are fewer machines than Nacos pods, and each pod wants its own', zh: '节点数少于 Nacos 副本数，而每个 Pod 要求独占一个节点'}
       cause: {en: 'podAntiAffinity in the YAML file of nacos-k8s forbids two pods on one machine.', zh: 'nacos-k8s 的 YAML 中 podAntiAffinity 禁止两个 Pod 在同一节点。'}
       remedy: {en: 'Add machines or lower replicas. For a test take podAntiAffinity out of the YAML file.', zh: '增加节点或减少 replicas。测试环境可去掉 YAML 中的 podAntiAffinity。'}
@@ -456,6 +459,7 @@ patterns:
     reason: '^.*(?:container has runAsNonRoot and image will run as root|unable to validate against any security context constraint)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the cluster does not let containers run as root, but the image of Nacos does', zh: '集群禁止以 root 运行容器，而 Nacos 镜像使用 root'}
       cause: {en: 'OpenShift and strict clusters require another user, who does not own the files in /home/nacos.', zh: 'OpenShift 等限制严格的集群要求使用其他用户，而 /home/nacos 下的文件不属于该用户。'}
       remedy: {en: 'Permit it for its service account (OpenShift: oc adm policy add-scc-to-user anyuid -z ACCOUNT), or build an image in which /home/nacos belongs to that user.', zh: '为其 service account 放行（OpenShift：oc adm policy add-scc-to-user anyuid -z 账号），或自行构建 /home/nacos 属于该用户的镜像。'}
@@ -498,6 +502,7 @@ patterns:
     reason: '^.*(?:Have not found myself in list yet|wait for other domain ready|Have not found myself\W{0,8}$)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the pod does not find the names of the Nacos pods in DNS yet', zh: 'Pod 在 DNS 中尚未找到 Nacos 各 Pod 的域名'}
       cause: {en: 'Kubernetes gives a pod a DNS name only when it is ready, unless the headless service says otherwise. When Nacos runs anyway, the line does no harm.', zh: '默认情况下 Pod 就绪后才有域名。若 Nacos 已正常运行，该日志没有影响。'}
       remedy: {en: 'Set publishNotReadyAddresses: true on the headless service, and check that serviceName of the StatefulSet is its name.', zh: '在 headless service 上设置 publishNotReadyAddresses: true，并确认 StatefulSet 的 serviceName 与它一致。'}
@@ -512,6 +517,7 @@ patterns:
     reason: '^.*peer-finder'': Text file busy'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the init container of the Nacos pod ran again while Nacos runs', zh: 'Nacos 运行期间其初始化容器又执行了一次'}
       cause: {en: 'It cannot replace a program that is in use. Nacos itself is not affected.', zh: '它无法覆盖正在使用的程序，Nacos 本身不受影响。'}
       remedy: {en: 'If the pod stays in Init, delete it: kubectl delete pod NAME. Newer charts of nacos-k8s do not need the plugin when NACOS_SERVERS is set.', zh: '若 Pod 停在 Init 状态，执行 kubectl delete pod NAME。设置了 NACOS_SERVERS 的新版 nacos-k8s 不再需要该插件。'}
@@ -536,6 +542,7 @@ patterns:
     reason: '^.*server num is not equal\], ?\d{1,4} is not equal \d'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the Nacos operator reports a wrong number of nodes', zh: 'Nacos operator 统计的节点数与预期不符'}
       cause: {en: 'The operator calls an API whose answer changed in 2.2, so it marks a healthy Nacos as "Failed".', zh: '它查询的接口在 2.2 及以后版本返回不同内容，会把正常的 Nacos 标为 Failed。'}
       remedy: {en: 'Check the nodes themselves: curl http://POD:8848/nacos/v1/core/cluster/nodes. If all are UP nothing is wrong. For new clusters take the Helm chart of nacos-k8s.', zh: '直接查看节点：curl http://POD:8848/nacos/v1/core/cluster/nodes，若全部为 UP 则无问题。新集群建议使用 nacos-k8s 的 Helm chart。'}

@@ -6,6 +6,7 @@ patterns:
     reason: '^.*(?:unknown directive \"stream\"|\"stream\" directive is not allowed here)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'nginx does not accept the "stream" block that forwards port 9848', zh: 'nginx 不接受用于转发 9848 端口的 stream 配置'}
       cause: {en: 'Its stream module is not loaded, or the block is inside of "http".', zh: '没有加载 stream 模块，或 stream 写在了 http 块内。'}
       remedy: {en: 'Put the block "stream" beside the block "http", not into it. Install the module (nginx-mod-stream, in Debian libnginx-mod-stream) and load it in the first line: load_module modules/ngx_stream_module.so;', zh: '把 stream 块与 http 块并列，不要写在其中。安装模块（nginx-mod-stream，Debian 为 libnginx-mod-stream），并在首行加载：load_module modules/ngx_stream_module.so;'}
@@ -118,6 +119,7 @@ patterns:
     reason: '^.*connect\(\) failed \(\d{2,5}: .{1,2000}?upstream: \"(?<peer>[^\"]{1,200})\"'
     trouble:
       severity: warning
+      topics: [peer]
       title: {en: 'nginx cannot reach {peer}', zh: 'nginx 无法连接 {peer}'}
       cause: {en: 'Nothing listens there, or a firewall refuses. In a container 127.0.0.1 is the container of nginx itself.', zh: '该地址没有监听，或被防火墙拒绝。在容器中 127.0.0.1 指 nginx 自身的容器。'}
       remedy: {en: 'Check that the server runs, and try the address on the host of nginx. Between containers use the name of the service in place of 127.0.0.1.', zh: '确认后端在运行，并在 nginx 所在主机测试该地址。容器之间用服务名代替 127.0.0.1。'}
@@ -202,6 +204,7 @@ patterns:
     reason: '^.*(?:Bad gRPC response\. (?:HTTP status code|Invalid content-type)|Received http2 header with status: |Received HTTP status code \d{3}|mapped from HTTP status code)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a proxy answered the gRPC request, not Nacos', zh: '应答 gRPC 请求的是代理，而不是 Nacos'}
       cause: {en: 'It serves web pages on that port and does not forward gRPC, or it cannot reach Nacos. The status in the line is its own.', zh: '该端口上的代理只提供 HTTP 服务、没有转发 gRPC，或无法访问 Nacos。该行中的状态码来自代理。'}
       remedy: {en: 'Forward port 9848 as a TCP stream, not as HTTP. The public port has to be 1,000 above the one in the address of the client.', zh: '以 TCP 方式转发 9848 端口，不要用 HTTP。对外端口必须比客户端地址中的端口大 1000。'}
@@ -218,6 +221,7 @@ patterns:
     reason: '^.*<title>(?<status>[45]\d\d) (?:Not Found|Forbidden|Internal Server Error|Bad Request|Not Allowed|Unauthorized|Service Unavailable|Authorization Required)</title>'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a web server or proxy in front of Nacos answers {status}, not Nacos itself', zh: '返回 {status} 的是 Nacos 前面的 Web 服务或代理，而不是 Nacos'}
       cause: {en: 'Pages of this form come from nginx and similar servers. 404: it has no rule for the path. 403: it blocks the client. 500: it had an internal error.', zh: '这种页面来自 nginx 等代理。404 表示没有匹配该路径的规则，403 表示拒绝该客户端，500 表示代理自身出错。'}
       remedy: {en: 'Read the error log of the proxy. Forward the whole path /nacos/ to port 8848 without changing it.', zh: '查看代理的错误日志，并把 /nacos/ 路径原样转发到 8848 端口。'}

@@ -26,6 +26,7 @@ patterns:
     reason: '^.*AI module disabled because'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the part of Nacos for MCP and agents is off', zh: 'Nacos 的 AI 模块（MCP、Agent）未启用'}
       cause: {en: 'nacos.extension.ai.enabled is false, or the node runs with part of its functions; AI needs configurations and naming both.', zh: 'nacos.extension.ai.enabled 为 false，或节点只启用了部分功能。AI 模块同时依赖配置和服务发现。'}
       remedy: {en: 'There is nothing to do if nobody needs it. Otherwise set nacos.extension.ai.enabled=true, start without -f and restart.', zh: '若不使用可忽略。否则设置 nacos.extension.ai.enabled=true，去掉 -f 参数后重启。'}
@@ -61,6 +62,7 @@ patterns:
     reason: '^.*(?:MCP server ref endpoint service not found|The Mcp Server Ref endpoint service not found)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the service behind an MCP server does not exist in Nacos', zh: 'MCP 服务引用的后端服务在 Nacos 中不存在'}
       cause: {en: 'It points to a service by namespace, group and name, and no program registers under them now.', zh: '它通过命名空间、分组和名称引用服务，而当前没有程序以此注册。'}
       remedy: {en: 'Start the program, or correct the reference in the console: MCP Management, edit, "Use Existing Service".', zh: '启动后端程序，或在控制台 MCP 管理中编辑，修正“使用已有服务”的引用。'}
@@ -124,6 +126,7 @@ patterns:
     reason: '^.*(?:\"message\":\"Agent (?:version )?not found\"|Agent \S{1,128} (?:latest version|version \S{1,64}) not found)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not know the agent, or not in this version', zh: 'Nacos 中没有该 Agent 或该版本'}
       cause: {en: 'It was not registered, in another namespace, or no version of it is marked as the latest.', zh: '尚未注册、在其他命名空间，或没有版本被标记为最新。'}
       remedy: {en: 'See "Agent Management" in the console in the namespace of the caller. Register the agent again with "set as latest".', zh: '在控制台“Agent 管理”中切换到调用方的命名空间查看，并重新注册且勾选“设为最新”。'}
@@ -215,6 +218,7 @@ patterns:
     reason: '^.*\"data\":\"Skill not found: (?<name>[^\"]{1,128})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not show the skill {name}', zh: 'Nacos 中找不到 Skill {name}'}
       cause: {en: 'It does not exist in this namespace, or belongs to another user. In 3.2.1 it also happens to new skills when nacos.console.contextPath is set.', zh: '该命名空间中不存在，或属于其他用户。3.2.1 中设置了 nacos.console.contextPath 时，新建的 Skill 也会这样。'}
       remedy: {en: 'Check the other namespaces and log in as its owner. With a context path in 3.2.1 take nacos.console.contextPath out, or update Nacos.', zh: '查看其他命名空间，或以其所有者登录。3.2.1 中请去掉 nacos.console.contextPath，或升级 Nacos。'}
@@ -240,6 +244,7 @@ patterns:
     reason: '^.*[Mm]cp server `(?<name>[^`]{1,128})` for version `(?<key>[^`]{1,64})` not found'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has the MCP server {name}, but not its version {key}', zh: 'Nacos 中有 MCP 服务 {name}，但没有版本 {key}'}
       cause: {en: 'A client asks for its version before it publishes it. Some clients stop at this answer.', zh: '客户端发布版本前会先查询该版本，部分客户端收到此响应后不再继续。'}
       remedy: {en: 'If the version appears in the console afterwards, do nothing. Otherwise create version {key} there, or set the application to a version that exists. Then update its MCP library and Nacos SDK.', zh: '若随后控制台中出现了该版本，无需处理。否则在控制台创建版本 {key}，或让应用使用已有版本，然后升级其 MCP 库和 Nacos SDK。'}
@@ -252,6 +257,7 @@ patterns:
     reason: '^.*(?:(?:MCP|[Mm]cp) server (?:`|\[ID: )(?<name>[^`\]]{1,128}+)[`\]] not found)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos has no MCP server {name}', zh: 'Nacos 中没有 MCP 服务 {name}'}
       cause: {en: 'It was not created, is in another namespace, or has no such version.', zh: '该服务未创建、位于其他命名空间，或没有该版本。'}
       remedy: {en: 'Look it up in the console, in the namespace that the application uses. Create it there before applications register their addresses.', zh: '在控制台中应用所用的命名空间下查找。应先创建服务，再由应用注册地址。'}

@@ -6,6 +6,7 @@ patterns:
     reason: '^.*bean with name ''config(?:GrayModel)?MigrateService''[^'']{0,500}Invocation of init method failed$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos stopped while it converted stored configurations to the format of the new version', zh: 'Nacos 在把已有配置迁移到新版本格式时中止'}
       cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 leader。'}
@@ -20,6 +21,7 @@ patterns:
     reason: '^.*bean with name ''(?:embedded|standaloneDatabase|distributedDatabase)\w{1,60}''[^'']{0,500}(?:Invocation of init method failed|Constructor threw exception)$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not open its embedded database', zh: 'Nacos 无法打开内嵌数据库'}
       cause: {en: 'An old server still runs, data/ is not writable, or its files are damaged. In a cluster the nodes may not have found a leader. The real cause is in the last "Caused by" below.', zh: '旧进程仍在运行、data/ 不可写，或数据文件损坏；集群中也可能是没有选出 leader。真正原因见下方最后一个 Caused by。'}
@@ -38,6 +40,7 @@ patterns:
     reason: '^.*(?:bean with name ''(?:external\w{1,60}|dynamicDataSource)''[^'']{0,500}(?:Invocation of init method failed|Constructor threw exception)$|load jdbc\.properties error\W{0,8}$|master datasource not set\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
@@ -57,6 +60,7 @@ patterns:
     reason: '^.*bean with name ''(?:persistent(?:Client|Consistency)\w{1,60}|\w{4,20}MetadataProcessor|namingMetadataOperateService|lockOperationServiceImpl)''[^'']{0,500}(?:Invocation of init method failed|Constructor threw exception)(?:; nested exception is java\.lang\.ExceptionInInitializerError)?$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not start raft, the protocol that keeps its nodes consistent', zh: 'Nacos 无法启动节点之间的 raft 协议'}
       cause: {en: 'The files in data/protocol/raft are damaged or in use by an old process, port 7848 is taken, or RocksDB does not run on this system. The last "Caused by" below says which.', zh: 'data/protocol/raft 中的文件损坏或被旧进程占用、7848 端口被占用，或 RocksDB 无法在该系统运行，下方最后一个 Caused by 会说明。'}
@@ -75,6 +79,7 @@ patterns:
     reason: '^.*bean with name ''serverMemberManager''[^'']{0,500}(?:Invocation of init method failed|Constructor threw exception)$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not find out its own address or the nodes of its cluster', zh: 'Nacos 无法确定自身地址或集群节点'}
       cause: {en: 'conf/cluster.conf is missing or has a mistake, or the name of this host cannot be resolved.', zh: '缺少 conf/cluster.conf 或内容有误，或本机主机名无法解析。'}
@@ -90,6 +95,7 @@ patterns:
     reason: '^.*bean with name ''grpc(?<name>Sdk|Cluster)Server''[^'']{0,500}Invocation of init method failed$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not open a gRPC port (9848 for clients, 9849 for the other nodes)', zh: 'Nacos 无法打开 gRPC 端口（客户端 9848，节点间 9849）'}
       cause: {en: 'Another process has it, most often an old Nacos or a second one on this host whose main port is next to this one.', zh: '端口被其他进程占用，通常是旧的 Nacos，或本机另一个主端口相邻的 Nacos。'}
@@ -110,6 +116,7 @@ patterns:
     reason: '^.*(?:bean with name ''(?:jwtTokenManager|tokenManagerDelegate)''[^'']{0,500}Constructor threw exception|Failed to instantiate \[com\.alibaba\.nacos\.plugin\.auth\.[\w.]{1,80}TokenManager\]: (?:Constructor|Factory method ''\w{1,40}'') threw exception)$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot make login tokens: its secret key is missing or wrong', zh: '密钥缺失或格式错误，Nacos 无法生成登录令牌'}
       cause: {en: 'Since 2.2.0.1 there is no default key. It has to be Base64 of at least 32 characters.', zh: '从 2.2.0.1 起没有默认密钥，且必须是至少 32 个字符的 Base64。'}
@@ -126,6 +133,7 @@ patterns:
     reason: '^.*(?:Error creating bean with name ''(?:basicAuthenticationFilter|authFilterRegistration|authConfigs|nacosAuthConfig)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))|bean with name ''nacosAuthManager''\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because a setting of its login is missing', zh: 'Nacos 没有启动，最常见的原因是缺少鉴权配置'}
       cause: {en: 'Since 2.2.1 the secret key and the identity of the servers have no defaults any more.', zh: '从 2.2.1 起，token 密钥和服务端身份标识不再有默认值。'}
@@ -150,6 +158,7 @@ patterns:
     reason: '^.*(?:Error creating bean with name ''(?:externalDumpService|memoryMonitor|configController(?=.{0,900}nacos)|communicationController)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))|(?<!.)dumpservice bean construction failure\W{0,8}$|did not start because dumpservice\W{0,8}$|Nacos Server did not start\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because it cannot reach its database', zh: 'Nacos 没有启动，最常见的原因是无法连接数据库'}
       cause: {en: 'One of the settings db.url.0, db.user and db.password is wrong, or the tables are missing. Without MySQL it is a damaged or locked data/derby-data.', zh: '数据库设置有误（db.url.0、db.user、db.password），或缺少数据表。未使用 MySQL 时，是 data/derby-data 损坏或被占用。'}
@@ -175,6 +184,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:persistentClientOperationServiceImpl|clientOperationServiceProxy|namingHealthController|persistentConsistencyServiceDelegateImpl)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because raft could not start', zh: 'Nacos 没有启动，最常见的原因是 raft 模块无法启动'}
       cause: {en: 'Port 7848 is taken, data/protocol/raft is damaged or belongs to another address, or RocksDB lacks a library of the system (Alpine, Windows, a faulty image).', zh: '7848 端口被占用、data/protocol/raft 损坏或属于其他地址，或 RocksDB 缺少系统依赖库（Alpine、Windows、有缺陷的镜像）。'}
@@ -198,6 +208,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:serverMemberManager|distroFilterRegistration|serverListManager)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because it could not find out its own address or the members', zh: 'Nacos 没有启动，最常见的原因是无法确定自身地址或集群成员'}
       cause: {en: 'conf/cluster.conf is missing or has a wrong line, or the name of this host cannot be resolved. A single node without "-m standalone" has the same trouble.', zh: '缺少 conf/cluster.conf 或其中有错误的行，或本机主机名无法解析。单机启动时没有加 -m standalone 也会这样。'}
@@ -219,6 +230,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:grpcSdkServer|grpcClusterServer)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because port 9848 or 9849 is taken', zh: 'Nacos 没有启动，最常见的原因是 9848 或 9849 端口被占用'}
       cause: {en: 'Nacos 2.x and 3.x listen there too: 1,000 and 1,001 above the main port. Often an earlier process still runs.', zh: 'Nacos 2.x 和 3.x 还会监听主端口加 1000 和 1001 的端口。常见原因是旧进程仍在运行。'}
@@ -236,6 +248,7 @@ patterns:
     reason: '^.*Error creating bean with name ''embedded(?:DumpService|\w{3,40}PersistServiceImpl)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because its built-in database could not be opened', zh: 'Nacos 没有启动，最常见的原因是无法打开内置数据库'}
       cause: {en: 'Another Nacos uses the same data/derby-data, the files are damaged after a power cut, or are not writable.', zh: '另一个 Nacos 正在使用同一 data/derby-data、断电导致文件损坏，或没有写权限。'}
@@ -255,6 +268,7 @@ patterns:
     reason: '^.*Error creating bean with name ''external\w{3,40}PersistServiceImpl''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because its settings for MySQL are wrong or missing', zh: 'Nacos 没有启动，最常见的原因是 MySQL 配置错误或缺失'}
       cause: {en: 'db.num, db.url.0, db.user.0 or db.password.0 is not there or has a space, or the database does not answer.', zh: '缺少 db.num、db.url.0、db.user.0、db.password.0 或其中有空格，或数据库没有响应。'}
@@ -275,6 +289,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:jwtTokenManager|tokenManagerDelegate|nacosAuthPluginService|cachedJwtTokenManager)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because the key for its login tokens is missing or too short', zh: 'Nacos 没有启动，最常见的原因是 token 密钥缺失或过短'}
       cause: {en: 'The key has to be Base64 text made of at least 32 bytes.', zh: '密钥必须是至少 32 字节内容的 Base64 文本。'}
@@ -296,6 +311,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:externalDumpService|memoryMonitor|asyncNotifyService|dumpService|configOpsController|external\w{3,60}PersistService\w{0,4})''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start: the part that reads the database failed', zh: 'Nacos 启动失败：读取数据库的模块出错'}
       cause: {en: 'The database does not answer at db.url.0, refuses the user, or lacks the tables.', zh: 'db.url.0 的数据库无响应、拒绝登录或缺少表。'}
@@ -315,6 +331,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:embeddedDumpService|standaloneDatabaseOperateImpl|distributedDatabaseOperateImpl|embedded\w{3,60}PersistService\w{0,4})''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start: its embedded database failed', zh: 'Nacos 启动失败：内嵌数据库出错'}
       cause: {en: 'Another Nacos still runs in this directory, the disk is full, or data/ belongs to another user. In a cluster the nodes may not reach each other at port 7848.', zh: '该目录下已有 Nacos 在运行、磁盘已满或 data/ 属于其他用户。集群模式下也可能是节点间 7848 端口不通。'}
@@ -332,6 +349,7 @@ patterns:
     reason: '^.*(?:Failed to instantiate \[com\.alibaba\.nacos\.naming\.(?:core\.v2|consistency\.persistent)\.[\w.]{3,120}\]: Constructor threw exception|name ''(?:strongAgreementProtocol|persistentConsistencyServiceDelegateImpl|persistentClientOperationServiceImpl)''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+)(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start: raft, which keeps persistent data, failed', zh: 'Nacos 启动失败：保存持久化数据的 raft 模块出错'}
       cause: {en: 'Port 7848 (main port minus 1000) is in use, a library for RocksDB cannot be loaded (32-bit Java, Alpine, Windows without the Visual C++ runtime), or data/protocol/raft is damaged.', zh: '7848 端口（主端口减 1000）被占用、RocksDB 动态库无法加载（32 位 Java、Alpine、Windows 缺少 VC++ 运行库），或 data/protocol/raft 损坏。'}
@@ -350,6 +368,7 @@ patterns:
     reason: '^.*Error creating bean with name ''(?:authFilterRegistration|authFilter(?=.{0,900}nacos)|authConfigs|nacosAuthConfig|tokenManagerDelegate|tokenManager(?=.{0,900}nacos)|jwtTokenManager)''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not create a part of its login, usually because a setting is missing', zh: 'Nacos 无法创建鉴权组件，通常是缺少配置'}
       cause: {en: 'Since 2.2.1 Nacos requires a token key and a server identity.', zh: '2.2.1 起必须配置令牌密钥和服务端身份标识。'}
@@ -372,6 +391,7 @@ patterns:
     reason: '^.*(?:Failed to instantiate \[com\.alibaba\.nacos\.core\.cluster\.ServerMemberManager\]: Constructor threw exception|name ''serverMemberManager''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+)(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start: it failed while it set up the list of its nodes', zh: 'Nacos 未能启动：建立节点列表时失败'}
       cause: {en: 'conf/cluster.conf is missing or empty, so it looks for an address server. A single server may have been started without -m standalone.', zh: 'conf/cluster.conf 缺失或为空，因此去访问地址服务器。单机部署时多为没有指定单机模式。'}
@@ -414,6 +434,7 @@ patterns:
     reason: '^.*errCode: ?500, ?errMsg: ?java\.lang\.NullPointerException'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a Nacos server failed with a NullPointerException', zh: 'Nacos 服务端出现空指针异常'}
       cause: {en: 'This is usually a bug of Nacos or of a plugin. Clusters of 2.2.3 and 1.4.6 with the embedded database (Derby) have a known bug: they do not start, or cannot read configurations.', zh: '这通常是 Nacos 或插件的缺陷。使用内嵌数据库（Derby）的 2.2.3 和 1.4.6 集群有一个已知缺陷：无法启动或无法读取配置。'}
       remedy: {en: 'Check version and storage. In a cluster of 2.2.3 or 1.4.6 with the embedded database (embeddedDumpService) this is a known bug: upgrade Nacos or use MySQL. Otherwise the first frame below the last "Caused by" in logs/nacos.log names the part that failed.', zh: '确认版本和存储方式。若是使用内嵌数据库（embeddedDumpService）的 2.2.3 或 1.4.6 集群，这是已知缺陷：升级 Nacos 或改用 MySQL。否则查看 logs/nacos.log 中最后一个 Caused by 下的第一帧，确定出错的模块。'}

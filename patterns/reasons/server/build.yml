@@ -5,6 +5,7 @@ patterns:
     reason: '^.*Could not resolve dependencies for project com\.alibaba\.nacos:(?<name>[\w-]{1,60}):.{0,400}com\.alibaba\.nacos:nacos-'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the part {name} of Nacos was built without the others', zh: '单独编译了 Nacos 的模块 {name}'}
       cause: {en: 'It needs other parts of the same version. Those are not in any public repository: they are built with it.', zh: '它依赖同版本的其他模块，而这些模块不在公共仓库中，必须一起编译。'}
       remedy: {en: 'In the top directory of the source code run: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U. Then reload the Maven project in IDEA.', zh: '在源码根目录执行 mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U，然后在 IDEA 中重新加载 Maven 工程。'}
@@ -19,6 +20,7 @@ patterns:
     reason: '^.*(?:protoc did not exit cleanly|PROTOC FAILED: \S{1,200}\.proto: File not found)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'the protobuf compiler refused a file, so the build of Nacos stops', zh: 'protobuf 编译器拒绝了文件，Nacos 编译中止'}
       cause: {en: 'The lines with "PROTOC FAILED" name the file. On Windows mostly the path is too long or has special characters. Otherwise target/ has files left from another version.', zh: 'PROTOC FAILED 所在行给出了文件名。Windows 上多因路径过长或含非英文字符，否则是 target/ 中残留了其他版本的文件。'}
@@ -34,6 +36,7 @@ patterns:
     reason: '^.*(?:package |程序包 ?|找不到符号.{0,20})com\.alibaba\.nacos\.(?:consistency|istio|api)\.(?:entity|grpc\.auto|model)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the source code of Nacos lacks classes that the build generates', zh: 'Nacos 源码缺少编译时生成的类'}
       cause: {en: 'These classes are generated from .proto files and are not in the repository.', zh: '这些类由 .proto 文件在编译时生成，代码仓库中没有。'}
       remedy: {en: 'Run once in the top directory: mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U. Then let the IDE load the Maven project again.', zh: '在源码根目录执行一次 mvn -Prelease-nacos -Dmaven.test.skip=true clean install -U，然后在 IDE 中重新加载 Maven 项目。'}
@@ -65,6 +68,7 @@ patterns:
     reason: '^.*PROTOC FAILED: .{0,300}directory does not exist'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the build of Nacos fails because of special characters in its path', zh: '源码路径中的字符导致 Nacos 编译失败'}
       cause: {en: 'The protobuf compiler does not find directories with Chinese or other special letters in their names.', zh: 'protobuf 编译器无法识别含中文等特殊字符的目录。'}
       remedy: {en: 'Move the source code to a path with only plain letters, e.g. D:\code\nacos, and build again.', zh: '把源码移到纯英文路径，例如 D:\code\nacos，然后重新编译。'}
@@ -103,6 +107,7 @@ patterns:
     reason: '^.*(?:Too many files with unapproved license|apache-rat-plugin:[\d.]{3,10}:check)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the build of Nacos ends because files have no licence header', zh: '部分文件缺少许可证头，Nacos 编译中止'}
       cause: {en: 'The project checks that every file begins with the header. Your own files and those of the IDE do not have it.', zh: '项目会检查每个文件开头的许可证，自己新增的或 IDE 的文件没有。'}
       remedy: {en: 'Add -Drat.skip=true to the command of Maven.', zh: '在 Maven 命令中加上 -Drat.skip=true。'}
@@ -116,6 +121,7 @@ patterns:
     reason: '^.*(?:You have \d{1,5} (?:Checkstyle|PMD) violations?|maven-(?:checkstyle|pmd)-plugin:[\d.]{3,10}:check)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the build of Nacos ends because the code breaks its style rules', zh: '代码风格检查未通过，Nacos 编译中止'}
       cause: {en: 'The lines above name file and line.', zh: '上方的行指出了文件和行号。'}
       remedy: {en: 'Fix them, or for a build of your own add -Dcheckstyle.skip=true -Dpmd.skip=true.', zh: '按提示修改；若只是自用，加上 -Dcheckstyle.skip=true -Dpmd.skip=true。'}

@@ -5,6 +5,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.config\.server\.service\.repository\.extrnal\.External\w{1,40}PersistServiceImpl\.(?:lambda\$)?updateConfigInfo'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos failed while it saved a configuration to its database', zh: 'Nacos 向数据库保存配置时失败'}
       cause: {en: 'The column encrypted_data_key must not be empty, and Nacos 2.0 does not fill it. Nacos then tries to update the configuration and finds none.', zh: 'encrypted_data_key 列不允许为空，而 Nacos 2.0 不写入该列。随后 Nacos 改为更新该配置，却找不到它。'}
       remedy: {en: 'Read the error of the database in logs/config-fatal.log. If it names encrypted_data_key, run in MySQL: ALTER TABLE config_info MODIFY encrypted_data_key text; and the same for his_config_info. Otherwise compare all columns with the schema of the installed version (MySQL: conf/mysql-schema.sql; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库的报错。若提到 encrypted_data_key，请在 MySQL 中执行 ALTER TABLE config_info MODIFY encrypted_data_key text; 并对 his_config_info 做同样修改。否则对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；其他数据库：其插件自带的脚本）检查各列。'}
@@ -32,6 +33,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.(?:core\.utils\.StringPool\.get|config\.server\.service\.ConfigCacheService\.getContentMd5)\('
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos failed while it looked for changed configurations for a client, which asks again', zh: 'Nacos 为客户端检查配置变更时失败，客户端会重新请求'}
       cause: {en: 'Two requests collided in a cache of Nacos. This is a bug in versions before 2.3.0.', zh: '两个请求同时访问 Nacos 的同一缓存，这是 2.3.0 以前版本的缺陷。'}
       remedy: {en: 'If the application works, you can ignore a few lines a day. Update to 2.3.0 or later to be rid of them.', zh: '若应用运行正常，每天少量出现无需处理。升级到 2.3.0 及以后版本即可消除。'}
@@ -45,6 +47,7 @@ patterns:
     reason: '^.*com\.alibaba\.nacos\.\S{1,60}RestResult cannot be cast to .{0,8}java\.lang\.Boolean'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a plugin refused the change of a configuration, and Nacos could not say why', zh: '插件拒绝了配置变更，而 Nacos 未能返回原因'}
       cause: {en: 'A plugin that checks changes (webhook, whitelist, file format) refused it, or the change itself failed. Before 3.0.1 Nacos cannot handle that answer.', zh: '检查配置变更的插件（webhook、白名单、文件格式）拒绝了变更，或变更本身失败。3.0.1 以前的版本无法处理该结果。'}
       remedy: {en: 'Look for "config change join point failed" in logs/nacos.log just before it. To continue without the plugin set nacos.core.config.plugin.NAME.enabled=false (NAME: webhook, whitelist, fileformatcheck).', zh: '在 logs/nacos.log 中查看此前的 config change join point failed。若要停用插件，设置 nacos.core.config.plugin.NAME.enabled=false（NAME 为 webhook、whitelist、fileformatcheck）。'}
@@ -58,6 +61,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.config\.server\.service\.repository\.\w{1,20}\.\w{1,60}\.addConfigInfo(?:Atomic)?\('
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos could not add a configuration, usually because it exists', zh: 'Nacos 无法新增配置，多因配置已存在'}
       cause: {en: 'Before 2.3.2 Nacos adds each published configuration first, and changes it when the database says that it is there (DuplicateKeyException).', zh: '2.3.2 以前的 Nacos 发布配置时先尝试新增，数据库提示已存在（DuplicateKeyException）后再更新。'}
       remedy: {en: 'With DuplicateKeyException there is nothing to do. Otherwise read the database error above this line.', zh: '若为 DuplicateKeyException 则无需处理，否则请查看该行上方数据库的报错。'}
@@ -106,6 +110,7 @@ patterns:
     reason: '^.*\bunhealthIp:[\d.]{7,15}, unhealthCount:'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [starting]
       title: {en: 'a process of Nacos ran without having opened its port', zh: '一个 Nacos 进程在未打开端口的情况下运行'}
       cause: {en: 'Its web server did not start, but the process did not end. It knows no port of its own, and checks itself without one.', zh: '其 Web 服务器没有启动，但进程并未退出。它不知道自己的端口，仍在不带端口地检查自己。'}
@@ -118,6 +123,7 @@ patterns:
     reason: '^.*\bunhealthIp:(?<peer>[\w.-]{1,128}:\d{2,5}), unhealthCount:'
     trouble:
       severity: warning
+      topics: [nacos, peer]
       about: peer
       unless: [starting, disturbed]
       title: {en: 'Nacos does not reach the member {peer}', zh: 'Nacos 无法访问成员 {peer}'}
@@ -133,6 +139,7 @@ patterns:
     reason: '^.*\[notify-(?:error|exception|retry)\] ?(?:target:)?(?<peer>[\w.-]{1,128}:\d{2,5})(?!.{0,2000}(?:Too many open files|No space left on device|OutOfMemoryError))'
     trouble:
       severity: warning
+      topics: [peer]
       title: {en: 'a changed configuration was not announced to {peer}', zh: '配置变更未能通知到 {peer}'}
       cause: {en: 'It is down, starts up, or does not answer on its gRPC port (9849). Clients that are connected to it still get the old text.', zh: '该节点不可用、正在启动，或其 gRPC 端口（9849）没有响应。连接到它的客户端仍会读到旧配置。'}
       remedy: {en: 'A standalone server notifies itself: if its machine got a new address, restart it. In a cluster Nacos tries again. If this continues: nc -vz {peer}, the same with the port + 1001, and check that node. Afterwards publish the configuration once more.', zh: '单机模式下它通知的是自己：若机器地址已变，请重启。集群中 Nacos 会重试；若持续出现：执行 nc -vz {peer}，端口 +1001 再试一次，并检查该节点。之后重新发布该配置。'}
@@ -155,6 +162,7 @@ patterns:
     reason: '^.*\[capacityManagement\] (?:isLimited|correctUsage|insertOrUpdateUsage|getCurrentSize|rollback) {0,3}$'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos could not count the configurations for its quotas', zh: 'Nacos 统计配置数量失败'}
       cause: {en: 'The database refused a statement; the lines below say why. Publishing continues without the check.', zh: '数据库拒绝了某条语句，原因见下方各行。发布配置不受影响，只是跳过了检查。'}
       remedy: {en: 'If it happens often, check that the tables group_capacity and tenant_capacity are there as in conf/mysql-schema.sql, or set isManageCapacity=false.', zh: '若经常出现，确认 group_capacity 和 tenant_capacity 表与 conf/mysql-schema.sql 一致，或设置 isManageCapacity=false。'}
@@ -275,6 +283,7 @@ patterns:
     reason: '^.*Nacos deserialize (?:for class \[(?!\S{0,60}PushReceiver\$PushPacket)[^\]]{1,200}\] )?failed'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos could not read a message', zh: 'Nacos 无法解析收到的消息'}
       cause: {en: 'Sender and receiver are of different versions, or something other than Nacos answered, e.g. the page of a proxy.', zh: '收发双方版本不同，或响应的不是 Nacos（例如代理返回的网页）。'}
       remedy: {en: 'Repeat the request with curl and look at the answer: a proxy, or a server that only imitates Nacos, may send another format. Otherwise bring all nodes to one version, and in an application use one version of nacos-client, nacos-api and nacos-common: mvn dependency:tree | grep nacos', zh: '用 curl 重发该请求并查看响应：代理或兼容 Nacos 的其他服务端可能返回别的格式。否则请将所有节点升级到同一版本，并在应用中统一 nacos-client、nacos-api、nacos-common 的版本：mvn dependency:tree | grep nacos'}
@@ -329,6 +338,7 @@ patterns:
     reason: '^.*because \"oldConfigInfo\" is null'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos wanted to change a configuration that it does not find', zh: 'Nacos 要修改的配置在数据库中查不到'}
       cause: {en: 'The database refused to add it (most often because a table does not match this version), so Nacos tried to change it instead.', zh: '数据库拒绝新增（通常因表结构与当前版本不符），Nacos 随后尝试修改，却查不到该配置。'}
       remedy: {en: 'Read logs/config-fatal.log for what the database said, and compare its tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库返回的信息，并对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
@@ -428,6 +438,7 @@ patterns:
     reason: '^.*(?<!contained an )invalid tag\b(?! (?:name|number|format|value|\W?\d))'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a label has characters that Nacos does not allow', zh: '标签中含有 Nacos 不允许的字符'}
       cause: {en: 'Labels take letters, digits and . : _ - only.', zh: '标签只能包含字母、数字和 . : _ -'}
       remedy: {en: 'Write it without spaces and Chinese characters.', zh: '去掉空格和中文。'}
@@ -449,6 +460,7 @@ patterns:
     reason: '^.*(?:the namespaceId is existed, namespaceId: ?(?<name>[\w-]{0,128})|namespace already exist|namespaceId \[[^\]]{1,128}\] already exist)'
     trouble:
       severity: notice
+      group: namespace-there
       title: {en: 'a namespace with this ID already exists', zh: '已存在该 ID 的命名空间'}
       cause: {en: 'The ID must be unique; the name does not have to be.', zh: '命名空间 ID 不能重复，名称可以相同。'}
       remedy: {en: 'Choose another ID, or leave the field empty: Nacos then makes one.', zh: '换一个 ID，或留空由 Nacos 自动生成。'}
@@ -464,6 +476,7 @@ patterns:
     reason: '^.*(?:namespaceId \[[^\]]{1,200}\] mismatch the pattern|namespaceName \[[^\]]{1,200}\] contains illegal char)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'ID or name of a namespace has characters that Nacos does not allow', zh: '命名空间的 ID 或名称含有不允许的字符'}
       cause: {en: 'An ID takes letters, digits, _ and - only. A name must not have @ # $ % ^ & *.', zh: 'ID 只能包含字母、数字、_ 和 -；名称不能包含 @ # $ % ^ & *。'}
       remedy: {en: 'Write it without them, e.g. dev-team.', zh: '去掉这些字符，例如 dev-team。'}
@@ -551,6 +564,7 @@ patterns:
     reason: '^.*Configuration (?:content size )?limit exceeded \[group=(?<name>[^,\]]{0,128})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a configuration in the group {name}: it is too large or there are too many', zh: 'Nacos 拒绝分组 {name} 中的配置：内容过大或数量过多'}
       cause: {en: 'The quota of the group or namespace is used up (200 configurations, 100 KB each, if nobody changed it).', zh: '分组或命名空间的配额已用完（默认 200 个配置，每个 100 KB）。'}
       remedy: {en: 'Delete what nobody uses, or set defaultGroupQuota, defaultTenantQuota and defaultMaxSize (bytes) in conf/application.properties and restart. isCapacityLimitCheck=false switches the check off.', zh: '删除无用配置，或在 conf/application.properties 中调大 defaultGroupQuota、defaultTenantQuota、defaultMaxSize（字节）后重启。isCapacityLimitCheck=false 可关闭检查。'}
@@ -620,6 +634,7 @@ patterns:
     reason: '^.*(?:Failed to parse data\b|解析数据失败)'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'data could not be read; in the console of Nacos it is the imported file', zh: '数据解析失败；在 Nacos 控制台中指导入的文件'}
       cause: {en: 'The file is not a zip, is damaged, or was packed by a program that writes file names in another character set.', zh: '文件不是 zip、已损坏，或打包程序使用了其他字符集的文件名。'}
@@ -720,6 +735,7 @@ patterns:
     reason: '^.*fuzzy watch pattern (?:over|matched count over) limit'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a client watches more configurations or services than Nacos allows', zh: '客户端模糊监听的数量超过 Nacos 上限'}
       cause: {en: 'It watches by a pattern such as *, and too many names match, or there are too many patterns.', zh: '客户端使用 * 等模式监听，匹配的名称或模式数量过多。'}
       remedy: {en: 'Watch by a narrower pattern, e.g. one group. On the server nacos.config.fuzzy.watch.max.pattern.count and nacos.config.fuzzy.watch.max.pattern.match.config.count raise the limits.', zh: '缩小匹配范围，例如限定分组。服务端可调大 nacos.config.fuzzy.watch.max.pattern.count 和 nacos.config.fuzzy.watch.max.pattern.match.config.count。'}
@@ -732,6 +748,7 @@ patterns:
     reason: '^.*\"message\":\"data access error\",\"data\":(?:null|\"\")'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a statement to the database of Nacos failed', zh: 'Nacos 执行数据库语句失败'}
       cause: {en: 'What the database said is in the log of the server. After an upgrade it is most often a missing column or table.', zh: '数据库返回的信息在服务端日志中，升级后通常是缺少列或表。'}
       remedy: {en: 'Read logs/config-fatal.log on the server. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '查看服务端 logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
@@ -757,6 +774,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.\S{1,80}\.(?:\w{0,20}DumpService|DynamicDataSource|ExternalDataSourceServiceImpl|BasicDataSourceServiceImpl)\.\w{1,40}\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'a Nacos server failed while it opened its database or copied configurations from it', zh: 'Nacos 服务端在打开数据库或从中转储配置时失败'}
       cause: {en: 'The database does not answer, refuses the login, or lacks tables or columns of this version. The reason is in the last "Caused by".', zh: '数据库没有响应、拒绝登录，或缺少当前版本的表或列。具体原因见最后一个 Caused by。'}
@@ -805,6 +823,7 @@ patterns:
     reason: '^.*invalid task type \S{0,80}DumpAllGrayTask, ?DumpAllProcessor'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a bug in Nacos 2.5 hands a regular task to the wrong worker, which fills the log', zh: 'Nacos 2.5 的缺陷：定时任务被交给了错误的处理器，导致日志刷屏'}
       cause: {en: '2.5.0 and 2.5.1 start the regular copy of gray configurations without a worker for it, and retry it without end. It happens whether or not you use gray releases; your settings are not the cause.', zh: '2.5.0 和 2.5.1 没有为灰度配置的定时全量转储注册处理器，任务会被不断重试。无论是否使用灰度发布都会出现，与你的配置无关。'}
       remedy: {en: 'Upgrade to a version after 2.5.1 (3.0.0 has the fix). Until then watch the disk space of logs/; a restart stops the lines only for some hours.', zh: '升级到 2.5.1 之后的版本（3.0.0 已修复）。在此之前请留意 logs/ 的磁盘占用，重启只能暂停几个小时。'}
@@ -816,6 +835,7 @@ patterns:
     reason: '^.*(?:Imported metadata is invalid|导入的元数据(?:文件)?非法|The imported metadata file is illegal|Imported file data is empty|No (?:valid data|legitimate (?:data|configuration)) was read|未读取到合法数据|导入的文件数据为空)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos could not import the file', zh: 'Nacos 无法导入该文件'}
       cause: {en: '3.x takes only exports with the hidden file .metadata.yml. A zip that was packed again often lacks it or has a folder around the groups. The console shows this for errors of the server, too.', zh: '3.x 只接受带隐藏文件 .metadata.yml 的导出包。重新打包的 zip 常缺少它，或多了一层目录。服务端出错时控制台也会这样提示。'}
       remedy: {en: 'From 2.x export with the button for the new version (新版导出). To pack again, run inside the folder: zip -r ../configs.zip . If an unchanged export fails, read logs/nacos.log; upgrade 2.3.0, which has a bug here in clusters with the embedded database.', zh: '从 2.x 导出时选择“新版导出”。若需重新打包，在目录内执行：zip -r ../configs.zip . 若原样导入仍失败，查看 logs/nacos.log；2.3.0 的内嵌数据库集群在此处有缺陷，请升级。'}
@@ -837,6 +857,7 @@ patterns:
     reason: '^.*invalid content, over (?<name>\d{1,12})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a configuration is larger than {name} bytes, so Nacos refuses it', zh: '配置超过 {name} 字节，被 Nacos 拒绝'}
       cause: {en: 'That is the limit for a single configuration, 10 MB unless set otherwise.', zh: '这是单个配置的上限，默认 10 MB。'}
       remedy: {en: 'Split it. Keep large data in files or a database, since each client fetches the whole text at each change. maxContent in conf/application.properties raises the limit.', zh: '拆分配置。大块数据应放在文件或数据库中，因为每次变更客户端都会拉取全部内容。可用 conf/application.properties 中的 maxContent 调高上限。'}
@@ -874,6 +895,7 @@ patterns:
     reason: '^.*[Cc]onfig data not exist'
     trouble:
       severity: warning
+      topics: [nacos]
       follows: [reasons-about-clients.go-config-missing]
       title: {en: 'Nacos has no configuration with this dataId, group and namespace', zh: 'Nacos 中没有该 dataId、group 和 namespace 的配置'}
       cause: {en: 'One of the three differs from the console. A namespace is named by its id. On Windows, Nacos before 2.3.0 cannot read a dataId with a colon (Dubbo creates such dataIds).', zh: '三者之一与控制台中的不一致。命名空间要填 ID。在 Windows 上，2.3.0 以前的 Nacos 无法读取含冒号的 dataId（Dubbo 会写入这种配置）。'}
@@ -911,6 +933,7 @@ patterns:
     reason: '^.*clearConfigHistory error'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos cannot delete old versions of configurations, so the table his_config_info grows', zh: 'Nacos 无法清理配置历史，his_config_info 表会持续增长'}
       cause: {en: 'The database refuses the statement or takes too long. With PostgreSQL and others the datasource plugin is mostly too old.', zh: '数据库拒绝了语句或执行超时。使用 PostgreSQL 等数据库时，多为数据源插件过旧。'}
@@ -968,6 +991,7 @@ patterns:
     reason: '^.*Nacos Server did not start because dumpservice bean construction failure'
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'the Nacos server could not read the configurations from its database, so it did not start', zh: 'Nacos 服务端 无法从数据库读取配置，因此没有启动'}
       cause: {en: 'This line only wraps the real error. Most often the database does not answer, refuses the login, or lacks the tables of this version. With the embedded database it can be a missing raft leader or a bug of Nacos.', zh: '这一行只是外层异常。最常见的是数据库无响应、拒绝登录或表结构与版本不符；使用内嵌数据库时，也可能是 raft 没有 leader 或 Nacos 自身的缺陷。'}

@@ -29,6 +29,7 @@ patterns:
     reason: '^.*(?:当前集群没有开启鉴权|Authentication has not been enabled in cluster)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'everybody can change this Nacos without a login', zh: '任何人无需登录即可修改此 Nacos'}
       cause: {en: 'nacos.core.auth.enabled is false. Nacos works, but anyone who reaches its port can read all configurations with their passwords.', zh: 'nacos.core.auth.enabled 为 false。Nacos 可以正常工作，但能访问其端口的人都可以读取所有配置和其中的密码。'}
       remedy: {en: 'First give all clients a password and a user name. Then set nacos.core.auth.enabled=true on all nodes (in containers NACOS_AUTH_ENABLE=true).', zh: '先为所有客户端配置用户名和密码，再在所有节点设置 nacos.core.auth.enabled=true（容器中为 NACOS_AUTH_ENABLE=true）。'}
@@ -186,6 +187,7 @@ patterns:
     reason: '^.*Mixed Content: The page at'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a page opened by https calls Nacos by http, which the browser refuses', zh: 'https 页面以 http 调用 Nacos，被浏览器拒绝'}
       cause: {en: 'The proxy in front does not tell Nacos that the browser uses https.', zh: '前端代理没有告知 Nacos 用户使用的是 https。'}
       remedy: {en: 'In nginx: proxy_set_header X-Forwarded-Proto $scheme; and proxy_set_header Host $http_host; In Nacos server.forward-headers-strategy=native, then restart.', zh: 'nginx 中加入 proxy_set_header X-Forwarded-Proto $scheme; 和 proxy_set_header Host $http_host;，Nacos 设置 server.forward-headers-strategy=native 并重启。'}
@@ -209,6 +211,7 @@ patterns:
     reason: '^.*\bERR_TOO_MANY_REDIRECTS\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'proxy and Nacos send the browser back and forth', zh: '代理与 Nacos 之间循环跳转'}
       cause: {en: 'The proxy redirects to a path that Nacos redirects again, often because /nacos is added twice or a slash is missing.', zh: '代理跳转到的路径又被 Nacos 跳转，常因重复添加 /nacos 或缺少结尾斜杠。'}
       remedy: {en: 'In nginx use the same path on both sides: location /nacos/ with proxy_pass http://HOST:8848/nacos/. For the console of 3.x: location / with proxy_pass http://HOST:8080', zh: 'nginx 两侧使用相同路径：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/；3.x 控制台为 location / 中写 proxy_pass http://主机:8080'}
@@ -246,6 +249,7 @@ patterns:
     reason: '^.*(?:The host \[(?<name>[^\]]{1,128})\] is not valid|\] is never valid in a domain name)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses requests to this host name: it has an underscore or another character that names must not have', zh: 'Nacos 拒绝该主机名的请求：名称含有下划线或其他非法字符'}
       cause: {en: 'The name comes from the caller: the service name of Docker Compose, or "upstream" in nginx. Tomcat answers with status 400.', zh: '主机名来自调用方：Docker Compose 的服务名，或 nginx 的 upstream 名称。Tomcat 会返回 400。'}
       remedy: {en: 'Rename the service, e.g. nacos-server. In nginx: proxy_set_header Host $http_host;', zh: '改名，例如 nacos-server。nginx 中加入 proxy_set_header Host $http_host;'}
@@ -304,6 +308,7 @@ patterns:
     reason: '^.*goLogin is not defined'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a button of the console does nothing: a bug in Nacos 2.2.2', zh: '控制台按钮无响应：Nacos 2.2.2 的缺陷'}
       cause: {en: 'Its page calls a function that it does not have.', zh: '页面调用了不存在的函数。'}
       remedy: {en: 'Update to Nacos 2.2.3 or later. After an update load the page by Ctrl+F5.', zh: '升级到 Nacos 2.2.3 及以后，升级后按 Ctrl+F5 刷新页面。'}
@@ -317,6 +322,8 @@ patterns:
     reason: '^.*\"code\":401,\"message\":\"Login failed\"'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: user-unknown
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
       cause: {en: 'The username or password is wrong, or nobody has set the first password yet. Since 2.4.0 there is no default one.', zh: '用户名或密码错误，或尚未设置初始密码。2.4.0 起没有默认密码。'}
       remedy: {en: 'Open the console: if it asks for a first password, set it there. To set a new one in the database write its bcrypt form into users.password.', zh: '打开控制台，若提示初始化密码则按提示设置。忘记密码时，可把 bcrypt 格式的新密码写入数据库 users.password。'}
@@ -341,6 +348,7 @@ patterns:
     reason: '^.*No available server after \d{1,3} retries, last tried server: (?<peer>[^\s,"]{1,128})'
     trouble:
       severity: warning
+      topics: [peer]
       title: {en: 'the console gets no valid answer from the server {peer}', zh: '控制台未能从服务端 {peer} 得到正常响应'}
       cause: {en: 'The text after "last errMsg" is what the server said. If there is no such text, the server did not answer at all.', zh: '“last errMsg” 之后是服务端返回的内容；若没有，则服务端完全没有响应。'}
       remedy: {en: 'If the console runs separately, list the servers in its conf/cluster.conf. Give it the same nacos.core.auth.server.identity.key and .value as the servers have, and their context path in nacos.console.remote.server.context-path.', zh: '独立部署的控制台需在其 conf/cluster.conf 中列出服务端，并使用与服务端相同的 nacos.core.auth.server.identity.key 和 .value，以及用 nacos.console.remote.server.context-path 指定服务端的上下文路径。'}
@@ -415,6 +423,7 @@ patterns:
     reason: '^.*(?:[Ii]nvalid username or password|用户名或密码错误|User does not exist or password is wrong|无效的用户名或密码)'
     trouble:
       severity: warning
+      group: password-wrong
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
       remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
@@ -432,6 +441,7 @@ patterns:
     reason: '^.*Nacos Console default port is (?<port>\d{2,5}), and the path is'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'in Nacos 3 the console has its own port: {port}', zh: 'Nacos 3 的控制台使用独立端口 {port}'}
       cause: {en: 'Port 8848 is only for clients and the API.', zh: '8848 端口仅供客户端和 API 使用。'}
       remedy: {en: 'Open http://HOST:{port}/ in the browser. In Docker publish that port too (-p 8080:8080); in Kubernetes add it to the service.', zh: '在浏览器打开 http://HOST:{port}/。Docker 需同时映射该端口（-p 8080:8080），Kubernetes 需在 Service 中加上。'}
@@ -554,6 +564,7 @@ patterns:
     reason: '^.*Select\.Item /> must have a value prop'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the new console of Nacos 3.2 fails on an entry without a name', zh: 'Nacos 3.2 新版控制台遇到空名称时报错'}
       cause: {en: 'An empty value came from the server, e.g. a namespace without an id; the page cannot show it.', zh: '服务端返回了空值，例如没有 ID 的命名空间，页面无法显示。'}
       remedy: {en: 'Use the old console: the button at the top right, or NACOS_CONSOLE_UI_DEFAULT=legacy for the container. Then update Nacos.', zh: '使用旧版控制台：点击右上角按钮，或为容器设置 NACOS_CONSOLE_UI_DEFAULT=legacy，并升级 Nacos。'}
@@ -567,6 +578,7 @@ patterns:
     reason: '^.*(?:SCRIPT438: |对象不支持“assign”|Object doesn''t support property or method ''assign'')'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'this browser is too old for the console of Nacos', zh: '浏览器过旧，无法显示 Nacos 控制台'}
       cause: {en: 'It is Internet Explorer, or a browser in its compatibility mode.', zh: '当前是 IE，或浏览器处于兼容模式。'}
       remedy: {en: 'Open the console in Chrome, Edge or Firefox; in 360 and QQ browsers switch to the fast mode (极速模式).', zh: '使用 Chrome、Edge 或 Firefox；360、QQ 浏览器请切换到极速模式。'}

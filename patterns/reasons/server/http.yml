@@ -5,6 +5,7 @@ patterns:
     reason: '^.*[Pp]aram ''(?!serviceName'')(?<name>\w{1,40})'' is required'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'a request to Nacos lacks the parameter {name}', zh: '发往 Nacos 的请求缺少参数 {name}'}
       cause: {en: 'The caller does not send it. This happens with a third-party client, a very different client version, or a JSON body where Nacos expects a form.', zh: '调用方没有发送该参数。常见于其他厂商或版本差异很大的客户端，或把表单参数放进了 JSON 请求体。'}
       remedy: {en: 'With curl, send it in the URL or as a form: -d "{name}=…". With a client, use the version that the server recommends; for a hosted service (EDAS, MSE) see its manual.', zh: '用 curl 时放在地址中或以表单发送：-d "{name}=…"。使用客户端时采用与服务端匹配的版本；托管服务（EDAS、MSE）以其手册为准。'}
@@ -101,6 +102,7 @@ patterns:
     reason: '^.*Invalid character found in the HTTP protocol'
     trouble:
       severity: notice
+      group: http-version
       title: {en: 'the web port received a request that is not HTTP', zh: '有人以非 HTTP 协议访问了 Web 端口'}
       cause: {en: 'A port scanner, or an unencoded space in a request URL.', zh: '端口扫描，或请求地址中含有未编码的空格。'}
       remedy: {en: 'In your own requests write a space as %20. Do not open port 8848 to the internet.', zh: '自行发送请求时把空格写成 %20。不要把 8848 端口暴露到公网。'}
@@ -304,6 +306,7 @@ patterns:
     reason: '^.*(?<!.)\{"(?:name|count|totalCount)":.{0,300}"(?:hosts|doms|pageItems)": ?\[\]'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'Nacos answered with an empty list', zh: 'Nacos 返回了空列表'}
       cause: {en: 'Nothing is there under that name, in the namespace and group that were asked. Without them Nacos looks in public and DEFAULT_GROUP.', zh: '所查询的命名空间和分组下没有该名称的数据。不指定时 Nacos 查询 public 和 DEFAULT_GROUP。'}
       remedy: {en: 'If you expect entries, send the id of the namespace (namespaceId; tenant for configurations in v1) and the group as the console shows them. Offline instances are not listed, and an ephemeral one that was registered by HTTP goes after 30 s without heartbeats.', zh: '若应有数据，请按控制台所示传入命名空间 ID（namespaceId；v1 配置接口为 tenant）和分组。已下线的实例不会列出；通过 HTTP 注册的临时实例 30 秒没有心跳即被删除。'}
@@ -320,6 +323,7 @@ patterns:
     reason: '^.*[Pp]aram ''[Mm]etadata'' is illegal'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the instance because its metadata is too long', zh: '实例的元数据过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers limit all keys and values together, by default to 1024 characters. Dubbo interfaces with many methods often exceed that.', zh: '2.3 起服务端限制所有 key 和 value 的总长度，默认 1024 个字符。方法较多的 Dubbo 接口经常超限。'}
       remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.4.1 and later).', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.4.1 及以上）。'}
@@ -334,6 +338,7 @@ patterns:
     reason: '^.*Param ''(?<name>[\w/]{1,40}+)'' is illegal, the param length'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the parameter {name}: it is too long', zh: '参数 {name} 过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check the length of names.', zh: '2.3 起服务端会校验名称长度。'}
       remedy: {en: 'Shorten it to the length at the end of the line.', zh: '缩短到该行末尾给出的长度以内。'}
@@ -347,6 +352,7 @@ patterns:
     reason: '^.*Param ''(?<name>[\w/]{1,40}+)'' is illegal, the value should be'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the parameter {name}: its value is out of range', zh: '参数 {name} 的值超出范围，被 Nacos 拒绝'}
       cause: {en: 'The client sent a value outside the range that the line names, for example the port -1.', zh: '客户端发送的值不在该行给出的范围内，例如端口为 -1。'}
       remedy: {en: 'Set {name} in the client to a value in the range that the line names.', zh: '在客户端把 {name} 设为该行给出范围内的值。'}
@@ -359,6 +365,7 @@ patterns:
     reason: '^.*Param ''(?<name>[\w/]{1,40}+)'' is illegal, illegal char'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses the parameter {name}: it has characters that are not allowed', zh: '参数 {name} 含有不允许的字符，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check names. Chinese characters and spaces are never allowed; groups, dataIds and clusters allow letters, digits, - and _. Groups and dataIds also allow . and :', zh: '2.3 起服务端会检查名称。不允许中文和空格；group、dataId 和 cluster 只能包含字母、数字、- 和 _，前两者还可以包含 . 和 :。'}
       remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。'}
@@ -437,6 +444,7 @@ patterns:
     reason: '^.*Invalid character found in method name'
     trouble:
       severity: notice
+      group: http-version
       title: {en: 'the web port received a request that is not HTTP', zh: '有程序向 HTTP 端口发送了非 HTTP 数据'}
       cause: {en: 'A caller used https:// instead of http://, a gRPC client used the wrong port, or it was a scanner. The server is not affected.', zh: '把 http:// 写成了 https://、gRPC 客户端端口错误，或扫描程序。服务端不受影响。'}
       remedy: {en: 'If a client of yours fails at that time, correct its address. Otherwise there is nothing to do.', zh: '若同时有客户端报错，请修正其地址，否则无需处理。'}
@@ -517,6 +525,7 @@ patterns:
     reason: '^.*Unable to start embedded Tomcat server'
     trouble:
       severity: critical
+      group: connector-failed
       wraps: true
       title: {en: 'the web server could not open its port', zh: 'Web 服务器无法打开端口'}
       cause: {en: 'The port is taken, or the key store for HTTPS cannot be used.', zh: '端口被占用，或 HTTPS 密钥库不可用。'}

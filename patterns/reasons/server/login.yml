@@ -5,6 +5,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.plugin\.auth\.impl\.(?:token\.impl\.)?JwtTokenManager\.get(?:TokenTtl|ExpiredTime)InSeconds\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos failed while it checked a login, usually because it has no secret key for its tokens', zh: 'Nacos 校验登录时出错，通常是未配置令牌密钥'}
       cause: {en: 'A client or the console logs in while nacos.core.auth.enabled is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: 'nacos.core.auth.enabled 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
       remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
@@ -18,6 +19,7 @@ patterns:
     reason: '^.*because \"this\.jwtParser\" is null'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'logins fail: Nacos has no secret key for its tokens', zh: '登录失败：Nacos 没有配置令牌密钥'}
       cause: {en: 'A client or the console logs in while nacos.core.auth.enabled is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: 'nacos.core.auth.enabled 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
       remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
@@ -30,6 +32,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.console\.controller\.UserController\.updatePassword\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos failed while it changed a password, usually one sent by an old page of the console', zh: 'Nacos 修改密码时失败，通常是旧版控制台页面发出的请求'}
       cause: {en: 'The page calls an API that cannot find users since 1.2.0. The browser kept it from an older version, or the server is 1.2.0 itself.', zh: '页面调用的接口自 1.2.0 起无法识别用户。页面来自浏览器缓存的旧版本，或服务端就是 1.2.0。'}
       remedy: {en: 'Press Ctrl+Shift+R, log in again and open "user list": it is changed there. With 1.2.0 update to 1.2.1 or later first.', zh: '按 Ctrl+Shift+R 后重新登录，在“用户列表”中修改密码。1.2.0 请先升级到 1.2.1 及以后版本。'}
@@ -109,6 +112,7 @@ patterns:
     reason: '^.*a successful bind must be completed on the connection'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [unattributed]
       title: {en: 'Nacos searches the directory (LDAP) without having logged in', zh: 'Nacos 未登录就查询目录服务（LDAP）'}
       cause: {en: 'The directory lets nobody search anonymously, and no account for it is set.', zh: '目录服务不允许匿名查询，而没有配置查询所用的账号。'}
@@ -122,6 +126,7 @@ patterns:
     reason: '^.*LDAP: error code 32\b'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the place in the directory (LDAP) where Nacos looks does not exist', zh: 'Nacos 查询的目录（LDAP）节点不存在'}
       cause: {en: 'nacos.core.auth.ldap.basedc is misspelt or names another tree.', zh: 'nacos.core.auth.ldap.basedc 写错或指向其他目录树。'}
       remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://HOST:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
@@ -188,6 +193,7 @@ patterns:
     reason: '^.*user ''(?<name>[^'']{1,64})'' already exist!'
     trouble:
       severity: notice
+      group: user-there
       title: {en: 'the user {name} already exists', zh: '用户 {name} 已存在'}
       cause: {en: 'User names are the same for all namespaces.', zh: '用户名在所有命名空间中唯一。'}
       remedy: {en: 'Choose another name, or change the password of {name} under "User List" in the console.', zh: '换一个用户名，或在控制台“用户列表”中修改 {name} 的密码。'}
@@ -216,6 +222,7 @@ patterns:
     reason: '^.*(?:user ''(?<name>[^'']{1,64})'' not found!|User \S{1,64} not found;?$)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'there is no such user in Nacos', zh: 'Nacos 中没有该用户'}
       cause: {en: 'The name is misspelt (case counts), or the user was deleted. With LDAP a person becomes a user of Nacos by the first login.', zh: '用户名写错（区分大小写）或用户已删除。使用 LDAP 时，首次登录后才会成为 Nacos 用户。'}
       remedy: {en: 'See "User List" in the console and make the user first; then give the role. Since 2.4.0 the user nacos exists only after you set its password at the first visit of the console.', zh: '在控制台“用户列表”中先创建用户，再绑定角色。2.4.0 起，首次打开控制台并设置密码后才有 nacos 用户。'}
@@ -231,6 +238,7 @@ patterns:
     reason: '^.*(?:cannot delete admin: |role ''ROLE_ADMIN'' (?:is not permitted to (?:create|delete)|already exist !))'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the administrator of Nacos cannot be deleted or created a second time', zh: 'Nacos 管理员不能删除，也不能重复创建'}
       cause: {en: 'The role ROLE_ADMIN is made once, together with the first user, and protects itself.', zh: 'ROLE_ADMIN 角色随首个用户创建一次，且受保护。'}
       remedy: {en: 'For another administrator make a role of your own and give it rw on each namespace. To change who is administrator edit the table roles in the database and restart.', zh: '如需其他管理员，请新建角色并授予各命名空间的读写权限。若要更换管理员，修改数据库 roles 表后重启。'}
@@ -258,6 +266,7 @@ patterns:
     reason: '^.*IllegalArgumentException: role (?<name>\S{1,64}) not found!'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'there is no role {name} in Nacos', zh: 'Nacos 中没有角色 {name}'}
       cause: {en: 'A role exists as long as a user has it.', zh: '角色至少绑定一个用户才存在。'}
       remedy: {en: 'Bind {name} to a user under "Roles" in the console first, then add the permission.', zh: '先在控制台“角色管理”中把 {name} 绑定给用户，再添加权限。'}
@@ -294,6 +303,7 @@ patterns:
     reason: '^.*(?:Current auth type not supported create admin user|Current Nacos auth plugin type is not `nacos`)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'this Nacos takes its users from elsewhere, so this request is not possible', zh: '该 Nacos 的用户由外部系统管理，不支持该请求'}
       cause: {en: 'nacos.core.auth.system.type is not nacos: LDAP, OIDC or a plugin decides who may log in.', zh: 'nacos.core.auth.system.type 不是 nacos，由 LDAP、OIDC 或其他插件负责登录。'}
       remedy: {en: 'Make users and passwords there. For logins by Nacos itself set nacos.core.auth.system.type=nacos on all nodes and restart.', zh: '请在外部系统中管理用户和密码。如需由 Nacos 管理，在所有节点设置 nacos.core.auth.system.type=nacos 并重启。'}
@@ -386,6 +396,7 @@ patterns:
     reason: '^.*resource name invalid!'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'an early version of Nacos refuses this request by mistake', zh: '早期版本的 Nacos 误拒了该请求'}
       cause: {en: 'With logins on, versions 1.2 and 1.3 do not recognise the resource of some requests of the console.', zh: '开启鉴权后，1.2、1.3 版本无法识别控制台部分请求的资源。'}
       remedy: {en: 'Update the servers to 1.4.7 or later, or 2.x.', zh: '把服务端升级到 1.4.7 及以后或 2.x。'}
@@ -420,6 +431,7 @@ patterns:
     reason: '^.*Token exchange failed: (?<name>[^\"]{1,120})'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'the identity provider refuses Nacos: {name}', zh: '身份提供方拒绝了 Nacos：{name}'}
       cause: {en: 'Client ID or secret is wrong, or the address of the console differs from the one registered there.', zh: 'client-id 或 client-secret 错误，或控制台地址与身份提供方登记的不一致。'}
       remedy: {en: 'Compare nacos.core.auth.plugin.oidc.client-id and .client-secret with the provider, and register the redirect address http://CONSOLE:8080/v1/auth/oidc/callback there.', zh: '与身份提供方核对 nacos.core.auth.plugin.oidc.client-id 和 .client-secret，并在其中登记回调地址 http://控制台:8080/v1/auth/oidc/callback。'}
@@ -483,6 +495,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.plugin\.auth\.impl\.(?:jwt\.NacosJwtParser|token\.impl\.JwtTokenManager|JwtTokenManager)\.(?:<init>|processProperties|initProperties)\('
     trouble:
       severity: critical
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos failed while it set up login tokens, usually because its secret key is missing or wrong', zh: 'Nacos 初始化登录令牌时失败，通常是密钥缺失或格式错误'}
       cause: {en: 'The key has to be Base64 of at least 32 characters, and since 2.2.0.1 there is no default one.', zh: '密钥必须是至少 32 个字符的 Base64，且 2.2.0.1 起没有默认值。'}
@@ -629,6 +642,7 @@ patterns:
     reason: '^.*"message": ?"access denied".{0,40}Code: 401, Message: User not found!'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos refuses a request that carries no valid login', zh: 'Nacos 拒绝了没有有效登录信息的请求'}
       cause: {en: 'This is the answer of the HTTP API of 3.x, which the console uses too. The request had no token, or username or password are wrong.', zh: '这是 3.x HTTP 接口（控制台也使用）的响应：请求没有带令牌，或用户名、密码有误。'}
       remedy: {en: 'In the console, log out, reload the page and log in again. If only one page fails, suspect a bug in the console: use the old console if this version offers it, or update Nacos. In a script, log in at /nacos/v3/auth/user/login and send the accessToken with each request. In an application, set the username and password of its Nacos client.', zh: '控制台中请退出、刷新页面后重新登录。若只有某个页面失败，可能是控制台的缺陷：该版本若提供旧版控制台可先切换过去，或升级 Nacos。脚本请先调用 /nacos/v3/auth/user/login，并在每个请求中带上 accessToken。应用请为 Nacos 客户端设置用户名和密码。'}
@@ -642,6 +656,8 @@ patterns:
     reason: '^.*(?:[Uu]ser not found!|[Uu]nknown user!|[Cc]ode\W{0,8}403\b.{0,60}(?:[Uu]ser not found|[Uu]nknown user)|^ {0,8}user not found$|^ {0,8}unknown user$|403\W{3}.{0,40}unknown user|403\W{3}.{0,40}user not found)'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: user-unknown
       follows: [reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow, reasons-java.login-unreached,
         reasons-java.cross-login]
       title: {en: 'Nacos refuses username or password', zh: 'Nacos 拒绝了用户名或密码'}
@@ -667,6 +683,7 @@ patterns:
     reason: '^.*Bad credentials'
     trouble:
       severity: warning
+      group: password-wrong
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Spring Security writes this, in Nacos as well as in any application with a login of its own.', zh: '这是 Spring Security 的提示，Nacos 和任何自带登录功能的应用都可能输出。'}
       remedy: {en: 'If Nacos answered this, give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password). Otherwise check the user, or the OAuth client and its secret, in the application.', zh: '若是 Nacos 的响应，请给客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 与 .password）。否则请检查应用自己的用户，或 OAuth 客户端及其密钥。'}
@@ -679,6 +696,7 @@ patterns:
     reason: '^.*(?:[Aa]uthorization failed!|[Cc]ode\W{0,8}403\b.{0,20}[Mm]sg\W{1,8}authorization failed|403\W{3}.{0,40}authorization failed)'
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos does not allow this request, usually because the user lacks a permission', zh: 'Nacos 不允许该请求，通常是用户缺少权限'}
       cause: {en: 'The role has no permission for the namespace, or the client sends no login. Nacos gives the same answer to a change of password when it does not know who asks.', zh: '角色没有该命名空间的权限，或客户端没有发送登录信息。修改密码时若 Nacos 无法确认请求者，也会给出同样的响应。'}
       remedy: {en: 'For a client: give the role of its user read and write permission for the namespace (by its id), and check that it sets username, password and that namespace. For a change of password in the console: log in at one node directly, without the load balancer, as that user or as administrator; 2.1 keeps this login on one node only.', zh: '客户端：给其用户的角色授予该命名空间（按 ID）的读写权限，并确认客户端设置了用户名、密码和该命名空间。若是在控制台改密时出现，请绕过负载均衡，以本人或管理员身份直接登录某个节点；2.1 只在单个节点上保存该登录状态。'}
@@ -696,6 +714,7 @@ patterns:
     reason: '^.*(?<!ORA-01031: )[Ii]nsufficient privilege\b'
     trouble:
       severity: warning
+      topics: [nacos]
       follows: [client-common.login-failed, reasons-java.login-host-unknown, reasons-java.login-server-error, reasons-java.login-slow,
         reasons-java.login-unreached, reasons-java.cross-login, reasons-login.identity-missing, reasons-login.type-missing,
         reasons-login.identity-differs, reasons-login.failed-inside, reasons-login.token-foreign, reasons-login.token-expired,
@@ -755,6 +774,7 @@ patterns:
     reason: '^.*Unprocessed Continuation Reference'
     trouble:
       severity: warning
+      topics: [nacos]
       unless: [unattributed]
       title: {en: 'the directory (LDAP) refers Nacos to other servers, so the login fails', zh: 'LDAP 返回了转介（referral），导致登录失败'}
       cause: {en: 'Active Directory does so when the search begins at the root of the domain.', zh: '从域的根开始搜索时，Active Directory 会返回转介。'}
@@ -819,6 +839,7 @@ patterns:
     reason: '^.*have admin user cannot use it'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'the first password of Nacos was set already', zh: 'Nacos 的初始密码已设置过'}
       cause: {en: 'The password can be set only once, while there is no administrator.', zh: '只有在没有管理员时才能设置一次。'}
       remedy: {en: 'Log in with it.', zh: '使用该密码登录。'}
@@ -831,6 +852,7 @@ patterns:
     reason: '^.*(?:(?:报错|提示|返回) ?[:"]? ?user not found|\buser not found ?(?:错误|的|怎么))'
     trouble:
       severity: warning
+      topics: [nacos]
       wraps: true
       title: {en: 'Nacos answers "user not found": the login is missing or wrong', zh: 'Nacos 返回 user not found：没有登录或账号有误'}
       cause: {en: 'Nacos says this for a request without a login and for a wrong password, too. A client that has a username logs in even if authentication is off.', zh: '请求未携带登录信息或密码错误时，Nacos 也会这样提示。只要客户端配置了用户名，即使未开启鉴权它也会去登录。'}

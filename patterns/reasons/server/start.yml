@@ -6,6 +6,7 @@ patterns:
     reason: '^.*(?:failed to run command|无法运行命令) ?.{1,3}[^'']{0,200}/java {1,6}-[XD]'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the start script passes Java and its settings as one word, so Nacos does not start', zh: '启动脚本把 Java 与参数当成了一个整体，Nacos 无法启动'}
       cause: {en: 'In the last lines of bin/startup.sh the quotation marks are around everything.', zh: 'bin/startup.sh 末尾的引号包住了整条命令。'}
       remedy: {en: 'Write there: nohup "$JAVA" $JAVA_OPT nacos.nacos >> $BASE_DIR/logs/start.out 2>&1 & Or unpack the script again; 2.0.3 does not start with Java 9 and later, 2.0.4 does.', zh: '改为：nohup "$JAVA" $JAVA_OPT nacos.nacos >> $BASE_DIR/logs/start.out 2>&1 & 或重新解压原始脚本；2.0.3 无法用 Java 9 及以后版本启动，2.0.4 可以。'}
@@ -257,6 +258,7 @@ patterns:
     reason: '^.*No nacosServer running'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'there was no Nacos to stop', zh: '没有正在运行的 Nacos'}
       cause: {en: 'The stop script looks for a process of the same directory and found none: it had ended before, or was started from another path.', zh: '停止脚本按所在目录查找进程但没有找到：它已结束，或从其他路径启动。'}
       remedy: {en: 'Check with "jps -l" or "ps -ef | grep nacos" whether one runs elsewhere, and end it by its process id: kill PID', zh: '用 jps -l 或 ps -ef | grep nacos 查看是否有其他路径启动的进程，用 kill 进程号 结束。'}
@@ -318,6 +320,7 @@ patterns:
     reason: '^.*(?:Connector configured to listen on port (?<port>\d{1,5}) failed to start|Tomcat connector in failed state|LifecycleException: Protocol handler (?:start|initialization) failed)'
     trouble:
       severity: notice
+      group: connector-failed
       follows: [reasons.port-taken]
       title: {en: 'the web server could not open its port', zh: 'Web 服务器无法打开端口'}
       cause: {en: 'Another program has it: an old Nacos that still runs, or for 8080 the console of Nacos 3.x and an application on one host. Wrong settings for TLS do the same.', zh: '端口被占用：旧的 Nacos 仍在运行，或 Nacos 3.x 控制台与应用同时使用 8080。TLS 配置错误也会如此。'}
@@ -361,6 +364,7 @@ patterns:
     reason: '^.*Failed to introspect Class \[(?<name>com\.alibaba\.nacos\.[\w.$]{1,150})\] from ClassLoader \[[^\]]{1,150}\]$'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'a class of Nacos cannot be used: {name}', zh: '无法使用 Nacos 的类：{name}'}
       cause: {en: 'It needs another class that is missing. A plugin lacks its library, or jars of two versions are mixed.', zh: '它依赖的另一个类不存在：插件缺少依赖库，或混用了两个版本的 jar。'}
       remedy: {en: 'The next "Caused by" names the missing class. On a server put its library into plugins/ and move plugins of other versions away; if Nacos was unpacked over an old one, unpack it into an empty directory. In an application compare versions with mvn dependency:tree.', zh: '下一个 Caused by 给出了缺少的类。服务端请把对应的库放入 plugins/，并移走其他版本的插件；若曾解压覆盖旧目录，请解压到空目录。应用中用 mvn dependency:tree 核对版本。'}
@@ -387,6 +391,8 @@ patterns:
     reason: '^.*nacos[\w.-]{0,40}: Can''t open PID file'
     trouble:
       severity: warning
+      topics: [nacos]
+      group: unit-kind
       title: {en: 'systemd waits for a file that Nacos does not write', zh: 'systemd 在等待 Nacos 不会生成的 PID 文件'}
       cause: {en: 'startup.sh puts Java into the background and leaves no PID file.', zh: 'startup.sh 把 Java 放到后台运行，不会写 PID 文件。'}
       remedy: {en: 'In nacos.service take out PIDFile= and write Type=forking with ExecStart=/opt/nacos/bin/startup.sh -m standalone and ExecStop=/opt/nacos/bin/shutdown.sh, then systemctl daemon-reload.', zh: '在 nacos.service 中删除 PIDFile=，使用 Type=forking、ExecStart=/opt/nacos/bin/startup.sh -m standalone 和 ExecStop=/opt/nacos/bin/shutdown.sh，然后执行 systemctl daemon-reload。'}
@@ -398,6 +404,7 @@ patterns:
     reason: '^.*nacos[\w.-]{0,40}\.service:? [Ss]tart operation timed out'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'systemd ended Nacos because the start command did not return in time', zh: '启动命令未按时返回，systemd 因此终止了 Nacos'}
       cause: {en: 'With Type=forking systemd waits for the script to end. It does not end if it was changed to run Java in the foreground, or if it waits for a key to be typed (3.x). This is not a network timeout.', zh: 'Type=forking 时 systemd 会等待脚本结束。脚本被改为前台运行 Java，或在等待输入密钥（3.x）时，就不会结束。这不是网络超时。'}
       remedy: {en: 'Run the command of ExecStart by hand. If it asks for something, write that into conf/application.properties. If it stays in the foreground, set Type=simple, or use the unchanged startup.sh with Type=forking. Then run systemctl daemon-reload.', zh: '手工执行 ExecStart 中的命令。若它要求输入，请把相应的值写入 conf/application.properties。若它停留在前台，请改用 Type=simple，或使用未修改的 startup.sh 配合 Type=forking。然后执行 systemctl daemon-reload。'}
@@ -411,6 +418,7 @@ patterns:
     reason: '^.*Job for nacos[\w.-]{0,40} failed because (?:the control process exited|a timeout was exceeded)'
     trouble:
       severity: notice
+      topics: [nacos]
       title: {en: 'systemd could not start Nacos; this line does not say why', zh: 'systemd 启动 Nacos 失败，该行没有说明原因'}
       cause: {en: 'JAVA_HOME is missing: systemd does not read /etc/profile.', zh: '缺少 JAVA_HOME：systemd 不读取 /etc/profile。'}
       remedy: {en: 'Add Environment=JAVA_HOME=/usr/lib/jvm/… to nacos.service, then systemctl daemon-reload. To see the error: journalctl -u nacos -n 50, and logs/startup.log or logs/start.out.', zh: '在 nacos.service 中加入 Environment=JAVA_HOME=/usr/lib/jvm/…，再执行 systemctl daemon-reload。具体原因见 journalctl -u nacos -n 50 以及 logs/startup.log 或 logs/start.out。'}
@@ -576,6 +584,7 @@ patterns:
     reason: '^.*\bat com\.alibaba\.nacos\.common\.utils\.VersionUtils\.<clinit>\('
     trouble:
       severity: warning
+      topics: [nacos]
       title: {en: 'Nacos could not read its version from its own jar', zh: 'Nacos 无法从自身的 jar 中读取版本号'}
       cause: {en: 'The file nacos-version.txt is missing from a repackaged build, or Java cannot read the path of the jar. Nacos only prints this trace and goes on.', zh: '重新打包时遗漏了 nacos-version.txt，或 Java 无法读取 jar 所在的路径。Nacos 只打印该堆栈，随后继续运行。'}
       remedy: {en: 'Unpack an official release into a path without spaces or Chinese characters. In your own build, keep nacos-version.txt in nacos-common. If the start fails, also look for a later error.', zh: '将官方发行包解压到不含空格和中文的路径。自行构建时请保留 nacos-common 中的 nacos-version.txt。若启动失败，还需查看后面的错误。'}
@@ -587,6 +596,7 @@ patterns:
     reason: '^.*[/\\]cluster\.conf \((?:No such file or directory|系统找不到指定的|没有那个文件或目录)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'conf/cluster.conf is missing: Nacos was started as one node of a cluster', zh: '缺少 conf/cluster.conf：Nacos 以集群模式启动'}
       cause: {en: 'If no mode is given, Nacos starts in cluster mode and needs the list of all nodes.', zh: '不指定模式时 Nacos 按集群启动，需要集群节点列表。'}
       remedy: {en: 'For a single server: bash startup.sh -m standalone (on Windows startup.cmd -m standalone, in containers MODE=standalone). For a cluster write the address and port of each node into conf/cluster.conf, one per line.', zh: '单机启动：bash startup.sh -m standalone（Windows 用 startup.cmd -m standalone，容器中为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个节点的 IP:端口。'}
@@ -661,6 +671,7 @@ patterns:
     reason: '^.*export: .{0,300}(?:bad variable name|not a valid identifier)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'the path of Nacos has a space in it', zh: 'Nacos 所在路径包含空格'}
       cause: {en: 'The start script cuts the path in two at the blank.', zh: '启动脚本会在空格处把路径截断。'}
       remedy: {en: 'Move Nacos into a directory without spaces, e.g. /opt/nacos.', zh: '把 Nacos 移到不含空格的目录，例如 /opt/nacos。'}
@@ -786,6 +797,7 @@ patterns:
     reason: '^.*(?:(?:cannot create directory|can''t create directory|cannot touch|无法创建目录|无法 touch) .{1,300}(?:Permission denied|权限不够)|(?:\.sh: (?:line \d{1,6}|第 \d{1,6} 行): ?/\S{1,300}|logs/start(?:up)?\.(?:out|log)): (?:Permission denied|权限不够)|avc: {1,4}denied|SELinux is preventing)'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos is not allowed to write to its own directory', zh: 'Nacos 没有权限写入自己的目录'}
       cause: {en: 'The directory belongs to another user. In containers it is the directory on the host, and SELinux (CentOS, Red Hat) may forbid it even if the owner is right.', zh: '目录属于其他用户。容器中是宿主机的目录，在 CentOS、Red Hat 上即使属主正确，SELinux 也可能禁止写入。'}
       remedy: {en: 'Give it to the user that runs Nacos (chown -R), and add :Z to the volume in Docker: -v /opt/nacos/logs:/home/nacos/logs:Z', zh: '把目录属主改为运行 Nacos 的用户（chown -R），并在 Docker 卷后加 :Z：-v /opt/nacos/logs:/home/nacos/logs:Z。'}
@@ -973,6 +985,7 @@ patterns:
     reason: '^.*(?:required a bean of type ''|No qualifying bean of type ''|required a single bean, but .{0,40}'')(?<name>com\.alibaba\.nacos\.(?!client|api|spring|boot)[\w.$]{1,200})'''
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'a part of Nacos is missing that another part needs', zh: 'Nacos 缺少一个被其他部分依赖的模块'}
       cause: {en: '{name} is not there. Either it is switched off (-f naming or -f config, nacos.extension settings), or this version lacks it when server and console run separately (-d server, -d console).', zh: '缺少 {name}：要么被关闭了（-f naming、-f config 或 nacos.extension 配置），要么该版本在服务端与控制台分开部署（-d server、-d console）时缺少它。'}
       remedy: {en: 'If you set nacos.extension.ai.enabled=false, remove that setting. In 3.x check that nacos.deployment.type is set (merged, server or console). Try a start without -f (in containers FUNCTION_MODE=all), and with the jar files of only one version in plugins/. If it starts only this way, try another version.', zh: '若设置了 nacos.extension.ai.enabled=false，请去掉。3.x 中确认已设置 nacos.deployment.type（merged、server 或 console）。尝试不带 -f 启动（容器中设 FUNCTION_MODE=all），并确保 plugins/ 中只有同一版本的 jar。若只有这样才能启动，请换用其他版本。'}
@@ -995,6 +1008,7 @@ patterns:
     reason: '^.*Unsupported nacos deployment type (?<name>\S{1,64})'
     trouble:
       severity: critical
+      topics: [nacos]
       title: {en: 'Nacos does not know the deployment type {name}', zh: 'Nacos 不识别部署类型 {name}'}
       cause: {en: 'nacos.deployment.type accepts merged, server or console.', zh: 'nacos.deployment.type 只能是 merged、server 或 console。'}
       remedy: {en: 'Correct it in conf/application.properties or after -d of the start script; without it everything runs in one process.', zh: '在 conf/application.properties 或启动脚本的 -d 参数中修正；不设置时全部运行在一个进程中。'}
@@ -1007,6 +1021,7 @@ patterns:
     reason: '^.*kill: \(\d{1,9}\) - No such process'
     trouble:
       severity: info
+      topics: [nacos]
       title: {en: 'Nacos was not running when the stop command came', zh: '执行停止时 Nacos 已经退出'}
       cause: {en: 'The process had already exited.', zh: '进程已不存在。'}
       remedy: {en: 'There is nothing to do. If it should have been running, the end of logs/nacos.log says why it ended.', zh: '无需处理。若它本应在运行，查看 logs/nacos.log 末尾了解退出原因。'}

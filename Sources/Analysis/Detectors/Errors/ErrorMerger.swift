@@ -5,9 +5,9 @@ struct ErrorMerger {
 
   /// The properties that errors must have in common to be merged into one finding.
   ///
-  /// Different patterns with the same title share a key.
+  /// Different patterns of the same `group` share a key.
   private struct MergeKey: Hashable {
-    var title: String
+    var id: [String]
     var node: [NodeID]
     var key: String
     var subject: Finding.Subject
@@ -19,9 +19,7 @@ struct ErrorMerger {
     var error = episode
     let (starts, clusterState) = (context.starts, context.clusterState)
     let kind = MergeKey(
-      title: logged.title.en + logged.shape + logged.particulars, node: error.affected,
-      key: error.key,
-      subject: error.subject)
+      id: logged.mergeID, node: error.affected, key: error.key, subject: error.subject)
     // Do not merge a few new lines with an earlier process's error, or a failed start with one before a successful
     // start.
     if let index = indices[kind],

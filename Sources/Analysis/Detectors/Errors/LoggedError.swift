@@ -93,8 +93,8 @@ package struct LoggedError: Sendable {
     hasReason = (reason?.severity ?? .info) > .info
     cause = isReason ? self.pattern : hasReason ? why?.id ?? "" : ""
     isLasting = trouble.needsRestart || reason?.needsRestart == true
-    self.definition = trouble
-    self.reason = reason
+    self.definition = trouble.inGroup(orElse: self.pattern)
+    self.reason = why.flatMap { $0.declaredError?.inGroup(orElse: $0.id) }
     self.namesInstance = namesInstance
   }
 
@@ -198,7 +198,32 @@ package struct LoggedError: Sendable {
       peer.hasSuffix(":8848")
       || unusualPort != nil && event == nil && suppressionConditions.contains(.disturbed)
     return isStandalone && !isPeerSelf && event != .selfUnlisted && isMainPort
-      && headline.en.hasSuffix("peer}")
+      && titleSources.last?.isAboutPeer == true
+  }
+
+  /// The definitions whose titles form the headline, in order.
+  private var titleSources: [ErrorDefinition] {
+    if endOfStart != nil { return [] }
+    guard let reason, !isQuoted || hasReason else { return [definition] }
+    return isQuoted ? [reason] : [definition, reason]
+  }
+
+  /// An identifier shared by errors that are reported as one finding.
+  var mergeID: [String] {
+    titleSources.map { $0.group + ($0.isDowngraded ? " downgraded" : "") }
+      + [
+        shape, particulars, namesInstance ? "instance" : missesItself ? "itself" : "",
+        isQuoted && isPasted && !hasReason ? "pasted" : "",
+      ]
+  }
+
+  /// True if the error's patterns are about Nacos or an instance, or the log text that it quotes names one.
+  package var isAboutNacos: Bool {
+    titleSources.contains(where: \.isAboutNacos)
+      || ErrorDefinition.BilingualText(headline).placeholders.compactMap { placeholders[$0] }
+        .contains { value in
+          ["Nacos", "instance", "9848"].contains { value.contains($0) }
+        }
   }
 
   /// The innermost exception of a failed start, if no pattern gives a more specific cause.

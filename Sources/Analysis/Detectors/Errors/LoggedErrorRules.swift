@@ -289,8 +289,7 @@ package struct LoggedErrorRules: Detector {
         ? .unknown : definition?.effectiveError?.adjusted(forVersion: version)
     else { return nil }
     if details.isFromOutsider {
-      errorDefinition.severity = .notice
-      errorDefinition.words = Self.outsiderWords
+      errorDefinition = errorDefinition.downgraded(to: Self.outsiderWords)
     }
     // Lines without timestamps have no known duration: users paste one of many.
     let isPasted = SyntheticTime.isOrder(episode.began.milliseconds)

@@ -76,6 +76,8 @@ package struct ErrorDefinition: Equatable, Sendable {
   var isAboutPeer = false
   /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
   var group = ""
+  /// Whether the texts were replaced by those of a notice.
+  private(set) var isDowngraded = false
   /// The ids of the patterns whose errors cause this one and are reported instead of it.
   package var follows: [String] = []
   /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
@@ -126,9 +128,21 @@ package struct ErrorDefinition: Equatable, Sendable {
     guard let mistaken,
       mistaken.versions.contains(where: { version == $0 || version.hasPrefix($0 + "-") })
     else { return self }
+    return downgraded(to: mistaken.words)
+  }
+
+  /// Returns this definition as a notice with other texts.
+  func downgraded(to words: ErrorTexts) -> ErrorDefinition {
     var made = self
-    made.severity = .notice
-    made.words = mistaken.words
+    (made.severity, made.words) = (.notice, words)
+    (made.isDowngraded, made.isAboutPeer) = (true, false)
+    return made
+  }
+
+  /// Returns this definition with `id` as its group, unless it has one.
+  func inGroup(orElse id: String) -> ErrorDefinition {
+    var made = self
+    if group.isEmpty { made.group = id }
     return made
   }
 
