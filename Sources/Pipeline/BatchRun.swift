@@ -94,7 +94,7 @@ package struct BatchRun {
         analyzer.addSource(id, node: nodeID, log: isStandardInput ? .access : kind)
         let run = SourceProcessor(
           id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
-          redacts: plan.redacts, isAsked: stream.isUserExcerpt)
+          redacts: plan.redacts, isUserExcerpt: stream.isUserExcerpt)
         run.reader.clock = ClockChangeCorrector(log.steps)
         run.watcher = eventLog?.watcher(node: nodeID)
         sources.append(FileSource(stream, run, input: input))

@@ -99,7 +99,7 @@ struct LogKindProbe: ~Copyable {
     var isFinal = false
     var vote = LogKindDetector(
       fileName: stream.name + (stream.name.contains(".") ? "" : ".log"),
-      isAsked: stream.isUserExcerpt)
+      isUserExcerpt: stream.isUserExcerpt)
     for file in stream.files where !file.isStandardInput {
       var one = stream
       one.files = [file]

@@ -22,7 +22,7 @@ struct RejectedInput {
         }
         unreadSources.formUnion(parts.map(\.run.id))
         notice = .unreadTimestamps
-      } else if run.mixedNodes.isMixed, !(isExcerpt && run.reader.scanner.isAsked),
+      } else if run.mixedNodes.isMixed, !(isExcerpt && run.reader.scanner.isUserExcerpt),
         mixedNodes.insert(run.node).inserted
       {
         notice = .mixedNodes

@@ -34,17 +34,18 @@ final class SourceProcessor {
   private(set) var mixedNodes = MixedNodesCheck()
   private(set) var timestamps = TimestampCheck()
 
-  /// Creates both processing stages of a source; `isAsked` marks a short input that the user named or pasted.
+  /// Creates both processing stages of a source; `isUserExcerpt` marks a short input that the user named or pasted.
   init(
     id: SourceID, node: NodeID, kind: LogKind, plan: ExtractionPlan, readSize: Int, redacts: Bool,
-    isAsked: Bool = false
+    isUserExcerpt: Bool = false
   ) {
     self.id = id
     self.node = node
     self.kind = kind
     self.plan = plan
     shapes = UnmatchedLineCounter(redacts: redacts)
-    reader = SourceReader(id: id, kind: kind, plan: plan, readSize: readSize, isAsked: isAsked)
+    reader = SourceReader(
+      id: id, kind: kind, plan: plan, readSize: readSize, isUserExcerpt: isUserExcerpt)
     extractor = EventExtractor(plan: plan, kind: kind, node: node)
   }
 
@@ -122,12 +123,12 @@ final class SourceReader: @unchecked Sendable {
   /// it.
   static let maxRecordsPerSecond = 500_000
 
-  init(id: SourceID, kind: LogKind, plan: ExtractionPlan, readSize: Int, isAsked: Bool) {
+  init(id: SourceID, kind: LogKind, plan: ExtractionPlan, readSize: Int, isUserExcerpt: Bool) {
     self.kind = kind
     self.plan = plan
     isDecided = kind != .unknown
     framer = RecordFramer(source: id, readSize: readSize)
-    scanner = RecordScanner(plan: plan, kind: kind, signsOfLife: true, isAsked: isAsked)
+    scanner = RecordScanner(plan: plan, kind: kind, signsOfLife: true, isUserExcerpt: isUserExcerpt)
   }
 
   var coverage: ReadStatistics { framer.coverage }
@@ -197,11 +198,12 @@ final class SourceReader: @unchecked Sendable {
 
   private func decide() {
     isDecided = true
-    var vote = LogKindDetector(fileName: "", isAsked: scanner.isAsked)
+    var vote = LogKindDetector(fileName: "", isUserExcerpt: scanner.isUserExcerpt)
     var matcher = PatternMatcher(plan.patterns)
     vote.observe(framer.batch, matcher: &matcher)
     kind = vote.decision ?? vote.conclusion
-    scanner = RecordScanner(plan: plan, kind: kind, signsOfLife: true, isAsked: scanner.isAsked)
+    scanner = RecordScanner(
+      plan: plan, kind: kind, signsOfLife: true, isUserExcerpt: scanner.isUserExcerpt)
   }
 }
 

@@ -44,7 +44,9 @@ package struct Report: Sendable {
   /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
   package var meanings: [PatternSummary] = []
   /// True if the input is short enough to fit on a screen or two.
-  package var isExcerpt: Bool { nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } <= 40 }
+  package var isExcerpt: Bool {
+    Excerpt.fitsOnScreen(records: nodes.flatMap(\.logs).reduce(0) { $0 + $1.records })
+  }
   /// True if only access logs were read; they show requests but no failures inside a node.
   var hasOnlyRequests: Bool {
     let logs = nodes.flatMap(\.logs)

@@ -291,8 +291,7 @@ package struct LoggedErrorRules: Detector {
     if details.isFromOutsider {
       errorDefinition = errorDefinition.downgraded(to: Self.outsiderWords)
     }
-    // Lines without timestamps have no known duration: users paste one of many.
-    let isPasted = SyntheticTime.isOrder(episode.began.milliseconds)
+    let isPasted = Excerpt.isPasted(at: episode.began)
     // A fallback pattern guesses from the message. A programming error below it, or a frame in the application's own
     // code, refutes the guess.
     let refutesGuess =

@@ -88,7 +88,7 @@ extension RecordScanner {
   private func mayReportError(_ record: Record, _ pattern: Int32) -> Bool {
     if record.level.rawValue >= Record.Level.error.rawValue { return true }
     // In a short excerpt supplied by the user, any line may hold the cause.
-    if isAsked { return true }
+    if isUserExcerpt { return true }
     // An unmatched line may report a failure as a warning or without a level.
     guard pattern >= 0 else { return record.level == .warn || record.level == .none }
     return plan.entries[Int(pattern)].declaresError
@@ -125,7 +125,7 @@ extension RecordScanner {
     }
     let lines = ByteRange(Int(record.message.start), Int(record.bytes.end))
     // A line that a pattern already explains needs no case-insensitive search.
-    let isOpen = isAsked && !isTrouble && SyntheticTime.isOrder(record.timestamp)
+    let isOpen = isUserExcerpt && !isTrouble && SyntheticTime.isOrder(record.timestamp)
     let isTyped = isOpen && (pattern < 0 || looksLikeError(record, pattern, in: buffer))
     var reason = matcher.reason(in: lines, of: buffer, isTyped: isTyped)
     if let candidate = reason, !applies(candidate, to: record, matching: pattern, in: buffer) {
@@ -153,7 +153,7 @@ extension RecordScanner {
     _ reason: PatternIndex, to record: Record, matching pattern: Int32 = -1, in buffer: Span<UInt8>
   ) -> Bool {
     guard let fault = plan.patterns[reason].declaredError else { return true }
-    let isExcerpt = isAsked || !kind.isServerLog && SyntheticTime.isOrder(record.timestamp)
+    let isExcerpt = isUserExcerpt || !kind.isServerLog && SyntheticTime.isOrder(record.timestamp)
     return NacosEvidence.supports(
       fault, for: record, matching: pattern < 0 ? nil : plan.patterns[PatternIndex(Int(pattern))],
       from: isExcerpt ? .excerpt : kind == .client ? .application : .server, in: buffer)
@@ -165,7 +165,7 @@ extension RecordScanner {
     _ record: Record, from start: Int, at index: Int, in buffer: Span<UInt8>,
     into found: inout ScannedBatch
   ) {
-    guard isAsked,
+    guard isUserExcerpt,
       let line = ErrorHeuristics.lines(
         from: start, in: buffer.extracting(0..<Int(record.bytes.end))
       )
@@ -202,7 +202,7 @@ extension RecordScanner {
     if pattern >= 0, !plan.entries[Int(pattern)].canReportError { return false }
     if record.level.rawValue >= Record.Level.error.rawValue { return true }
     // Ignore application warnings unrelated to Nacos, unless the user asked about these lines.
-    if pattern < 0, kind == .client, !isAsked,
+    if pattern < 0, kind == .client, !isUserExcerpt,
       ByteSearch.find("nacos", in: buffer, range: record.bytes) == nil
     {
       return false

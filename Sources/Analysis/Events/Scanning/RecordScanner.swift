@@ -35,7 +35,7 @@ package struct RecordScanner: ~Copyable {
   /// The maximum time in ms by which lines from concurrent threads can be out of order.
   package static var maxDisorderMs: Int64 { 4_000 }
   /// Whether the user explicitly asked about these lines, so that application errors unrelated to Nacos also count.
-  package let isAsked: Bool
+  package let isUserExcerpt: Bool
   /// Whether events without a timestamp are waiting for the next timestamped record.
   var isWaiting = false
   /// The current batch's record count per pattern; all zero between batches.
@@ -46,12 +46,12 @@ package struct RecordScanner: ~Copyable {
 
   /// Creates a scanner for one log of `kind`; `signsOfLife` enables the `alive` events used to detect silent nodes.
   package init(
-    plan: ExtractionPlan, kind: LogKind, signsOfLife: Bool = false, isAsked: Bool = false
+    plan: ExtractionPlan, kind: LogKind, signsOfLife: Bool = false, isUserExcerpt: Bool = false
   ) {
     self.plan = plan
     self.kind = kind
     self.signsOfLife = signsOfLife
-    self.isAsked = isAsked
+    self.isUserExcerpt = isUserExcerpt
     matcher = PatternMatcher(plan.patterns)
     for _ in 0..<plan.patterns.count { counts.append(0) }
   }

@@ -12,8 +12,8 @@ package struct DiscoveredFile: Hashable, Sendable {
   package var readOptions = ReadOptions()
   /// Whether the user named this file explicitly or pasted it.
   var isExplicit = false
-  /// Whether the user named or pasted this file and it has at most 64 KiB, which suggests hand-picked lines.
-  var isUserExcerpt: Bool { isExplicit && size <= 64 * 1024 }
+  /// Whether the user named or pasted this file and it is short.
+  var isUserExcerpt: Bool { Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: size) }
 
   package var identity: FileIdentity { status.identity }
   /// The date for undated lines, as midnight UTC in ms, if the file name or other files provide one.

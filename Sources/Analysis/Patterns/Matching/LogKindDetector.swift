@@ -8,7 +8,7 @@ package struct LogKindDetector: Sendable {
   /// The log kind suggested by the file name, or `unknown`.
   package let provisional: LogKind
   /// Whether the user explicitly asked about these lines, so they are analysed whichever program wrote them.
-  private let isAsked: Bool
+  private let isUserExcerpt: Bool
   /// The number of records examined so far.
   package private(set) var records = 0
 
@@ -49,9 +49,9 @@ package struct LogKindDetector: Sendable {
   private var hasServerLine = false
 
   /// Starts detection for a source whose first file is `fileName`; leading directories are ignored.
-  package init(fileName: String, isAsked: Bool = false) {
+  package init(fileName: String, isUserExcerpt: Bool = false) {
     provisional = LogKind.of(fileName: fileName)
-    self.isAsked = isAsked
+    self.isUserExcerpt = isUserExcerpt
   }
 
   /// Examines the records of a batch until the log kind is decided.
@@ -74,7 +74,7 @@ package struct LogKindDetector: Sendable {
     }
     let columns = record.columns
     // Servers write Spring Boot's layout only to a console.
-    let isOpen = isAsked || ByteSearch.find(" --- [", in: buffer, range: columns) != nil
+    let isOpen = isUserExcerpt || ByteSearch.find(" --- [", in: buffer, range: columns) != nil
     let program = isOpen ? LogKindDetector.program(of: record, buffer) : .any
     if LogKindDetector.isFromSpringCloud(record, buffer) || program == .application {
       isFromApplication = true
@@ -91,13 +91,15 @@ package struct LogKindDetector: Sendable {
     let mayBeFault = record.level.rawValue >= Record.Level.warn.rawValue || record.level == .none
     isRelevant =
       isRelevant || ByteSearch.find("nacos", in: buffer, range: record.bytes) != nil
-      || mayBeFault && isAsked
-      || (mayBeFault || isAsked) && matcher.reason(in: record.bytes, of: buffer) != nil
+      || mayBeFault && isUserExcerpt
+      || (mayBeFault || isUserExcerpt) && matcher.reason(in: record.bytes, of: buffer) != nil
     // Spring and Tomcat log the same messages in servers and applications.
     if LogKindDetector.namesForeignLogger(buffer.extracting(Int(columns.start)..<Int(columns.end)))
     {
       hasOtherLoggers = true
-      if isAsked, SyntheticTime.isTimeOfDay(record.timestamp) || Self.namesOwnBean(record, buffer) {
+      if isUserExcerpt,
+        SyntheticTime.isTimeOfDay(record.timestamp) || Self.namesOwnBean(record, buffer)
+      {
         isUnlikeServer = true
       }
       return
@@ -234,7 +236,7 @@ package struct LogKindDetector: Sendable {
 
   /// Whether the log belongs to an application, although its Spring, Tomcat and client messages also occur in servers.
   private var isFromOtherProgram: Bool {
-    hasOtherLoggers && isRelevant && !showsServer && (isUnlikeServer || !isAsked)
+    hasOtherLoggers && isRelevant && !showsServer && (isUnlikeServer || !isUserExcerpt)
       && (provisional == .unknown || client > 0)
   }
 
