@@ -30,7 +30,6 @@ enum RunWords {
   static func `noReceiver`(reason: Bilingual) -> Bilingual { ("--alert: the value \(reason.en); or give exec:COMMAND or @FILE", "--alert：所给内容\(reason.zh)；也可以写 exec:COMMAND 或 @FILE") }
   static var `alertsLost`: Bilingual { ("queued alerts are lost", "等待发送的告警已丢失") }
   static var `waiting`: Bilingual { ("watching for logs; press Ctrl-C to stop", "正在等待日志；按 Ctrl-C 结束") }
-  static var `onlyApplications`: Bilingual { ("follow reads the logs of Nacos servers, and these are of applications; run nacoscope without \"follow\" to see their errors", "follow 只读取 Nacos 服务端日志，而这些是应用日志；去掉 follow 运行 nacoscope 即可查看其中的错误") }
   static var `watchingOne`: Bilingual { ("watching 1 node; press Ctrl-C to stop", "正在跟踪 1 个节点；按 Ctrl-C 结束") }
   static func `watching`(count: some CustomStringConvertible) -> Bilingual { ("watching \(count) nodes; press Ctrl-C to stop", "正在跟踪 \(count) 个节点；按 Ctrl-C 结束") }
   static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { ("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
