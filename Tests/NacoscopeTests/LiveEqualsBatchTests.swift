@@ -58,13 +58,16 @@ struct LiveEqualsBatchTests {
     var batch = BatchRun(plan(growth, in: growth.plain), Analysis.patterns)
     let expected = batch.run()
     #expect(essence(live) == essence(expected), comment)
+    #expect(live.applications == expected.applications, comment)
     #expect(live.operations.map(\.id) == expected.operations.map(\.id), comment)
   }
 
   private func plan(_ growth: FixtureReplayer, in folder: URL) -> RunOptions {
     var plan = RunOptions()
+    // An application is found by its logs, once it writes them.
     plan.sources = growth.nodes.map {
-      SourceArgument(node: $0, path: folder.appendingPathComponent($0).path)
+      SourceArgument(
+        node: $0.hasPrefix("app-") ? nil : $0, path: folder.appendingPathComponent($0).path)
     }
     return plan
   }
@@ -114,7 +117,7 @@ private final class FixtureReplayer {
     let source = FixtureReplayer.root.appendingPathComponent(name)
     try FileManager.default.createDirectory(at: plain, withIntermediateDirectories: true)
     nodes = try FileManager.default.contentsOfDirectory(atPath: source.path)
-      .filter { $0.hasPrefix("node") }.sorted()
+      .filter { $0.hasPrefix("node") || $0.hasPrefix("app-") }.sorted()
     for node in nodes {
       // A node logging in UTC has timestamps eight hours earlier than the nodes at +08:00.
       shift = FixtureReplayer.logsInUTC(source.appendingPathComponent(node)) ? 8 * 3_600_000 : 0
@@ -198,7 +201,9 @@ private final class FixtureReplayer {
   /// Parses the timestamp of a server or access log line into milliseconds, ignoring any zone.
   private static func timestamp(_ line: Data) -> Int64? {
     let text = String(decoding: line.prefix(200), as: UTF8.self)
-    if text.count >= 23, text.dropFirst(4).first == "-", text.dropFirst(10).first == " " {
+    if text.count >= 23, text.dropFirst(4).first == "-",
+      [" ", "T"].contains(text.dropFirst(10).first)
+    {
       let digits = text.prefix(23).split(whereSeparator: { !$0.isNumber }).compactMap { Int64($0) }
       guard digits.count == 7 else { return nil }
       return milliseconds(

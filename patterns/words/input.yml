@@ -378,6 +378,9 @@ ErrorWords:
   endedEarlier:
     en: 'The logs of {node} end more than a day before the others, so this may be over. If not:'
     zh: '{node} 的日志比其他日志早结束一天以上，问题可能已经消失。否则：'
+  beforeServers:
+    en: '{node} last logged this more than an hour before the logs of the nodes end, so it may be over. If not:'
+    zh: '{node} 最后一次记录该错误比节点日志结束早一小时以上，问题可能已经消失。否则：'
   mayBeOlder:
     en: 'The line has no date, and the last start in the logs worked. If {node} still starts, there is nothing to do. If not:'
     zh: '该行没有日期，而日志中的最后一次启动是成功的。若 {node} 现在仍能启动，则无需处理。否则：'

@@ -80,6 +80,7 @@ extension DispositionRule {
       Self("start-failure-explained", .explained, omits: true) { $0.isExplainedStartFailure },
       Self("may-block-start", .toCheck, severity: .notice, certainty: .likely) { $0.mayBlockStart },
       Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop },
+      Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
       Self("below-threshold", .harmless, omits: true) { $0.error.severity == .info },
     ],
     .coverage: [
@@ -92,6 +93,7 @@ extension DispositionRule {
     ],
     .action: [
       Self("other-error", .explained, omits: true) { $0.logged.hasRootCause },
+      Self("ended-with-node-problem", .explained) { $0.isConsequenceOfNodeProblem },
       Self("floods-log", .toCheck, certainty: .likely) { $0.isMinorInLongLog && $0.floodsLog },
       Self("minor", .harmless, certainty: .proved) { $0.isMinorInLongLog },
       Self("recovered", .resolved) { $0.isOver && $0.error.disposition != .resolved },

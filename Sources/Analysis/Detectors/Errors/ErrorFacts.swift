@@ -2,6 +2,8 @@
 struct ErrorContext {
   let clusterState: ClusterState
   let nodeProblems: [NodeProblem]
+  /// The service names and instance addresses that each node problem affected, by its index.
+  let affectedByProblem: [Int: Set<String>]
   let others: OtherFindingsIndex
   let starts: StartStopErrorClassifier
   /// The instances that stay listed without heartbeats.
@@ -15,6 +17,8 @@ struct ErrorContext {
   init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
     self.clusterState = clusterState
     nodeProblems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
+    affectedByProblem = NodeProblemFinder.affected(
+      by: nodeProblems, standing + judged, clusterState.names)
     others = OtherFindingsIndex(standing + judged)
     starts = StartStopErrorClassifier(errors, clusterState)
     ghosts = Set(standing.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
@@ -99,7 +103,7 @@ struct ErrorFacts {
       [error.began, error.ended]
       + (half > LoggedErrorRules.quietAfterSingleMs ? [error.began + half] : [])
     return moments.allSatisfy { moment in
-      context.nodeProblems.contains { mayBeCaused(by: $0, at: moment) }
+      !isBesideServers && context.nodeProblems.contains { mayBeCaused(by: $0, at: moment) }
         || (error.affected + [error.to]).contains {
           context.starts.explain(of: $0, from: moment, to: moment)
         }

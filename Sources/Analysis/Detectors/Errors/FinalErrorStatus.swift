@@ -181,6 +181,14 @@ struct FinalErrorStatus {
     return !logged.isMinor && (lacksDay && !isSilent || mayBeGivenUp)
   }
 
+  /// True if the servers' logs continue long after an application's fault, so that its state is unknown.
+  private var endsLongBeforeServers: Bool {
+    !clusterState.isPrimary(state.node) && error.severity >= .warning
+      && clusterState.lastDated(of: clusterState.servers).map {
+        $0 - error.ended > LoggedErrorRules.longBefore
+      } == true
+  }
+
   /// The explanation for the user of why the error may already be over, or nil.
   var doubt: Bilingual? {
     if logged.hasHistory, logged.isMinor { return nil }
@@ -195,6 +203,7 @@ struct FinalErrorStatus {
       return ErrorWords.mayBeOlder(node: "{node}")
     }
     if isSilent { return ErrorWords.untried }
+    if endsLongBeforeServers { return ErrorWords.beforeServers(node: "{node}") }
     return isMomentary ? ErrorWords.momentary : nil
   }
 }

@@ -267,13 +267,17 @@ package struct LoggedErrorRules: Detector {
       let slot = episode.began.milliseconds / LoggedErrorRules.moment
       return [Int64(key.pattern), Int64(key.reason ?? -1), slot + shift]
     }
+    // Applications do not count for servers, nor servers for applications.
+    let applications = Set(all.filter { $0.note.event.log == .client }.map(\.key.node))
     for one in all { moments[moment(one.key, one.episode), default: []].append(one.key.node) }
     return all.sorted {
       ($0.episode.began, $0.key.node, $0.key.pattern, $0.key.name.rawValue)
         < ($1.episode.began, $1.key.node, $1.key.pattern, $1.key.name.rawValue)
     }.compactMap { key, episode, details in
       let nodes = Set((-1...1).flatMap { moments[moment(key, episode, $0)] ?? [] })
-      return finding(key, episode, details, on: Int64(nodes.count))
+      return finding(
+        key, episode, details,
+        on: Int64(nodes.count { applications.contains($0) == applications.contains(key.node) }))
     }
   }
 

@@ -130,6 +130,10 @@ extension NodeProblemFinder {
   /// The problem must involve one of the finding's nodes and match its start and end, although effects on an instance
   /// may outlast it. Among several, the one closest to the finding's start wins.
   package static func cause(of finding: Finding, among all: [NodeProblem]) -> Int? {
+    if finding.logged?.isFromApplication == true {
+      return finding.disposition == .explained
+        ? cause(ofApplicationError: finding, among: all) : nil
+    }
     guard finding.rule.card.consequence != .none, !all.isEmpty else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }
