@@ -212,7 +212,8 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
 
   private mutating func list() -> SourceTree {
     var tree = builder.build(arguments, known: Set(index.keys))
-    let outside = Dictionary(grouping: tree.skipped.filter(isFollowedOutsideNodes), by: \.node)
+    let outside = Dictionary(
+      grouping: tree.skipped.filter { isFollowedOutsideNodes($0) }, by: \.node)
     for (node, skipped) in outside.sorted(by: { $0.key < $1.key }) {
       let groups = Dictionary(grouping: skipped.map(\.file), by: \.groupKey).sorted {
         $0.key < $1.key
