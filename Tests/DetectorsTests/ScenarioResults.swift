@@ -35,7 +35,13 @@ extension Scenario {
   func judged(to end: Double? = nil) -> ScenarioResults {
     var detectors = Detectors(nodeCount: nodeCount)
     let clusterState = play(
-      to: end, second: { detectors.advance(to: $0, $1) }, observe: { detectors.observe($0, $1) })
+      to: end, second: { detectors.advance(to: $0, $1) },
+      observe: { event, state in
+        switch state.role(of: event.node) {
+        case .server: detectors.observe(event, state)
+        case .application: detectors.observeApplication(event, state)
+        }
+      })
     detectors.finish(clusterState)
     let verdicts = ScenarioResults(
       clusterState: clusterState, operationResults: detectors.operations.results,

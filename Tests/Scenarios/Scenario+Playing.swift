@@ -36,7 +36,10 @@ extension Scenario {
     }
     for var event in all {
       while now <= event.at { step() }
-      clusterState.observe(&event)
+      switch clusterState.role(of: event.node) {
+      case .server: clusterState.observe(&event)
+      case .application: clusterState.observeApplication(&event)
+      }
       observe(event, clusterState)
     }
     while now <= last { step() }
@@ -46,6 +49,7 @@ extension Scenario {
   /// The cluster state before the first event.
   package func begin() -> ClusterState {
     let clusterState = ClusterState(nodeCount: nodeCount, nodeNames: nodeNames(), names: names)
+    for _ in 0..<applicationCount { _ = clusterState.addApplication() }
     for node in clusterState.servers {
       clusterState.setClock(node, clocks[Int(node.rawValue)])
       clusterState.routines.append(HeartbeatTable(source: SourceID(node.rawValue), node: node))

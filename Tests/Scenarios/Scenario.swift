@@ -29,6 +29,7 @@ package struct Scenario {
   /// The periods in which a node writes no periodic lines.
   package var pauses: [(node: Int, from: Double, to: Double)] = []
   private var line: UInt32 = 0
+  private(set) var applicationCount = 0
 
   /// Creates a cluster whose clocks agree within 5 ms.
   package init(nodes: Int = 3) {
@@ -37,6 +38,12 @@ package struct Scenario {
     clocks = Array(
       repeating: ClockOffsetBounds(low: -5, high: 5, applied: 0, pairs: 50), count: nodes + 1)
     members = (1...nodes).map { "10.77.0.\($0):8848" }
+  }
+
+  /// Adds an application and returns its number, which follows those of the nodes.
+  package mutating func addApplication() -> Int {
+    applicationCount += 1
+    return nodeCount + applicationCount
   }
 
   // MARK: times and names

@@ -84,6 +84,7 @@ extension DispositionRule {
       Self("below-threshold", .harmless, omits: true) { $0.error.severity == .info },
     ],
     .coverage: [
+      Self("failed-calls", .explained, omits: true) { $0.isCoveredByFailedCalls },
       Self("node-problem", .explained, omits: true) { $0.isCausedByNodeProblem },
       Self("other-finding", .explained, omits: true) { $0.isCoveredByOtherFinding },
       Self("transient-warning", .harmless, omits: true) { $0.error.isTransientWarning },

@@ -8,6 +8,7 @@ struct ErrorContext {
   let starts: StartStopErrorClassifier
   /// The instances that stay listed without heartbeats.
   let ghosts: Set<InstanceID>
+  let failedCalls: [NodeID: [FailedCalls]]
   /// Time of the last record with a known date among the servers, and among the applications.
   private(set) var lastDated: [WriterRole: Instant] = [:]
   let hasSeveralApplications: Bool
@@ -21,6 +22,7 @@ struct ErrorContext {
       by: nodeProblems, standing + judged, clusterState.names)
     others = OtherFindingsIndex(standing + judged)
     starts = StartStopErrorClassifier(errors, clusterState)
+    failedCalls = Dictionary(grouping: standing.compactMap(\.calls), by: \.consumer)
     ghosts = Set(standing.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
     hasSeveralApplications = clusterState.applications.count > 1
     lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
@@ -94,6 +96,21 @@ struct ErrorFacts {
   }
 
   // MARK: other findings
+
+  /// True if every line is about a call, and `failed-calls` reports their targets from the first line to the last.
+  var isCoveredByFailedCalls: Bool {
+    guard !logged.callTargets.isEmpty, let all = context.failedCalls[state.node] else {
+      return false
+    }
+    let margin = LoggedErrorRules.moment
+    let own = all.filter {
+      $0.first - margin <= error.ended && error.began <= $0.last + margin
+        && !$0.loggedTargets.isDisjoint(with: logged.callTargets)
+    }
+    return logged.callTargets.isSubset(of: own.flatMap(\.loggedTargets))
+      && own.contains { $0.first - margin <= error.began }
+      && own.contains { error.ended <= $0.last + margin }
+  }
 
   /// True if the error recurs with each node problem and at shutdown, but does not last from a start to the next stop.
   var isCausedByNodeProblem: Bool {

@@ -33,6 +33,8 @@ package struct LoggedError: Sendable {
   ///
   /// Its non-critical errors during shutdown are harmless.
   var isFromApplication = false
+  /// The `Event.callTarget` of each line; includes `.none` if a line is not about a failed call.
+  var callTargets: Set<NameID> = []
   /// True if the input shows more than this application failure: a successful start, minutes of activity, or other
   /// applications.
   var hasHistory = false

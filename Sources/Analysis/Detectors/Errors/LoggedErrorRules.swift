@@ -39,6 +39,7 @@ package struct LoggedErrorRules: Detector {
     var isUnwitnessed = false
     /// Whether the line rejects the server identity of a sender that is not a member.
     var isFromOutsider = false
+    var callTargets: Set<NameID> = []
   }
   /// The versions that each node ran, with the first line that names each.
   private var versions: [NodeID: [(since: Instant, text: String)]] = [:]
@@ -185,6 +186,9 @@ package struct LoggedErrorRules: Detector {
         return
       }
       last = (key, event.at, event.evidence.source)
+    }
+    defer {
+      if event.log == .client { episodes.open[key]?.note.callTargets.insert(event.callTarget) }
     }
     let pause = episodes.open[key].map { event.at - $0.episode.last } ?? 0
     if episodes.append(Citation(event), to: key, maxGapMs: maxGapMs) {
@@ -359,6 +363,7 @@ package struct LoggedErrorRules: Detector {
     }
     finding.logged?.rank = details.reason ?? (definition?.isReason == true ? key.pattern : .max)
     if details.event.log.isServerLog { finding.logged?.version = ServerVersion(version) }
+    finding.logged?.callTargets = details.callTargets
     finding.logged?.isBrief = isBrief
     finding.logged?.isProved = !isUnsettled
     finding.logged?.isRepeated = episode.count > 1
