@@ -122,7 +122,7 @@ let package = Package(
     tests("InputTests", ["Analysis"]),
     tests("RecordsTests", ["Analysis"]),
     tests("PatternsTests", ["Analysis", "EmbeddedPatterns"]),
-    tests("EventsTests", ["Analysis", "EmbeddedPatterns", "generate-patterns"]),
+    tests("EventsTests", ["Scenarios", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
     tests("TimelinesTests", ["Analysis"]),
     tests("ClusterTests", ["Scenarios", "Analysis"]),
     tests(

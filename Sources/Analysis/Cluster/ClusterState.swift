@@ -70,9 +70,7 @@ package final class ClusterState {
   var hasZone: Set<NodeID> = []
   /// The Nacos version of each node, if logged.
   private var versions: [ServerVersion?]
-  /// The instances that applications registered, according to their own logs.
-  package private(set) var registering: Set<InstanceID> = []
-  private static let maxRegistering = 100_000
+  package private(set) var ports = InstancePorts()
   /// The time of the next attempt to identify write requests whose body was not logged.
   var nextResolve = Instant.distantPast
 
@@ -247,9 +245,9 @@ package final class ClusterState {
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: false)
     if NodeState.mayBegin(event) { _ = nodes[node].begins(event) }
-    if event.kind == .registering, registering.count < ClusterState.maxRegistering {
-      registering.insert(event.instance)
-    }
+    guard nodeCount > 0, !event.instance.isNone else { return }
+    if event.kind == .registering || event.kind.isOfConsumerList { ports.record(event, names) }
+    if event.kind.isOfConsumerList { name(event.instance) }
   }
 
   /// Prefetches the client data that `observe` will read into the CPU cache.

@@ -130,7 +130,7 @@ package struct ReportBuilder {
         clusterState.state(of: node).hasLastStartWorked
     }
     report.findings = reportFindings
-    if clusterState.nodeCount > 0 { report.fillPorts(from: clusterState) }
+    report.fillPorts(from: clusterState.ports)
     report.setFindings(report.findings)
     return report
   }

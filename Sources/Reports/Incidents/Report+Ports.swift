@@ -8,21 +8,16 @@ extension Report {
     incidents = IncidentGrouping.incidents(of: findings)
   }
 
-  /// Fills in ports that server logs omit, as for gRPC clients, if the application registered exactly one.
-  mutating func fillPorts(from clusterState: ClusterState) {
-    guard !clusterState.registering.isEmpty else { return }
-    let names = clusterState.names
-    // Service and address alone: the client does not write the group of a service that it registers over gRPC.
-    var ports: [Subject: Set<Int>] = [:]
-    for instance in clusterState.registering {
-      let address = names.address(instance)
-      let key = Subject(
-        service: names.serviceName(names.service(instance)), ip: names.text(names.ip(address)))
-      ports[key, default: []].insert(names.port(address))
-    }
+  /// Fills in the ports that server logs omit for gRPC clients.
+  ///
+  /// This runs after ids are derived from subjects, so that an id does not change when a port becomes known.
+  mutating func fillPorts(from ports: InstancePorts) {
+    guard !ports.isEmpty else { return }
     func complete(_ subject: inout Subject) {
-      let known = ports[Subject(service: subject.service, ip: subject.ip)]
-      if subject.port == nil, let known, known.count == 1 { subject.port = known.first }
+      guard subject.port == nil, let namespace = subject.namespace, let group = subject.group,
+        let service = subject.service, let ip = subject.ip
+      else { return }
+      subject.port = ports.port(namespace: namespace, group: group, service: service, ip: ip)
     }
     for i in operations.indices { complete(&operations[i].subject) }
     for i in findings.indices { complete(&findings[i].subject) }

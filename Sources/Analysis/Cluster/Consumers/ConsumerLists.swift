@@ -13,18 +13,17 @@ package final class ConsumerLists {
   private static let endedPerList = 256
 
   private let names: SymbolTable
-  /// The limit on lists and periods together. From half of it on, lists keep a shorter history.
-  private let capacity: Int
+  /// The limit on lists and periods together.
+  ///
+  /// From half of it on, lists keep a shorter history. At the limit they stop growing and are marked as incomplete.
+  private let capacity = 500_000
   private var count = 0
   private var byNode: [NodeID: Consumer] = [:]
   private var byService: [ServiceID: [NodeID]] = [:]
   var now = Instant.distantPast
-  /// The first record that was ignored because the capacity was reached.
-  package private(set) var overflow: Citation?
 
-  init(names: SymbolTable, capacity: Int = 500_000) {
+  init(names: SymbolTable) {
     self.names = names
-    self.capacity = capacity
   }
 
   // MARK: lists
@@ -136,7 +135,6 @@ package final class ConsumerLists {
 
   private func apply(_ event: Event, to consumer: Consumer) {
     let canGrow = count < capacity
-    if !canGrow, overflow == nil { overflow = Citation(event) }
     if consumer.lists[event.service] == nil, canGrow {
       add(HeldList(first: Citation(event)), of: event.service, to: consumer)
       count += 1

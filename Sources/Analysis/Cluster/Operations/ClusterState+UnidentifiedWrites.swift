@@ -107,6 +107,7 @@ extension ClusterState {
     } else {
       found = changeByLists(operation, span, known.of(operation.service, self))
     }
+    if !hasRivals, identifyByConsumers(operation, span, pushed: found) { return }
     guard var found else {
       let candidates = pageCandidates(operation, pageBefore(operation, span), span)
       if !candidates.isEmpty { operations[operation.id].candidates = candidates }

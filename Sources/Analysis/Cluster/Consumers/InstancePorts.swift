@@ -1,0 +1,36 @@
+/// The ports that applications logged for instances; servers know a gRPC instance only by its IP address.
+package struct InstancePorts: Sendable {
+  private struct Key: Hashable {
+    var namespace: String
+    /// Nil for a registration, because a gRPC client does not log its group.
+    var group: String?
+    var service: String
+    var ip: String
+  }
+
+  private static let maxCount = 100_000
+
+  private var ports: [Key: Set<Int>] = [:]
+
+  package var isEmpty: Bool { ports.isEmpty }
+
+  /// Records the instance of a registration or of a change in a consumer's list.
+  mutating func record(_ event: Event, _ names: SymbolTable) {
+    let key = Key(
+      namespace: names.namespace(event.service),
+      group: event.kind == .registering ? nil : names.group(event.service),
+      service: names.serviceName(event.service), ip: names.text(names.ip(event.instance)))
+    // Two ports are enough to know that the address is ambiguous.
+    guard ports[key].map({ $0.count < 2 }) ?? (ports.count < Self.maxCount) else { return }
+    ports[key, default: []].insert(names.port(names.address(event.instance)))
+  }
+
+  /// The port of a service at an IP address, if applications logged exactly one.
+  package func port(namespace: String, group: String, service: String, ip: String) -> Int? {
+    let known = Set(
+      [group, nil].flatMap {
+        ports[Key(namespace: namespace, group: $0, service: service, ip: ip)] ?? []
+      })
+    return known.count == 1 ? known.first : nil
+  }
+}
