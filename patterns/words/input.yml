@@ -345,6 +345,13 @@ ErrorWords:
     en: 'The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:'
     zh: '未读到最后一次启动后的 raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
   itself: {en: '{says.en}, which is this standalone server itself', zh: '{says.zh}（即这台单机服务端自己）'}
+  flappingTitle: {en: 'the application''s list of {name} keeps becoming empty', zh: '应用中 {name} 的实例列表反复变空'}
+  flappingCause:
+    en: 'Nacos removes the last instance, which then registers again: the provider restarts, or is too busy to keep its heartbeats or connection. Calls fail while the list is empty.'
+    zh: 'Nacos 移除了最后一个实例，随后它又重新注册：提供者在反复重启，或因过载而无法维持心跳或连接。列表为空期间调用会失败。'
+  flappingRemedy:
+    en: 'Check the provider for restarts, CPU load and GC pauses at these times, and run a second instance. The logs of the Nacos servers show why it was removed.'
+    zh: '检查提供者在这些时刻是否重启、CPU 过载或 GC 停顿，并再部署一个实例。Nacos 服务端日志可说明它被移除的原因。'
   outsiderTitle: {en: '{node} got requests from {peer}, which is not a member of its cluster', zh: '{node} 收到 {peer} 的请求，该地址不是其集群成员'}
   outsiderCause: {en: 'A client has no server identity. The node logs that, and then checks the login as usual.', zh: '客户端没有服务端身份。节点记录这一点后，照常校验其登录信息。'}
   outsiderRemedy:

@@ -66,7 +66,7 @@ patterns:
       - line: 'Subscribe from Server failed, will use local cache. fail message: '
   - id: client-naming.registers
     says: {en: 'this application registers an instance', zh: '本应用注册一个实例'}
-    match: '^\[REGISTER-SERVICE\] (?<namespace>\S*+) registering service (?<service>\S++) with instance:? Instance\{instanceId=[^,]*+, ip=''(?<ip>[^'']*+)'', port=(?<port>\d++).*$'
+    match: '^\[REGISTER-SERVICE\] (?<namespace>\S*+) registering service (?<service>\S++) with instance(?!: Instance\{instanceId=''null'', [^{]*serviceName=''[^''@]*+@@):? Instance\{instanceId=[^,]*+, ip=''(?<ip>[^'']*+)'', port=(?<port>\d++).*$'
     event: registering
     source: {class: 'NamingGrpcClientProxy, NamingHttpClientProxy, NamingProxy', versions: 'all'}
     samples:
@@ -74,6 +74,25 @@ patterns:
         fields: {namespace: 'public', service: 'payments', ip: '10.77.0.102', port: '8081'}
       - line: '[REGISTER-SERVICE] public registering service DEFAULT_GROUP@@bg-grpc with instance: Instance{instanceId=''null'', ip=''10.77.0.104'', port=9090, weight=1.0, healthy=true, enabled=true, ephemeral=true, clusterName=''DEFAULT'', serviceName=''null'', metadata={}}'
         fields: {namespace: 'public', service: 'DEFAULT_GROUP@@bg-grpc', ip: '10.77.0.104', port: '9090'}
+    refuses:
+      - '[REGISTER-SERVICE] public registering service DEFAULT_GROUP@@orders with instance: Instance{instanceId=''null'', ip=''10.0.1.21'', port=8080, weight=1.0, healthy=true, enabled=true, ephemeral=true, clusterName=''DEFAULT'', serviceName=''DEFAULT_GROUP@@orders'', metadata={}}'
+  # `BeatReactor` builds the instance from its heartbeat, so it has a service name with a group, but no id.
+  - id: client-naming.registers-again
+    says: {en: 'a heartbeat registers an instance again that the node did not know (1.x)', zh: '节点不认识该实例，心跳线程将其重新注册（1.x）'}
+    match: '^\[REGISTER-SERVICE\] (?<namespace>\S*+) registering service (?<service>\S++) with instance: Instance\{instanceId=''null'', ip=''(?<ip>[^'']*+)'', port=(?<port>\d++)[^{]*serviceName=''[^''@]*+@@.*$'
+    event: registering
+    trouble:
+      severity: notice
+      about: service
+      unless: [disturbed]
+      topics: [nacos]
+      title: {en: 'a heartbeat registered {ip}:{port} again', zh: '心跳重新注册了 {ip}:{port}'}
+      cause: {en: 'A node answered that it did not know the instance: somebody had deleted it, it had expired after 30 s without heartbeats, or the node had restarted.', zh: '节点答复不认识该实例：它曾被删除、因 30 秒没有心跳而过期，或节点重启过。'}
+      remedy: {en: 'To keep calls away from a running instance, take it offline instead of deleting it. If nobody deleted it, the logs of the Nacos servers show why it was lost.', zh: '若要让运行中的实例不再被调用，请将其下线而不是删除。若无人删除，Nacos 服务端日志可说明它丢失的原因。'}
+    source: {class: 'BeatReactor, NamingProxy', versions: '<=2.1.2'}
+    samples:
+      - line: '[REGISTER-SERVICE] public registering service DEFAULT_GROUP@@orders with instance: Instance{instanceId=''null'', ip=''10.0.1.21'', port=8080, weight=1.0, healthy=true, enabled=true, ephemeral=true, clusterName=''DEFAULT'', serviceName=''DEFAULT_GROUP@@orders'', metadata={}}'
+        fields: {namespace: 'public', service: 'DEFAULT_GROUP@@orders', ip: '10.0.1.21', port: '8080'}
   - id: client-naming.http
     says: {en: 'a naming request over HTTP was sent or failed', zh: '命名 HTTP 请求的发送或失败'}
     match: '^(?:Request from server: .*|server list provided by user: .*|\[SERVER-LIST\] server list is updated: .*|\[BEAT\] .* sending beat to server: .*|\[getSTSCredential\] code:[^,]*+, accessKeyId:[^,]*+, lastUpdated:[^,]*+, expiration:.*|\[REGISTER-SERVICE\] .* registering service [^\s]*+ with instance: (?!Instance\{instanceId=[^,]*+, ip=).*|\[UPDATE-SERVICE\] .*|\[QUERY-SERVICE\] .*|\[CREATE-SERVICE\] .*|\[DELETE-SERVICE\] .*|\[NamingHttpClientManager\] Completed destruction of NacosRestTemplate)$'

@@ -272,6 +272,19 @@ patterns:
     samples:
       - line: 'org.apache.http.conn.ConnectionPoolTimeoutException: null'
       - line: 'Timeout waiting for connection from pool'
+  - id: reasons-usual-wire.closed-before-deregistration
+    before: [reasons-usual-wire.pool-closed]
+    says: {en: 'the application closed its HTTP client before it could deregister', zh: '应用在注销实例之前已关闭 HTTP 客户端'}
+    reason: '^.*/ns/instance after all servers\([^)]{0,2000}+\) tried: java\.lang\.IllegalStateException: Connection pool shut down'
+    trouble:
+      severity: notice
+      topics: [nacos]
+      title: {en: 'the application closed its HTTP client before it could deregister', zh: '应用在注销实例之前已关闭 HTTP 客户端'}
+      cause: {en: 'The shutdown hook of the Nacos client ran first. The instance stays listed and gets calls until its heartbeats time out: it is unhealthy after 15 s and removed after 30 s.', zh: 'Nacos 客户端的关闭钩子先执行了。实例会留在列表中并继续被调用，直到心跳超时：15 秒后不健康，30 秒后被移除。'}
+      remedy: {en: 'Take the instance offline before you stop the application, for example in a preStop hook. If the application was not stopping, restart it: it cannot register either.', zh: '停止应用之前先将实例下线，例如在 preStop 钩子中。若应用当时并未停止，请重启它：它同样无法注册。'}
+    source: {class: 'NamingProxy', versions: 'all', basis: log}
+    samples:
+      - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance after all servers([10.0.0.2:8848]) tried: java.lang.IllegalStateException: Connection pool shut down'
   - id: reasons-usual-wire.pool-closed
     says: {en: 'a program uses an HTTP client that was closed already', zh: '程序使用了已关闭的 HTTP 客户端'}
     reason: '^.*IllegalStateException: Connection pool shut down'

@@ -308,6 +308,23 @@ patterns:
     samples:
       - line: 'java.lang.IllegalStateException: No such any registry to reference com.shop.OrderApi on the consumer 10.0.0.8 use dubbo version 2.7.8, please config <dubbo:registry address="..." /> to your spring config.'
       - line: 'please config <dubbo:registry address="..." /> to your spring config.'
+  # The local port is 0 if the client never had a connection (`AbstractClient.getLocalAddress`).
+  - id: reasons-java-rpc.dubbo-reconnect
+    before: [reasons-java-rpc.dubbo-connect]
+    says: {en: 'the Dubbo consumer cannot reconnect to a provider that it had reached', zh: 'Dubbo 消费者无法重连此前连通过的提供者'}
+    reason: '^.*Fail to connect to HeaderExchangeClient \[channel=[\w.]{1,128}+ \[[\w./-]{1,128}+:[1-9]\d{0,4}+ -> [\w.-]{0,128}+/(?<peer>[\w.-]{1,128}+:\d{1,5})\]'
+    trouble:
+      severity: warning
+      about: peer
+      title: {en: 'the Dubbo consumer keeps trying to reconnect to {peer}', zh: 'Dubbo 消费者反复尝试重连 {peer}'}
+      cause: {en: 'The address worked before. The provider has stopped or can no longer be reached, and the consumer still holds its address.', zh: '该地址此前可用。提供者已停止或不再可达，而消费者仍持有其地址。'}
+      remedy: {en: 'If {peer} should run, check that provider. Otherwise see whether Nacos still lists it: if so, remove it there; if not, restart the consumer.', zh: '若 {peer} 应在运行，请检查该提供者。否则查看 Nacos 是否仍列出它：若是，请在 Nacos 中移除；若否，请重启消费者。'}
+    source: {class: 'ReconnectTimerTask', versions: 'all', basis: log}
+    samples:
+      - line: '[DUBBO] Fail to connect to HeaderExchangeClient [channel=org.apache.dubbo.remoting.transport.netty4.NettyClient [/10.0.0.5:40112 -> /10.0.0.8:20880]], dubbo version: 2.7.15, current host: 10.0.0.5'
+        fields: {peer: '10.0.0.8:20880'}
+    refuses:
+      - '[DUBBO] Fail to connect to HeaderExchangeClient [channel=org.apache.dubbo.remoting.transport.netty4.NettyClient [10.0.0.5:0 -> /172.17.0.3:20880]]'
   - id: reasons-java-rpc.dubbo-connect
     before: [reasons-java-rpc.dubbo-channel-closed]
     says: {en: 'the Dubbo consumer does not reach a provider', zh: 'Dubbo 消费者无法连接提供者'}

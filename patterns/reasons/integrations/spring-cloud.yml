@@ -1147,7 +1147,7 @@ patterns:
       wraps: true
       unless: [starting, disturbed]
       title: {en: 'the application could not take its instance out of Nacos when it stopped', zh: '应用停止时未能从 Nacos 注销实例'}
-      cause: {en: 'The client was already closed or had never connected. Nacos removes an ephemeral instance by itself.', zh: '客户端已关闭，或从未连上。临时实例会由 Nacos 自动摘除。'}
+      cause: {en: 'The client was already closed or had never connected. An ephemeral instance stays listed until its connection closes or, with a 1.x client, for 30 s after its last heartbeat.', zh: '客户端已关闭，或从未连上。临时实例会保留到连接关闭；1.x 客户端则保留到最后一次心跳后 30 秒。'}
       remedy: {en: 'If you stopped the application, ignore the line. If it stopped by itself, look for the first error above: this one only follows from it.', zh: '若是你主动停止的应用，可忽略该行。若是自行退出，请查找前面的第一条错误，这一条只是其后果。'}
     source: {class: 'NacosServiceRegistry', versions: 'all'}
     samples:

@@ -39,11 +39,17 @@ package struct LoggedErrorRules: Detector {
     var isUnwitnessed = false
     /// Whether the line rejects the server identity of a sender that is not a member.
     var isFromOutsider = false
+    /// Whether the episode is a series of short periods with an empty list.
+    var isFlapping = false
     var callTargets: Set<NameID> = []
   }
   /// The versions that each node ran, with the first line that names each.
   private var versions: [NodeID: [(since: Instant, text: String)]] = [:]
   private var episodes = EpisodeTracker<EpisodeKey, ErrorEpisode>()
+  /// Series of empty lists that were each too short to report.
+  private var flaps = EpisodeTracker<EpisodeKey, ErrorEpisode>()
+  /// The length of a reported series and its longest gap, which a few restarts of the only provider do not reach.
+  private static let flapping: (minCount: Int64, maxGapMs: Int64) = (5, 180_000)
   /// The last pause between two episodes, in ms.
   private var pauses: [EpisodeKey: Int64] = [:]
   /// The time at which each node last logged a leader for each raft group.
@@ -68,6 +74,10 @@ package struct LoggedErrorRules: Detector {
   ///
   /// Further errors share one episode per pattern and node.
   private static let maxCount = 10_000
+  private static let flappingWords = ErrorDefinition.ErrorTexts(
+    title: ErrorDefinition.BilingualText(ErrorWords.flappingTitle(name: "{name}")),
+    cause: ErrorDefinition.BilingualText(ErrorWords.flappingCause),
+    remedy: ErrorDefinition.BilingualText(ErrorWords.flappingRemedy))
   private static let outsiderWords = ErrorDefinition.ErrorTexts(
     title: ErrorDefinition.BilingualText(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
     cause: ErrorDefinition.BilingualText(ErrorWords.outsiderCause),
@@ -99,7 +109,7 @@ package struct LoggedErrorRules: Detector {
       // A list is often empty for a moment, until the first instance registers.
       for key in open(on: event.node, unless: .filled) where key.name == event.name {
         let isShort = episodes.open[key].map { event.at - $0.episode.began <= maxGapMs } == true
-        if isShort { episodes.open[key] = nil } else { episodes.heal(key, by: Citation(event)) }
+        if isShort { recordFlap(key) } else { episodes.heal(key, by: Citation(event)) }
       }
     case .registered, .consumerAdded:
       guard event.kind == .registered || event.listEntryOrigin == .change else { return }
@@ -149,7 +159,26 @@ package struct LoggedErrorRules: Detector {
         }
       }
     // A start or a stop closes all episodes of the node.
-    default: for key in open(on: event.node) { episodes.close(key) }
+    default:
+      for key in open(on: event.node) { episodes.close(key) }
+      for key in flaps.open.keys where key.node == event.node {
+        flaps.close(key, minCount: Self.flapping.minCount)
+      }
+    }
+  }
+
+  /// Moves the episode of a list that was empty only briefly into its series.
+  private mutating func recordFlap(_ key: EpisodeKey) {
+    guard case (_, let episode, var details)? = episodes.open.removeValue(forKey: key) else {
+      return
+    }
+    let (minCount, maxGapMs) = Self.flapping
+    let pause = flaps.open[key].map { max(episode.began - $0.episode.last, $0.note.longestPause) }
+    if flaps.append(episode.opener, to: key, maxGapMs: maxGapMs, minCount: minCount) {
+      flaps.open[key]?.note.longestPause = pause ?? 0
+    } else if flaps.open.count < Self.maxCount {
+      details.isFlapping = true
+      flaps.begin(key, episode.opener, details)
     }
   }
 
@@ -264,7 +293,7 @@ package struct LoggedErrorRules: Detector {
   }
 
   package func findings(at now: Instant) -> [Finding] {
-    let all = episodes.all()
+    let all = episodes.all() + flaps.all(minCount: Self.flapping.minCount)
     // The same line on several nodes at once counts as several.
     var moments: [[Int64]: [NodeID]] = [:]
     func moment(_ key: EpisodeKey, _ episode: LogEpisode, _ shift: Int64 = 0) -> [Int64] {
@@ -296,6 +325,10 @@ package struct LoggedErrorRules: Detector {
       var errorDefinition = key.pattern < 0
         ? .unknown : definition?.effectiveError?.adjusted(forVersion: version)
     else { return nil }
+    if details.isFlapping {
+      errorDefinition.severity = .warning
+      errorDefinition.words = Self.flappingWords
+    }
     if details.isFromOutsider {
       errorDefinition = errorDefinition.downgraded(to: Self.outsiderWords)
     }
