@@ -255,13 +255,39 @@ patterns:
       - line: '[DUBBO] Failed to connect to nacos naming server. Server status: DOWN. Dubbo will try to retry in 10. Try times: 2'
   - id: client-spring.dubbo
     says: {en: 'Dubbo about its registry', zh: 'Dubbo 关于注册中心的信息'}
-    match: '^(?!\s*\[DUBBO\] No interface-apps mapping found in local) ?\[DUBBO\] (?!Failed to connect to nacos ).*$'
+    match: '^(?!\s*\[DUBBO\] No interface-apps mapping found in local) ?\[DUBBO\] (?!Notify urls for subscribe url provider://|Failed to connect to nacos ).*$'
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: '[DUBBO] Load registry cache file'
       - line: ' [DUBBO] Register: dubbo://10.0.1.21:20880/com.example.Orders, dubbo version: 2.7.8, current host: 10.0.1.21'
     refuses:
       - '[DUBBO] Failed to connect to nacos config server. Server status: DOWN.'
+  - id: client-spring.dubbo-overrides
+    says: {en: 'a Dubbo provider got its override rules from the registry; usually there are none', zh: 'Dubbo 提供者从注册中心收到了自己的覆盖规则，通常为空'}
+    level: INFO
+    match: '^ ?\[DUBBO\] Notify urls for subscribe url provider://.*$'
+    event: reached
+    source: {class: 'AbstractRegistry', versions: 'all'}
+    samples:
+      - line: ' [DUBBO] Notify urls for subscribe url provider://10.0.1.21:20880/com.example.Orders?category=configurators, url size: 1'
+    refuses:
+      - ' [DUBBO] Notify urls for subscribe url consumer://10.0.1.22/com.example.Orders?category=providers, url size: 1'
+  - id: client-spring.destroy-failed
+    says: {en: 'Spring could not close a bean', zh: 'Spring 未能关闭某个 Bean'}
+    level: WARN
+    match: '^(?:(?:Custom d|D)estroy method ''\w+''|Invocation of (?:destroy|close) method failed) on bean with name ''(?<name>[^'']+)''.*$'
+    trouble:
+      severity: notice
+      unless: [starting]
+      title: {en: 'Spring could not close the bean {name}', zh: 'Spring 未能关闭 Bean {name}'}
+      cause: {en: 'The application was shutting down, and something that the bean uses was closed already.', zh: '应用正在停止，而该 Bean 用到的资源已先行关闭。'}
+      remedy: {en: 'Nothing to do if the application was meant to stop. Otherwise look for the first error before this line.', zh: '若本来就要停止应用，则无需处理；否则请查找此行之前的第一个错误。'}
+    source: {class: 'DisposableBeanAdapter', versions: 'all'}
+    samples:
+      - line: 'Destroy method ''close'' on bean with name ''nacosServiceRegistry'' threw an exception: java.lang.NullPointerException'
+        fields: {name: 'nacosServiceRegistry'}
+      - line: 'Invocation of destroy method failed on bean with name ''nacosWatch'': java.lang.IllegalStateException'
+        fields: {name: 'nacosWatch'}
   - id: client-spring.refresh-other
     says: {en: 'Spring Cloud Alibaba could not remove a snapshot, or not read an address', zh: 'Spring Cloud Alibaba 删除快照失败或地址无法解析'}
     match: '^(?:remove nacos config snapshot error|failed to parse ip .* to binary string)$'

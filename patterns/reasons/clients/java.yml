@@ -321,7 +321,7 @@ patterns:
   - id: reasons-java.client-not-created
     before: [reasons-java.api-status-400]
     says: {en: 'the code uses configService or namingService, which is null; usually the Nacos client was not created', zh: '代码使用的 configService 或 namingService 为 null，通常是 Nacos 客户端没有创建成功'}
-    reason: '^.*because "(?:this\.)?(?:configService|namingService)" is null'
+    reason: '^.*(?<!\.shutDown\(\)" )because "(?:this\.)?(?:configService|namingService)" is null'
     trouble:
       severity: critical
       topics: [nacos]

@@ -354,6 +354,21 @@ patterns:
       - line: '[DUBBO] Received empty url address list and empty protection is disabled, will clear current available addresses, dubbo version: 3.1.0'
       - line: 'Received url with EMPTY protocol from registry orders, will clear all available addresses.'
       - line: 'Service com.shop.OrderApi received empty address list and empty protection is disabled, will clear current available addresses'
+  - id: reasons-java-rpc.dubbo-mapping-race
+    before: [reasons-server.database-duplicate, reasons-server.changed-meanwhile]
+    says: {en: 'several Dubbo providers published the same interface mapping at once', zh: '多个 Dubbo 提供者同时发布了同一条接口映射'}
+    reason: '^.*(?:Duplicate entry ''[\w.$]{1,250}-mapping-[^'']{0,128}'' for key ''(?:config_info\.)?uk_config_?info|, group=mapping, .{0,200}Cas publish fail)'
+    harmless: true
+    trouble:
+      severity: notice
+      unless: [starting]
+      title: {en: 'several Dubbo providers published the same interface mapping at once', zh: '多个 Dubbo 提供者同时发布了同一条接口映射'}
+      cause: {en: 'Providers that start together all write this configuration. One succeeds, and the others read it and try again.', zh: '同时启动的提供者都会写入该配置。其中一个成功，其余的读取后重试。'}
+      remedy: {en: 'Nothing to do, unless consumers find no provider: then check that the configuration named after the interface, in the group mapping, lists the application.', zh: '无需处理。若消费者找不到提供者，请确认 mapping 分组中以接口命名的配置包含该应用。'}
+    source: {class: 'MetadataServiceNameMapping', versions: '>=3', basis: log}
+    samples:
+      - line: 'Duplicate entry ''com.shop.OrderApi-mapping-'' for key ''uk_configinfo_datagrouptenant'''
+      - line: 'fail, dataId=com.shop.OrderApi, group=mapping, tenant=, code=500, msg=Cas publish fail, server md5 may have changed.'
   - id: reasons-java-rpc.dubbo-mapping
     before: [reasons-java-rpc.dubbo-invoke-failed]
     says: {en: 'Dubbo could not write into Nacos which application offers a service', zh: 'Dubbo 未能在 Nacos 中写入服务与应用的对应关系'}

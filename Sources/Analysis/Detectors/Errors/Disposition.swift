@@ -81,6 +81,8 @@ extension DispositionRule {
       Self("may-block-start", .toCheck, severity: .notice, certainty: .likely) { $0.mayBlockStart },
       Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop },
       Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
+      Self("ordinary-start", .harmless, omits: true) { $0.isPartOfOrdinaryStart },
+      Self("no-override-rules", .harmless, omits: true) { $0.logged.isAboutOverrides },
       Self("below-threshold", .harmless, omits: true) { $0.error.severity == .info },
     ],
     .coverage: [

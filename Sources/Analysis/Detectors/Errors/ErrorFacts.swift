@@ -90,6 +90,25 @@ struct ErrorFacts {
       || context.starts.isCausedByShutdown(error, logged)
   }
 
+  /// True for a message that a working application causes when it starts, unless the input shows nothing else.
+  var isPartOfOrdinaryStart: Bool {
+    guard !logged.isPasted, error.ended - error.began <= NodeState.longestStart else {
+      return false
+    }
+    if logged.isStartNotice { return logged.hasHistory || isMinorInLongLog }
+    // Without the servers' logs, the start itself may be what the user asks about.
+    return logged.isFromApplication && !logged.isError && !logged.isSevere
+      && !logged.suppressionConditions.contains(.filled)
+      && !context.clusterState.servers.isEmpty && isWithinSuccessfulStart
+  }
+
+  private var isWithinSuccessfulStart: Bool {
+    guard state.launches.isUnderWay(at: error.began),
+      let up = state.launches.succeeded.first(where: { $0 >= error.began })
+    else { return false }
+    return error.ended <= up && !state.launches.began.contains { error.began < $0 && $0 <= up }
+  }
+
   var mayBlockStart: Bool {
     logged.isError && error.severity > .info && !error.isRemark && isPartOfStartOrStop
       && context.starts.stops(at: error)

@@ -21,6 +21,10 @@ package struct LoggedError: Sendable {
   let hasReason: Bool
   /// True if only a restart resolves the error.
   let isLasting: Bool
+  /// True if the error's reason is a notice that applications cause when they start.
+  let isStartNotice: Bool
+  /// True if all lines only say that a Dubbo provider has no override rules.
+  var isAboutOverrides = false
   /// True if there were too few lines to count as a fault.
   ///
   /// The error is explained, and the user should check whether it persists.
@@ -94,6 +98,10 @@ package struct LoggedError: Sendable {
     placeholders = fields
     hasReason = (reason?.severity ?? .info) > .info
     cause = isReason ? self.pattern : hasReason ? why?.id ?? "" : ""
+    isStartNotice =
+      (isReason ? pattern : why).map {
+        $0.isHarmless && $0.declaredError?.suppressionConditions.contains(.starting) == true
+      } ?? false
     isLasting = trouble.needsRestart || reason?.needsRestart == true
     self.definition = trouble.inGroup(orElse: self.pattern)
     self.reason = why.flatMap { $0.declaredError?.inGroup(orElse: $0.id) }

@@ -41,6 +41,8 @@ package struct LoggedErrorRules: Detector {
     var isFromOutsider = false
     /// Whether the episode is a series of short periods with an empty list.
     var isFlapping = false
+    /// The number of lines that were about a Dubbo provider's override rules.
+    var overrideLines: Int64 = 0
     var callTargets: Set<NameID> = []
   }
   /// The versions that each node ran, with the first line that names each.
@@ -78,6 +80,8 @@ package struct LoggedErrorRules: Detector {
     title: ErrorDefinition.BilingualText(ErrorWords.flappingTitle(name: "{name}")),
     cause: ErrorDefinition.BilingualText(ErrorWords.flappingCause),
     remedy: ErrorDefinition.BilingualText(ErrorWords.flappingRemedy))
+  private static let dubboOverrides = "client-spring.dubbo-overrides"
+  private static let dubboEmptyList = "reasons-java-rpc.dubbo-empty-list"
   private static let outsiderWords = ErrorDefinition.ErrorTexts(
     title: ErrorDefinition.BilingualText(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
     cause: ErrorDefinition.BilingualText(ErrorWords.outsiderCause),
@@ -138,6 +142,7 @@ package struct LoggedErrorRules: Detector {
       for key in open(on: event.node, unless: .reconnected) { end(key, by: event) }
     case .reached:
       guard let id = patterns?[PatternIndex(Int(event.a))].id else { return }
+      if id == Self.dubboOverrides { countOverrideLine(before: event) }
       for key in open(on: event.node) where faults(key).contains(where: { $0.until.contains(id) }) {
         end(key, by: event)
       }
@@ -179,6 +184,18 @@ package struct LoggedErrorRules: Detector {
     } else if flaps.open.count < Self.maxCount {
       details.isFlapping = true
       flaps.begin(key, episode.opener, details)
+    }
+  }
+
+  /// Attributes Dubbo's last warning about an empty list to a provider's override rules; only the next line names the
+  /// list.
+  private mutating func countOverrideLine(before event: Event) {
+    for key in open(on: event.node) where definition(key)?.id == Self.dubboEmptyList {
+      guard let entry = episodes.open[key], event.at - entry.episode.last <= Self.moment else {
+        continue
+      }
+      episodes.open[key]?.note.overrideLines = min(
+        entry.note.overrideLines + 1, entry.episode.count)
     }
   }
 
@@ -328,6 +345,7 @@ package struct LoggedErrorRules: Detector {
     if details.isFlapping {
       errorDefinition.severity = .warning
       errorDefinition.words = Self.flappingWords
+      errorDefinition.group = "flapping"
     }
     if details.isFromOutsider {
       errorDefinition = errorDefinition.downgraded(to: Self.outsiderWords)
@@ -397,6 +415,7 @@ package struct LoggedErrorRules: Detector {
     finding.logged?.rank = details.reason ?? (definition?.isReason == true ? key.pattern : .max)
     if details.event.log.isServerLog { finding.logged?.version = ServerVersion(version) }
     finding.logged?.callTargets = details.callTargets
+    finding.logged?.isAboutOverrides = details.overrideLines == episode.count
     finding.logged?.isBrief = isBrief
     finding.logged?.isProved = !isUnsettled
     finding.logged?.isRepeated = episode.count > 1
