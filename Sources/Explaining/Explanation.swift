@@ -72,6 +72,8 @@ package struct Explanation: Sendable {
   package var interpretations: [Interpretation] = []
   /// The most similar patterns, best first; filled only if no pattern matches.
   package var nearest: [NearMatch] = []
+  /// The description of an error that no pattern matches, with the failing method and a first step.
+  package var unknownError: MatchedError?
 
   package var isKnown: Bool { !interpretations.isEmpty }
 }

@@ -20,8 +20,9 @@ final class RecordInterpreter {
   private var neighbours: SimilarPatternFinder?
   /// The log that matched the previous line; tried first because consecutive lines usually share a log.
   private var latest = LogKind.namingServer
-  /// Whether the record being explained comes from a Nacos server log or from an excerpt of unknown origin.
-  private var source = NacosEvidence.Source.excerpt
+  /// Whether the user said that the record being explained comes from a Nacos server log.
+  private var isFromServer = false
+  private var classifiers: [LogKind: ErrorClassifier] = [:]
   private static let node = NodeID(1)
 
   init(_ plan: ExtractionPlan) {
@@ -172,7 +173,7 @@ final class RecordInterpreter {
       layout: LogLineLayout(ofLine: piece.bytes.span), level: piece.record.level,
       timestamp: piece.record.timestamp, zoneMinutes: piece.record.zoneMinutes)
     var tried = log != .unknown ? log : hint
-    source = log.isServerLog ? .server : .excerpt
+    isFromServer = log.isServerLog
     var found = matches(piece, tried)
     if found.isEmpty, log == .unknown, tried != .unknown {
       tried = .unknown
@@ -189,14 +190,17 @@ final class RecordInterpreter {
     made.isRequest = !requests.isEmpty
     made.interpretations = requests.map { reading($0.request, $0.pattern) }
     guard requests.isEmpty else { return made }
-    if let matchedError = reason(of: piece) {
-      made.interpretations = [matchedError]
+    let classified = classify(piece, [.unknown, .access].contains(tried) ? .client : tried)
+    if var reason = classified.reason {
+      reason.fault = classified.unknown ?? reason.fault
+      made.interpretations = [reason]
       return made
     }
     let near = nearest(piece, tried)
     if let cut = cut(near, piece) ?? frontMissing(near, piece) {
       made.interpretations = [cut]
     } else {
+      made.unknownError = classified.unknown
       made.nearest = near.map(\.near)
     }
     return made
@@ -295,23 +299,26 @@ final class RecordInterpreter {
     return made
   }
 
-  /// Returns the error cause named in any line of the record, or nil.
-  private func reason(of piece: OwnedRecord, matching pattern: PatternDefinition? = nil)
-    -> Explanation
-    .Interpretation?
-  {
-    let isOpen = pattern.map { $0.declaredError == nil && $0.canReportError } ?? true
-    let lines = ByteRange(Int(piece.record.message.start), piece.bytes.count)
-    let isTyped = isOpen && piece.record.timestamp == Record.noTimestamp
-    guard let reason = matcher.reason(in: lines, of: piece.bytes.span, isTyped: isTyped),
-      let fault = plan.patterns[reason].declaredError,
-      NacosEvidence.supports(
-        fault, for: piece.record, matching: pattern, from: source, in: piece.bytes.span)
-    else { return nil }
-    let fields = fields(of: reason, piece)
-    let matchedError = Explanation.MatchedError(fault: fault, fields: fields)
-    return Explanation.Interpretation(
-      logs: [], pattern: plan.patterns[reason], fault: matchedError, fields: fields)
+  /// Returns the cause that a line of the record names, and the report's description of an error without a definition.
+  private func classify(_ piece: OwnedRecord, _ log: LogKind) -> (
+    reason: Explanation.Interpretation?, unknown: Explanation.MatchedError?
+  ) {
+    let classifier = classifiers[log] ?? ErrorClassifier(plan: plan, log: log)
+    classifiers[log] = classifier
+    let result = classifier.classify(piece.record, in: piece.bytes, isFromServer: isFromServer)
+    let reason = result.reason.map { index, captures in
+      let pattern = plan.patterns[index]
+      let fields = captures.map { Explanation.Field(name: $0.name, value: Array(piece[$0.range])) }
+      return Explanation.Interpretation(
+        logs: [], pattern: pattern,
+        fault: pattern.declaredError.map { .init(fault: $0, fields: fields) }, fields: fields)
+    }
+    // Next to a reason, the description adds only the failing method.
+    guard let (definition, values) = result.unknown,
+      reason == nil || values[LoggedErrorFields.place] != nil
+    else { return (reason, nil) }
+    let fields = values.map { Explanation.Field(name: $0.key, value: Array($0.value.utf8)) }
+    return (reason, Explanation.MatchedError(fault: definition, fields: fields))
   }
 
   /// Returns the captures of the last match as named fields.
@@ -324,15 +331,11 @@ final class RecordInterpreter {
 
   /// Adds the record's error definition to an interpretation, and its cause if a line names one.
   private func explainFault(_ made: inout Explanation.Interpretation, _ piece: OwnedRecord) {
-    let isError = piece.record.level.rawValue >= Record.Level.error.rawValue
-    // A message pasted without its level may be an error too.
-    guard made.pattern.declaredError != nil || isError || piece.record.level == .none else {
-      return
-    }
-    made.fault = (made.pattern.declaredError ?? (isError ? made.pattern.effectiveError : nil))
-      .map { Explanation.MatchedError(fault: $0, fields: made.fields) }
-    made.reason =
-      reason(of: piece, matching: made.pattern)?.fault
+    guard let log = made.logs.first, log != .access else { return }
+    let (reason, unknown) = classify(piece, log)
+    made.fault = made.pattern.declaredError.map { .init(fault: $0, fields: made.fields) } ?? unknown
+    // The description of an unknown error includes its reason.
+    made.reason = unknown == nil ? reason?.fault : nil
   }
 
   /// Extracts a record's events, including routine ones that are normally only counted.

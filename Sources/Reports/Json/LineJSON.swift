@@ -32,7 +32,7 @@ package struct ExplanationJSON {
     json.member("level", made.level == .none ? nil : "\(made.level)".uppercased())
     let first = made.interpretations.first
     json.member("log", first?.logs.first?.name)
-    write(first, &json)
+    write(first, unknownError: made.unknownError, &json)
     json.objects("others", Array(made.interpretations.dropFirst())) { json, reading in
       json.member("log", reading.logs.first?.name)
       write(reading, &json)
@@ -45,7 +45,10 @@ package struct ExplanationJSON {
   }
 
   /// Writes the members for one pattern match; they are null or empty if there is no match.
-  private func write(_ reading: Explanation.Interpretation?, _ json: inout JsonWriter) {
+  private func write(
+    _ reading: Explanation.Interpretation?, unknownError: Explanation.MatchedError? = nil,
+    _ json: inout JsonWriter
+  ) {
     json.list("logs", reading?.logs ?? []) { $0.string($1.name) }
     json.member("pattern", reading?.pattern.id)
     json.member("kind", reading?.events.first?.kind)
@@ -67,7 +70,7 @@ package struct ExplanationJSON {
     json.member("cut", reading?.isTruncated ?? false)
     json.member("frontMissing", reading?.isFrontMissing ?? false)
     json.member("does", reading?.does.map { Report.Text($0) })
-    json.object("fault", reading?.fault) { write($1, &$0) }
+    json.object("fault", reading?.fault ?? unknownError) { write($1, &$0) }
     json.object("reason", reading?.reason) { write($1, &$0) }
     json.member("proves", reading?.meaning.map { Report.Text($0.proves) })
     json.member("doesNotProve", reading?.meaning.map { Report.Text($0.doesNot) })

@@ -27,6 +27,7 @@ package struct ExplanationText {
     var lines = renderer.locationLines(explanation)
     // Show the meaning first.
     if let first = explanation.interpretations.first { lines += renderer.meaning(first) }
+    if let error = explanation.unknownError { lines += renderer.errorLines([error]) }
     lines += renderer.head(explanation)
     if explanation.interpretations.isEmpty { lines += renderer.unknown(explanation) }
     for (number, reading) in explanation.interpretations.enumerated() {
@@ -88,8 +89,13 @@ package struct ExplanationText {
   func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
     let pattern = reading.pattern
     let says = words.language.pick((pattern.english, pattern.chinese))
-    var lines = [row(.says, "\(clean(says))")]
-    let all = [reading.fault, reading.reason].compactMap { $0 }
+    return [row(.says, "\(clean(says))")]
+      + errorLines([reading.fault, reading.reason].compactMap { $0 })
+  }
+
+  /// The titles, causes and remedy of an error and its reason.
+  private func errorLines(_ all: [Explanation.MatchedError]) -> [RichText] {
+    var lines: [RichText] = []
     for match in all { lines.append(row(.fault, text(match.fault.title, match.fields))) }
     for match in all { lines.append(row(.cause, text(match.fault.cause, match.fields))) }
     // The remedy for a specific reason replaces the general one.

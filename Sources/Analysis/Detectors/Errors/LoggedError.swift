@@ -374,7 +374,7 @@ package struct LoggedError: Sendable {
     return Self.joined(parts + (isInNacos ? [ErrorWords.insideNacos] : []))
   }
 
-  private static func joined(_ sentences: [Bilingual]) -> Bilingual {
+  static func joined(_ sentences: [Bilingual]) -> Bilingual {
     (sentences.map(\.en).joined(separator: " "), sentences.map(\.zh).joined())
   }
 

@@ -351,19 +351,9 @@ package struct LoggedErrorRules: Detector {
       errorDefinition = errorDefinition.downgraded(to: Self.outsiderWords)
     }
     let isPasted = Excerpt.isPasted(at: episode.began)
-    // A fallback pattern guesses from the message. A programming error below it, or a frame in the application's own
-    // code, refutes the guess.
-    let refutesGuess =
-      !isPasted
-      && (details.event.log.isServerLog
-        ? details.fields[LoggedErrorFields.text].map { ErrorHeuristics.Family(of: $0) == .bug }
-          == true
-        : details.fields[LoggedErrorFields.place] != nil
-          && details.fields[LoggedErrorFields.inNacos] == nil)
     let why = details.reason.map { patterns[PatternIndex($0)] }
       .flatMap {
-        refutesGuess && $0.declaredError?.isWrapper == true && $0.declaredError?.severity == .notice
-          ? nil : $0
+        $0.isRefuted(by: details.fields, in: details.event.log, at: episode.began) ? nil : $0
       }
     let reason = why?.declaredError
     let all = [errorDefinition] + (reason.map { [$0] } ?? [])

@@ -156,7 +156,7 @@ extension RecordScanner {
     let isExcerpt = isUserExcerpt || !kind.isServerLog && SyntheticTime.isOrder(record.timestamp)
     return NacosEvidence.supports(
       fault, for: record, matching: pattern < 0 ? nil : plan.patterns[PatternIndex(Int(pattern))],
-      from: isExcerpt ? .excerpt : kind == .client ? .application : .server, in: buffer)
+      from: isExcerpt ? excerptSource : kind == .client ? .application : .server, in: buffer)
   }
 
   /// Queues the first line from `start` on that has a failure word, but only if the user explicitly asked about these

@@ -36,6 +36,8 @@ package struct RecordScanner: ~Copyable {
   package static var maxDisorderMs: Int64 { 4_000 }
   /// Whether the user explicitly asked about these lines, so that application errors unrelated to Nacos also count.
   package let isUserExcerpt: Bool
+  /// The origin to assume for an excerpt.
+  var excerptSource = NacosEvidence.Source.excerpt
   /// Whether events without a timestamp are waiting for the next timestamped record.
   var isWaiting = false
   /// The current batch's record count per pattern; all zero between batches.
