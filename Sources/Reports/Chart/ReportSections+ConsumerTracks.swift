@@ -45,7 +45,7 @@ extension ReportSections {
     }
   }
 
-  /// Tracks for the lost connections to Nacos during which a consumer kept one of these instances too long.
+  /// Tracks for the lost connections to Nacos during which a consumer still listed or called one of these instances.
   func disconnectionTracks(_ timelines: [Report.Timeline], in time: ClosedRange<Int64>)
     -> [TimelineChart.NodeTrack]
   {
@@ -53,7 +53,9 @@ extension ReportSections {
     for timeline in timelines where !timeline.consumers.isEmpty {
       let withdrawn = timeline.withdrawnPeriods
       for consumer in timeline.consumers {
-        stale[consumer.name, default: []] += consumer.stalePeriods(withdrawn, end: lastMoment)
+        stale[consumer.name, default: []] +=
+          consumer.stalePeriods(withdrawn, end: lastMoment)
+          + consumer.failedCalls.map { Report.Timeline.StalePeriod(from: $0, to: $0) }
       }
     }
     let label = words(WordingConsumer.disconnected)

@@ -130,7 +130,30 @@ struct ConsumerViewTests {
     #expect(text.contains("- dropped 10.9.0.4:81 from its list of pay"))
     #expect(text.ranges(of: "x a call to \(target) failed").count == 2, "\(text)")
     #expect(text.contains("is inferred") == (target == "pay"))
-    #expect(report.about("10.9.0.4").failedCalls.count == 1)
+    #expect(report.about("10.9.0.4").failedCalls.count == 1 && report.timelines.count == 1)
+  }
+
+  @Test("A call to an offline instance is found by its address, even without the consumer's lists")
+  func withoutLists() throws {
+    try Fixture("offline-one-node-behind").withCopy { folder in
+      let shop = folder.appendingPathComponent("shop")
+      try FileManager.default.createDirectory(at: shop, withIntermediateDirectories: true)
+      let log = """
+        2026-11-23 07:05:00.000  INFO 1 --- [main] c.a.c.n.registry.NacosServiceRegistry : nacos registry, DEFAULT_GROUP shop 10.9.0.8:80 register finished
+        2026-11-23 07:13:00.000 ERROR 1 --- [exec-1] com.example.Checkout : failed
+        feign.RetryableException: Connection refused executing GET http://10.0.4.1:8080/items
+
+        """
+      try Data(log.utf8).write(to: shop.appendingPathComponent("spring.log"))
+      var plan = RunOptions()
+      plan.sources = [SourceArgument(folder.path)]
+      var run = BatchRun(plan, Analysis.patterns, tracing: TraceSubject("10.0.4.1:8080"))
+      let report = run.run()
+      let (rows, timelines) = run.traced(report)
+      #expect(report.about("10.0.4.1").failedCalls.map(\.calls?.consumer) == ["shop"])
+      #expect(rows.filter { $0.node == "shop" }.map(\.mark) == [.trouble])
+      #expect(timelines.flatMap(\.consumers).map(\.failedCalls.count) == [1])
+    }
   }
 
   @Test(

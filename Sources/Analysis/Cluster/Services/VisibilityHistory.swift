@@ -126,6 +126,17 @@ package struct VisibilityHistory: Sendable {
       ?? .none
   }
 
+  /// The only tracked `ip:port` at a host whose port just a failed call has named.
+  private func onlyCalledAddress(of subject: TrackedInstance, _ clusterState: ClusterState)
+    -> AddressID
+  {
+    guard clusterState.named(subject.service, at: subject.host).isEmpty else { return .none }
+    let atHost = (ofService[subject.service] ?? []).map { all[$0].subject }.filter {
+      $0.host == subject.host && !$0.address.isNone
+    }
+    return atHost.count == 1 ? atHost[0].address : .none
+  }
+
   /// Starts tracking an instance; returns false if the limit prevents it.
   private mutating func add(
     _ subject: TrackedInstance, isUnusual isOdd: Bool, filterIndex wish: Int? = nil
@@ -275,7 +286,13 @@ package struct VisibilityHistory: Sendable {
       if one.subject.address.isNone {
         named.subject.address = VisibilityHistory.onlyAddress(of: one.subject, clusterState)
       }
-      if let other = kept[named.subject], other.steps.count >= named.steps.count { continue }
+      if named.subject.address.isNone {
+        named.subject.address = onlyCalledAddress(of: one.subject, clusterState)
+      }
+      if let other = kept[named.subject] {
+        if other.steps.count >= named.steps.count { named = other }
+        named.filterIndex = [one.filterIndex, other.filterIndex].compactMap(\.self).min()
+      }
       kept[named.subject] = named
     }
     // Sort by name, because ids depend on the reading order.
