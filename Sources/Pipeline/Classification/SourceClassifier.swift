@@ -80,16 +80,15 @@ enum SourceClassifier {
   ) -> [ClassifiedNode] {
     let all = nodes.flatMap(\.logs)
     let written = all.filter { $0.stream.files.contains { $0.size > 0 || $0.isStandardInput } }
-    guard
-      (written.isEmpty ? all : written).contains(where: {
-        $0.kind.isServerLog || $0.kind == .unknown
-      })
-    else {
-      for i in nodes.indices { nodes[i].found.role = .application }
-      return []
+    let hasServers = (written.isEmpty ? all : written).contains {
+      $0.kind.isServerLog || $0.kind == .unknown
     }
     var found = discovery.removeApplicationStreams { probe.verdict(on: $0).writer }
     for i in nodes.indices {
+      guard hasServers else {
+        nodes[i].found.role = .application
+        continue
+      }
       let (name, logs) = (nodes[i].found.name, nodes[i].logs)
       nodes[i].logs = []
       for (log, role) in zip(logs, WriterAssignment.roles(of: logs)) {

@@ -94,6 +94,29 @@ struct ApplicationsBesideServersTests {
     #expect(both.findings.map(\.interval) == alone.findings.map(\.interval))
   }
 
+  @Test("nodes and applications may each be in a directory of their own, or be named")
+  func layouts() throws {
+    try fixture.withCopy { copy in
+      let log = Log()
+      let files = [
+        "apps/till/spring.log": log.start + log.line(0, "sold"),
+        "apps/till/remote.log": log.connects(1), "apps/shelf/remote.log": log.connects(2),
+        "nacos/README": "",
+      ]
+      try write(files, to: copy)
+      for node in fixture.nodes {
+        try FileManager.default.moveItem(
+          atPath: "\(copy.path)/\(node)", toPath: "\(copy.path)/nacos/\(node)")
+      }
+      let both = Analysis().report([copy])
+      #expect(both.nodes.map(\.id) == fixture.nodes && both.applications == ["shelf", "till"])
+      let named = Analysis().report(words: [
+        "a=\(copy.path)/apps/till", "b=\(copy.path)/apps/shelf",
+      ])
+      #expect(named.nodes.map(\.id) == ["a", "b"] && named.inputProblems.isEmpty)
+    }
+  }
+
   @Test("a node problem explains only errors about Nacos that end with it")
   func consequences() throws {
     let log = Log()

@@ -108,7 +108,7 @@ extension InputNormalizer {
   /// Extracts an archive's members to temporary files with paths under `name`, recording any errors.
   /// - Complexity: O(bytes)
   func members(of path: Path, named name: Path) -> [DirectoryWalk.FileEntry] {
-    InputNormalizer.raiseDescriptors()
+    SystemCalls.allowOpenFiles(2 * InputNormalizer.maxMembers)
     var budget = budget(of: path)
     return members(of: path, below: name, prefix: "", archive: name, depth: 1, &budget)
   }
@@ -231,13 +231,5 @@ extension InputNormalizer {
     .map { String(decoding: $0, as: UTF8.self) }.filter { $0 != "." && $0 != ".." }
     guard let last = parts.last, !last.hasPrefix("."), parts.first != "__MACOSX" else { return nil }
     return parts.joined(separator: "/")
-  }
-
-  /// Raises the open file limit, because each extracted member needs a descriptor.
-  private static func raiseDescriptors() {
-    var limit = rlimit()
-    guard unsafe getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return }
-    limit.rlim_cur = min(limit.rlim_max, rlim_t(2 * maxMembers))
-    _ = unsafe setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
   }
 }

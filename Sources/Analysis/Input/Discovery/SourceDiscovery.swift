@@ -43,7 +43,9 @@ package struct SourceDiscovery: Sendable {
           cluster: node.cluster))
     }
     if let name = tree.readsStandardInput { addStandardInput(name, layouts) }
-    if inputNormalizer != nil, nodes.isEmpty { addApplicationNodes() }
+    if inputNormalizer != nil, nodes.isEmpty, arguments.allSatisfy({ $0.node == nil }) {
+      addApplicationNodes()
+    }
     settleUndated()
     nodes.sort { $0.name < $1.name }
     duplicates.sort { $0.node != $1.node ? $0.node < $1.node : $0.path < $1.path }

@@ -96,6 +96,20 @@ struct NodeDirectories {
     return clusters > 1 ? all : []
   }
 
+  /// Returns all subdirectories if one contains the nodes and the others only applications, as `nacos/` and `apps/` do.
+  func nodesAndApplications(_ files: [DiscoveredFile]) -> [(
+    directory: Path, files: [DiscoveredFile]
+  )] {
+    let all = filesByNode(files)
+    let ofServers = all.filter { $0.files.contains(where: \.isNamedServerLog) }
+    guard ofServers.count == 1,
+      NodeDirectories(ofServers[0].directory, ofServers[0].files).holdsNodes(ofServers[0].files),
+      // Without client logs, a second directory of nodes may be a cluster whose files have other names.
+      files.contains(where: { $0.probe.content == .client }) || clusters(files).isEmpty
+    else { return [] }
+    return all
+  }
+
   /// Groups `files` by node directory, sorted by path.
   private func filesByNode(_ files: [DiscoveredFile]) -> [(
     directory: Path, files: [DiscoveredFile]

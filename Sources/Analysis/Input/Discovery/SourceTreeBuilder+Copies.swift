@@ -180,12 +180,15 @@ extension SourceTreeBuilder {
         skip(files, outside: [only], of: root)
         return
       }
-      let clusters = found.clusters(files)
-      if !clusters.isEmpty {
-        for (directory, inner) in clusters {
-          addDirectory(directory, nil, walk.below(directory, inner), cluster: directory)
+      let sides = found.nodesAndApplications(files)
+      let groups = sides.isEmpty ? found.clusters(files) : sides
+      if !groups.isEmpty {
+        for (directory, inner) in groups {
+          addDirectory(
+            directory, nil, walk.below(directory, inner),
+            cluster: sides.isEmpty ? directory : cluster)
         }
-        skip(files, outside: clusters.map(\.directory), of: root)
+        skip(files, outside: groups.map(\.directory), of: root)
         return
       }
       tree.errors += found.unread(

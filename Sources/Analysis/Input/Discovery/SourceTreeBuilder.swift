@@ -102,6 +102,8 @@ struct SourceTreeBuilder: Sendable {
       }
     }
     for argument in arguments where argument.path != "-" { addSource(argument) }
+    // All logs are open at once, and again to quote them; 200 applications exceed the usual limit of 1024.
+    SystemCalls.allowOpenFiles(3 * seen.count)
     splitByLabel()
     finish()
     if let normalizer {

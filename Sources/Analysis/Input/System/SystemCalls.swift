@@ -214,3 +214,15 @@ package enum SystemCalls {
     _ = unsafe withCString(path) { unsafe unlink($0) }
   }
 }
+
+extension SystemCalls {
+  /// Raises the limit on open files to `count`, as far as the system permits.
+  static func allowOpenFiles(_ count: Int) {
+    var limit = rlimit()
+    guard unsafe getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0,
+      limit.rlim_cur < rlim_t(count)
+    else { return }
+    limit.rlim_cur = min(limit.rlim_max, rlim_t(count))
+    _ = unsafe setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
+  }
+}
