@@ -47,7 +47,7 @@ struct FailedCallsReportTests {
     }
     #expect(
       one.headline.en == """
-        12 calls from shop to stock failed. 10.4.0.7:9000 (inferred) stopped at 06:09:39 and the nodes dropped it \
+        12 calls from shop to stock failed. 10.4.0.7:9000 (inferred) stopped at 06:09:39 and Nacos dropped it \
         within 3 s. shop could not reach Nacos for 20 s more, and its load balancer kept the address for another 31 s.
         """)
     #expect(one.advice[0].en.contains("loadbalancer.cache.ttl"))
@@ -117,6 +117,16 @@ struct FailedCallsReportTests {
     let compact = try JsonValue(reading: AnswerJSON.bytes(many, RenderOptions()))
     #expect(compact["failedCalls"]?.elements.count == 6)
     #expect(compact["more"]?["failedCalls"]?.integer == 24)
+  }
+
+  @Test("the entry with the most calls keeps its advice in a crowded answer")
+  func crowded() {
+    let all = FailedCalls.Cause.allCases.map { cause in
+      finding([cause: 20]) { _, calls in
+        (calls.consumer, calls.count) = (cause.rawValue, cause == .balancerCache ? 70 : 5)
+      }
+    }
+    #expect(answer(report(all)).contains("cache.ttl") && !answer(report(all)).contains("nc -vz"))
   }
 
   @Test("a node problem does not hide the calls that it caused", arguments: [true, false])

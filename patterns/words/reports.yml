@@ -643,7 +643,7 @@ WordingCalls:
   eachInstance: {en: 'each instance', zh: '各实例'}
   someNode: {en: 'a lagging node', zh: '滞后的节点'}
   inferred: {en: '{instance} (inferred)', zh: '{instance}（推断）'}
-  allNodes: {en: 'the nodes', zh: '各节点'}
+  nacos: {en: 'Nacos', zh: 'Nacos 服务端'}
   firstNode: {en: 'the first node', zh: '最早的节点'}
   stopped: {en: '{instance} stopped at {time}', zh: '{instance} 于 {time} 停止'}
   refused: {en: '{instance} refused connections', zh: '{instance} 拒绝连接'}
@@ -670,7 +670,7 @@ WordingCalls:
   emptyCache: {en: 'Its cache stayed empty for {duration} after an instance was back.', zh: '实例恢复后，其缓存仍有 {duration} 为空。'}
   unnamed: {en: 'The logs do not show which instance it was.', zh: '日志看不出是哪个实例。'}
   needsLists: {en: 'The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.', zh: '{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。'}
-  needsServers: {en: 'The nodes'' naming-server.log and naming-push.log would show whether Nacos was late.', zh: '各节点的 naming-server.log 和 naming-push.log 可以说明 Nacos 是否摘除得太晚。'}
+  needsServers: {en: 'The nodes'' naming-server.log and naming-push.log would show how long each node listed it.', zh: '各节点的 naming-server.log 和 naming-push.log 可以说明每个节点保留了它多久。'}
   needsServersForEmpty: {en: 'The nodes'' naming-server.log would show whether any was registered.', zh: '各节点的 naming-server.log 可以说明当时是否有实例注册。'}
   otherInstances: {en: 'Calls to {names} failed likewise.', zh: '对 {names} 的调用同样失败。'}
 
@@ -686,7 +686,7 @@ WordingCallAdvice:
   checkNetwork: {en: 'Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer''s host.', zh: '检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。'}
   checkProvider: {en: 'Check the process and host of {instance}, and take it offline if it does not answer.', zh: '检查 {instance} 的进程和主机，若无响应则将其下线。'}
   checkBoth: {en: 'Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.', zh: '分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。'}
-  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.3 do not notice a silent gRPC client: upgrade to 2.3 or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.3 发现不了失联的 gRPC 客户端，请升级到 2.3 或更高版本。'}
+  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {releases:cutClientStays} do not notice a silent gRPC client: upgrade to {fixed:cutClientStays} or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {releases:cutClientStays} 发现不了失联的 gRPC 客户端，请升级到 {fixed:cutClientStays} 或更高版本。'}
   retryBalancer: {en: 'To retry GET requests on another instance, add spring-retry to {consumer}.', zh: '若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。'}
   retryWebClient: {en: 'To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.', zh: '若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。'}
   retryGateway: {en: 'To retry GET requests on another instance, add the Retry filter to the route.', zh: '若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。'}

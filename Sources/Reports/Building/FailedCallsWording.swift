@@ -68,7 +68,7 @@ struct FailedCallsWording {
 
   /// The sentence on the first drop of the instance that the logs show.
   private var removal: Report.Text {
-    let nodes = duration(of: .nodeBehind) == nil ? WordingCalls.allNodes : .firstNode
+    let nodes = duration(of: .nodeBehind) == nil ? WordingCalls.nacos : .firstNode
     let parts = ["what": stop ?? failure, "nodes": nodes.text]
     let unnoticed = duration(of: .notNoticed)
     guard let dropped = calls.nodesDroppedAt else {

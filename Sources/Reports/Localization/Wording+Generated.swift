@@ -758,7 +758,7 @@ package enum WordingExplanation: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingCalls: String, CaseIterable, LocalizedMessage {
-  case `title`, `someService`, `someInstance`, `eachInstance`, `someNode`, `inferred`, `allNodes`, `firstNode`, `stopped`, `refused`, `unreachable`, `reset`, `silent`, `sentence`, `dropped`, `droppedSoon`, `droppedBefore`, `droppedLate`, `clientDropped`, `clientDroppedLate`, `neverDropped`, `stayedInList`, `onlyThisConsumer`, `nodeLagged`, `disconnected`, `wasDisconnected`, `alsoCached`, `cached`, `listEmpty`, `noAddress`, `emptyCache`, `unnamed`, `needsLists`, `needsServers`, `needsServersForEmpty`, `otherInstances`
+  case `title`, `someService`, `someInstance`, `eachInstance`, `someNode`, `inferred`, `nacos`, `firstNode`, `stopped`, `refused`, `unreachable`, `reset`, `silent`, `sentence`, `dropped`, `droppedSoon`, `droppedBefore`, `droppedLate`, `clientDropped`, `clientDroppedLate`, `neverDropped`, `stayedInList`, `onlyThisConsumer`, `nodeLagged`, `disconnected`, `wasDisconnected`, `alsoCached`, `cached`, `listEmpty`, `noAddress`, `emptyCache`, `unnamed`, `needsLists`, `needsServers`, `needsServersForEmpty`, `otherInstances`
 
   package var text: Report.Text {
     switch self {
@@ -768,7 +768,7 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`eachInstance`: return Report.Text(("each instance", "各实例"))
     case .`someNode`: return Report.Text(("a lagging node", "滞后的节点"))
     case .`inferred`: return Report.Text(("{instance} (inferred)", "{instance}（推断）"))
-    case .`allNodes`: return Report.Text(("the nodes", "各节点"))
+    case .`nacos`: return Report.Text(("Nacos", "Nacos 服务端"))
     case .`firstNode`: return Report.Text(("the first node", "最早的节点"))
     case .`stopped`: return Report.Text(("{instance} stopped at {time}", "{instance} 于 {time} 停止"))
     case .`refused`: return Report.Text(("{instance} refused connections", "{instance} 拒绝连接"))
@@ -795,7 +795,7 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`emptyCache`: return Report.Text(("Its cache stayed empty for {duration} after an instance was back.", "实例恢复后，其缓存仍有 {duration} 为空。"))
     case .`unnamed`: return Report.Text(("The logs do not show which instance it was.", "日志看不出是哪个实例。"))
     case .`needsLists`: return Report.Text(("The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.", "{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。"))
-    case .`needsServers`: return Report.Text(("The nodes' naming-server.log and naming-push.log would show whether Nacos was late.", "各节点的 naming-server.log 和 naming-push.log 可以说明 Nacos 是否摘除得太晚。"))
+    case .`needsServers`: return Report.Text(("The nodes' naming-server.log and naming-push.log would show how long each node listed it.", "各节点的 naming-server.log 和 naming-push.log 可以说明每个节点保留了它多久。"))
     case .`needsServersForEmpty`: return Report.Text(("The nodes' naming-server.log would show whether any was registered.", "各节点的 naming-server.log 可以说明当时是否有实例注册。"))
     case .`otherInstances`: return Report.Text(("Calls to {names} failed likewise.", "对 {names} 的调用同样失败。"))
     }
@@ -817,7 +817,7 @@ package enum WordingCallAdvice: String, CaseIterable, LocalizedMessage {
     case .`checkNetwork`: return Report.Text(("Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer's host.", "检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。"))
     case .`checkProvider`: return Report.Text(("Check the process and host of {instance}, and take it offline if it does not answer.", "检查 {instance} 的进程和主机，若无响应则将其下线。"))
     case .`checkBoth`: return Report.Text(("Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.", "分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。"))
-    case .`upgrade`: return Report.Text(("Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.3 do not notice a silent gRPC client: upgrade to 2.3 or later.", "检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.3 发现不了失联的 gRPC 客户端，请升级到 2.3 或更高版本。"))
+    case .`upgrade`: return Report.Text(("Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.4 do not notice a silent gRPC client: upgrade to 2.3.0 or later.", "检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.4 发现不了失联的 gRPC 客户端，请升级到 2.3.0 或更高版本。"))
     case .`retryBalancer`: return Report.Text(("To retry GET requests on another instance, add spring-retry to {consumer}.", "若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。"))
     case .`retryWebClient`: return Report.Text(("To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.", "若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。"))
     case .`retryGateway`: return Report.Text(("To retry GET requests on another instance, add the Retry filter to the route.", "若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。"))

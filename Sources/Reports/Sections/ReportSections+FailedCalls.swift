@@ -21,9 +21,18 @@ extension ReportSections {
 
 extension ShortAnswerBuilder {
   /// Entries for failed calls that have ended, one for each kind.
+  ///
+  /// When space is short, the recent one with the most calls stays longest and keeps its advice.
   func pastFailedCalls() -> [Entry] {
-    standaloneFindings.filter { $0.calls != nil && !$0.isOngoing }.grouped(by: \.kind)
-      .compactMap(entry(ofFailedCalls:))
+    let kinds = standaloneFindings.filter { $0.calls != nil && !$0.isOngoing }.grouped(by: \.kind)
+    var entries = kinds.compactMap(entry(ofFailedCalls:)).sorted {
+      ($0.weight, $0.rank) > ($1.weight, $1.rank)
+    }
+    if entries.first?.weight == .fault {
+      entries[0].weight = .outage
+      entries[0].lines = [entries[0].lines.joined(separator: words.gap)]
+    }
+    return entries
   }
 
   /// One entry for similar failed calls: their total, then the text and advice of the largest case.
@@ -45,7 +54,7 @@ extension ShortAnswerBuilder {
     return Entry(
       at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all, isOver: true) },
       lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
-      weight: isRecent(all) && main.calls?.stages.isEmpty == false ? .outage : .fault,
+      weight: isRecent(all) ? .fault : .context,
       rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
   }
 
