@@ -156,6 +156,15 @@ struct FailedCallRuleTests {
     #expect(shop.findings().allSatisfy { $0.calls?.othersFailed == true && $0.healed == nil })
   }
 
+  @Test("A provider that is killed after long timeouts is not blamed for them", arguments: [true, false])
+  func laterKill(isNamed: Bool) {
+    var shop = Shop()
+    shop.fail(.connectTimeout, 110...200)
+    if isNamed { shop.fail(.connectTimeout, 130...200, of: Shop.edge, to: 3) }
+    for node in 1...3 { shop.scene.disconnect(node, shop.client(1), at: 202) }
+    #expect(shop.summary().first == "46 \(isNamed ? "~10.4.0.3:9000" : "?") still-registered")
+  }
+
   @Test("Three records of one call count once, and an empty list lasts until it is filled")
   func emptyList() {
     var shop = Shop()

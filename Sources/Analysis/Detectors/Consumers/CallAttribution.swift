@@ -149,9 +149,12 @@ struct CallAttribution {
         && (isNamed(listing) || hasLists && hasGone(listing))
     }
     guard all.count > 1 else { return all }
-    let likely = all.filter { index in
+    let isAnyNamed = all.contains { isNamed(listings[$0]) }
+let likely = all.filter { index in
       let listing = listings[index]
       if isNamed(listing) { return true }
+ // A later drop alone is weaker evidence than an error that names another instance.
+ if isAnyNamed, bucket.isSilent, named[listing.instance] == nil, listing.firstDrop ?? began > began { return false }
       // The provider was offline but still running, or it failed other consumers in another way.
       let wasRunning = listing.deregistration.map { ended < $0.at - Listing.spreadMs } == true
       return !wasRunning
@@ -172,7 +175,9 @@ struct CallAttribution {
       guard hasLists, let drop = listings[$0].firstDrop,
         !bucket.isSilent || listings[$0].deregistration == nil
       else { return false }
-      return bucket.first.at < drop && drop <= limit
+      // Calls to a silent host still time out after its drop; a long run that ends before is a coincidence.
+if bucket.isSilent, run.last.at < drop, drop - run.first.at > Listing.noticeMs { return false }
+return bucket.first.at < drop && drop <= limit
     }
   }
 
