@@ -156,7 +156,9 @@ struct FailedCallRuleTests {
     #expect(shop.findings().allSatisfy { $0.calls?.othersFailed == true && $0.healed == nil })
   }
 
-  @Test("A provider that is killed after long timeouts is not blamed for them", arguments: [true, false])
+  @Test(
+    "A provider that is killed after long timeouts is not blamed for them",
+    arguments: [true, false])
   func laterKill(isNamed: Bool) {
     var shop = Shop()
     shop.fail(.connectTimeout, 110...200)

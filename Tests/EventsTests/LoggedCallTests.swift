@@ -69,4 +69,16 @@ struct LoggedCallTests {
       "java.net.ConnectException: Connection refused", "",
     ])
   func other(record: String) { #expect(parse(record) == nil) }
+
+  @Test(
+    "Dubbo's warnings about an attempt name its provider",
+    arguments: [
+      "[DUBBO] Although retry the method a was successful by the provider 10.4.0.8:20880, but there have been failed providers [10.4.0.7:20880] (1/2)",
+      "[DUBBO] [Dubbo-Consumer] execute service x.Stock#a cost 990 ms\n  +-[ 99% ] Invoker invoke. Target Address: 10.4.0.7:20880",
+    ])
+  func attempt(record: String) {
+    let bytes = Array(record.utf8)
+    let address = LoggedCall.attemptedAddress(in: bytes.span)
+    #expect(address == "10.4.0.7:20880")
+  }
 }

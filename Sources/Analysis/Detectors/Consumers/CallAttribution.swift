@@ -150,11 +150,15 @@ struct CallAttribution {
     }
     guard all.count > 1 else { return all }
     let isAnyNamed = all.contains { isNamed(listings[$0]) }
-let likely = all.filter { index in
+    let likely = all.filter { index in
       let listing = listings[index]
       if isNamed(listing) { return true }
- // A later drop alone is weaker evidence than an error that names another instance.
- if isAnyNamed, bucket.isSilent, named[listing.instance] == nil, listing.firstDrop ?? began > began { return false }
+      // A later drop alone is weaker evidence than an error that names another instance.
+      if isAnyNamed, bucket.isSilent, named[listing.instance] == nil,
+        listing.firstDrop ?? began > began
+      {
+        return false
+      }
       // The provider was offline but still running, or it failed other consumers in another way.
       let wasRunning = listing.deregistration.map { ended < $0.at - Listing.spreadMs } == true
       return !wasRunning
@@ -176,8 +180,10 @@ let likely = all.filter { index in
         !bucket.isSilent || listings[$0].deregistration == nil
       else { return false }
       // Calls to a silent host still time out after its drop; a long run that ends before is a coincidence.
-if bucket.isSilent, run.last.at < drop, drop - run.first.at > Listing.noticeMs { return false }
-return bucket.first.at < drop && drop <= limit
+      if bucket.isSilent, run.last.at < drop, drop - run.first.at > Listing.noticeMs {
+        return false
+      }
+      return bucket.first.at < drop && drop <= limit
     }
   }
 

@@ -62,6 +62,7 @@ extension DispositionRule {
   static let all: [Stage: [DispositionRule]] = [
     .ending: [
       Self("subscriber-exited", .resolved) { $0.status.isFromEndedSubscriber },
+      Self("provider-dropped", .resolved) { $0.isAboutDroppedProviders },
       Self("too-new", .toCheck, severity: .notice, certainty: .likely) { $0.status.isTooNew },
       Self("restarted", .resolved) { $0.status.isRestarted },
       Self("no-longer-logged", .resolved) { $0.status.isSilent && !$0.status.isUntried },

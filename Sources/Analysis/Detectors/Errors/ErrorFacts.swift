@@ -73,6 +73,21 @@ struct ErrorFacts {
         || seen - (state.firstSeen ?? seen) > LoggedErrorRules.quietAfterSingleMs)
   }
 
+  /// True if every line is about a call to an address that left the consumer's lists when the lines ended.
+  var isAboutDroppedProviders: Bool {
+    guard !logged.callTargets.isEmpty, !logged.callTargets.contains(.none) else { return false }
+    let (names, lists) = (context.clusterState.names, context.clusterState.consumers)
+    let periods = lists.services(of: state.node).flatMap { lists.periods(of: state.node, $0) }
+    let span = error.began...max(error.began, error.ended) + Listing.noticeMs
+    let drops = logged.callTargets.compactMap { target -> Instant? in
+      let address = names.address(names.text(target))
+      return periods.filter { $0.end == .dropped && names.address($0.instance) == address }
+        .compactMap { $0.until?.at }.filter { span.contains($0) }.max()
+    }
+    return drops.count == logged.callTargets.count
+      && drops.contains { error.ended <= $0 + Listing.spreadMs }
+  }
+
   // MARK: starts and stops
 
   /// True for a bare "start failed" next to a more specific error.

@@ -16,6 +16,11 @@ extension EventExtractor {
     if kind == .client, let call = failedCall(record, in: buffer, names: names) {
       events.append(call)
       callTarget = call.callTarget
+    } else if kind == .client,
+      let address = LoggedCall.attemptedAddress(
+        in: buffer.extracting(Int(record.message.start)..<Int(record.bytes.end)))
+    {
+      callTarget = names.name(address)
     }
     defer { callTarget = .none }
     let match = found.matches[place]

@@ -10,7 +10,7 @@ package struct LoggedCall: Sendable {
   /// The called `ip:port`; empty if not named, or if several were tried.
   package var address: String
 
-  private static let maxLines = 16
+  private static let maxLines = 32
   private static let maxLineBytes = 2_048
 
   /// Compiles an expression that may match on any line.
@@ -72,6 +72,17 @@ package struct LoggedCall: Sendable {
     #"Although retry the method|Failed to check the status|Fail to connect to HeaderExchangeClient"#
       + #"|\] during \[[A-Z]++\] to (?!.*\]: \[Load balancer does not contain)"#
       + #"|Http(?:Server|Client)ErrorException|NacosException"#)
+
+  private static let dubboAttempt = anywhere(
+    #"have been failed providers \[\#(ipAndPort)\]|Invoker invoke\. Target Address: \#(ipAndPort)"#)
+
+  /// The provider's address in Dubbo's warning about one failed or slow attempt, whose call may still have succeeded.
+  package static func attemptedAddress(in record: Span<UInt8>) -> String? {
+    guard ByteSearch.find("[DUBBO]", in: record) != nil else { return nil }
+    let text = withoutFrames(record)
+    return dubboAttempt.match(text[...])?.dropFirst().compactMap { $0 }.first
+      .map { String(decoding: text[$0], as: UTF8.self) }
+  }
 
   /// Parses a record from its message on; nil unless it reports a failed call and names the target.
   package init?(_ record: Span<UInt8>) {

@@ -45,7 +45,7 @@ extension Event {
     set { d = newValue ? 1 : 0 }
   }
 
-  /// The address, or else the service, that a `callFailed` event or the `loggedError` of the same record names.
+  /// The address, or else the service, that a `callFailed` event or a `loggedError` about a call names.
   var callTarget: NameID {
     kind == .loggedError ? NameID(UInt32(bitPattern: d)) : peer.isNone ? name : peer
   }
