@@ -153,7 +153,9 @@ struct FailedCallRuleTests {
     shop.fail(.connectTimeout, 130...200, of: Shop.edge, to: 3)
     #expect(
       shop.summary() == ["46 ~10.4.0.3:9000 still-registered", "36 10.4.0.3:9000 still-registered"])
-    #expect(shop.findings().allSatisfy { $0.calls?.othersFailed == true && $0.healed == nil })
+    #expect(shop.findings().allSatisfy { $0.calls?.othersFailed == true && $0.healed == false })
+    // Nothing shows whether the calls work again or the logs ended.
+    #expect([210, 400].map { shop.findings(to: $0).last?.verdict } == [.proved, .likely])
   }
 
   @Test(
@@ -188,6 +190,17 @@ struct FailedCallRuleTests {
       shop.list(.consumerAdded, 1, at: second + 22)
     }
     #expect(shop.summary() == Array(repeating: "6 10.4.0.1:9000 balancer-cache", count: 2))
+  }
+
+  @Test("Without the consumer's lists, the nodes give the service but no cause")
+  func withoutLists() {
+    var shop = Shop()
+    let console = shop.scene.addApplication()
+    for node in 1...3 { shop.scene.disconnect(node, "1795384800000_10.4.0.8_1", at: 100) }
+    shop.scene.publish("stock", "1795384800000_10.4.0.8_1", owner: 1, at: 20, list: 4)
+    shop.fail(.refused, 100...120, of: console, to: 8)
+    #expect(shop.summary() == ["11 10.4.0.8:9000"])
+    #expect(shop.findings().first?.calls?.missingLogs.contains(.consumerLists) == true)
   }
 
   @Test("A long outage keeps its count")

@@ -197,6 +197,7 @@ title: ("Calls from {affected} to {subject} failed", "{affected} 对 {subject} �
 text: ("{count} {count|call|calls} got no answer from a provider.", "{count} 次调用没有得到提供者的响应。"),
 advice: []),],
 falsePositives: [
+("Calls that fail together with different messages count as one, and calls without a logged error are not counted.", "同时失败但日志内容不同的调用只计一次；未记录错误的调用不计入。"),
 ("An application may catch the error and repeat the call itself.", "应用可能捕获了错误并自行重试。"),],
 limits: [:],
 references: [])

@@ -3,7 +3,7 @@ struct CalledServiceFinder {
   let clusterState: ClusterState
 
   /// The service in the consumer's lists or, if it logs none, on the nodes; none if the target is no known service.
-  func service(of key: CallSeries.Key) -> ServiceID {
+  func service(of key: CallSeries.Key, client: CallClient) -> ServiceID {
     let (names, lists) = (clusterState.names, clusterState.consumers)
     let subscribed = lists.services(of: key.consumer)
     let services = subscribed.isEmpty ? Array(clusterState.viewsOfService.keys) : subscribed
@@ -22,9 +22,21 @@ struct CalledServiceFinder {
       let isOnNodes = subscribed.isEmpty && clusterState.named[service]?.contains(instance) == true
       return period != nil || isOnNodes ? (service, period?.until?.at ?? .distantFuture) : nil
     }
+    // The error of an unknown library may be about a database on the same host.
+    if holders.isEmpty, subscribed.isEmpty, client != .unknown {
+      return onlyService(leaving: names.ip(address))
+    }
     return holders.max {
       ($0.until, names.serviceName($1.service)) < ($1.until, names.serviceName($0.service))
     }?.service ?? .none
+  }
+
+  /// The one service that recently lost a gRPC client at a host; the nodes do not log the port of such an instance.
+  private func onlyService(leaving host: NameID) -> ServiceID {
+    let services = Set(
+      clusterState.recent.departures.filter { $0.host == host && $0.instance.isNone }.map(\.service)
+    )
+    return services.count == 1 ? services.first ?? .none : .none
   }
 
   /// Whether callers know a service by this name; Dubbo registers an interface as `providers:NAME:VERSION:GROUP`.

@@ -63,7 +63,9 @@ package struct FailedCallRules: Detector {
     let finder = CalledServiceFinder(clusterState: clusterState)
     var byService: [ServiceID: [CallSeries.Bucket]] = [:]
     for (key, one) in series {
-      let service = one.service.isNone ? finder.service(of: key) : one.service
+      let service =
+        one.service.isNone
+        ? finder.service(of: key, client: one.buckets.first?.client ?? .unknown) : one.service
       guard !service.isNone else { continue }
       series[key]?.service = service
       byService[service, default: []] += one.buckets
@@ -95,7 +97,7 @@ package struct FailedCallRules: Detector {
     }
     counters = counters.filter { $0.value.last >= oldest }
     for index in closed.indices where closed[index].healed != true {
-      closed[index].healed = closed[index].calls?.isOver(clusterState)
+      closed[index].updateCallStatus(clusterState)
     }
   }
 
@@ -153,12 +155,29 @@ package struct FailedCallRules: Detector {
       evidence.append(line)
     }
     // The key is part of the id, which must not change when the instance becomes known.
-    return Finding(
-      rule: .failedCalls, severity: .warning, verdict: calls.isInferred ? .likely : .proved,
-      began: calls.first, ended: calls.last, healed: calls.isOver(clusterState),
+    var finding = Finding(
+      rule: .failedCalls, severity: .warning, verdict: .proved,
+      began: calls.first, ended: calls.last,
       subject: Finding.Subject(service: service, instance: calls.instance),
       affected: [calls.consumer], measured: ["count": Int64(calls.count)], evidence: evidence,
       opener: outage.calls.first, key: clusterState.names.serviceName(service), calls: calls)
+    finding.updateCallStatus(clusterState)
+    return finding
+  }
+}
+
+extension Finding {
+  /// Sets whether the calls still fail; an outage that may be over is only `likely`, which makes it a task to check.
+  fileprivate mutating func updateCallStatus(_ clusterState: ClusterState) {
+    guard let calls else { return }
+    let isOver = calls.isOver(clusterState)
+    let isRecent = clusterState.latest - calls.last < LoggedErrorRules.quietAfterSingleMs
+    healed = isOver ?? (isRecent ? false : nil)
+    let endsWithCache =
+      calls.failure != .noInstance
+      && calls.droppedAt.map { calls.last <= $0 + Listing.cacheMs } == true
+    let mayBeOver = healed == false && (isOver == nil || endsWithCache)
+    verdict = calls.isInferred || mayBeOver ? .likely : .proved
   }
 }
 
