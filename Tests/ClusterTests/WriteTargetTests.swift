@@ -50,7 +50,19 @@ struct WriteTargetTests {
     var click = Click()
     for node in 1...3 { click.scene.remove(node, "stock", Click.client(2), at: 30.5) }
     click.list(.consumerDropped, 2, at: 31)
-    #expect(click.scene.play(to: 45).operations.hidden.count == 1)
+    #expect(click.scene.play(to: 100).operations.hidden.count == 1)
+  }
+
+  @Test("An instance that registered again was not clicked")
+  func registered() {
+    var click = Click()
+    for node in 1...3 {
+      click.scene.remove(node, "stock", Click.client(2), at: 10)
+      click.scene.change(node, "stock", Click.client(2), at: 30.5)
+    }
+    click.list(.consumerDropped, 2, at: 10.5)
+    click.list(.consumerAdded, 2, at: 31)
+    #expect(click.scene.play(to: 100).operations.hidden.count == 1)
   }
 
   @Test("Two instances that left identify nothing")

@@ -86,7 +86,7 @@ patterns:
       about: service
       unless: [disturbed]
       topics: [nacos]
-      title: {en: 'a heartbeat registered {ip}:{port} again', zh: '心跳重新注册了 {ip}:{port}'}
+      title: {en: 'a heartbeat registered the instance again', zh: '心跳重新注册了该实例'}
       cause: {en: 'A node answered that it did not know the instance: somebody had deleted it, it had expired after 30 s without heartbeats, or the node had restarted.', zh: '节点答复不认识该实例：它曾被删除、因 30 秒没有心跳而过期，或节点重启过。'}
       remedy: {en: 'To keep calls away from a running instance, take it offline instead of deleting it. If nobody deleted it, the logs of the Nacos servers show why it was lost.', zh: '若要让运行中的实例不再被调用，请将其下线而不是删除。若无人删除，Nacos 服务端日志可说明它丢失的原因。'}
     source: {class: 'BeatReactor, NamingProxy', versions: '<=2.1.2'}
@@ -300,6 +300,7 @@ patterns:
     samples:
       - line: 'received push data: {"ip":"10.1.1.5","port":8080,"clusterName":"DEFAULT","serviceName":"DEFAULT_GROUP@@order-svc"} from /10.0.0.2'
         fields: {peer: '10.0.0.2'}
+      - line: 'received push data: {"type":"dom","data":'
   - id: client-naming.push-failed
     says: {en: 'a UDP push was received (1.x) (a warning or an error)', zh: '收到 UDP 推送（1.x）（告警或错误）'}
     level: ERROR

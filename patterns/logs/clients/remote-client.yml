@@ -124,7 +124,7 @@ patterns:
         fields: {name: 'naming', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
       - line: '[naming] success to connect a server  [10.0.0.2:8848],connectionId=1695112233445_10.1.1.5_54321'
         fields: {name: 'naming', client: '1695112233445_10.1.1.5_54321', peer: '10.0.0.2:8848', madeAt: '1695112233445'}
-  - id: remote-client.connecting
+  - id: remote-client.connecting-at-start
     says: {en: 'a server is tried at start', zh: '正在尝试连接服务端'}
     level: INFO
     log: [nacos, client]
@@ -132,7 +132,7 @@ patterns:
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Try to connect to server on start up, server: 10.0.0.2:8848'
-  - id: remote-client.reconnecting
+  - id: remote-client.connecting
     says: {en: 'a server is tried after a lost connection', zh: '连接断开后正在尝试连接服务端'}
     level: INFO
     log: [nacos, client]

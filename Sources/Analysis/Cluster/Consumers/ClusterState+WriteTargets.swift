@@ -2,8 +2,6 @@
 extension ClusterState {
   /// The largest difference between a node's and a consumer's record of one push, in ms.
   private static let pushSlackMs: Int64 = 1_000
-  /// The longest time from a change on a node to a connected consumer's line, in ms; 1.x clients poll every 10 s.
-  private static let pollDelayMs: Int64 = 15_000
 
   /// Identifies a write by the only unexplained change in consumers' lists just after it; false if there is none.
   ///
@@ -37,21 +35,42 @@ extension ClusterState {
         || pushed.clients.contains { names.ip($0) == names.ip(change.instance) })
   }
 
+  /// Whether no node's lines show that an instance was removed or newly registered in a period.
+  private func staysRegistered(_ instance: InstanceID, from: Instant, to: Instant) -> Bool {
+    func publishes(_ client: ClientID) -> Bool {
+      names.isConnection(client)
+        ? names.ip(client) == names.ip(instance) : names.address(client) == names.address(instance)
+    }
+    return replays(names.service(instance), until: to + Self.pushSlackMs).allSatisfy { replay in
+      let hasChanged = replay.transitions.contains {
+        ($0.kind == .gone || $0.kind.isArrival) && $0.changedAt > from + Self.pushSlackMs
+          && ($0.instance == instance || publishes($0.client))
+      }
+      // Transitions are not kept for long. A log that begins late may never name the instance.
+      let mayHold =
+        replay.state.instances[instance] != nil
+        || replay.state.clients.keys.contains(where: publishes)
+        || !state(of: replay.node).isLoggedSinceStart(at: to)
+      return !hasChanged && mayHold
+    }
+  }
+
   /// The instances that left or returned to a consumer's list without a removal or a known request.
   private func unexplainedChanges(of service: ServiceID, in window: ClosedRange<Instant>)
     -> [Operation.WriteCandidate]
   {
     var found: [Operation.WriteCandidate] = []
+    // Many consumers log the same change.
+    var checked: Set<[Int]> = []
     func add(_ kind: Operation.Kind, _ instance: InstanceID, _ line: Citation, since: Instant) {
-      let hasLeft = recent.departures.contains {
-        $0.service == service && since <= $0.at && $0.at <= line.at + Self.pushSlackMs
-          && ($0.instance.isNone ? $0.host == names.ip(instance) : $0.instance == instance)
-      }
+      guard checked.insert([Int(instance.rawValue), kind == .offline ? 0 : 1]).inserted,
+        staysRegistered(instance, from: since, to: line.at)
+      else { return }
       let request = operations.of(service).last {
         $0.instance == instance && $0.status < 400 && $0.kind != .update
           && $0.span?.from ?? .distantFuture <= line.at
       }
-      guard !hasLeft, request?.kind != kind || request?.span?.to ?? since < since else { return }
+      guard request?.kind != kind || request?.span?.to ?? since < since else { return }
       found.append(
         Operation.WriteCandidate(
           kind: kind, service: service, instance: instance, client: .none, evidence: [line]))
@@ -63,7 +82,7 @@ extension ClusterState {
       for period in list.periods {
         if let left = dropped.removeValue(forKey: period.instance), window.contains(period.from.at)
         {
-          add(.online, period.instance, period.from, since: left - Self.pollDelayMs)
+          add(.online, period.instance, period.from, since: left)
         }
         guard period.end == .dropped, let until = period.until else { continue }
         dropped[period.instance] = until.at
