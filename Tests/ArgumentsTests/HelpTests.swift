@@ -101,7 +101,7 @@ struct HelpTests {
               --color auto|always|never
                                       use colours (default: auto, on a terminal unless NO_COLOR is set)
           -q, --quiet                 write only errors to stderr
-          -v, --verbose               list on stderr which commands ran and which logs were read
+          -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
           -h, --help                  show help: -h on one screen, --help in full
 
@@ -226,7 +226,7 @@ struct HelpTests {
               --color auto|always|never
                                       use colours (default: auto, on a terminal unless NO_COLOR is set)
           -q, --quiet                 write only errors to stderr
-          -v, --verbose               list on stderr which commands ran and which logs were read
+          -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
           -h, --help                  show help: -h on one screen, --help in full
 
@@ -269,7 +269,7 @@ struct HelpTests {
               --color auto|always|never
                                       use colours (default: auto, on a terminal unless NO_COLOR is set)
           -q, --quiet                 write only errors to stderr
-          -v, --verbose               list on stderr which commands ran and which logs were read
+          -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
           -h, --help                  show help: -h on one screen, --help in full
 

@@ -314,7 +314,7 @@ options:
       says: {en: 'write only errors to stderr', zh: '标准错误输出上只写错误'}
     verbose:
       short: v
-      says: {en: 'list on stderr which commands ran and which logs were read', zh: '在标准错误输出上列出运行了哪些命令、读取了哪些日志'}
+      says: {en: 'list on stderr commands run, logs read and how errors were judged', zh: '在标准错误输出上列出运行了哪些命令、读取了哪些日志、错误如何判定'}
     version:
       short: V
       says: {en: 'show the versions of nacoscope and PCRE2', zh: '显示 nacoscope 和 PCRE2 的版本'}

@@ -1,0 +1,239 @@
+import Analysis
+import Foundation
+import Reports
+import Testing
+
+@Suite("One list of rules decides whether an error is a task")
+struct DispositionTests {
+  private typealias Lines = [(Int, String)]
+  private typealias Server = StandaloneServerLogs
+
+  private static let unknown = "ERROR The shelf is stuck"
+  private static let database = "ERROR [db-error] master db 10.0.0.5 down."
+  private static let raftLog = "ERROR Fail to append log entries"
+  private static let forward =
+    "WARN Exception while request: http://10.0.0.3:8848/nacos/v1/ns/instance, caused: {}"
+  private static let push = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,50000,7"
+  private static let redis = "WARN Cannot reconnect to [cache:6379]: Connection refused"
+  private static let disconnected =
+    "ERROR Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}"
+  private static let setting =
+    "ERROR Could not resolve placeholder 'shelf.path' in value \"${shelf.path}\""
+  private static let cache =
+    "WARN Spring Cloud LoadBalancer is currently working with the default cache."
+  private static let emptyList =
+    "WARN [DUBBO] Received empty url address list and empty protection is disabled, will clear current available addresses"
+  private static let launch = "INFO The following profiles are active: dev"
+  private static let client = "INFO [RpcClientFactory] create a new rpc client of shelf_config-0"
+  private static let stop = "WARN [NotifyCenter] Start destroying Publisher"
+
+  private static func repeated(_ text: String, _ seconds: ClosedRange<Int>, every step: Int = 10)
+    -> Lines
+  {
+    stride(from: seconds.lowerBound, through: seconds.upperBound, by: step).map { ($0, text) }
+  }
+
+  /// A server that runs until second 1,000, with `lines` in one of its logs.
+  private static func server(
+    _ lines: Lines, in log: String = "nacos", life: Lines = Server.run(until: 1_000)
+  ) -> [String: String] {
+    ["node1/nacos.log": life].merging(["node1/\(log).log": lines], uniquingKeysWith: +)
+      .mapValues { Server.log($0.sorted { $0.0 < $1.0 }) }
+  }
+
+  private static func start(at second: Int) -> Lines {
+    [
+      (second, launch), (second + 1, client),
+      (second + 9, "INFO Started Shop in 9.5 seconds (JVM running for 10.1)"),
+    ]
+  }
+
+  private static func application(_ lines: Lines, name: String = "shop", life: Lines = start(at: 0))
+    -> [String: String]
+  {
+    let records = (life + lines).sorted { $0.0 < $1.0 }.map { second, text in
+      let level = text.prefix { $0 != " " }
+      let logger = text == client ? "c.a.n.c.r.client" : "com.shop.Shelf"
+      let columns = "\(level) 7 --- [main] \(logger) :"
+      return LoggedErrorTests.line(second, columns + text.dropFirst(level.count)).replacing(
+        ",123", with: ".123")
+    }
+    return ["\(name)/spring.log": records.joined()]
+  }
+
+  private static func both(_ one: [String: String], _ other: [String: String]) -> [String: String] {
+    one.merging(other, uniquingKeysWith: +)
+  }
+
+  private static func notified(_ side: String) -> String {
+    "INFO [DUBBO] Notify urls for subscribe url \(side)://10.0.0.9/com.shop.Cart, url size: 1"
+  }
+
+  /// Logs with an error that `rule` decides.
+  private static func logs(for rule: String) -> [String: String]? {
+    let restart = Server.run(until: 400) + [(410, Server.stop)] + Server.run(at: 500, until: 1_000)
+    switch rule {
+    case "subscriber-exited": return server([(990, push)], in: "naming-push")
+    case "transient-warning": return application([(500, redis), (900, "INFO sold")])
+    case "too-new": return server(repeated(database, 990...1_000), in: "nacos-persistence")
+    case "restarted": return server([(300, raftLog)], life: restart)
+    case "no-longer-logged": return server(repeated(database, 200...400), in: "nacos-persistence")
+    case "others-connected":
+      return both(
+        application(repeated(disconnected, 200...400)),
+        application([], name: "cart", life: start(at: 900)))
+    case "wrong-start-script":
+      let out =
+        "D:\\my java/bin/java -jar nacos-server.jar\nnohup: failed to run command 'D:\\my': No such file or directory\n"
+      return both(server([]), ["node1/start.out": out])
+    case "earlier-day":
+      let run =
+        ApplicationLogs.launches(at: "09:00:00") + ApplicationLogs.connects(at: "09:00:01")
+        + ApplicationLogs.starts(at: "09:00:09") + ApplicationLogs.stops(at: "09:30:00")
+      return ["shop/info.log": run, "shop/error.log": ApplicationLogs.fails(at: "15:00:00")]
+    case "may-be-over": return server(repeated(database, 700...940), in: "nacos-persistence")
+    case "started-anyway": return server([(3, raftLog)])
+    case "application-kept-running": return application([(500, unknown)])
+    case "start-failure-explained":
+      return application(
+        [(5, setting), (6, "ERROR Application run failed")], life: [(0, launch), (1, client)])
+    case "may-block-start": return server([(3, unknown)], life: [(0, Server.begin)])
+    case "start-or-stop": return server([(3, unknown)])
+    case "cluster-shutdown":
+      return both(
+        server([(1_001, Server.stop)]), application(repeated(disconnected, 1_005...1_100)))
+    case "ordinary-start": return application([(4, cache)])
+    case "no-override-rules": return application([(500, emptyList), (500, notified("provider"))])
+    case "below-threshold": return server([(500, forward)], in: "naming-server")
+    case "failed-calls":
+      let list =
+        #"INFO current ips:(1) service: DEFAULT_GROUP@@cart -> [{"ip":"10.0.0.5","port":8080,"healthy":true,"enabled":true,"weight":1.0}]"#
+      let call =
+        "ERROR Request failed\nfeign.RetryableException: Connection refused executing GET http://cart/items"
+      return application([(20, list)] + repeated(call, 500...530))
+    case "node-problem":
+      let peer = Server.log(Server.run(until: 1_000).map { $0.0 == 440 ? (440, unknown) : $0 })
+      return both(server([], life: restart), ["node2/nacos.log": peer]).mapValues {
+        $0.replacing("stand alone", with: "cluster")
+      }
+    case "other-finding": return server(repeated(push, 500...1_000, every: 4), in: "naming-push")
+    case "ghost-instance": return ghost
+    case "other-error":
+      return application([(500, setting), (500, unknown)])
+    case "ended-with-node-problem":
+      return both(
+        server([], life: restart),
+        application(repeated(disconnected, 415...505) + [(1_000, "INFO sold")]))
+    case "floods-log":
+      return application(repeated("ERROR Request method 'GET' not supported", 400...900, every: 2))
+    case "minor":
+      return server([(990, "ERROR Responding with unauthorized error. Message - no token")])
+    case "recovered":
+      return application(repeated(redis, 400...500) + [(505, "INFO Reconnected to 10.0.0.3:6379")])
+    case "known-notice": return application([(4, cache)], life: [(1, client)])
+    case "ongoing-fault": return server(repeated(database, 700...1_000), in: "nacos-persistence")
+    case "unconfirmed": return server([(995, unknown)])
+    default: return nil
+    }
+  }
+
+  /// An instance whose heartbeats stop, and which the server fails to remove.
+  private static var ghost: [String: String] {
+    let instance =
+      #"{"ip":"10.0.0.5","port":8080,"enabled":true,"healthy":true,"clusterName":"DEFAULT","serviceName":"DEFAULT_GROUP@@cart"}"#
+    let datum =
+      "INFO [NACOS-RAFT] datum is changed, key: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@cart, value: {\"instanceList\":[\(instance)]}"
+    let failure = "ERROR [IP-DEAD] failed to delete ip automatically, ip: \(instance), error: {}"
+    let requests = stride(from: 100, through: 1_000, by: 5).map { second in
+      let time = String(format: "12:%02d:%02d", second / 60, second % 60)
+      let request =
+        second <= 300 ? "PUT /nacos/v1/ns/instance/beat" : "GET /nacos/v1/ns/instance/list"
+      return
+        "10.0.0.5 - - [01/May/2024:\(time) +0800] \"\(request)?serviceName=DEFAULT_GROUP%40%40cart&ip=10.0.0.5&port=8080 HTTP/1.1\" 200 5 1 curl/8 -\n"
+    }
+    return both(
+      server([(99, datum)] + repeated(failure, 335...1_000), in: "naming-server"),
+      ["node1/access_log.2024-05-01.log": requests.joined()])
+  }
+
+  private static func withFolder<Value>(_ logs: [String: String], _ body: (String) throws -> Value)
+    throws -> Value
+  {
+    try ScratchDirectory.with { folder in
+      for (name, text) in logs {
+        let file = folder.appendingPathComponent(name)
+        try FileManager.default.createDirectory(
+          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try text.write(to: file, atomically: true, encoding: .utf8)
+      }
+      return try body(folder.path)
+    }
+  }
+
+  private static func report(_ logs: [String: String]) throws -> Report {
+    try withFolder(logs) { Analysis().report(words: [$0]) }
+  }
+
+  @Test(
+    "Each rule decides an error, and the tasks follow from it", arguments: DispositionRule.names)
+  func rule(_ name: String) throws {
+    let report = try Self.report(try #require(Self.logs(for: name), "add logs for the new rule"))
+    let rules = report.errorDecisions.map(\.rule)
+    // A later rule always omits the warnings of an exited subscriber, once they count as over.
+    let expected = name == "subscriber-exited" ? "transient-warning" : name
+    #expect(rules.contains(expected))
+    let tasks = report.tasks.filter { $0.asFinding(of: report).isLoggedError }
+    let dispositions = report.errorDecisions.map { $0.disposition }
+    #expect(tasks.contains { $0.isCertain } == dispositions.contains(.toDo))
+    #expect(tasks.contains { !$0.isCertain } == dispositions.contains(.toCheck))
+  }
+
+  @Test("-v prints the deciding rule, also for an error that the report omits")
+  func verbose() throws {
+    let result = try Self.withFolder(Self.server([(3, Self.unknown)])) {
+      try ToolRunner.run(["-v", $0])
+    }
+    #expect(result.err.contains("node1 error unknown ×1: harmless, by rule start-or-stop"))
+  }
+
+  @Test("An empty Dubbo list is a task for a consumer, even if it is a provider too")
+  func emptyProviders() throws {
+    let lines = [
+      (500, Self.emptyList), (500, Self.notified("consumer")), (505, Self.emptyList),
+      (505, Self.notified("provider")),
+    ]
+    #expect(try Self.report(Self.application(lines)).tasks.count == 1)
+  }
+
+  @Test("A bean that fails to close is harmless only in a shutdown", arguments: [false, true])
+  func closingBean(_ isStopping: Bool) throws {
+    let failure =
+      "WARN Invocation of destroy method failed on bean with name 'watcher': Cannot invoke \"removeListener()\" because \"this.configService\" is null"
+    let lines = [(505, failure)] + (isStopping ? [(500, Self.stop)] : [])
+    #expect(try Self.report(Self.application(lines)).tasks.isEmpty == isStopping)
+  }
+
+  @Test(
+    "A duplicate configuration is harmless only for Dubbo's mapping",
+    arguments: ["mapping", "SHOP"])
+  func duplicate(_ group: String) throws {
+    let failure =
+      "ERROR publish failed\njava.sql.SQLException: Duplicate entry 'com.shop.Cart-\(group)-dev' for key 'config_info.uk_configinfo_datagrouptenant'"
+    let report = try Self.report(Self.server([(990, failure)]))
+    #expect(LoggedErrorTests.errors(report).isEmpty == (group == "mapping"))
+  }
+
+  @Test("explain and the report give the same advice for an unknown exception")
+  func unknownException() throws {
+    let trace =
+      "com.shop.ShelfException: shelf 7 is stuck\n\tat com.shop.Shelf.pull(Shelf.java:41)\n"
+    try Self.withFolder(["paste.txt": trace]) { folder in
+      let file = folder + "/paste.txt"
+      let advice = try #require(Analysis().report(words: [file]).findings.first?.advice.first).en
+      let explained = try ToolRunner.run(["explain", file]).out.split(
+        whereSeparator: \.isWhitespace
+      ).joined(separator: " ")
+      #expect(advice.contains("Shelf.pull") && explained.contains(advice))
+    }
+  }
+}
