@@ -53,8 +53,7 @@ struct DispositionTests {
   {
     let records = (life + lines).sorted { $0.0 < $1.0 }.map { second, text in
       let level = text.prefix { $0 != " " }
-      let logger = text == client ? "c.a.n.c.r.client" : "com.shop.Shelf"
-      let columns = "\(level) 7 --- [main] \(logger) :"
+      let columns = "\(level) 7 --- [main] c.a.n.c.r.client :"
       return LoggedErrorTests.line(second, columns + text.dropFirst(level.count)).replacing(
         ",123", with: ".123")
     }
