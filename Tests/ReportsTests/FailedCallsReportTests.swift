@@ -129,6 +129,25 @@ struct FailedCallsReportTests {
     #expect(answer(report(all)).contains("cache.ttl") && !answer(report(all)).contains("nc -vz"))
   }
 
+  @Test(
+    "a failed push is left out only if it went to the consumer while that was disconnected",
+    arguments: [
+      ("10.4.1.1", 50_000, false), ("10.4.1.2", 50_000, true), ("10.4.1.1", 300_000, true),
+    ] as [(String, Int64, Bool)])
+  func symptoms(subscriber: String, lastsMs: Int64, isListed: Bool) {
+    let start = SampleReports.start
+    let push = Report.Finding(
+      id: "f-push", rule: Rule.pushFailed.rawValue, severity: .warning,
+      interval: Report.Interval(from: start, to: start + lastsMs), healed: true,
+      title: Report.Text("node2 cannot push"), subscriber: subscriber)
+    var report = report([finding([.consumerDisconnected: 50]), push])
+    report.consumers = [
+      Report.Consumer(
+        name: "shop", host: "10.4.1.1", disconnections: [.init(from: start, to: start + 50_000)])
+    ]
+    #expect(answer(report).contains("cannot push") == isListed)
+  }
+
   @Test("a node problem does not hide the calls that it caused", arguments: [true, false])
   func consequence(isOver: Bool) {
     var report = report([finding([.nodeBehind: 40])])

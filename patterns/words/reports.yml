@@ -642,7 +642,7 @@ WordingCalls:
   someInstance: {en: 'An instance', zh: '某个实例'}
   eachInstance: {en: 'each instance', zh: '各实例'}
   someNode: {en: 'a lagging node', zh: '滞后的节点'}
-  inferred: {en: '{instance} (inferred)', zh: '{instance}（推断）'}
+  inferred: {en: '{instance} (inferred)', zh: '{instance} (推断)'}
   nacos: {en: 'Nacos', zh: 'Nacos 服务端'}
   firstNode: {en: 'the first node', zh: '最早的节点'}
   stopped: {en: '{instance} stopped at {time}', zh: '{instance} 于 {time} 停止'}

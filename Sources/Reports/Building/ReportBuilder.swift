@@ -249,6 +249,7 @@ package struct ReportBuilder {
     var seen: [String: Int] = [:]
     return findings.map { finding in
       var made = self.finding(finding)
+      if finding.rule == .pushFailed { made.subscriber = finding.key }
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       // Two findings of one rule from one record about different nodes.
       let count = seen[made.id, default: 0]

@@ -138,6 +138,7 @@ extension Report.Finding: Redactable {
     text.mapTexts(change)
     advice.mapTexts(change)
     alternatives.mapTexts(change)
+    subscriber.mapTexts(change)
     calls.mapTexts(change)
   }
 }

@@ -322,6 +322,8 @@ package struct Report: Sendable {
     package var isAboutNacos = false
     /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
     package var lost: String?
+    /// The IP that a `push-failed` finding could not reach; not part of the JSON report.
+    package var subscriber: String?
     /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
     package var calls: FailedCalls?
   }

@@ -767,7 +767,7 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`someInstance`: return Report.Text(("An instance", "某个实例"))
     case .`eachInstance`: return Report.Text(("each instance", "各实例"))
     case .`someNode`: return Report.Text(("a lagging node", "滞后的节点"))
-    case .`inferred`: return Report.Text(("{instance} (inferred)", "{instance}（推断）"))
+    case .`inferred`: return Report.Text(("{instance} (inferred)", "{instance} (推断)"))
     case .`nacos`: return Report.Text(("Nacos", "Nacos 服务端"))
     case .`firstNode`: return Report.Text(("the first node", "最早的节点"))
     case .`stopped`: return Report.Text(("{instance} stopped at {time}", "{instance} 于 {time} 停止"))

@@ -81,8 +81,10 @@ extension ShortAnswerBuilder {
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
+    let symptoms = disconnectionSymptoms()
     let over = standaloneFindings.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
+        && !symptoms.contains($0.id)
     }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
