@@ -104,6 +104,12 @@ struct DispositionTests {
     case "ordinary-start": return application([(4, cache)])
     case "no-override-rules": return application([(500, emptyList), (500, notified("provider"))])
     case "below-threshold": return server([(500, forward)], in: "naming-server")
+    case "provider-dropped":
+      let drop =
+        #"INFO removed ips(1) service: DEFAULT_GROUP@@cart -> [{"ip":"10.0.0.5","port":20880,"healthy":true,"enabled":true,"weight":1.0}]"#
+      let retry =
+        "WARN [DUBBO] Although retry the method get in the service x.Cart was successful by the provider 10.0.0.6:20880, but there have been failed providers [10.0.0.5:20880] (1/2). Last error is: Invoke remote method timeout. method: get"
+      return application(repeated(retry, 500...520) + [(522, drop)])
     case "failed-calls":
       let list =
         #"INFO current ips:(1) service: DEFAULT_GROUP@@cart -> [{"ip":"10.0.0.5","port":8080,"healthy":true,"enabled":true,"weight":1.0}]"#

@@ -354,6 +354,18 @@ patterns:
       - line: '[DUBBO] Received empty url address list and empty protection is disabled, will clear current available addresses, dubbo version: 3.1.0'
       - line: 'Received url with EMPTY protocol from registry orders, will clear all available addresses.'
       - line: 'Service com.shop.OrderApi received empty address list and empty protection is disabled, will clear current available addresses'
+  - id: reasons-java-rpc.dubbo-late-timeout
+    says: {en: 'the timer of a Dubbo call fired after the caller had stopped waiting', zh: 'Dubbo 调用的定时器在调用方停止等待后才触发'}
+    reason: '^.*\bat org\.apache\.dubbo\.common\.threadpool\.ThreadlessExecutor\.execute\('
+    harmless: true
+    trouble:
+      severity: notice
+      title: {en: 'the timer of a Dubbo call fired after the caller had stopped waiting', zh: 'Dubbo 调用的定时器在调用方停止等待后才触发'}
+      cause: {en: 'The caller and a timer both watch the timeout, and the caller noticed it first.', zh: '调用方和定时器都在检测超时，而调用方先发现了超时。'}
+      remedy: {en: 'Nothing to do about this line. The call that timed out has a line of its own.', zh: '此行无需处理。超时的调用另有日志。'}
+    source: {class: 'ThreadlessExecutor', versions: '>=3', basis: log}
+    samples:
+      - line: 'at org.apache.dubbo.common.threadpool.ThreadlessExecutor.execute(ThreadlessExecutor.java:101) ~[dubbo-3.3.4.jar:3.3.4]'
   - id: reasons-java-rpc.dubbo-mapping-race
     before: [reasons-server.database-duplicate, reasons-server.changed-meanwhile]
     says: {en: 'several Dubbo providers published the same interface mapping at once', zh: '多个 Dubbo 提供者同时发布了同一条接口映射'}

@@ -177,7 +177,7 @@ extension Finding {
       calls.failure != .noInstance
       && calls.droppedAt.map { calls.last <= $0 + Listing.cacheMs } == true
     let mayBeOver = healed == false && (isOver == nil || endsWithCache)
-    verdict = calls.isInferred || mayBeOver ? .likely : .proved
+    verdict = mayBeOver ? .likely : .proved
   }
 }
 
