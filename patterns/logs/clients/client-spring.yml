@@ -262,6 +262,7 @@ patterns:
       - line: ' [DUBBO] Register: dubbo://10.0.1.21:20880/com.example.Orders, dubbo version: 2.7.8, current host: 10.0.1.21'
     refuses:
       - '[DUBBO] Failed to connect to nacos config server. Server status: DOWN.'
+      - '[DUBBO] Notify urls for subscribe url provider://10.0.1.21:20880/com.example.Orders'
   - id: client-spring.dubbo-overrides
     says: {en: 'a Dubbo provider got its override rules from the registry; usually there are none', zh: 'Dubbo 提供者从注册中心收到了自己的覆盖规则，通常为空'}
     level: INFO
@@ -287,6 +288,10 @@ patterns:
       - line: 'Destroy method ''close'' on bean with name ''nacosServiceRegistry'' threw an exception: java.lang.NullPointerException'
         fields: {name: 'nacosServiceRegistry'}
       - line: 'Invocation of destroy method failed on bean with name ''nacosWatch'': java.lang.IllegalStateException'
+        fields: {name: 'nacosWatch'}
+      - line: 'Custom destroy method ''stop'' on bean with name ''nacosWatch'' threw an exception'
+        fields: {name: 'nacosWatch'}
+      - line: 'Invocation of close method failed on bean with name ''nacosWatch'': java.lang.IllegalStateException'
         fields: {name: 'nacosWatch'}
   - id: client-spring.refresh-other
     says: {en: 'Spring Cloud Alibaba could not remove a snapshot, or not read an address', zh: 'Spring Cloud Alibaba 删除快照失败或地址无法解析'}

@@ -380,6 +380,7 @@ patterns:
     source: {class: 'MetadataServiceNameMapping', versions: '>=3', basis: log}
     samples:
       - line: 'Duplicate entry ''com.shop.OrderApi-mapping-'' for key ''uk_configinfo_datagrouptenant'''
+      - line: 'Duplicate entry ''com.shop.OrderApi-mapping-dev'' for key ''config_info.uk_configinfo_datagrouptenant'''
       - line: 'fail, dataId=com.shop.OrderApi, group=mapping, tenant=, code=500, msg=Cas publish fail, server md5 may have changed.'
   - id: reasons-java-rpc.dubbo-mapping
     before: [reasons-java-rpc.dubbo-invoke-failed]
