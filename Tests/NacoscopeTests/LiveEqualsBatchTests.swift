@@ -55,7 +55,12 @@ struct LiveEqualsBatchTests {
 
   /// Expects the same findings and operations as in a batch run on the complete logs.
   private func expectSame(_ live: Report, as growth: FixtureReplayer, _ comment: Comment) {
-    var batch = BatchRun(plan(growth, in: growth.plain), Analysis.patterns)
+    var plan = plan(growth, in: growth.plain)
+    // A live run waits as if there were access logs, and the wait decides which records first bound the clocks.
+    if !live.nodes.flatMap(\.logs).contains(where: { $0.log == "access" }) {
+      plan.wait = TimelineOptions().wait(of: .access)
+    }
+    var batch = BatchRun(plan, Analysis.patterns)
     let expected = batch.run()
     #expect(essence(live) == essence(expected), comment)
     #expect(live.applications == expected.applications, comment)

@@ -121,7 +121,7 @@ struct ApplicationAnswerTests {
       let lines = Logs.connects(at: "09:00:00") + Logs.runs() + Logs.errors(5, Logs.noNacos)
       try Data(lines.utf8).write(to: folder.appendingPathComponent("spring.log"))
       let answer = try ToolRunner.run(["follow", "--until-idle", "0", folder.path])
-      #expect(answer.status == 1 && answer.out.contains("Nacos"))
+      #expect(answer.status == 1 && answer.out.contains("10.0.0.7 does not answer"))
     }
   }
 
