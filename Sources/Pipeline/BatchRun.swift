@@ -149,7 +149,9 @@ package struct BatchRun {
   }
 
   /// The number of reads between two timeline updates, each of which visits every source.
-  private static let readsPerRound = 4
+  ///
+  /// It grows with the applications, so that the updates do not take quadratic time.
+  private var readsPerRound: Int { 4 + analyzer.clusterState.applications.count / 5 }
   /// The extra events that may be analysed per read, so that the analysis advances even if a read produced none.
   private static let minBudgetPerRead = 64
 
@@ -165,7 +167,7 @@ package struct BatchRun {
     let ahead = ReadAhead(
       sources, order: analyzer.timeline.readingOrder, threads: plan.threads - 1)
     let handoff = TimelineHandoff()
-    let round = (0..<BatchRun.readsPerRound).map { _ in ExtractedChunk() }
+    let round = (0..<readsPerRound).map { _ in ExtractedChunk() }
     var rounds = 0
     while true {
       var count = 0

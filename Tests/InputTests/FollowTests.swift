@@ -56,7 +56,7 @@ struct FollowTests {
   func events() {
     scratch.write("n/nacos.log", "")
     scratch.write("n/naming-server.log", serverLine(1, "a"))
-    scratch.write("n/client.log", clientLine("x"))
+    scratch.write("n/sdk.log", clientLine("x"))
     var follow = LogFollower([argument])
     func outline(_ events: [FollowEvent]) -> [String] {
       events.map {
@@ -68,13 +68,17 @@ struct FollowTests {
         }
       }
     }
-    #expect(outline(follow.poll()) == ["new 0 n nacos 0", "new 1 n naming-server 1", "grew 1"])
+    #expect(
+      outline(follow.poll()) == [
+        "new 0 n nacos 0", "new 1 n naming-server 1", "new 2 n sdk 1", "grew 1", "grew 2",
+      ])
+    _ = drain(&follow, 2)
     #expect(outline(follow.poll()) == ["grew 1"])
     _ = drain(&follow, 1)
     #expect(outline(follow.poll()) == [])
     scratch.write("n/a-later.log", serverLine(2, "b"))
     scratch.append("n/nacos.log", serverLine(3, "c"))
-    #expect(outline(follow.poll()) == ["new 2 n a-later 1", "grew 0", "grew 2"])
+    #expect(outline(follow.poll()) == ["new 3 n a-later 1", "grew 0", "grew 3"])
     let unrecognised = follow.unrecognised
     #expect(unrecognised == [])
   }

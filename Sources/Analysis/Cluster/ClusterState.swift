@@ -425,7 +425,7 @@ package final class ClusterState {
   ///
   /// Falls back to the lowest version of the other nodes.
   package func version(of node: NodeID) -> ServerVersion? {
-    versions[Int(node.rawValue)] ?? versions.lazy.compactMap { $0 }.min()
+    versions[Int(node.rawValue)] ?? versions[...nodeCount].lazy.compactMap { $0 }.min()
   }
 
   /// Remembers that a line names this instance's ip:port.

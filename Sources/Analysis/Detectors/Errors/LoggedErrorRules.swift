@@ -52,6 +52,8 @@ package struct LoggedErrorRules: Detector {
   private var flaps = EpisodeTracker<EpisodeKey, ErrorEpisode>()
   /// The length of a reported series and its longest gap, which a few restarts of the only provider do not reach.
   private static let flapping: (minCount: Int64, maxGapMs: Int64) = (5, 180_000)
+  /// The keys of the episodes that each node began; closed ones are removed when they are looked up.
+  private var keysByNode: [NodeID: Set<EpisodeKey>] = [:]
   /// The last pause between two episodes, in ms.
   private var pauses: [EpisodeKey: Int64] = [:]
   /// The time at which each node last logged a leader for each raft group.
@@ -268,6 +270,7 @@ package struct LoggedErrorRules: Detector {
         && clusterState.node(of: peer) == nil
         && (clusterState.standalone(event.node) != nil || clusterState.membership.excludes(peer)))
     episodes.begin(key, Citation(event), details)
+    keysByNode[key.node, default: []].insert(key)
   }
 
   private static func fields(of event: Event, _ clusterState: ClusterState) -> [String: String] {
@@ -298,12 +301,15 @@ package struct LoggedErrorRules: Detector {
   }
 
   /// The errors of a node that are still open.
-  private func open(on node: NodeID) -> [EpisodeKey] {
-    episodes.open.keys.filter { $0.node == node }
+  private mutating func open(on node: NodeID) -> [EpisodeKey] {
+    guard let begun = keysByNode[node] else { return [] }
+    let keys: [EpisodeKey] = begun.filter { episodes.open[$0] != nil }
+    if keys.count < begun.count { keysByNode[node] = Set(keys) }
+    return keys
   }
 
   /// The open errors of a node that have the given suppression condition.
-  private func open(on node: NodeID, unless excuse: ErrorDefinition.SuppressionCondition)
+  private mutating func open(on node: NodeID, unless excuse: ErrorDefinition.SuppressionCondition)
     -> [EpisodeKey]
   {
     open(on: node).filter { has(excuse, $0) }
