@@ -6,6 +6,7 @@ struct ManualTests {
   /// The pages for users, which exist in both languages.
   private static let guide = [
     "README", "docs/collecting", "docs/answer", "docs/following", "docs/reports", "docs/installing",
+    "docs/failed-calls",
   ]
   private static let pages =
     guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] }
@@ -129,7 +130,10 @@ struct ManualTests {
 
   @Test(
     "sample answers match the program's output",
-    arguments: [("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline")])
+    arguments: [
+      ("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline"),
+      ("docs/failed-calls", "failed-calls"),
+    ])
   func sample(page: String, fixture: String) throws {
     for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {
       let said = try ToolRunner.run([
