@@ -248,7 +248,9 @@ extension SourceTreeBuilder {
       guard !inside.contains(file.path), let relative = file.path.relative(to: root)
       else { continue }
       let reason = file.probe.content == .server ? SkippedFile.SkipReason.besideNodes : nil
-      let shown = file.shown(as: "\(base)/\(relative.text)")
+      // An application's directory is shown like that of a node.
+      let isInOwnDirectory = file.probe.content == .client && relative != file.path.lastComponent
+      let shown = file.shown(as: isInOwnDirectory ? relative.text : "\(base)/\(relative.text)")
       tree.skipped.append(SkippedFile(node: "", file: shown, reason: reason))
     }
   }

@@ -164,6 +164,9 @@ extension SourceTreeBuilder {
   }
 
   private mutating func forEachFile(_ body: (inout DiscoveredFile) -> Void) {
+    for i in tree.skipped.indices where tree.skipped[i].mayBeApplicationLog {
+      body(&tree.skipped[i].file)
+    }
     for node in tree.nodes.indices {
       for group in tree.nodes[node].groups.indices {
         for file in tree.nodes[node].groups[group].files.indices {
