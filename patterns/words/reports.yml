@@ -460,7 +460,7 @@ WordingConsumer:
   dropped: {en: 'dropped', zh: '已摘除'}
   failedCalls: {en: '{count} failed {count|call|calls} {time}', zh: '{time} 调用失败 {count} 次'}
   addedInstance: {en: 'added {instance} to its list of {service}', zh: '将 {instance} 加入 {service} 的实例列表'}
-  droppedInstance: {en: 'dropped {instance} from its list of {service}', zh: '从 {service} 的实例列表中摘除 {instance}'}
+  droppedInstance: {en: 'dropped {instance} from its list of {service} (removed ips)', zh: '从 {service} 的实例列表中摘除 {instance}（removed ips）'}
   usableInstance: {en: 'lists {instance} of {service} as usable, after a change', zh: '{service} 的实例 {instance} 有变更，在列表中可用'}
   unusableInstance: {en: 'lists {instance} of {service} as not usable', zh: '{service} 的实例 {instance} 在列表中不可用'}
   call: {en: 'a call to {target} failed ({failure})', zh: '调用 {target} 失败（{failure}）'}

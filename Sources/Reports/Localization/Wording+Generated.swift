@@ -539,7 +539,7 @@ package enum WordingConsumer: String, CaseIterable, LocalizedMessage {
     case .`dropped`: return Report.Text(("dropped", "已摘除"))
     case .`failedCalls`: return Report.Text(("{count} failed {count|call|calls} {time}", "{time} 调用失败 {count} 次"))
     case .`addedInstance`: return Report.Text(("added {instance} to its list of {service}", "将 {instance} 加入 {service} 的实例列表"))
-    case .`droppedInstance`: return Report.Text(("dropped {instance} from its list of {service}", "从 {service} 的实例列表中摘除 {instance}"))
+    case .`droppedInstance`: return Report.Text(("dropped {instance} from its list of {service} (removed ips)", "从 {service} 的实例列表中摘除 {instance}（removed ips）"))
     case .`usableInstance`: return Report.Text(("lists {instance} of {service} as usable, after a change", "{service} 的实例 {instance} 有变更，在列表中可用"))
     case .`unusableInstance`: return Report.Text(("lists {instance} of {service} as not usable", "{service} 的实例 {instance} 在列表中不可用"))
     case .`call`: return Report.Text(("a call to {target} failed ({failure})", "调用 {target} 失败（{failure}）"))
