@@ -113,6 +113,9 @@ package struct ReportBuilder {
     }
     report.timelines = timelines(strips, operationResults, disturbances)
     if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
+    if clusterState.consumers.omitted > 0 {
+      report.omittedCounts["consumerLists"] = clusterState.consumers.omitted
+    }
     report.shutdown = clusterState.shutdown?.milliseconds
     report.consumers = consumers(calls)
     for (index, instance) in strips.map(\.subject).enumerated() {

@@ -18,6 +18,8 @@ package final class ConsumerLists {
   /// From half of it on, lists keep a shorter history. At the limit they stop growing and are marked as incomplete.
   private let capacity = 500_000
   private var count = 0
+  /// The number of additions to lists that were ignored at the limit.
+  package private(set) var omitted = 0
   private var byNode: [NodeID: Consumer] = [:]
   private var byService: [ServiceID: [NodeID]] = [:]
   var now = Instant.distantPast
@@ -135,6 +137,7 @@ package final class ConsumerLists {
 
   private func apply(_ event: Event, to consumer: Consumer) {
     let canGrow = count < capacity
+    if !canGrow, event.kind == .consumerAdded { omitted += 1 }
     if consumer.lists[event.service] == nil, canGrow {
       add(HeldList(first: Citation(event)), of: event.service, to: consumer)
       count += 1
