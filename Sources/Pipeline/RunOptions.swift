@@ -19,6 +19,8 @@ package struct RunOptions: Sendable {
   package var since: TimeBound?
   /// Findings that began after this time are not reported.
   package var until: TimeBound?
+  /// The instances whose present state the report includes; nil for none.
+  package var status: StatusQuery?
   /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
   package var leavesOutOlder = false
   /// How long before the newest line `follow` begins to read, in ms; nil reads all.

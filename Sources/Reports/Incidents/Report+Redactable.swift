@@ -63,7 +63,7 @@ extension Report: Redactable {
     mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.incidents, \.nodeProblems)
     mapTexts(
       change, of: \.unresolvedIssues, \.timelines, \.consumers, \.askedName, \.ownOutputs,
-      \.arguments)
+      \.arguments, \.status)
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     harmless.mapTexts(change, of: \.says)

@@ -34,6 +34,8 @@ package struct Report: Sendable {
   package var timelines: [Timeline] = []
   /// The applications that hold lists or made failed calls; not part of the JSON report.
   package var consumers: [Consumer] = []
+  /// The present state of the instances, if it was asked for; not part of the JSON report.
+  package var status: ClusterStatus?
   /// The name that `about` narrowed the report to; not part of the JSON report.
   var askedName: String?
   package var sync: [SyncStatistics] = []

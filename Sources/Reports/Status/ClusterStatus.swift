@@ -1,0 +1,139 @@
+package import Analysis
+
+/// Selects the rows of a `ClusterStatus`.
+package struct StatusQuery: Sendable, Equatable {
+  /// An ip, ip:port, service, node or application.
+  package var what: String?
+  /// A service name, optionally with its group as `group@@name`.
+  package var service: String?
+  /// Whether to include instances that are online everywhere or gone.
+  package var all = false
+
+  package init(what: String? = nil, service: String? = nil, all: Bool = false) {
+    self.what = what
+    self.service = service
+    self.all = all
+  }
+
+  /// True if every match gets a row, not only those that need attention.
+  package var listsEveryMatch: Bool { all || what != nil || service != nil }
+}
+
+/// The state of each instance on each node and in each consumer's list at one time.
+///
+/// Times are milliseconds since the epoch on the reference node's clock.
+package struct ClusterStatus: Sendable {
+  /// The end of the logs, the time of `--until`, or the time just before the whole cluster shut down.
+  package var at: Int64?
+  /// The servers whose logs were read, in the order of the report.
+  package var nodes: [String] = []
+  /// The addresses of cluster members whose logs were not given.
+  package var membersWithoutLogs: [String] = []
+  /// The selected instances, sorted by service and address.
+  package var instances: [Row] = []
+  /// The number of instances that have no row because they are online wherever their state is known.
+  package var otherCount = 0
+
+  package init() {}
+
+  package typealias State = ListingState
+
+  /// One instance.
+  package struct Row: Sendable {
+    /// The service and address; the port is nil for a gRPC instance whose port no log names.
+    package var subject = Report.Subject()
+    package var weight: Double?
+    /// A cell for each of `ClusterStatus.nodes`.
+    package var nodes: [String: Cell] = [:]
+    /// A cell for each running application that subscribes to the service.
+    package var consumers: [String: Cell] = [:]
+    package var lastChange: Change?
+
+    package init() {}
+
+    /// True if one node or consumer lists the instance and another does not.
+    package var hasDisagreement: Bool {
+      Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1
+    }
+  }
+
+  /// The state of an instance on one node or in one consumer's list.
+  package struct Cell: Sendable, Equatable {
+    package var state: State
+    /// The time at which the state began; nil if the logs do not show it.
+    package var since: Int64?
+    /// True if the node logged nothing about the last change and is assumed to have applied it.
+    package var isInferred = false
+    /// The node that a consumer is connected to.
+    package var node: String?
+    /// A whole sentence that names the node: why the state is unknown and which log would show it, or why it lags.
+    package var reason: Report.Text?
+
+    package init(
+      state: State, since: Int64? = nil, isInferred: Bool = false, node: String? = nil,
+      reason: Report.Text? = nil
+    ) {
+      self.state = state
+      self.since = since
+      self.isInferred = isInferred
+      self.node = node
+      self.reason = reason
+    }
+  }
+
+  /// The last successful write to an instance.
+  package struct Change: Sendable, Equatable {
+    package var at: Int64
+    /// A kind of `Report.Operation`.
+    package var kind: String
+    /// The address from which the request came.
+    package var sender: String?
+    /// One of console, openapi, client, grpc, server.
+    package var via: String?
+    /// The node that received the request.
+    package var node: String?
+    /// The user who sent the request; nil if it is not logged.
+    package var account: String?
+
+    package init(
+      at: Int64, kind: String, sender: String? = nil, via: String? = nil, node: String? = nil,
+      account: String? = nil
+    ) {
+      self.at = at
+      self.kind = kind
+      self.sender = sender
+      self.via = via
+      self.node = node
+      self.account = account
+    }
+  }
+}
+
+extension ClusterStatus: Redactable {
+  package mutating func mapTexts(_ change: (String) -> String) {
+    mapTexts(change, of: \.nodes, \.membersWithoutLogs, \.instances)
+  }
+}
+
+extension ClusterStatus.Row: Redactable {
+  package mutating func mapTexts(_ change: (String) -> String) {
+    subject.mapTexts(change)
+    nodes = Self.mapping(nodes, change)
+    consumers = Self.mapping(consumers, change)
+    lastChange?.sender.mapTexts(change)
+    lastChange?.node.mapTexts(change)
+    lastChange?.account.mapTexts(change)
+  }
+
+  private static func mapping(_ cells: [String: ClusterStatus.Cell], _ change: (String) -> String)
+    -> [String: ClusterStatus.Cell]
+  {
+    var result: [String: ClusterStatus.Cell] = [:]
+    for (name, var cell) in cells.sorted(by: { $0.key < $1.key }) {
+      cell.node.mapTexts(change)
+      cell.reason.mapTexts(change)
+      result[change(name)] = cell
+    }
+    return result
+  }
+}
