@@ -25,7 +25,12 @@ final class Analyzer {
   /// The time of the first event of `ClusterState.primaryNodes`; `lastAt` is that of their last.
   private(set) var firstAt: Instant?
   private var lastDelivered: Instant?
-  var lastAt: Instant? { lastDelivered?.moved(to: timeline.lastSkipped) }
+  var lastAt: Instant? {
+    lastDelivered.map { min($0.moved(to: timeline.lastSkipped), reachedCutoff ?? .distantFuture) }
+  }
+  /// The time from which events are ignored, so that the cluster state stays as it was then.
+  var cutoff: (bound: RunOptions.TimeBound, machineZone: Int16)?
+  private var reachedCutoff: Instant?
   /// The distinct Nacos versions seen in startup banners and user agents.
   private(set) var versions: [ObservedNacosVersion] = []
   private(set) var events = 0
@@ -89,6 +94,7 @@ final class Analyzer {
   /// The result is independent of the budget and the read order, except for late records and names that are learned
   /// later. Callers must therefore drain at the same points in every run.
   func drain(budget: Int = .max) {
+    if let cutoff { return drain(before: cutoff.bound, machineZone: cutoff.machineZone) }
     var budget = budget
     var event = Event.placeholder
     while budget > 0, let step = timeline.next(&event) {
@@ -99,6 +105,35 @@ final class Analyzer {
         budget &-= 1
       case .second(let second): advance(to: second)
       }
+    }
+  }
+
+  /// Delivers the ready events before a time, and discards the later ones.
+  private func drain(before bound: RunOptions.TimeBound, machineZone: Int16) {
+    var event = Event.placeholder
+    var resolved: Instant?
+    while let step = timeline.next(&event) {
+      // The time zone may be unknown before the first step.
+      let end = resolved ?? instant(bound, machineZone: machineZone) ?? .distantFuture
+      resolved = end
+      switch step {
+      case .event where event.at < end: observe(&event)
+      case .second(let second) where second <= end: advance(to: second)
+      default: reachedCutoff = end
+      }
+    }
+  }
+
+  /// Resolves a `--since` or `--until` value to an instant, using the end of the logs and the first node's time zone.
+  func instant(_ bound: RunOptions.TimeBound?, machineZone: Int16) -> Instant? {
+    switch bound {
+    case .none, .timeOfDay: nil
+    case .instant(let instant): instant
+    case .local(let ms):
+      Instant(
+        ms - Int64(timeline.zones(of: NodeID(1)).first?.minutes ?? machineZone)
+          * 60_000)
+    case .beforeEnd(let ms): (lastAt ?? Instant(0)) - ms
     }
   }
 

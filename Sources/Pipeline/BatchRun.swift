@@ -81,6 +81,9 @@ package struct BatchRun {
       ])
     }
     analyzer.eventLog = eventLog
+    if plan.status != nil, let until = plan.until, !until.isRelative {
+      analyzer.cutoff = (until, plan.machineZone)
+    }
     for (index, node) in discovery.nodes.enumerated() {
       for log in logs[index] {
         let (stream, kind) = (log.stream, log.kind)
@@ -194,7 +197,7 @@ package struct BatchRun {
     }
     ahead.stop()
     analyzer.finish()
-    if let again = secondPass() {
+    if let again = secondPass() ?? passUpToRelativeEnd() {
       self = again
       return run(progress: progress)
     }
@@ -214,6 +217,17 @@ package struct BatchRun {
       && again.discovery.skipped.count == discovery.skipped.count
       && again.sources.allSatisfy(\.run.reader.clock.steps.isEmpty)
     return isSame ? nil : again
+  }
+
+  /// Returns a pass that stops at `--until`, if the status is wanted for a time relative to the end of the logs.
+  private func passUpToRelativeEnd() -> BatchRun? {
+    guard plan.status != nil, plan.until?.isRelative == true, onDisk > 0,
+      sources.allSatisfy(\.run.isOver), let end = analyzer.lastAt?.milliseconds
+    else { return nil }
+    var settled = plan
+    (settled.since, settled.until) = (plan.since?.settled(end), plan.until?.settled(end))
+    var probe = LogKindProbe(patterns.patterns)
+    return BatchRun(settled, patterns, found, input, &probe, after: firstPass)
   }
 
   /// Extracts the events of one chunk into `slice` and interns their names.

@@ -140,11 +140,14 @@ extension RunOptions {
 
   /// Whether either time bound is relative to the end of the logs.
   var asksForEnd: Bool {
-    [since, until].contains { if case .beforeEnd = $0 { true } else { false } }
+    [since, until].contains { $0?.isRelative == true }
   }
 }
 
 extension RunOptions.TimeBound {
+  /// Whether the bound is relative to the end of the logs.
+  package var isRelative: Bool { if case .beforeEnd = self { true } else { false } }
+
   /// Converts a relative bound to an absolute one, given the end of the logs (UTC, ms).
   func settled(_ end: Int64) -> RunOptions.TimeBound {
     if case .beforeEnd(let length) = self { .instant(Instant(end - length)) } else { self }

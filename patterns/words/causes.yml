@@ -136,6 +136,66 @@ WordingDoubt:
   wasDown: {en: 'the node was not running', zh: '该节点没有运行'}
   stoodStill: {en: 'the node was paused', zh: '该节点停顿'}
 
+# Why the present state of an instance is unknown, or differs from the last request. `{node}` is a node or a consumer.
+WordingListing:
+  down:
+    en: '{node} has been stopped or starting since {time}.'
+    zh: '{node} 自 {time} 起已停止或仍在启动。'
+  logsEnd:
+    en: 'The logs of {node} end at {time}, {duration} before the others: it is down or paused, or they were copied earlier.'
+    zh: '{node} 的日志止于 {time}，比其他节点早 {duration}：节点已停止或停顿，或日志复制得较早。'
+  noNamingLog:
+    en: 'The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.'
+    zh: '{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。'
+  logHole:
+    en: 'The logs of {node} have a gap from {time}, in which the instance changed on other nodes.'
+    zh: '{node} 的日志自 {time} 起有缺口，其间该实例在其他节点上发生了变化。'
+  neverRegistered:
+    en: 'No node logged a registration from this address. Check the address, service and namespace; a gRPC client may also connect from another IP.'
+    zh: '没有节点记录过来自该地址的注册。请核对地址、服务名和命名空间；gRPC 客户端也可能从另一个 IP 连接。'
+  noAccessLog:
+    en: 'An offline would have left no line in these logs. The access logs of all nodes, or naming-push.log of a node with a subscriber, would show it.'
+    zh: '下线不会在这些日志中留下记录。需要所有节点的访问日志，或某个有订阅者的节点的 naming-push.log。'
+  unidentifiedWrite:
+    en: 'A request at {time} changed an instance that no log names. A subscriber of the service would show whether it was this one.'
+    zh: '{time} 的请求修改了某个实例，但日志未记录是哪一个。该服务有订阅者时才能看出。'
+  ambiguousList:
+    en: 'An instance of the service is offline, but the nodes log only the size of the list. The log of a consumer would show which one.'
+    zh: '该服务有实例已下线，但节点只记录列表的大小。消费者的日志可以显示是哪一个。'
+  sharedAddress:
+    en: 'Several instances or connections share the IP, and the nodes do not log their ports. The log of a consumer would show which is listed.'
+    zh: '多个实例或连接共用该 IP，而节点不记录其端口。消费者的日志可以显示哪个在列表中。'
+  failedWrite:
+    en: 'The request at {time} failed, but may still have been applied. Send it again.'
+    zh: '{time} 的请求失败，但仍可能已生效。请重新发送。'
+  offlineMayHaveExpired:
+    en: 'Nacos may have discarded the offline state by {time}, and {node} has pushed no list since. A subscriber on {node} would show it.'
+    zh: 'Nacos 可能已在 {time} 前丢弃下线状态，此后 {node} 未推送列表。{node} 上有订阅者时才能看出。'
+  tooRecent:
+    en: '{node} has pushed no list since the change. It counts as applied if {node} logs no raft trouble until {time}.'
+    zh: '变更之后 {node} 未推送列表。若 {node} 到 {time} 仍未记录 raft 故障，即视为已生效。'
+  noRaftLog:
+    en: '{node} has pushed no list since the change. Its alipay-jraft.log, or a subscriber on {node}, would show whether the change arrived.'
+    zh: '变更之后 {node} 未推送列表。需要其 alipay-jraft.log 或 {node} 上的订阅者，才能看出变更是否到达。'
+  nodeProblem:
+    en: '{node} has pushed no list since the change, and has had a problem since {time} that can keep changes from it.'
+    zh: '变更之后 {node} 未推送列表，且它自 {time} 起存在可能阻碍变更到达的故障。'
+  missedPush:
+    en: '{node} has a subscriber, but has not pushed the change after {duration}.'
+    zh: '{node} 有订阅者，但 {duration} 后仍未推送该变更。'
+  noLeader:
+    en: '{node} cannot apply an offline or online: it has not heard from its raft leader since {time}.'
+    zh: '{node} 无法应用下线或上线：它自 {time} 起未收到 raft leader 的消息。'
+  notApplied:
+    en: '{node} still lists the instance {duration} after the request.'
+    zh: '请求发出 {duration} 后，{node} 仍列出该实例。'
+  incompleteList:
+    en: 'The log of {node} does not have its whole list.'
+    zh: '{node} 的日志中没有完整的实例列表。'
+  disconnected:
+    en: '{node} has not been connected to Nacos since {time}, and keeps its last list.'
+    zh: '{node} 自 {time} 起未连上 Nacos，仍在使用最后收到的列表。'
+
 # What could not be read, and what could not be judged with what would help.
 WordingNotice:
   cut: {en: '{records} records are longer than 1 MiB; {bytes} bytes of them were not kept', zh: '{records} 条记录超过 1 MiB，其中 {bytes} 字节未保留'}

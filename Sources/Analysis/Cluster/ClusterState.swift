@@ -48,6 +48,7 @@ package final class ClusterState {
   /// Recent events that rules look back at.
   package internal(set) var recent = RecentEvents()
   package private(set) var connectivity = Connectivity()
+  private(set) var marks = InstanceMarks()
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
@@ -165,6 +166,7 @@ package final class ClusterState {
       if !names.isConnection(event.client) {
         let instance = names.instance(event.service, names.address(event.client))
         recordPersistence(instance, names.isPersistent(event.client))
+        marks.everHeld.insert(instance)
       }
       if servicesByClient[node].add(event.client, event.service) {
         recordObservation(&event, .add, service: event.service)
@@ -192,7 +194,10 @@ package final class ClusterState {
       datum(&event)
     case .listed, .unlisted:
       if !nodes[node].hasDatumLog(at: event.at) { datum(&event) }
+    case .healthy, .datumHealthy: marks.recordHealth(event, isHealthy: true)
+    case .unhealthy, .datumUnhealthy: marks.recordHealth(event, isHealthy: false)
     case .datumWeight:
+      marks.recordWeight(event)
       recent.weights.append(
         RecentEvents.WeightChange(
           at: event.at, node: event.node, instance: event.instance, weight: event.weight,
@@ -200,7 +205,7 @@ package final class ClusterState {
     case .version: recordVersion(event)
     case .nodeStarting, .memberList:
       if !event.name.isNone {
-        membership.addConfigured(MemberList.addresses(names.text(event.name)))
+        membership.addConfigured(MemberList.addresses(names.text(event.name)), of: event.node)
       }
     case .memberLookup:
       nodes[node].standalone =
@@ -208,6 +213,7 @@ package final class ClusterState {
     case .autoDelete: recent.expiries.append(RecentEvents.LoggedNodeEvent(event))
     case .metadataExpired:
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
+      marks.recordMetadataExpiry(event)
       requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
     case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))
@@ -339,6 +345,7 @@ package final class ClusterState {
     } else if !names.isConnection(event.client) {
       instance = names.knownInstance(service, names.address(event.client)) ?? .none
     }
+    marks.recordRemoval(of: instance, on: event.node)
     recent.departures.append(
       RecentEvents.InstanceDeparture(
         at: event.at, service: service, instance: instance, host: host, isV1: isV1,
@@ -370,6 +377,7 @@ package final class ClusterState {
       default: .datumDisabled
       }
     if kind == .datumAdded {
+      marks.everHeld.insert(event.instance)
       listedUntil[ClusterState.key(event.instance, event.node)] = .distantFuture
       if event.kind == .datumAdded {
         recordPersistence(event.instance, event.flags.contains(.persistent))

@@ -90,6 +90,7 @@ struct ReportFacts {
     if !pending.isEmpty { operationResults += pending }
     let detected = analyzer.standing
     if rejected.allowsComparingNodes {
+      reportBuilder.statusQuery = plan.status
       (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(
         pending, calls: detected.compactMap(\.calls))
     } else {
@@ -105,21 +106,13 @@ struct ReportFacts {
       (report.nodeProblems, report.unresolvedIssues, report.sync, report.shutdown) = (
         [], [], [], nil
       )
+      if plan.status != nil { report.status = ClusterStatus() }
     }
     return report
   }
 
-  /// Resolves a `--since` or `--until` value to an instant, using the end of the logs and the first node's time zone.
   func instant(_ bound: RunOptions.TimeBound?) -> Instant? {
-    switch bound {
-    case .none, .timeOfDay: nil
-    case .instant(let instant): instant
-    case .local(let ms):
-      Instant(
-        ms - Int64(analyzer.timeline.zones(of: NodeID(1)).first?.minutes ?? plan.machineZone)
-          * 60_000)
-    case .beforeEnd(let ms): (analyzer.lastAt ?? Instant(0)) - ms
-    }
+    analyzer.instant(bound, machineZone: plan.machineZone)
   }
 
   private func evidenceFindings() -> [Finding] {

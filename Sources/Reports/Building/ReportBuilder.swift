@@ -10,6 +10,8 @@ package struct ReportBuilder {
   /// The start of the time range to report (`--since`); nil is unbounded.
   package var since: Instant?
   package var until: Instant?
+  /// The instances whose present state to report; nil for none.
+  package var statusQuery: StatusQuery?
   package var only: Set<String> = []
   package var skip: Set<String> = []
   /// An example record for each group of similar lines that matched no pattern, by index in `Report.unmatched`.
@@ -122,6 +124,7 @@ package struct ReportBuilder {
       let histories = consumerRecords[instance]?.map { history($0, of: instance.service) }
       report.timelines[index].consumers = histories ?? []
     }
+    report.status = statusQuery.map { status($0, standing) }
     report.gaveUpStarting = clusterState.gaveUpStarting
     report.starting = clusterState.primaryNodes.compactMap { node in
       clusterState.state(of: node).unfinishedStart.map {

@@ -13,15 +13,16 @@ extension Report {
   /// This runs after ids are derived from subjects, so that an id does not change when a port becomes known.
   mutating func fillPorts(from ports: InstancePorts) {
     guard !ports.isEmpty else { return }
-    func complete(_ subject: inout Subject) {
-      guard subject.port == nil, let namespace = subject.namespace, let group = subject.group,
-        let service = subject.service, let ip = subject.ip
-      else { return }
-      subject.port = ports.port(namespace: namespace, group: group, service: service, ip: ip)
-    }
-    for i in operations.indices { complete(&operations[i].subject) }
-    for i in findings.indices { complete(&findings[i].subject) }
-    for i in unresolvedIssues.indices { complete(&unresolvedIssues[i].subject) }
-    for i in timelines.indices { complete(&timelines[i].subject) }
+    for i in operations.indices { operations[i].subject.fillPort(from: ports) }
+    for i in findings.indices { findings[i].subject.fillPort(from: ports) }
+    for i in unresolvedIssues.indices { unresolvedIssues[i].subject.fillPort(from: ports) }
+    for i in timelines.indices { timelines[i].subject.fillPort(from: ports) }
+  }
+}
+
+extension Report.Subject {
+  mutating func fillPort(from ports: InstancePorts) {
+    guard port == nil, let namespace, let group, let service, let ip else { return }
+    port = ports.port(namespace: namespace, group: group, service: service, ip: ip)
   }
 }

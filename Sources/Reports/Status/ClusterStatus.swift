@@ -29,10 +29,14 @@ package struct ClusterStatus: Sendable {
   package var nodes: [String] = []
   /// The addresses of cluster members whose logs were not given.
   package var membersWithoutLogs: [String] = []
+  /// False if nothing shows which members the cluster has, or that the server runs standalone.
+  package var areMembersKnown = true
   /// The selected instances, sorted by service and address.
   package var instances: [Row] = []
-  /// The number of instances that have no row because they are online wherever their state is known.
+  /// The number of instances that have no row because they are online everywhere.
   package var otherCount = 0
+  /// The number of instances without a row whose state is unknown on some node, with no sign of a change.
+  package var unknownCount = 0
 
   package init() {}
 
@@ -92,19 +96,15 @@ package struct ClusterStatus: Sendable {
     package var via: String?
     /// The node that received the request.
     package var node: String?
-    /// The user who sent the request; nil if it is not logged.
-    package var account: String?
 
     package init(
-      at: Int64, kind: String, sender: String? = nil, via: String? = nil, node: String? = nil,
-      account: String? = nil
+      at: Int64, kind: String, sender: String? = nil, via: String? = nil, node: String? = nil
     ) {
       self.at = at
       self.kind = kind
       self.sender = sender
       self.via = via
       self.node = node
-      self.account = account
     }
   }
 }
@@ -122,7 +122,6 @@ extension ClusterStatus.Row: Redactable {
     consumers = Self.mapping(consumers, change)
     lastChange?.sender.mapTexts(change)
     lastChange?.node.mapTexts(change)
-    lastChange?.account.mapTexts(change)
   }
 
   private static func mapping(_ cells: [String: ClusterStatus.Cell], _ change: (String) -> String)

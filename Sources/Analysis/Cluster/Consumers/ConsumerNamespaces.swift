@@ -25,6 +25,11 @@ struct ConsumerNamespaces {
     if !host.isNone, hosts.count < Self.maxCount { hosts.set(Self.key(service, host), 1) }
   }
 
+  /// True if a server logged a provider of the service at `host`.
+  func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
+    hosts.find(Self.key(service, host)) != 0
+  }
+
   mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {
     if !event.service.isNone { own[event.node] = names.namespace(event.service) }
   }
@@ -57,7 +62,7 @@ struct ConsumerNamespaces {
       return Choice(service: service, isFinal: true)
     }
     // Dubbo often subscribes in another namespace than the one in which Spring Cloud registers.
-    let atHost = candidates.filter { hosts.find(Self.key($0, names.ip(event.instance))) != 0 }
+    let atHost = candidates.filter { wasServed($0, at: names.ip(event.instance)) }
     if atHost.count == 1 { return Choice(service: atHost[0], isFinal: true) }
     if let namespace {
       let name = names.serviceName(event.service)

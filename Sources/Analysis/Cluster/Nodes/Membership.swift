@@ -16,6 +16,8 @@ package struct Membership: Sendable {
 
   /// Each node's current members as sorted `ip:port` strings; empty if unknown.
   private var lists: [[String]]
+  /// Each node's latest configured members, healthy or not; empty if unknown.
+  private var configured: [[String]]
   /// Hosts that any node was ever configured with, healthy or not.
   private var configuredHosts: Set<Substring> = []
   /// Changes that altered a member list, newest last.
@@ -26,15 +28,17 @@ package struct Membership: Sendable {
 
   package init(nodeCount: Int) {
     lists = Array(repeating: [], count: nodeCount + 1)
+    configured = lists
   }
 
   /// Initialises a node's member list from its `cluster.conf`.
   package mutating func seed(_ node: NodeID, members: [String]) {
     if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
-    addConfigured(members)
+    addConfigured(members, of: node)
   }
 
-  mutating func addConfigured(_ members: [String]) {
+  mutating func addConfigured(_ members: [String], of node: NodeID) {
+    if !members.isEmpty { configured[Int(node.rawValue)] = members }
     configuredHosts.formUnion(members.map { $0.prefix { $0 != ":" } })
   }
 
@@ -71,6 +75,12 @@ package struct Membership: Sendable {
   /// The largest size of any node's member list, now or in a retained change.
   package var maxMemberCount: Int {
     changes.reduce(lists.reduce(0) { max($0, $1.count) }) { max($0, $1.before, $1.after) }
+  }
+
+  /// The longest list of members that any node has, including unhealthy ones; empty if unknown.
+  package var largestList: [String] {
+    let former = configured.allSatisfy(\.isEmpty) ? changes.map(\.old) : []
+    return (configured + lists + former).max { $0.count < $1.count } ?? []
   }
 
   /// The member list changes of all nodes in `from...to`.

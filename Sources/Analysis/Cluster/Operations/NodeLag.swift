@@ -12,7 +12,7 @@ package struct NodeLag: Sendable {
 
 extension ClusterState {
   /// A node that lost its raft leader has logged that after this long: two election timeouts and a failed connect.
-  private static let raftNoticeMs: Int64 = 15_000
+  static let raftNoticeMs: Int64 = 15_000
 
   /// Adds to `effects` which nodes took longer than usual to stop listing the instance.
   func addLags(

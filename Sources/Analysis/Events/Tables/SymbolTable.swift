@@ -142,6 +142,7 @@ package final class SymbolTable {
     }
   }
 
+  var allInstances: [InstanceID] { (1..<instanceParts.count).map { InstanceID(UInt32($0)) } }
   package func service(_ id: InstanceID) -> ServiceID { instanceParts[Int(id.rawValue)].service }
   package func address(_ id: InstanceID) -> AddressID { instanceParts[Int(id.rawValue)].address }
   package func cluster(_ id: InstanceID) -> String {

@@ -1,0 +1,110 @@
+import Analysis
+
+// The present state of the instances.
+extension ReportBuilder {
+  /// Builds the status; only the selected instances are converted to text.
+  func status(_ query: StatusQuery, _ standing: [Finding]) -> ClusterStatus {
+    let problems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
+    let evaluator = StatusEvaluator(clusterState, problems: problems)
+    var status = ClusterStatus()
+    status.at = report.span.to.map { min($0, evaluator.moment.milliseconds) }
+    status.nodes = nodes(clusterState.servers)
+    addMembers(to: &status)
+    let names = clusterState.names
+    for service in evaluator.services {
+      let serviceNames = subject(service, .none, .none, persistent: nil).names
+      guard query.service.map(serviceNames.contains) ?? true else { continue }
+      var instances = evaluator.instances(of: service)
+      if let what = query.what, !serviceNames.contains(what), !status.nodes.contains(what) {
+        instances = instances.filter { one in
+          let host = names.text(one.host)
+          return what.utf8.dropFirst(what.hasPrefix("[") ? 1 : 0).starts(with: host.utf8)
+            && isAddress(what, of: one) || one.consumers.contains { node($0.writer) == what }
+        }
+      }
+      for one in instances {
+        let listings = one.nodes.isEmpty ? one.consumers : one.nodes
+        if query.listsEveryMatch || one.needsAttention {
+          status.instances.append(row(one, at: evaluator.moment))
+        } else if listings.contains(where: { $0.state == .unknown }) {
+          status.unknownCount += 1
+        } else if listings.contains(where: { $0.state == .online }) {
+          status.otherCount += 1
+        }
+      }
+    }
+    status.instances = status.instances.sorted(on: { Self.order($0.subject) }, by: <)
+    return status
+  }
+
+  /// Sorts by service and address; comparing lengths first puts 10.0.0.9 before 10.0.0.10.
+  private static func order(_ subject: Report.Subject) -> (String, String, String, Int, String, Int)
+  {
+    let ip = subject.ip ?? ""
+    return (
+      subject.service ?? "", subject.group ?? "", subject.namespace ?? "", ip.utf8.count, ip,
+      subject.port ?? 0
+    )
+  }
+
+  /// True if `word` is the instance's ip or ip:port; an instance without a logged port may have any.
+  private func isAddress(_ word: String, of one: InstanceStatus) -> Bool {
+    var subject = subject(of: one)
+    subject.port = subject.port ?? word.split(separator: ":").last.flatMap { Int($0) }
+    return subject.ip == word || subject.address == word
+  }
+
+  private func subject(of one: InstanceStatus) -> Report.Subject {
+    var made = subject(one.service, one.instance, .none, persistent: nil)
+    made.ip = clusterState.names.text(one.host)
+    made.fillPort(from: clusterState.ports)
+    return made
+  }
+
+  /// Finds the members without logs in the member lists or, without those, among the targets of syncs.
+  private func addMembers(to status: inout ClusterStatus) {
+    var members = clusterState.membership.largestList
+    if members.isEmpty {
+      let peers = report.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
+      members = peers.max { $0.count < $1.count } ?? []
+    }
+    let isStandalone = clusterState.nodeCount > 0 && clusterState.isStandalone
+    status.areMembersKnown = isStandalone || !members.isEmpty
+    // Counted, because the logs may not show which address belongs to which node.
+    guard !isStandalone, members.count > clusterState.nodeCount else { return }
+    let unread = members.filter { clusterState.node(of: $0) == nil && !nodeNames.contains($0) }
+    status.membersWithoutLogs = (unread.isEmpty ? members : unread).sorted()
+  }
+
+  private func row(_ one: InstanceStatus, at moment: Instant) -> ClusterStatus.Row {
+    var row = ClusterStatus.Row()
+    row.subject = subject(of: one)
+    row.weight = one.weight?.value
+    for listing in one.nodes { row.nodes[node(listing.writer) ?? ""] = cell(listing, at: moment) }
+    for listing in one.consumers {
+      row.consumers[node(listing.writer) ?? ""] = cell(listing, at: moment)
+    }
+    row.lastChange = one.lastOperation.map { id in
+      let operation = clusterState.operations[id]
+      return ClusterStatus.Change(
+        at: operation.opener.at.milliseconds, kind: operation.kind.rawValue,
+        sender: operation.remote.isNone ? nil : clusterState.names.text(operation.remote),
+        via: operation.via.rawValue, node: node(operation.opener.node))
+    }
+    return row
+  }
+
+  private func cell(_ listing: InstanceListing, at moment: Instant) -> ClusterStatus.Cell {
+    let reason = listing.reason.flatMap { WordingListing(rawValue: $0.rawValue) }.map { message in
+      let since = listing.reasonSince ?? moment
+      let places = [
+        "node": node(listing.writer) ?? "", "time": clock.second(since.milliseconds).plainText,
+        "duration": Wording.roundedDuration(max(0, moment - since)),
+      ]
+      return Wording.fill(message.text, places.mapValues { Report.Text($0) })
+    }
+    return ClusterStatus.Cell(
+      state: listing.state, since: listing.since?.milliseconds, isInferred: listing.isInferred,
+      node: listing.server.flatMap(node), reason: reason)
+  }
+}
