@@ -6,11 +6,20 @@ import Analysis
 ///     curl -X PUT 'http://10.0.0.1:8848/nacos/v1/ns/instance' -d 'serviceName=orders'
 ///     http://10.0.0.1:8848/nacos/v1/ns/instance/list?serviceName=orders       no method: each is tried
 ///     … "GET /nacos/v1/ns/instance/list?serviceName=orders HTTP/1.1" 200 2     what is left of an access line
-struct PastedRequest {
+package struct PastedRequest {
   /// The request as `METHOD target`, with form parameters appended to the query.
   private(set) var bytes: [UInt8]
   /// The parts of the request as ranges of `bytes`; the status is 0 if the text has no response.
   private(set) var line = AccessLogLine()
+  /// The host and port in the URL of a command; empty for other requests.
+  package private(set) var host = ""
+
+  /// The method, the path and the first value of each parameter, decoded.
+  package var parts: (method: String, path: String, parameters: [String: String]) {
+    let fields = RequestFields.of(line, bytes).map { ($0.name, String(decoding: $0.value, as: UTF8.self)) }
+    let values = Dictionary(firstOf: fields)
+    return (values["method"] ?? "", values["path"] ?? "", values)
+  }
 
   /// Creates a request whose `target` is a path and query, without scheme and host.
   private init(method: String, target: [UInt8], status: UInt16 = 0) {
@@ -112,7 +121,7 @@ struct PastedRequest {
   ]
 
   /// Parses a curl or wget command; nil for any other text or a URL that is not a Nacos API.
-  private static func command(_ text: ArraySlice<UInt8>) -> PastedRequest? {
+  package static func command(_ text: ArraySlice<UInt8>) -> PastedRequest? {
     let words = ShellTokenizer.split(text)
     guard let first = words.first else { return nil }
     let name = first.split(separator: "/").last.map(String.init) ?? first
@@ -155,12 +164,16 @@ struct PastedRequest {
   private struct CurlArguments {
     var method: String?
     var target: [UInt8]?
+    var host = ""
     var form: [String] = []
     var hasBody = false
     var formIsQuery = false
 
     mutating func apply(url: String) {
-      target = target ?? PastedRequest.target(Array(url.utf8)[...])
+      guard target == nil else { return }
+      target = PastedRequest.target(Array(url.utf8)[...])
+      let authority = url.trimmingPrefix("http://").trimmingPrefix("https://").prefix { $0 != "/" }
+      host = String(authority.split(separator: "@").last ?? "")
     }
 
     mutating func apply(_ option: String, _ value: String, isCurl: Bool) {
@@ -190,7 +203,9 @@ struct PastedRequest {
         target += part.utf8
       }
       let implied = hasBody && !formIsQuery ? "POST" : "GET"
-      return PastedRequest(method: (method ?? implied).uppercased(), target: target)
+      var request = PastedRequest(method: (method ?? implied).uppercased(), target: target)
+      request.host = host
+      return request
     }
   }
 }
@@ -218,6 +233,7 @@ enum ShellTokenizer {
       let (word, next) = self.word(text[at...])
       if ends.contains(String(decoding: text[at..<next], as: UTF8.self)) { break }
       words.append(String(decoding: word, as: UTF8.self))
+      if next < text.endIndex, text[next] > 0x20 { break }
       rest = text[next...]
     }
     return words
@@ -228,6 +244,10 @@ enum ShellTokenizer {
     var word: [UInt8] = []
     var at = text.startIndex
     while at < text.endIndex, text[at] > 0x20 {
+      // A pipe or a final semicolon ends the command even without a space before it.
+      let isLast = at + 1 == text.endIndex || text[at + 1] <= 0x20
+      let endsCommand = text[at] == UInt8(ascii: "|") || isLast && text[at] == UInt8(ascii: ";")
+      if endsCommand, word.contains(where: \.isLetter) { break }
       if let quote = quotes.first(where: { text[at...].starts(with: $0.open) }) {
         at += quote.open.count
         while at < text.endIndex, !text[at...].starts(with: quote.close) {

@@ -168,6 +168,93 @@ WordingDone:
   register: {en: '{what} registered through {node}', zh: '{what} 经 {node} 注册'}
   expire: {en: '{node} removed {what}: its client left or sent no heartbeats', zh: '{node} 移除了 {what}：其客户端已断开或停止心跳'}
 
+# Instance lists and other HTTP responses in the input.
+WordingList:
+  header:
+    en: '{count} instance {count|list|lists}, no logs'
+    zh: '{count} 份实例列表，无日志'
+  agree:
+    en: 'The {count} nodes that were asked list the same instances.'
+    zh: '所查询的 {count} 个节点列出的实例一致。'
+  notComparable:
+    en: 'These responses are not enough to compare the nodes: that needs the complete instance list of one service from each node, and at least one instance.'
+    zh: '这些响应不足以比较各节点：需要每个节点上同一服务的完整实例列表，且至少包含一个实例。'
+  askAgain:
+    en: '{reason}. Run `{command}` instead'
+    zh: '{reason}。请改用 `{command}` 查询'
+  refused:
+    en: '{node} refused the request: it needs a valid login'
+    zh: '{node} 拒绝了请求：需要有效的登录'
+  apiRemoved:
+    en: '{node} no longer serves this API, as is the default from Nacos 3.0 on'
+    zh: '{node} 不再提供该接口（Nacos 3.0 起默认如此）'
+  singleInstance:
+    en: 'the details of one instance do not show whether {node} lists it for consumers'
+    zh: '单个实例的详情无法说明 {node} 是否向消费者列出该实例'
+  truncated:
+    en: 'the response of {node} is cut off or is not valid JSON'
+    zh: '{node} 的响应被截断或不是有效的 JSON'
+  noResponse:
+    en: 'no list from {node} follows the command; check that the node is reachable'
+    zh: '命令之后没有 {node} 的列表，请确认该节点可以访问'
+  notAList:
+    en: 'the response of {node} is an error or not an instance list'
+    zh: '{node} 的响应是错误信息，或不是实例列表'
+  noService:
+    en: 'the response of {node} does not identify its service and namespace, so it must be saved with its command'
+    zh: '{node} 的响应无法确定服务和命名空间，需要连同命令一起保存'
+  tooManyNodes:
+    en: 'only the responses of the first {count} nodes were compared'
+    zh: '只比较了前 {count} 个节点的响应'
+  noList:
+    en: 'No log line and no current list shows the state on {node}.'
+    zh: '没有日志或最新的列表能说明 {node} 上的状态。'
+  partial:
+    en: 'The list of {node} ({source}) is paged or filtered, so it does not show that an instance is absent.'
+    zh: '{node} 的列表（{source}）经过分页或过滤，不能说明某个实例不存在。'
+  undated:
+    en: 'The list of {node} ({source}) contradicts its logs, and it is not known which is newer.'
+    zh: '{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。'
+  tooEarly:
+    en: 'The list of {node} ({source}) lacks the last change, but was taken just after it.'
+    zh: '{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。'
+  newerThanLogs:
+    en: 'The state on {node} is from its list ({source}), which is newer than the last logged change.'
+    zh: '{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。'
+  listedBySome:
+    en: 'The nodes disagree: {subject} is listed only by {nodes}, not by {others}.'
+    zh: '各节点不一致：{subject} 仅出现在 {nodes} 的列表中，{others} 没有列出。'
+  offlineOnSome:
+    en: 'The nodes disagree: {subject} is still listed by {nodes}, but offline on {others}.'
+    zh: '各节点不一致：{subject} 仍在 {nodes} 的列表中，但在 {others} 上已下线。'
+  healthDiffers:
+    en: 'The health of {subject} on {nodes} differs from that on {others}.'
+    zh: '{subject} 在 {nodes} 上的健康状态与 {others} 不同。'
+  weightDiffers:
+    en: 'The weight of {subject} on {nodes} differs from that on {others}.'
+    zh: '{subject} 在 {nodes} 上的权重与 {others} 不同。'
+  findCause:
+    en: 'It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.'
+    zh: '它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。'
+  askTogether:
+    en: 'These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.'
+    zh: '这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。'
+  deleteAccepted:
+    en: 'The DELETE of {subject} was answered “ok”, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.'
+    zh: '删除 {subject} 的请求返回了“ok”，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。'
+  stopOrDisable:
+    en: 'Stop the application, or take the instance offline with enabled=false. Then check the list of each node.'
+    zh: '请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。'
+  writeAccepted:
+    en: 'The request for {subject} was answered “ok”, which does not show that every node has applied it.'
+    zh: '针对 {subject} 的请求返回了“ok”，但这不能说明每个节点都已生效。'
+  compareLists:
+    en: 'Ask each node for its list, and give the commands with their output to nacoscope.'
+    zh: '请查询每个节点的列表，并把命令和输出一起交给 nacoscope。'
+  someInstance:
+    en: 'an instance'
+    zh: '某个实例'
+
 # Parts of tasks that depend on the state of the nodes when the logs end.
 WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}

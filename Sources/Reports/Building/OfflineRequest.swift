@@ -42,15 +42,9 @@ struct OfflineRequest {
       ("ip", ip), ("port", String(port)), ("enabled", "false"),
       ("weight", api == .v1KeepingWeight ? nil : weight ?? "1"),
     ]
-    let query = fields.compactMap { name, value in
-      value.map { "\(name)=\(Escaping.urlComponent($0))" }
-    }.joined(separator: "&")
-    let path = contextPath.split(separator: "/").map { "/" + Escaping.urlComponent(String($0)) }
-    let base = "http://\(host)\(path.joined())"
-    let request =
-      api == .v3 ? "PUT '\(base)/v3/admin/ns/instance/partial" : "PATCH '\(base)/v1/ns/instance"
-    guard needsLogin || api == .v3 else { return "curl -X \(request)?\(query)'" }
-    let login = api == .v3 ? "/v3/auth/user/login" : "/v1/auth/login"
-    return "curl -X \(request)?\(query)&accessToken=***' # *** is what POST \(base)\(login) gives"
+    let url = NacosURL(host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)
+    return api == .v3
+      ? "curl -X PUT " + url.argument("/v3/admin/ns/instance/partial", fields)
+      : "curl -X PATCH " + url.argument("/v1/ns/instance", fields)
   }
 }

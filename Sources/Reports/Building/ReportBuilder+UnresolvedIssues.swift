@@ -109,6 +109,13 @@ extension ReportBuilder {
     }
   }
 
+  var listCommand: InstanceListCommand {
+    let settings = clusterState.requestSettings
+    return InstanceListCommand(
+      isV3: !clusterState.servers.isEmpty && clusterState.servers.allSatisfy { api(of: $0) == .v3 },
+      contextPath: settings.contextPath, needsLogin: settings.needsLogin)
+  }
+
   private func addresses(of id: NodeID) -> [String] {
     report.nodes.first { $0.id == node(id) }?.addresses ?? []
   }

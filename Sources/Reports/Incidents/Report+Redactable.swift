@@ -66,6 +66,7 @@ extension Report: Redactable {
       \.arguments, \.status)
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
+    listCommand.contextPath.mapTexts(change)
     harmless.mapTexts(change, of: \.says)
     errorDecisions.mapTexts(change, of: \.node)
     meanings.mapTexts(change, of: \.says)

@@ -44,7 +44,7 @@ extension Report {
 
   /// Something that is left to do, or to be checked, when the logs end.
   package struct UnresolvedIssue: Sendable {
-    /// One of still-shown, empty.
+    /// One of still-shown, empty, lists-differ, unconfirmed.
     package var kind = ""
     /// A one-word identifier of why the issue is unresolved.
     package var reason = ""

@@ -68,6 +68,10 @@ package struct Report: Sendable {
       && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
   package var unmatched: [UnmatchedLineGroup] = []
+  /// The pasted or saved HTTP responses; not part of the JSON report.
+  package var responses = Responses()
+  /// How to ask the nodes for an instance list; not part of the JSON report.
+  var listCommand = InstanceListCommand()
   package var inputProblems: [InputProblem] = []
   /// Input byte counts by outcome (parsed, skipped and so on).
   package var coverage = ByteTotals()

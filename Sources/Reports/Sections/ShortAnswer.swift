@@ -128,6 +128,9 @@ struct ShortAnswerBuilder {
 
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
+    if report.hasOnlyResponses, report.responses.lists > 0 {
+ return words(WordingList.header, ["count": "\(report.responses.lists)"])
+}
     guard !report.hasNoRecords else {
       return words(WordingVerdict.filesRead, ["count": "\(report.coverage.files)"])
     }
@@ -322,6 +325,7 @@ struct ShortAnswerBuilder {
 
   /// The closing sentence: whether and when the problems ended, and what to investigate.
   func closing(hasTasks: Bool) -> RichText {
+    if report.hasOnlyResponses { return RichText() }
     guard !isQuiet else {
       if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) {
         return RichText()
@@ -449,7 +453,7 @@ extension ReportSections {
 
   /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
   private func unread() -> [RichText] {
-    guard !report.nodes.isEmpty else { return [] }
+    guard !report.nodes.isEmpty || report.hasOnlyResponses else { return [] }
     let troubles = report.inputProblems.filter { !$0.isUnreadNode }
     let named = troubles.prefix(ShortAnswerBuilder.maxNames).map { trouble in
       asSentence(
@@ -467,6 +471,7 @@ extension ReportSections {
     if report.inputProblems.contains(where: \.isRejection) {
       return unknown(words(WordingScope.rejectedInput))
     }
+    if report.hasOnlyResponses { return verdictOnLists() }
     let logs = report.nodes.flatMap(\.logs)
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
     let missed = logs.reduce(0) { $0 + $1.unmatched }

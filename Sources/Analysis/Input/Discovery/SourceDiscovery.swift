@@ -10,6 +10,8 @@ package struct SourceDiscovery: Sendable {
   package var duplicates: [DuplicateFile] = []
   /// The files found but not read, sorted by path.
   package var skipped: [SkippedFile] = []
+  /// The pasted or saved responses of the instance API, sorted by path.
+  package var transcripts: [HTTPTranscript] = []
   /// The log locations of each cluster, if there are several; only the first cluster is read.
   package var clusters: [[String]] = []
 
@@ -33,6 +35,7 @@ package struct SourceDiscovery: Sendable {
     errors = tree.errors + (input?.errors ?? []) + (inputNormalizer?.errors ?? [])
     duplicates = tree.duplicates
     skipped = tree.skipped
+    transcripts = tree.transcripts.sorted { $0.path < $1.path }
     for node in tree.nodes {
       let (groups, doubled) = DuplicateFileFinder.remove(node)
       duplicates += doubled

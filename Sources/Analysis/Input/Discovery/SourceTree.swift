@@ -39,6 +39,7 @@ struct SourceTree: Sendable {
   /// All listed directories, to be watched for changes.
   var directories: Set<Path> = []
   var duplicates: [DuplicateFile] = []
+  var transcripts: [HTTPTranscript] = []
   /// The files found but not read, sorted by path.
   var skipped: [SkippedFile] = []
   /// The input errors, sorted by source.

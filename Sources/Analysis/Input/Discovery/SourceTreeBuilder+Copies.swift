@@ -165,6 +165,7 @@ extension SourceTreeBuilder {
     tree.errors += walk.errors
     var files = walk.files.compactMap { file($0.path, $0.status) }
     open(&files)
+    files = files.compactMap { extractingTranscript($0, node: isFetched ? nil : node, isExplicit: false) }
     let isAlone = !files.contains {
       [.server, .client, .undecided].contains($0.probe.content) && !$0.probe.looksAltered
     }
@@ -192,7 +193,7 @@ extension SourceTreeBuilder {
         return
       }
       tree.errors += found.unread(
-        files, directories: walk.directories, Array(tree.errors[known...]))
+        files, directories: walk.directories.filter { !hasTranscript(below: $0) }, Array(tree.errors[known...]))
     }
     let filesByPart = SourceTreeBuilder.files(files, below: parts ?? [root])
     if let all = parts, all.count > SourceTreeBuilder.maxNodes {
@@ -267,6 +268,7 @@ extension SourceTreeBuilder {
       return
     }
     let logs = files.filter(\.isNamedLog)
+    if logs.isEmpty, hasTranscript(below: root) { return }
     guard node != nil || !logs.isEmpty else {
       let sent = contents.first { if case .noText = $0 { true } else { false } }
       let isEmpty = SmallFile.names(in: root)?.isEmpty == true

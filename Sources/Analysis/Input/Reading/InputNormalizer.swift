@@ -109,6 +109,7 @@ package final class InputNormalizer: @unchecked Sendable {
   func needsSpooling(_ head: [UInt8], isWhole: Bool) -> Bool {
     if TextEncoding(head[...]) != nil { return true }
     if let form = FileProbe.form(of: head[...]), form != .report { return true }
+    if HTTPTranscript.isCandidate(head), HTTPTranscript(head) != nil { return true }
     let peek = FileProbe(bytes: head[...])
     guard peek.content == .text || peek.looksAltered else { return holdsSeveralLogs(head) }
     return LineNormalizer.need(of: head, isWhole: isWhole, knowledge) != .none

@@ -1,0 +1,66 @@
+package import Analysis
+
+extension Report {
+  /// A summary of the HTTP responses in the input.
+  package struct Responses: Sendable {
+    /// The number of files with responses, usable or not.
+    package var files = 0
+    package var lists = 0
+    package var writes = 0
+    /// The number of nodes that were asked for a list.
+    package var nodes = 0
+    /// True if several nodes were asked, and their lists show the state of every instance.
+    package var areComparable = false
+  }
+
+  /// The maximum number of tasks from instance lists; `status` shows all differences.
+  private static let maxListIssues = 1_000
+
+  /// Adds the tasks and input problems of the transcripts, and merges their lists into `status`.
+  ///
+  /// `status` must have a row for every instance. Afterwards it has the rows of `query`, or is nil without one.
+  package mutating func merge(_ transcripts: [HTTPTranscript], query: StatusQuery?, until: Int64?) {
+    let logged = status ?? ClusterStatus()
+    let reader = InstanceListReader(transcripts, report: self, status: logged)
+    let merger = InstanceListMerger(reader, into: logged, report: self, until: until)
+    listCommand = reader.command
+    inputProblems += reader.problems
+    let covered = Set(unresolvedIssues.map { [$0.subject.service, $0.subject.address] })
+    let issues = InstanceListIssues(reader: reader, merger: merger).all.filter {
+      !covered.contains([$0.subject.service, $0.subject.address])
+    }
+    unresolvedIssues += issues.prefix(Self.maxListIssues)
+    if issues.count > Self.maxListIssues {
+      omittedCounts["open", default: 0] += issues.count - Self.maxListIssues
+    }
+    let complete = Set(reader.lists.filter { !$0.isPartial }.map(\.service))
+    responses = Responses(
+      files: transcripts.count, lists: reader.lists.count, writes: reader.writes.count,
+      nodes: reader.nodes.count,
+      areComparable: reader.nodes.count > 1 && !merger.observations.isEmpty
+        && reader.lists.allSatisfy { complete.contains($0.service) }
+        && merger.observations.values.allSatisfy { $0.count == reader.nodes.count })
+    for transcript in transcripts {
+      // The rest of a file with log lines is already counted as a log.
+      let bytes = Int64(transcript.byteCount - (transcript.remainder?.count ?? 0))
+      coverage.files += transcript.remainder == nil ? 1 : 0
+      coverage.bytes += bytes
+      coverage.parsed += bytes
+    }
+    status = query.map(merger.status.selecting)
+  }
+
+  /// True if the input has HTTP responses and no log records.
+  package var hasOnlyResponses: Bool { responses.files > 0 && hasNoRecords }
+}
+
+extension ReportSections {
+  /// The verdict on instance lists that gave no task.
+  func verdictOnLists() -> ShortAnswer.Verdict {
+    guard report.responses.areComparable, report.inputProblems.isEmpty else {
+      return .init(state: .unknown, headline: words(WordingList.notComparable))
+    }
+    return .init(
+      state: .well, headline: words(WordingList.agree, ["count": "\(report.responses.nodes)"]))
+  }
+}
