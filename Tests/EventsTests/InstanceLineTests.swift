@@ -67,6 +67,19 @@ struct InstanceLineTests {
     #expect(read.events[2].weight == nil)
   }
 
+  @Test("A weight change in naming-event.log gets its namespace from the list after it")
+  func weightInEventLog() {
+    let text = """
+      2023-06-12 09:20:11,420 INFO G@@pay {SYNC} {IP-UPDATED} 10.0.4.11:9001:unknown:az_1_2.5_true_false_az_1->10.0.4.11:9001:unknown:az_1_0.0_true_false_az_1
+      2023-06-12 09:20:11,420 INFO [IP-UPDATED] namespace: dev, service: G@@pay, ips: 10.0.4.11:9001_true,
+
+      """
+    let read = ExtractionHarness(text, .namingEvent)
+    #expect(read.kinds == [.datumWeight, .listed])
+    #expect(read.service(read.events[0]) == "dev##G@@pay")
+    #expect(read.events[0].weight?.text == "0.0" && read.events[0].formerWeight?.text == "2.5")
+  }
+
   private func line(_ request: String, _ rest: String, second: Int = 0) -> String {
     "10.0.2.92 - - [15/Dec/2020:18:33:0\(second) +0800] \"\(request) HTTP/1.1\" \(rest)\n"
   }

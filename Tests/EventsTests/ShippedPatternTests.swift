@@ -44,7 +44,7 @@ struct ShippedPatternTests {
     let named = Set(plan.patterns.definitions.compactMap(\.event))
     let madeByTheExtractor: Set<EventKind> = [
       .none, .zoneSeen, .alive, .loggedError, .datumAdded, .datumRemoved, .datumEnabled,
-      .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame, .datumWeight, .listed,
+      .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame, .listed,
       .beatRefused, .callFailed,
     ]
     let missing = EventKind.allCases.filter {

@@ -165,6 +165,9 @@ WordingDone:
   delete: {en: '{what} was deleted through {node}', zh: '{what} 经 {node} 删除'}
   removed: {en: '{what} was deregistered or deleted through {node}', zh: '{what} 经 {node} 注销或删除'}
   deregister: {en: '{what} deregistered through {node}', zh: '{what} 经 {node} 注销'}
+  zeroWeight:
+    en: '{what} was set to weight 0 through {node}: it is not offline, but the Nacos client no longer selects it'
+    zh: '{what} 的权重经 {node} 设为 0：它并未下线，但 Nacos 客户端不再选择它'
   register: {en: '{what} registered through {node}', zh: '{what} 经 {node} 注册'}
   expire: {en: '{node} removed {what}: its client left or sent no heartbeats', zh: '{node} 移除了 {what}：其客户端已断开或停止心跳'}
 
@@ -361,6 +364,7 @@ WordingMeasure:
 # What a report speaks of, and what not.
 WordingScope:
   unread: {en: 'Not read in full: {source}: {reason}', zh: '未完整读取：{source}：{reason}'}
+  unusable: {en: '{source}: {reason}', zh: '{source}：{reason}'}
   moreUnread: {en: '{count} more inputs were not read in full; the report names them.', zh: '另有 {count} 个输入未完整读取，详见报告。'}
   unreadNode: {en: 'No logs of {node} were read: {reason}', zh: '节点 {node} 的日志全部未读取：{reason}'}
   othersOnly: {en: 'This report covers only {nodes}.', zh: '以下内容只涉及 {nodes}。'}

@@ -60,6 +60,7 @@ package struct ReportBuilder {
       standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings),
       clusterState)
     let standing = triage.findings
+    report.listCommand = listCommand
     report.errorDecisions = errorDecisions(triage)
     report.harmless =
       (report.harmless + faults.filter { triage.harmlessPatterns.contains($0.pattern) })

@@ -458,7 +458,7 @@ extension ReportSections {
     let named = troubles.prefix(ShortAnswerBuilder.maxNames).map { trouble in
       asSentence(
         words(
-          WordingScope.unread,
+          report.hasOnlyResponses ? WordingScope.unusable : .unread,
           ["source": .code(trouble.source), "reason": localized(trouble.message)]))
     }
     let more = troubles.count - named.count

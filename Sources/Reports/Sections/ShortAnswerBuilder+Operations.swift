@@ -29,7 +29,7 @@ extension ShortAnswerBuilder {
     let isUnnamed = operation.kind == "write"
     guard
       let entry = isUnnamed && operation.hasLag
-        ? .oneOffline : WordingDone(rawValue: operation.kind),
+        ? .oneOffline : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
       let what = sections.name(operation.subject.short)
     else { return nil }
     // A forwarded request shows neither its original sender nor the node that received it.
@@ -113,4 +113,9 @@ extension Report.Operation {
     let moment = executedAt ?? requestedAt
     return moment?.interval.from ?? moment?.interval.to
   }
+}
+
+extension Report.Operation {
+  /// True for a successful update to weight 0, which operators use instead of an offline.
+  var setsZeroWeight: Bool { kind == "update" && weight?.to == 0 && status ?? 200 < 400 }
 }

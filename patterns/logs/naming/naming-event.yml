@@ -97,10 +97,12 @@ patterns:
         fields: {service: 'DEFAULT_GROUP@@bg-grpc', instances: '10.77.0.104:9090:unknown:DEFAULT_1.0_true_false_DEFAULT'}
   - id: naming-event.ip-weight
     says: {en: 'the weight of an instance changed', zh: '实例权重改变'}
-    match: '^[^{@]+@@[^{]+ \{SYNC\} \{IP-UPDATED\} .*$'
+    match: '^(?<service>[^{@]+@@[^{]+) \{SYNC\} \{IP-UPDATED\} (?<instances>.*)$'
+    event: datum-weight
     source: {class: 'Cluster', versions: '<2.2.0'}
     samples:
       - line: 'DEFAULT_GROUP@@order-svc {SYNC} {IP-UPDATED} 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT->10.1.1.5:8080:unknown:DEFAULT_0.5_true_false_DEFAULT'
+        fields: {service: 'DEFAULT_GROUP@@order-svc', instances: '10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT->10.1.1.5:8080:unknown:DEFAULT_0.5_true_false_DEFAULT'}
   - id: naming-event.ip-updated
     says: {en: 'the list of instances after a change', zh: '变更后的实例列表'}
     level: INFO

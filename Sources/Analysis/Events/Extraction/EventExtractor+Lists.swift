@@ -11,6 +11,7 @@ extension EventExtractor {
     var made = event(.listed, record, in: buffer)
     made.service = listService(in: buffer, names: names)
     guard !made.service.isNone else { return }
+    if !pendingWeights.isEmpty { emitWeightChanges(of: made.service, names: names, into: &events) }
     let fresh = addresses(in: buffer, names: names)
     let old = lists[made.service]
     made.b = old == nil ? 1 : 0
@@ -26,6 +27,38 @@ extension EventExtractor {
       events.append(made)
     }
     lists[made.service] = fresh
+  }
+
+  private static let weightChange = LineExpression(
+    known: #".*?_([\d.]+)_(?:true|false)_.*->.*?_([\d.]+)_(?:true|false)_"#)
+  private static let maxPendingWeights = 1_024
+
+  /// Stores the weight change in an `{IP-UPDATED}` line, which names no namespace.
+  mutating func storeWeightChange(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable) {
+    let text = (Int(captured.json.start)..<Int(captured.json.end)).map { buffer[$0] }
+    guard let groups = Self.weightChange.match(text[...]), let old = groups[1], let new = groups[2],
+      let address = addresses(in: buffer, names: names).first,
+      pendingWeights.count < Self.maxPendingWeights
+    else { return }
+    var made = event(.datumWeight, record, in: buffer)
+    made.service = listService(in: buffer, names: names)
+    made.c = InstanceWeight(ByteRange(new.lowerBound, new.upperBound), in: text.span)?.stored ?? 0
+    made.d = InstanceWeight(ByteRange(old.lowerBound, old.upperBound), in: text.span)?.stored ?? 0
+    pendingWeights.append((made, address))
+  }
+
+  /// Emits the stored weight changes of a service; `Service.updateIPs` logs its list right after them.
+  private mutating func emitWeightChanges(
+    of service: ServiceID, names: SymbolTable, into events: inout EventBatch
+  ) {
+    for (var made, address) in pendingWeights
+    where names.serviceName(made.service) == names.serviceName(service)
+      && names.group(made.service) == names.group(service)
+    {
+      (made.service, made.instance) = (service, names.instance(service, address))
+      events.append(made)
+    }
+    pendingWeights.removeAll()
   }
 
   /// Emits an `unlisted` event for each instance in an `{IP-DEAD}` line.

@@ -20,6 +20,8 @@ package struct EventExtractor: ~Copyable {
   var datums: [UInt64: [DatumInstanceState]] = [:]
   /// The latest instance list of each service in naming-event.log.
   var lists: [ServiceID: [AddressID]] = [:]
+  /// Weight changes in naming-event.log that wait for the list line with their namespace.
+  var pendingWeights: [(event: Event, address: AddressID)] = []
   /// The list of each service in an application's log.
   var consumerLists: [ServiceID: LoggedConsumerList] = [:]
   /// Hashes of the peer and version pairs that have already produced an event.

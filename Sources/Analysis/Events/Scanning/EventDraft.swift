@@ -45,7 +45,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
     switch kind {
     case .none, .datum, .checksumRepair, .version, .raftLeader, .raftBecameLeader, .raftNoLeader,
       .healthyListChanged, .memberList, .nodeStarting, .memberState, .metadataExpired, .autoDelete,
-      .autoDeleteFailed, .instanceList, .unlisted, .changeChecked, .requestChecked:
+      .autoDeleteFailed, .instanceList, .unlisted, .datumWeight, .changeChecked, .requestChecked:
       false
     default: true
     }
