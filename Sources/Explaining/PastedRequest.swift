@@ -16,8 +16,10 @@ package struct PastedRequest {
 
   /// The method, the path and the first value of each parameter, decoded.
   package var parts: (method: String, path: String, parameters: [String: String]) {
-    let fields = RequestFields.of(line, bytes).map { ($0.name, String(decoding: $0.value, as: UTF8.self)) }
-    let values = Dictionary(firstOf: fields)
+    let fields = RequestFields.of(line, bytes).map {
+      ($0.name, String(decoding: $0.value, as: UTF8.self))
+    }
+    let values = Dictionary(fields) { first, _ in first }
     return (values["method"] ?? "", values["path"] ?? "", values)
   }
 

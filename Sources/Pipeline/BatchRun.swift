@@ -331,8 +331,12 @@ package struct BatchRun {
   }
 
   func report() -> Report {
+    let transcripts = discovery.transcripts
+    var options = plan
+    // Instance lists can change which rows a query selects.
+    if !transcripts.isEmpty { options.status = StatusQuery(all: true) }
     let facts = ReportFacts(
-      plan: plan, nodeNames: nodeNames, patterns: patterns,
+      plan: options, nodeNames: nodeNames, patterns: patterns,
       sources: sources.map {
         ReportFacts.Source(
           $0.run, files: $0.stream.files, role: analyzer.clusterState.role(of: $0.run.node))
@@ -340,6 +344,9 @@ package struct BatchRun {
       troubles: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
       analyzer: analyzer, countsSkipped: true)
     var report = facts.report(texts())
+    if !transcripts.isEmpty {
+      report.merge(transcripts, query: plan.status, until: facts.instant(plan.until)?.milliseconds)
+    }
     report.clusters = discovery.clusters
     return report
   }

@@ -133,7 +133,9 @@ extension RunOptions {
         return lines.count < maxBytes
       }
     }
-    if lines.isEmpty { lines = found.transcripts.flatMap(\.exchanges).flatMap(\.responses).flatMap(\.body) }
+    if lines.isEmpty {
+      lines = found.transcripts.flatMap(\.exchanges).flatMap(\.responses).flatMap(\.body)
+    }
     return Array(lines.prefix(maxBytes))
   }
 

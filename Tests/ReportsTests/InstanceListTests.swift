@@ -26,10 +26,13 @@ struct InstanceListTests {
 
   private static let (short, long) = (list([1]), list([1, 2]))
 
-  private func report(_ text: String, logged: ClusterStatus? = nil, until: Int64? = nil) throws -> Report {
+  private func report(_ text: String, logged: ClusterStatus? = nil, until: Int64? = nil) throws
+    -> Report
+  {
     var report = Report()
     report.status = logged
-    report.merge([try #require(HTTPTranscript(Array(text.utf8)))], query: StatusQuery(all: true), until: until)
+    report.merge(
+      [try #require(HTTPTranscript(Array(text.utf8)))], query: StatusQuery(all: true), until: until)
     return report
   }
 
@@ -41,10 +44,19 @@ struct InstanceListTests {
 
   private static let sessions: [(text: String, node: String)] = [
     ("$ \(curl("n1"))\r\n\(short)\r\n$ \(curl("n2"))\r\n\(long)\r\n", "n2:8848"),
-    ("[a@n1 ~]# \(curl("localhost"))\n\(short)[a@n2 ~]# \(curl("localhost"))\n\(long)[a@n2 ~]# ", "n2"),
-    ("$ ssh n1 \(curl("localhost"))\n\(short)\n$ kubectl exec -n x n2 -- \(curl("localhost"))\n\(long)", "n2"),
+    (
+      "[a@n1 ~]# \(curl("localhost"))\n\(short)[a@n2 ~]# \(curl("localhost"))\n\(long)[a@n2 ~]# ",
+      "n2"
+    ),
+    (
+      "$ ssh n1 \(curl("localhost"))\n\(short)\n$ kubectl exec -n x n2 -- \(curl("localhost"))\n\(long)",
+      "n2"
+    ),
     ("$ for h in n1 n2; do \(curl("$h")); done\n\(short)\(long)", "n2:8848"),
-    ("\(curl("n1"))|jq .\n\(short.replacing(",", with: ",\n  "))\n\(curl("n2")) \\\n -i\nHTTP/1.1 200 \nVary: Origin\n\n\(long)", "n2:8848"),
+    (
+      "\(curl("n1"))|jq .\n\(short.replacing(",", with: ",\n  "))\n\(curl("n2")) \\\n -i\nHTTP/1.1 200 \nVary: Origin\n\n\(long)",
+      "n2:8848"
+    ),
     ("== n1 ==\n\(short)\n== n2 ==\n{\"code\":0,\"data\":\(long)}", "n2"),
     ("\(curl("localhost"))\n\(short)\n\(curl("localhost"))\n\(long)", "#2"),
     (short + long, "#2"),
@@ -79,11 +91,13 @@ struct InstanceListTests {
   private static let failures: [(body: String, advice: String)] = [
     (item(2), "/v1/ns/instance/list?namespaceId=dev"), (String(long.dropLast(70)), "cut off"),
     (#"{"status":410,"error":"Gone"}"#, "/v3/client/ns/instance/list?namespaceId=dev&groupName=G"),
-    ("HTTP/1.1 403\n\nuser not found!", "accessToken"), ("curl: (7) Failed to connect", "reachable"),
+    ("HTTP/1.1 403\n\nuser not found!", "accessToken"),
+    ("curl: (7) Failed to connect", "reachable"),
     ("", "reachable"),
   ]
 
-  @Test("An unusable response names the right request, and prevents an all-clear", arguments: failures)
+  @Test(
+    "An unusable response names the right request, and prevents an all-clear", arguments: failures)
   func unusable(body: String, advice: String) throws {
     let others = "$ \(Self.curl("n2"))\n\(Self.long)\n$ \(Self.curl("n3"))\n\(Self.long)"
     #expect(ShortAnswerText.render(try report(others)).contains("the same instances"))
@@ -103,18 +117,22 @@ struct InstanceListTests {
     func merged(_ body: String, until: Int64? = nil) throws -> [ListingState] {
       states(try report("\(Self.curl("n1"))\n\(body)", logged: logged, until: until))
     }
-    let (later, undated) = (Self.list([2], at: Self.changed + 9_000), #"{"data":[\#(Self.item(2))]}"#)
+    let (later, undated) = (
+      Self.list([2], at: Self.changed + 9_000), #"{"data":[\#(Self.item(2))]}"#
+    )
     #expect(try merged(Self.list([2], at: Self.changed - 1)) == [.offline])
     #expect(try merged(Self.list([2], at: Self.changed + 100)) == [.unknown])
     #expect(try merged(later) == [.online])
     #expect(try merged(later, until: Self.changed + 5_000) == [.offline])
     #expect(try merged(undated) == [.unknown])
-    #expect(try merged("HTTP/1.1 200\nDate: Tue, 14 Nov 2023 22:13:30 GMT\n\n" + undated) == [.online])
+    #expect(
+      try merged("HTTP/1.1 200\nDate: Tue, 14 Nov 2023 22:13:30 GMT\n\n" + undated) == [.online])
   }
 
   @Test("A DELETE that was answered ok is to check until a list confirms it")
   func delete() throws {
-    let paste = "a@b:~$ \(Self.curl("n1", "v1/ns/instance?ip=10.8.1.2&port=70&")) -XDELETE\noka@b:~$ "
+    let paste =
+      "a@b:~$ \(Self.curl("n1", "v1/ns/instance?ip=10.8.1.2&port=70&")) -XDELETE\noka@b:~$ "
     #expect(try report(paste).tasks.map(\.isCertain) == [false])
     #expect(try report("\(paste)\(Self.curl("n1"))\n\(Self.long)").tasks.count == 1)
     #expect(try report("\(paste)\(Self.curl("n1"))\n\(Self.short)").tasks.isEmpty)
@@ -122,15 +140,20 @@ struct InstanceListTests {
 
   @Test("Scripts, other JSON and lists that an application logged are not transcripts")
   func otherText() {
-    for text in [Self.curl("n1"), #"{"hosts":["a"]}"#, "2023-11-14 22:13:20,000 INFO got\n\(Self.long)"] {
+    for text in [
+      Self.curl("n1"), #"{"hosts":["a"]}"#, "2023-11-14 22:13:20,000 INFO got\n\(Self.long)",
+    ] {
       #expect(HTTPTranscript(Array(text.utf8)) == nil)
     }
   }
 
-  @Test("The list command follows the context path and login, and has no shell syntax from the input")
+  @Test(
+    "The list command follows the context path and login, and has no shell syntax from the input")
   func command() {
     let command = InstanceListCommand(contextPath: "/disco", needsLogin: true)
       .text(for: Report.Subject(service: "a'b"), addresses: ["$(id)", "n1"])
-    #expect(command.hasPrefix("curl -si 'http://n1:8848/disco/v1/ns/instance/list?serviceName=a%27b&accessToken=***'"))
+    #expect(
+      command.hasPrefix(
+        "curl -si 'http://n1:8848/disco/v1/ns/instance/list?serviceName=a%27b&accessToken=***'"))
   }
 }

@@ -42,7 +42,8 @@ struct OfflineRequest {
       ("ip", ip), ("port", String(port)), ("enabled", "false"),
       ("weight", api == .v1KeepingWeight ? nil : weight ?? "1"),
     ]
-    let url = NacosURL(host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)
+    let url = NacosURL(
+      host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)
     return api == .v3
       ? "curl -X PUT " + url.argument("/v3/admin/ns/instance/partial", fields)
       : "curl -X PATCH " + url.argument("/v1/ns/instance", fields)

@@ -129,8 +129,8 @@ struct ShortAnswerBuilder {
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
     if report.hasOnlyResponses, report.responses.lists > 0 {
- return words(WordingList.header, ["count": "\(report.responses.lists)"])
-}
+      return words(WordingList.header, ["count": "\(report.responses.lists)"])
+    }
     guard !report.hasNoRecords else {
       return words(WordingVerdict.filesRead, ["count": "\(report.coverage.files)"])
     }

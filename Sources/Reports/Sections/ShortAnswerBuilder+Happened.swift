@@ -244,7 +244,9 @@ extension ShortAnswerBuilder {
       .prefix(ShortAnswerBuilder.maxNames)
     let others = reported + unnamed.compactMap { entry($0, .context) }
     let all = report.operations
-    let asked = all.indices.filter { !operations.contains($0) && (all[$0].isAsked || all[$0].setsZeroWeight) }
+    let asked = all.indices.filter {
+      !operations.contains($0) && (all[$0].isAsked || all[$0].setsZeroWeight)
+    }
     guard asked.count > ShortAnswerBuilder.maxListedOperations else {
       return others + asked.compactMap { entry(all[$0], .ordinary) }
     }

@@ -29,7 +29,8 @@ extension ShortAnswerBuilder {
     let isUnnamed = operation.kind == "write"
     guard
       let entry = isUnnamed && operation.hasLag
-        ? .oneOffline : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
+        ? .oneOffline
+        : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
       let what = sections.name(operation.subject.short)
     else { return nil }
     // A forwarded request shows neither its original sender nor the node that received it.

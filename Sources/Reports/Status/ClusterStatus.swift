@@ -52,6 +52,8 @@ package struct ClusterStatus: Sendable {
     /// A cell for each running application that subscribes to the service.
     package var consumers: [String: Cell] = [:]
     package var lastChange: Change?
+    /// True if the row is shown without a filter.
+    var needsAttention = false
 
     package init() {}
 

@@ -109,7 +109,9 @@ struct InstanceRequest {
 
   /// Matches a pipe into anything but a pretty-printer.
   private static let filter = LineExpression(
-    known: #".*\|\s*+(?!(?:jq(?: -\w+)*(?: ['"]?\.(?:hosts|data)?['"]?)?|python\S* -m ?json\.tool|json_pp|tee \S+)\s*(?:$|[;|]))"#)
+    known:
+      #".*\|\s*+(?!(?:jq(?: -\w+)*(?: ['"]?\.(?:hosts|data)?['"]?)?|python\S* -m ?json\.tool|json_pp|tee \S+)\s*(?:$|[;|]))"#
+  )
 
   init?(_ command: [UInt8]) {
     guard let request = PastedRequest.command(command[...]) else { return nil }

@@ -19,7 +19,8 @@ struct InstanceListCommand: Sendable {
       ("serviceName", isV3 ? service : group.map { "\($0)@@\(service)" } ?? service),
     ]
     let url = NacosURL(host: host, contextPath: contextPath, isV3: isV3, needsLogin: needsLogin)
-    return "curl -si " + url.argument(isV3 ? "/v3/client/ns/instance/list" : "/v1/ns/instance/list", fields)
+    return "curl -si "
+      + url.argument(isV3 ? "/v3/client/ns/instance/list" : "/v1/ns/instance/list", fields)
   }
 }
 

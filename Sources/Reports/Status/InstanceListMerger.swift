@@ -55,7 +55,8 @@ struct InstanceListMerger {
   private mutating func addRows(for lists: [InstanceList], to logged: [Int]) -> [Int] {
     var rows = logged
     let known = logged.compactMap { status.instances[$0].subject.listedAddress }
-    let portless = Dictionary(grouping: logged.filter { status.instances[$0].subject.port == nil }) {
+    let portless = Dictionary(grouping: logged.filter { status.instances[$0].subject.port == nil })
+    {
       status.instances[$0].subject.ip
     }
     let added = Set(lists.filter { !predatesLogs($0) }.flatMap(\.entries.keys)).subtracting(known)
@@ -99,7 +100,8 @@ struct InstanceListMerger {
         continue
       }
       guard var cell = cell(state, from: list, logged: logged) else { continue }
-      if cell.state == .hidden, let earlier = row.nodes[list.node], earlier.state.isListed == false {
+      if cell.state == .hidden, let earlier = row.nodes[list.node], earlier.state.isListed == false
+      {
         cell.state = earlier.state
       }
       row.nodes[list.node] = cell
@@ -107,6 +109,10 @@ struct InstanceListMerger {
       seen[list.node] = Observation(at: list.time?.lowerBound, weight: entry?.weight)
       if list.time != nil || logged.weight == nil { row.weight = entry?.weight ?? row.weight }
     }
+    let states = Set(status.nodes.map { row.nodes[$0]?.state ?? .unknown })
+    row.needsAttention =
+      row.hasDisagreement || !states.isDisjoint(with: [.offline, .unhealthy, .unknown])
+      || states.contains(.online) && (row.weight == 0 || seen.values.contains { $0.weight == 0 })
     (status.instances[index], observations[index]) = (row, seen)
   }
 

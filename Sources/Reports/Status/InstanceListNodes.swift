@@ -9,7 +9,8 @@ struct InstanceListNodes {
   private static let loop = LineExpression(known: #".*?\bfor (\w+) in ([^;]+);"#)
   /// Captures the machine in `ssh HOST`, `kubectl exec POD` or `docker exec NAME`, or else in a prompt.
   private static let machine = LineExpression(
-    known: #"(?|.*\b(?:ssh|exec)(?: -[npcl] \S+| -\S+)* (?:\S+@)?([\w$][\w.{}$-]*)|.*?\w@([\w.-]+))"#)
+    known:
+      #"(?|.*\b(?:ssh|exec)(?: -[npcl] \S+| -\S+)* (?:\S+@)?([\w$][\w.{}$-]*)|.*?\w@([\w.-]+))"#)
 
   init(nodes: [Report.Node], membersWithoutLogs: [String], paths: [Path]) {
     (self.nodes, self.membersWithoutLogs, self.paths) = (nodes, membersWithoutLogs, paths)
@@ -62,11 +63,14 @@ struct InstanceListNodes {
 
   private static func stem(_ path: Path) -> String {
     let name = path.lastComponent.text
-    return String(name.dropLast([".json", ".txt", ".out"].first(where: name.hasSuffix)?.count ?? 0))
+    return String(
+      name.dropLast([".json", ".txt", ".out"].first(where: name.hasSuffix)?.count ?? 0))
   }
 
   private static func isLoopback(_ host: String) -> Bool {
-    ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"].contains { host == $0 || host.hasPrefix($0 + ":") }
+    ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"].contains {
+      host == $0 || host.hasPrefix($0 + ":")
+    }
   }
 
   /// Substitutes the variable of a `for` loop; nil if the result is no host or may belong to another response.

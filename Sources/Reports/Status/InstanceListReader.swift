@@ -73,7 +73,8 @@ struct InstanceListReader {
     // Decoding replaces invalid UTF-8, such as metadata that a console printed in GBK.
     let body = String(decoding: response?.body ?? [], as: UTF8.self)
     let document = try? JsonValue(reading: body)
-    let status = response?.status ?? (document?["status"] ?? document?["code"])?.integer.map(Int.init)
+    let status =
+      response?.status ?? (document?["status"] ?? document?["code"])?.integer.map(Int.init)
     if let document, response?.status ?? 200 == 200,
       var list = InstanceList(document, request: request, date: response?.date)
     {

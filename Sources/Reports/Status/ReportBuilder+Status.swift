@@ -38,8 +38,7 @@ extension ReportBuilder {
   }
 
   /// Sorts by service and address; comparing lengths first puts 10.0.0.9 before 10.0.0.10.
-  private static func order(_ subject: Report.Subject) -> (String, String, String, Int, String, Int)
-  {
+  static func order(_ subject: Report.Subject) -> (String, String, String, Int, String, Int) {
     let ip = subject.ip ?? ""
     return (
       subject.service ?? "", subject.group ?? "", subject.namespace ?? "", ip.utf8.count, ip,
@@ -79,6 +78,7 @@ extension ReportBuilder {
   private func row(_ one: InstanceStatus, at moment: Instant) -> ClusterStatus.Row {
     var row = ClusterStatus.Row()
     row.subject = subject(of: one)
+    row.needsAttention = one.needsAttention
     row.weight = one.weight?.value
     for listing in one.nodes { row.nodes[node(listing.writer) ?? ""] = cell(listing, at: moment) }
     for listing in one.consumers {

@@ -10,20 +10,25 @@ struct SavedListsTests {
   private static let logLine =
     "2026-03-02 10:00:01,100 INFO Client connection 10.9.0.4:81#true connect\n"
 
-  private func report(_ files: [String: String], encoding: String.Encoding = .utf8) throws -> Report {
+  private func report(_ files: [String: String], encoding: String.Encoding = .utf8) throws -> Report
+  {
     try ScratchDirectory.with { folder in
       for (name, text) in files {
         let file = folder.appendingPathComponent(name)
-        try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try FileManager.default.createDirectory(
+          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
         try text.write(to: file, atomically: false, encoding: encoding)
       }
       return Analysis().report(words: [folder.path])
     }
   }
 
-  @Test("A file or its directory names the node", arguments: [".json", "/list.txt"], [String.Encoding.utf8, .utf16])
+  @Test(
+    "A file or its directory names the node", arguments: [".json", "/list.txt"],
+    [String.Encoding.utf8, .utf16])
   func names(suffix: String, encoding: String.Encoding) throws {
-    let report = try report(["east" + suffix: Self.empty, "west" + suffix: Self.listing], encoding: encoding)
+    let report = try report(
+      ["east" + suffix: Self.empty, "west" + suffix: Self.listing], encoding: encoding)
     #expect(report.unresolvedIssues.map(\.nodes) == [["west"]] && report.inputProblems.isEmpty)
     #expect(report.coverage.files == 2 && report.coverage.isBalanced)
   }
@@ -32,12 +37,15 @@ struct SavedListsTests {
   func besideLogs() throws {
     let report = try report([
       "east/naming-server.log": Self.logLine, "east/saved/pay.json": Self.empty,
-      "west/naming-server.log": Self.logLine.replacing(":81", with: ":82"), "west/saved/pay.json": Self.listing,
+      "west/naming-server.log": Self.logLine.replacing(":81", with: ":82"),
+      "west/saved/pay.json": Self.listing,
     ])
     #expect(report.unresolvedIssues.map(\.nodes) == [["west"]] && report.skipped.isEmpty)
   }
 
-  @Test("Log lines in a paste are still read, and a server's log is not searched for lists", arguments: [("paste.txt", 1), ("naming-server.log", 0)])
+  @Test(
+    "Log lines in a paste are still read, and a server's log is not searched for lists",
+    arguments: [("paste.txt", 1), ("naming-server.log", 0)])
   func amongLogLines(name: String, lists: Int) throws {
     let request = "$ curl n1:8848/nacos/v1/ns/instance/list?serviceName=pay\n"
     let report = try report([name: Self.logLine + request + Self.listing + "\n"])

@@ -20,7 +20,8 @@ extension EventExtractor {
     case .datum: emitDatum(record, in: buffer, names: names, into: &events)
     case .instanceList: emitList(record, in: buffer, names: names, into: &events)
     case .unlisted: emitUnlisted(record, in: buffer, names: names, into: &events)
-    case .datumWeight where captured.json.exists: storeWeightChange(record, in: buffer, names: names)
+    case .datumWeight where captured.json.exists:
+      storeWeightChange(record, in: buffer, names: names)
     case .checksumRepair: emitRepairs(record, in: buffer, names: names, into: &events)
     case .version: emitVersion(record, in: buffer, names: names, into: &events)
     case .changeChecked: emitChecked(record, in: buffer, names: names, into: &events)

@@ -165,7 +165,9 @@ extension SourceTreeBuilder {
     tree.errors += walk.errors
     var files = walk.files.compactMap { file($0.path, $0.status) }
     open(&files)
-    files = files.compactMap { extractingTranscript($0, node: isFetched ? nil : node, isExplicit: false) }
+    files = files.compactMap {
+      extractingTranscript($0, node: isFetched ? nil : node, isExplicit: false)
+    }
     let isAlone = !files.contains {
       [.server, .client, .undecided].contains($0.probe.content) && !$0.probe.looksAltered
     }
@@ -193,7 +195,8 @@ extension SourceTreeBuilder {
         return
       }
       tree.errors += found.unread(
-        files, directories: walk.directories.filter { !hasTranscript(below: $0) }, Array(tree.errors[known...]))
+        files, directories: walk.directories.filter { !hasTranscript(below: $0) },
+        Array(tree.errors[known...]))
     }
     let filesByPart = SourceTreeBuilder.files(files, below: parts ?? [root])
     if let all = parts, all.count > SourceTreeBuilder.maxNodes {

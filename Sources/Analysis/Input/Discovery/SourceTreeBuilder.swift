@@ -140,7 +140,7 @@ struct SourceTreeBuilder: Sendable {
   private mutating func addStandardInput(_ input: SpooledInput, _ argument: SourceArgument) {
     guard let path = input.path, let status = try? SystemCalls.status(of: path),
       let whole = file(path, status, named: Path("-")),
- var file = extractingTranscript(whole, node: argument.node, isExplicit: true)
+      var file = extractingTranscript(whole, node: argument.node, isExplicit: true)
     else { return }
     if isArchive(file.probe) {
       addArchive(path, named: Path(SpooledInput.displayName), argument.node)
@@ -202,7 +202,9 @@ struct SourceTreeBuilder: Sendable {
   }
 
   private mutating func addFile(_ path: Path, _ status: FileStatus, _ node: String?) {
-    guard let whole = file(path, status), var file = extractingTranscript(whole, node: node, isExplicit: true) else { return }
+    guard let whole = file(path, status),
+      var file = extractingTranscript(whole, node: node, isExplicit: true)
+    else { return }
     if isArchive(file.probe) {
       addArchive(path, named: path, node)
       return

@@ -42,10 +42,13 @@ package struct HTTPTranscript: Sendable {
   private static let instancePath = LineExpression(
     known: #"(?s).*?/v\d/(?:\w+/)?ns/(?:instance(?:/list|/partial)?|catalog/instances)(?![\w/])"#)
   private static let listStart = LineExpression(
-    known: #"(?s)(?=.*?"(?:hosts|list|data|pageItems)"\s*:\s*\[)(?=.*?"(?:cacheMillis|instanceId)")"#
+    known:
+      #"(?s)(?=.*?"(?:hosts|list|data|pageItems)"\s*:\s*\[)(?=.*?"(?:cacheMillis|instanceId)")"#
       + #"|(?=.*?"clusterName")(?=.*?"healthy")(?=.*?"ip")"#)
   private static let emptyList = LineExpression(
-    known: #"\{\s*(?:"list":\s*\[\s*\],\s*"count"|"code":\s*0,\s*"message":\s*"success",\s*"data":\s*\[\s*\])"#)
+    known:
+      #"\{\s*(?:"list":\s*\[\s*\],\s*"count"|"code":\s*0,\s*"message":\s*"success",\s*"data":\s*\[\s*\])"#
+  )
 
   /// Whether a text that begins with `head` is worth parsing.
   static func isCandidate(_ head: [UInt8]) -> Bool {
@@ -72,14 +75,21 @@ package struct HTTPTranscript: Sendable {
       for index in indices { lines[index] = [] }
     }
     guard exchanges.contains(where: { !$0.responses.isEmpty }) else { return nil }
-    if scanner.hasLogLines || lines.contains(where: { $0.holds("Exception") || $0.holds("ERROR") })
-    {
+    if scanner.hasLogLines || lines.contains(where: { Self.errorMarks.contains(where: $0.holds) }) {
       remainder = Array(lines.joined(separator: [0x0A]))
     }
   }
 
   private static let writeOption = LineExpression(
-    known: #"(?i)(?!.*\s(?-i:-\w*G|--get)\b).*?\s(?:(?:-\w*X|--request|--method)[\s='"]*(?:P|DEL)|(?-i:-d)\b|--data)"#)
+    known:
+      #"(?i)(?!.*\s(?-i:-\w*G|--get)\b).*?\s(?:(?:-\w*X|--request|--method)[\s='"]*(?:P|DEL)|(?-i:-d)\b|--data)"#
+  )
+  /// Matches an error response or the start of a list, but not a log record in JSON.
+  private static let failure = LineExpression(
+    known: #"(?!\{)|\{\s*"(?:code|name|list|hosts)"|.*"status":\s*\d+,\s*"error""#)
+  private static let errorMarks: [StaticString] = [
+    "Exception", "ERROR", "WARN", "caused: ", "\"error\"",
+  ]
   private static let success = LineExpression(known: #"ok$|\{.*"data":\s*"ok""#)
 
   private static func isRelevant(_ exchange: Exchange, acceptsErrors: Bool, besideList: Bool)
@@ -88,7 +98,7 @@ package struct HTTPTranscript: Sendable {
     if exchange.responses.contains(where: isList) { return true }
     let bodies = exchange.responses.map { $0.body.prefix(4096) }
     if exchange.command.isEmpty {
-      return besideList
+      return besideList && bodies.allSatisfy { failure.match($0) != nil }
         || acceptsErrors
           && bodies.contains { $0.holds("\"error\"") && instancePath.match($0) != nil }
     }

@@ -27,7 +27,9 @@ struct HTTPTranscriptScanner {
   private static let jsonStart = LineExpression(known: #"\{\s*(?:"|$)|\[\s*(?:[{\]]|$)"#)
   /// Nacos ends no response with a newline, so the next prompt may follow `ok` directly.
   private static let plainBody = LineExpression(
-    known: #"ok(?=$|[%$#\[(]|[\w.-]+@)|(?:curl: \(\d+\)|caused: |<html|server is [A-Z]).*?(?=\[?[\w.-]+@[\w.-]+[ :].*[$#] |\$ |$)"#)
+    known:
+      #"ok(?=$|[%$#\[(]|[\w.-]+@)|(?:curl: \(\d+\)|caused: |<html|server is [A-Z]).*?(?=\[?[\w.-]+@[\w.-]+[ :].*[$#] |\$ |$)"#
+  )
 
   mutating func scan(_ line: ArraySlice<UInt8>) {
     index += 1
