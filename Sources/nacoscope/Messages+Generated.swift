@@ -75,10 +75,25 @@ enum FetchWords {
   static var `secrets`: Bilingual { ("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
 }
 
+enum StatusWords {
+  static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
+  static var `needsAddress`: Bilingual { ("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
+  static var `relativeUntil`: Bilingual { ("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
+  static var `pastIsFixed`: Bilingual { ("--timeout waits for new lines, which --until leaves out", "--timeout 等待新的日志，而 --until 会将其排除") }
+  static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { ("--timeout follows only local directories and plain log files, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪本地目录和未压缩的日志文件，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
+  static var `noFormat`: Bilingual { ("is not a format of status; use txt, md or json", "无效：status 的格式为 txt、md 或 json") }
+  static func `waiting`(reason: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(reason) Waiting up to \(seconds) s.", "\(reason)最多等待 \(seconds) 秒。") }
+  static func `notGrowing`(seconds: some CustomStringConvertible) -> Bilingual { ("none of its logs was written in the last \(seconds) s, so they may not show the present state", "最近 \(seconds) 秒内没有写入任何日志，可能反映不了当前状态") }
+  static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { ("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
+}
+
 enum AssistantWords {
   static var `analyze`: Bilingual { ("Start here. Reads the logs of a Nacos cluster and returns the verdict, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
   static var `trace`: Bilingual { ("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
   static var `explain`: Bilingual { ("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
+  static var `status`: Bilingual { ("Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.", "显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。") }
+  static var `service`: Bilingual { ("Only the instances of this service.", "只看该服务的实例。") }
+  static var `expect`: Bilingual { ("offline or online: check that the IP or ip:port in about has this state everywhere.", "offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。") }
   static func `path`(roots: some CustomStringConvertible) -> Bilingual { ("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
   static var `about`: Bilingual { ("Only this service, IP, ip:port, node or consumer.", "只看该服务、IP、ip:port、节点或消费者。") }
   static var `what`: Bilingual { ("An IP, ip:port, service, client id, or a minute such as 21:24.", "IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。") }
@@ -89,7 +104,7 @@ enum AssistantWords {
   static func `arguments`(names: some CustomStringConvertible, needed: some CustomStringConvertible) -> Bilingual { ("this tool takes the strings \(names); it needs \(needed)", "该工具接受字符串参数 \(names)；必需：\(needed)") }
   static func `unknown`(about: some CustomStringConvertible) -> Bilingual { ("no finding or operation is about '\(about)'; check the name, or call trace to search all log lines", "没有与 '\(about)' 有关的发现或操作；请核对名称，或调用 trace 搜索全部日志") }
   static func `noDirectory`(path: some CustomStringConvertible) -> Bilingual { ("'\(path)' is not a directory", "'\(path)' 不是目录") }
-  static func `cut`(count: some CustomStringConvertible) -> Bilingual { ("… \(count) lines are left out; narrow the time with since and until …", "……省略 \(count) 行；请用 since 和 until 缩小时间范围……") }
+  static func `cut`(count: some CustomStringConvertible) -> Bilingual { ("… \(count) lines are left out; use the other arguments to ask for less …", "……省略 \(count) 行；请用其他参数缩小范围……") }
 }
 
 enum RefusalWords {
@@ -249,6 +264,7 @@ extension ToolOutputKind {
     case .report: ("a report", "报告")
     case .reportData: ("a JSON report", "JSON 格式的报告")
     case .trace: ("a trace", "trace 的结果")
+    case .status: ("a result of status", "status 的结果")
     case .events: ("a JSON export of events", "JSON 格式的事件")
     case .eventTable: ("a CSV export of events", "CSV 格式的事件")
     case .eventDatabase: ("a database of events", "事件数据库")

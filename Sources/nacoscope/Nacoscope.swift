@@ -25,11 +25,12 @@ enum Nacoscope {
     }
   }
 
-  /// Whether a command may use the pager: not if it runs indefinitely or reads stdin.
+  /// Whether a command may use the pager: not if it runs indefinitely, reads stdin or is a check in a script.
   private static func isPaged(_ parsed: ParsedArguments) -> Bool {
     if parsed.isOn("help") { return true }
     return switch parsed.command.name {
     case "follow", "mcp": false
+    case "status" where parsed.text("expect") != nil: false
     case "explain": !parsed.operands.isEmpty && !parsed.operands.contains("-")
     default: !parsed.operands.contains("-")
     }
@@ -68,6 +69,7 @@ enum Nacoscope {
     var options = try Options(parsed, processEnvironment, rules: engine.rules.map(\.id))
     processEnvironment.redacts = options.redacts
     try options.readCluster(parsed.text("cluster"), processEnvironment)
+    try options.status?.check(options.sources, until: options.until)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if parsed.command.name == "follow" { throw UsageError(FetchWords.notFollowed) }
@@ -75,6 +77,9 @@ enum Nacoscope {
     }
     if options.mask != nil, !options.sources.isEmpty {
       try options.readMask(processEnvironment, engine, isGrowing: parsed.command.name == "follow")
+    }
+    if let status = options.status {
+      return try StatusCommand.run(status, options, processEnvironment, engine)
     }
     switch parsed.command.words.first {
     case "follow": return try FollowCommand.run(options, processEnvironment, engine)
@@ -116,6 +121,11 @@ protocol AnalysisEngine {
     -> Report
   /// Reads the existing logs and follows them until `session` requests a stop or the sources become idle.
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report?
+  /// Follows the logs until their report meets a condition or the time is up, and returns that report.
+  func wait(
+    _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
+    until isMet: (Report) -> Bool
+  ) throws(UsageError) -> Report
   /// Reads the logs once and collects the lines about `options.subject`.
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult

@@ -33,6 +33,10 @@ struct PipelineEngine: AnalysisEngine {
     let patterns = try loadValidated(options, processEnvironment)
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
+    // A healthy instance has no finding or operation. With `--until`, a status would cut the analysis short.
+    if plan.status == nil, options.until == nil {
+      plan.status = options.about.map { StatusQuery(what: $0) }
+    }
     var run = BatchRun(plan, patterns.plan)
     return readAll(&run, options, processEnvironment)
   }
@@ -96,6 +100,16 @@ struct PipelineEngine: AnalysisEngine {
     } catch {
       session.processEnvironment.printError(RunWords.both(first: error.message, second: stays))
     }
+  }
+
+  func wait(
+    _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
+    until isMet: (Report) -> Bool
+  ) throws(UsageError) -> Report {
+    let deadline = MonotonicClock.milliseconds + timeoutMs
+    let patterns = try loadValidated(options, processEnvironment)
+    let plan = try plan(options, processEnvironment, patterns)
+    return WaitLoop(plan: plan, patterns: patterns.plan, deadline: deadline).run(until: isMet)
   }
 
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
@@ -254,7 +268,8 @@ struct PipelineEngine: AnalysisEngine {
       line.show(BatchRun.Progress(bytes: 0, share: nil))
       plan.input.progress = { line.show(BatchRun.Progress(bytes: $0, share: nil)) }
     }
-    plan.listsAllCauses = options.outputs.contains { $0.format == .json }
+    plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
+    plan.status = options.status?.query
     plan.version = Nacoscope.version
     plan.patternsHash = patterns.hash
     plan.sources = options.sources.map { source in

@@ -99,6 +99,13 @@ struct FakeEngine: AnalysisEngine {
     following(session)
     return report
   }
+  func wait(
+    _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
+    until isMet: (Report) -> Bool
+  ) throws(UsageError) -> Report {
+    try analyze(options, processEnvironment)
+  }
+
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult
   {

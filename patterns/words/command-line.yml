@@ -23,6 +23,25 @@ commands:
         读取所有节点的日志，报告还有什么待处理、发生了什么以及原因。在终端上显示简短的答案；写入文件或管道时输出完整报告。加上服务名、IP、ip:port 或节点名，则只显示与之相关的内容。
 
         {source}
+  status:
+    operands: 'SOURCE… [WHAT]'
+    least: 1
+    formats: [txt, md, json]
+    examples: ['status /logs', 'status /logs --service orders', 'status /logs 10.0.4.1:8080 --expect offline --timeout 90s --settle 35s']
+    says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
+    details:
+      en: |-
+        Shows the state at the end of the logs, or at --until. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted answers of 'curl …/instance/list'.
+
+        Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs cannot show it.
+
+        {source}
+      zh: |-
+        显示日志结束时（或 --until 时）的状态，列出已下线、不健康、权重为 0 或状态不一致的实例。给出 WHAT（服务、IP 或 ip:port）、--service 或 --all 时列出所有匹配的实例。也可读取保存或粘贴的 'curl …/instance/list' 响应。
+
+        退出状态：节点或消费者不一致时为 1，部分输入无法读取或没有匹配的实例时为 2，否则为 0。指定 --expect 时：实例处处都是该状态为 0，尚未达到为 1，无法判断为 2。
+
+        {source}
   follow:
     operands: 'SOURCE…'
     least: 1
@@ -142,8 +161,8 @@ commands:
     examples: ['mcp /incident']
     says: {en: 'answer an AI assistant about the logs in these directories', zh: '供 AI 助手查询这些目录中的日志'}
     details:
-      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them.'
-      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace 和 explain 三个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。'
+      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace, status and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them.'
+      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace、status 和 explain 四个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。'
   patterns list:
     least: 0
     most: 0
@@ -185,16 +204,16 @@ options:
       short: o
       takes: {text: 'FILE'}
       repeats: true
-      commands: [analyze, follow, trace, events, collect, verify, diff, fleet]
+      commands: [analyze, status, follow, trace, events, collect, verify, diff, fleet]
       says: {en: 'write to FILE instead of stdout; its extension selects the format', zh: '写入该文件而不是标准输出；格式由扩展名决定'}
     force:
-      commands: [analyze, follow, trace, events, collect, verify, diff, fleet]
+      commands: [analyze, status, follow, trace, events, collect, verify, diff, fleet]
       says:
         en: 'let -o overwrite any file except a log (default: only an earlier result of the same kind)'
         zh: '允许 -o 覆盖日志以外的任何文件（默认只覆盖此前写出的同类结果）'
     format:
       takes: {choice: [jsonl, csv, sqlite]}
-      commands: [analyze, follow, events, explain, verify, diff, fleet]
+      commands: [analyze, status, follow, events, explain, verify, diff, fleet]
       says: {en: 'the format of stdout, and of files without a known extension', zh: '标准输出的格式，也用于扩展名不表明格式的文件'}
     brief:
       commands: [analyze, follow]
@@ -213,27 +232,35 @@ options:
     ignore-healed:
       commands: [analyze, follow, fleet]
       says: {en: 'do not exit with 1 for problems that are over', zh: '已恢复的问题不使退出状态为 1'}
+    expect:
+      takes: {choice: [offline, online]}
+      commands: [status]
+      says: {en: 'exit with 0 only if the instance has this state everywhere', zh: '仅当实例处处都是该状态时，退出状态才为 0'}
+    settle:
+      takes: {duration: 'SECONDS'}
+      commands: [status]
+      says: {en: 'the state of --expect must have held this long', zh: '--expect 的状态必须已持续这么久'}
     mask:
       takes: {choice: [addresses]}
-      commands: [analyze, follow, trace, events, explain]
+      commands: [analyze, status, follow, trace, events, explain]
       says: {en: 'replace each address with a pseudonym, the same one everywhere', zh: '用代号代替地址，同一地址的代号处处相同'}
     redact:
       negatable: true
-      commands: [analyze, follow, trace, events, collect, explain]
+      commands: [analyze, status, follow, trace, events, collect, explain]
       says:
         en: 'show tokens, passwords and secrets in cited lines; collect keeps them unless you add --redact'
         zh: '引用日志时保留其中的令牌、密码和密钥；collect 默认保留，加上 --redact 才去除'
   input:
     cluster:
       takes: {text: 'FILE'}
-      commands: [analyze, follow, collect]
+      commands: [analyze, status, follow, collect]
       says:
         en: 'read the name and the nodes of the cluster from a YAML file, instead of SOURCE'
         zh: '用 YAML 文件代替 SOURCE，写明集群名称和节点'
     zone:
       takes: {text: '[NODE=]ZONE'}
       repeats: true
-      commands: [analyze, follow, trace, events]
+      commands: [analyze, status, follow, trace, events]
       says:
         en: 'the time zone of the logs of one node, or of all: Asia/Shanghai, UTC, +08:00'
         zh: '某个节点或所有节点的日志所用的时区：Asia/Shanghai、UTC、+08:00'
@@ -244,19 +271,26 @@ options:
   filters:
     about:
       takes: {text: 'WHAT'}
-      commands: [analyze, events]
+      commands: [analyze, status, events]
       says:
         en: 'only one service, IP, ip:port, application or client id; for analyze also a node, for events also a minute'
         zh: '只看某个服务、IP、ip:port、应用或客户端 id；analyze 也可写节点，events 也可写某一分钟'
+    service:
+      takes: {text: 'NAME'}
+      commands: [status]
+      says: {en: 'only the instances of this service: NAME or GROUP@@NAME', zh: '只看该服务的实例：NAME 或 GROUP@@NAME'}
+    all:
+      commands: [status]
+      says: {en: 'also list the instances that are online or gone', zh: '也列出在线的和已注销的实例'}
     since:
       takes: {time: 'TIME'}
-      commands: [analyze, follow, trace, events, collect]
+      commands: [analyze, status, follow, trace, events, collect]
       says:
         en: 'start at TIME: ''2026-05-20 21:24'' or 21:24 (in the time of the logs), 2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday'
         zh: '从此时间开始：''2026-05-20 21:24'' 或 21:24（与日志中的写法相同）、2026-05-20T21:24:00+08:00、15m（日志结束前 15 分钟）、today、yesterday'
     until:
       takes: {time: 'TIME'}
-      commands: [analyze, follow, trace, events]
+      commands: [analyze, status, follow, trace, events]
       says: {en: 'stop at TIME', zh: '到此时间为止'}
     node:
       takes: {text: 'NODE'}
@@ -301,10 +335,14 @@ options:
       takes: {duration: 'SECONDS'}
       commands: [follow]
       says: {en: 'exit after SECONDS without new lines', zh: '这么久没有新日志后退出'}
+    timeout:
+      takes: {duration: 'SECONDS'}
+      commands: [status]
+      says: {en: 'follow the logs until --expect holds, at most this long', zh: '跟踪日志直到满足 --expect，最多等待这么久'}
   messages:
     progress:
       takes: {choice: [auto, always, never]}
-      commands: [analyze, follow, trace, events, collect]
+      commands: [analyze, status, follow, trace, events, collect]
       says: {en: 'show progress on stderr (default: auto, on a terminal)', zh: '在标准错误输出上显示进度（默认 auto：仅在终端上）'}
     color:
       takes: {choice: [auto, always, never]}
@@ -334,30 +372,30 @@ options:
   advanced:
     layout:
       takes: {text: 'FILE'}
-      commands: [analyze, follow, trace, events, explain, verify]
+      commands: [analyze, status, follow, trace, events, explain, verify]
       says:
         en: 'custom log formats, if they are not detected: a YAML file with logback or Tomcat patterns'
         zh: '自定义日志格式，仅在无法自动识别时需要：YAML 文件，列出 logback 或 Tomcat 的格式串'
     patterns:
       takes: {text: 'DIR'}
       repeats: true
-      commands: [analyze, follow, trace, events, explain, patterns]
+      commands: [analyze, status, follow, trace, events, explain, patterns]
       says:
         en: 'load the pattern files in DIR; a pattern with ''override: true'' replaces an earlier one'
         zh: '加载该目录中的模式文件；写有 ''override: true'' 的模式会替换先加载的同名模式'
     limit:
       takes: {pair: 'RULE.KEY=VALUE'}
       repeats: true
-      commands: [analyze, follow]
+      commands: [analyze, status, follow]
       says: {en: 'change a limit of a rule; ''rules show RULE'' lists them', zh: '修改规则的阈值；可用 ''rules show RULE'' 查看'}
     clock:
       takes: {pair: 'NODE=OFFSET'}
       repeats: true
-      commands: [analyze, follow, trace, events]
+      commands: [analyze, status, follow, trace, events]
       says: {en: 'how far the clock of a node is ahead: node2=+1.5s, node3=-200ms', zh: '该节点的时钟快了多少：node2=+1.5s、node3=-200ms'}
     wait:
       takes: {duration: 'SECONDS'}
-      commands: [analyze, follow, trace, events]
+      commands: [analyze, status, follow, trace, events]
       says: {en: 'wait for late log lines (default: 12 s for access logs, 3 s for others)', zh: '等待迟到日志行的时长（默认访问日志 12 秒，其他日志 3 秒）'}
     log:
       takes: {text: 'LOG'}
@@ -375,7 +413,7 @@ options:
       says: {en: 'also export heartbeats, list reads and routine requests between nodes', zh: '也导出心跳、列表读取和节点之间的例行请求'}
     threads:
       takes: {integer: 'N', least: 1, most: 64}
-      commands: [analyze, trace, events]
+      commands: [analyze, status, trace, events]
       says:
         en: 'the number of threads; it does not change the result (default: 2, or 1 on one core)'
         zh: '线程数，不影响结果（默认 2，只有一个核时为 1）'

@@ -110,6 +110,24 @@ FetchWords:
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
   secrets: {en: 'the logs may contain passwords and tokens; add --redact to remove them', zh: '日志中可能含有密码和令牌；加上 --redact 可将其去除'}
 
+# Remarks and errors of `status`.
+StatusWords:
+  needsExpect: {en: '--{option} needs --expect offline or --expect online', zh: '--{option} 需要与 --expect offline 或 --expect online 同用'}
+  needsAddress:
+    en: '--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline'
+    zh: '--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline'
+  relativeUntil: {en: '--until: for stdin, give a date and time such as ''2026-05-20 21:24''', zh: '--until：读取标准输入时请写明日期和时间，例如 ''2026-05-20 21:24'''}
+  pastIsFixed: {en: '--timeout waits for new lines, which --until leaves out', zh: '--timeout 等待新的日志，而 --until 会将其排除'}
+  notFollowed:
+    en: '--timeout follows only local directories and plain log files, not ''{source}''; repeat the command without --timeout until it exits with 0'
+    zh: '--timeout 只能跟踪本地目录和未压缩的日志文件，无法跟踪 ''{source}''；请去掉 --timeout 并重复运行，直到退出状态为 0'
+  noFormat: {en: 'is not a format of status; use txt, md or json', zh: '无效：status 的格式为 txt、md 或 json'}
+  waiting: {en: '{reason} Waiting up to {seconds} s.', zh: '{reason}最多等待 {seconds} 秒。'}
+  notGrowing:
+    en: 'none of its logs was written in the last {seconds} s, so they may not show the present state'
+    zh: '最近 {seconds} 秒内没有写入任何日志，可能反映不了当前状态'
+  oldLogs: {en: 'the logs end at {time}; the state may have changed since then', zh: '日志止于 {time}；此后状态可能已经改变'}
+
 # What the server of the Model Context Protocol says to an assistant.
 AssistantWords:
   analyze:
@@ -121,6 +139,13 @@ AssistantWords:
   explain:
     en: 'Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.'
     zh: '解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。'
+  status:
+    en: 'Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.'
+    zh: '显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。'
+  service: {en: 'Only the instances of this service.', zh: '只看该服务的实例。'}
+  expect:
+    en: 'offline or online: check that the IP or ip:port in about has this state everywhere.'
+    zh: 'offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。'
   path:
     en: 'A directory with one subdirectory per node, a log file or an archive, in {roots}. Default: the first of these.'
     zh: '位于 {roots} 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。'
@@ -133,7 +158,7 @@ AssistantWords:
   arguments: {en: 'this tool takes the strings {names}; it needs {needed}', zh: '该工具接受字符串参数 {names}；必需：{needed}'}
   unknown: {en: 'no finding or operation is about ''{about}''; check the name, or call trace to search all log lines', zh: '没有与 ''{about}'' 有关的发现或操作；请核对名称，或调用 trace 搜索全部日志'}
   noDirectory: {en: '''{path}'' is not a directory', zh: '''{path}'' 不是目录'}
-  cut: {en: '… {count} lines are left out; narrow the time with since and until …', zh: '……省略 {count} 行；请用 since 和 until 缩小时间范围……'}
+  cut: {en: '… {count} lines are left out; use the other arguments to ask for less …', zh: '……省略 {count} 行；请用其他参数缩小范围……'}
 
 # Why an option is refused; most follow the option and its value.
 RefusalWords:
@@ -297,6 +322,7 @@ extension ToolOutputKind:
   report: {en: 'a report', zh: '报告'}
   reportData: {en: 'a JSON report', zh: 'JSON 格式的报告'}
   trace: {en: 'a trace', zh: 'trace 的结果'}
+  status: {en: 'a result of status', zh: 'status 的结果'}
   events: {en: 'a JSON export of events', zh: 'JSON 格式的事件'}
   eventTable: {en: 'a CSV export of events', zh: 'CSV 格式的事件'}
   eventDatabase: {en: 'a database of events', zh: '事件数据库'}

@@ -279,7 +279,7 @@ takenOffline:
     en: '{service} has no instance online: {hidden} {hidden|is|are} registered but offline.'
     zh: '{service} 没有在线实例：已注册的 {hidden} 个实例都处于下线状态。'
   advice:
-    - {en: 'Put at least one of its instances online.', zh: '请至少将一个实例上线。'}
+    - {en: 'Put at least one of its instances online; "nacoscope status" lists them.', zh: '请至少将一个实例上线；可用“nacoscope status”列出它们。'}
 deregistered:
   text: {en: '{service} has no instances left: its clients deregistered.', zh: '{service} 已没有实例：其客户端已注销。'}
   advice:

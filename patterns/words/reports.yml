@@ -126,6 +126,9 @@ WordingAnswer:
   operations: {en: 'Successful operations: {counts}.', zh: '执行成功的操作：{counts}。'}
   anotherNode: {en: 'another node', zh: '其他节点'}
   followed: {en: 'all nodes applied it', zh: '所有节点均已生效'}
+  offlineBy: {en: '{what} was taken offline through {node} by {sender}', zh: '{what} 由 {sender} 经 {node} 下线'}
+  offlineInConsole: {en: '{what} was taken offline by {sender} in the console of {node}', zh: '{what} 由 {sender} 在 {node} 的控制台下线'}
+  accountUnknown: {en: '(account not logged)', zh: '（账号未记录）'}
   followedWithin: {en: 'all nodes applied it in {seconds} s', zh: '{seconds} 秒内所有节点生效'}
   someFollowed: {en: 'it took effect on {nodes}', zh: '已在 {nodes} 生效'}
   keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
@@ -257,6 +260,90 @@ WordingList:
   someInstance:
     en: 'an instance'
     zh: '某个实例'
+
+# The verdict of `status`, and why it may be in doubt.
+WordingStatusVerdict:
+  agree: {en: 'The nodes agree.', zh: '各节点一致。'}
+  noDisagreement: {en: 'No disagreement in what was read.', zh: '已读取的内容中没有不一致。'}
+  someUnknown:
+    en: 'The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.'
+    zh: '有 {count} 个实例的状态不完全清楚；已知的状态没有不一致。'
+  nodesDisagree: {en: 'The nodes disagree about {count} {count|instance|instances}.', zh: '各节点对 {count} 个实例的状态不一致。'}
+  consumersDisagree: {en: 'Nodes or consumers disagree about {count} {count|instance|instances}.', zh: '节点或消费者对 {count} 个实例的状态不一致。'}
+  noMatch: {en: 'No instance in the input matches {names}.', zh: '输入中没有与 {names} 匹配的实例。'}
+  noInstances: {en: 'The input shows no registered instance.', zh: '输入中看不到已注册的实例。'}
+  isOffline: {en: 'No node lists {address} any more.', zh: '已没有节点列出 {address}。'}
+  isOnline: {en: '{address} is online on every node.', zh: '{address} 已在所有节点上线。'}
+  stillListed: {en: 'Not yet: {names} still {count|lists|list} {address}.', zh: '尚未完成：{names} 仍列出 {address}。'}
+  notOnline: {en: 'Not yet: {address} is not online on {names}.', zh: '尚未完成：{address} 在 {names} 上不是在线状态。'}
+  notSettled:
+    en: 'Not yet: {address} has had the expected state for only {held} of {settle}.'
+    zh: '尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。'
+  maybeOffline: {en: 'Cannot tell whether {address} is offline everywhere.', zh: '无法判断 {address} 是否已处处下线。'}
+  maybeOnline: {en: 'Cannot tell whether {address} is online everywhere.', zh: '无法判断 {address} 是否已处处上线。'}
+  missingMembers: {en: 'The logs of these cluster members are missing: {names}.', zh: '缺少以下集群成员的日志：{names}。'}
+  shutDown: {en: 'The cluster shut down at {time}; this is its state before that.', zh: '集群已于 {time} 关闭；以下是关闭前的状态。'}
+  neverNamed: {en: 'The logs never name an instance {address}. Check the address and the service.', zh: '日志中从未出现实例 {address}。请核对地址和服务名。'}
+  portNotLogged:
+    en: 'The logs name the IP of {address}, but no port. Give the IP alone, or add the log of a consumer.'
+    zh: '日志中有 {address} 的 IP，但没有端口。请只写 IP，或加上消费者的日志。'
+  noServers: {en: 'No server log was read, so the members of the cluster are not known.', zh: '没有读到服务端日志，无法得知集群有哪些成员。'}
+  membersUnknown:
+    en: 'The logs do not show the members of the cluster. Add conf/cluster.conf or nacos-cluster.log of a node.'
+    zh: '日志看不出集群有哪些成员。请加上某个节点的 conf/cluster.conf 或 nacos-cluster.log。'
+  unreadInput: {en: 'Some input could not be used.', zh: '部分输入无法使用。'}
+  unknownOn: {en: 'Its state on {names} is unknown.', zh: '它在 {names} 上的状态未知。'}
+  sinceUnknown: {en: 'The logs do not show since when it has had this state.', zh: '日志看不出该状态从何时开始。'}
+
+# The table of `status` and its notes.
+WordingStatusTable:
+  title: {en: 'Instance status', zh: '实例状态'}
+  asOf: {en: 'as of {time}', zh: '截至 {time}'}
+  service: {en: 'SERVICE', zh: '服务'}
+  instance: {en: 'INSTANCE', zh: '实例'}
+  consumers: {en: 'CONSUMERS', zh: '消费者'}
+  lastChange: {en: 'LAST CHANGE', zh: '最近变更'}
+  noWeight: {en: '(weight 0)', zh: '（权重 0）'}
+  listedBy: {en: '{count} of {all} {count|lists|list} it', zh: '{count}/{all} 个列出'}
+  unknownCount: {en: '{count} unknown', zh: '{count} 个未知'}
+  by: {en: 'by {who}', zh: '由 {who}'}
+  inConsole: {en: 'in the console of {node}', zh: '在 {node} 的控制台操作'}
+  onNode: {en: 'through {node}', zh: '经 {node}'}
+  callsUntil:
+    en: 'Calls may still arrive until {time}: Spring Cloud''s load balancer keeps an address for up to 35 s.'
+    zh: '{time} 之前仍可能有调用到达：Spring Cloud 的负载均衡器最多再保留地址 35 秒。'
+  callsEnded:
+    en: 'Calls could arrive until {time}, when the default cache of Spring Cloud''s load balancer (35 s) expired.'
+    zh: 'Spring Cloud 负载均衡器的默认缓存（35 秒）已于 {time} 过期，此后不应再有调用。'
+  noConsumers: {en: 'No log of a running consumer was read, so only the nodes were checked.', zh: '没有读到运行中的消费者的日志，只检查了节点。'}
+  keptBy: {en: 'Consumers that list {what}: {names}.', zh: '列出 {what} 的消费者：{names}。'}
+  missedBy: {en: 'Consumers that do not list {what}: {names}.', zh: '未列出 {what} 的消费者：{names}。'}
+  inferred: {en: 'inferred: the node did not log the change, and nothing shows that it missed it.', zh: '推断：该节点没有记录这次变更，也没有迹象表明它漏掉了变更。'}
+  hidden: {en: 'hidden: not listed; the input does not show whether it is offline or gone.', zh: '未列出：不在列表中，但看不出是已下线还是未注册。'}
+  noAccount: {en: 'The account that made a change is not logged.', zh: '日志不记录操作账号。'}
+  allOnline: {en: '{count} {count|instance is|instances are} online; `--all` lists all.', zh: '{count} 个实例在线；加 `--all` 可全部列出。'}
+  othersOnline:
+    en: '{count} other {count|instance is|instances are} online; `--all` lists all.'
+    zh: '另有 {count} 个实例在线；加 `--all` 可全部列出。'
+  othersUnknown:
+    en: '{count} more {count|instance has|instances have} an unknown state on some node; `--all` shows why.'
+    zh: '另有 {count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。'
+  moreNotes: {en: '… and {count} more; name one instance, or use `--format json`.', zh: '……另有 {count} 条；请指定实例，或使用 `--format json`。'}
+  askNodes:
+    en: 'To settle the unknown states, save the answer of each node in its directory and run this again:'
+    zh: '要确定未知的状态，请把各节点的响应保存到该节点的目录后重新运行：'
+  stateOn: {en: '{state} on {nodes}', zh: '{nodes} {state}'}
+  stateOnSince: {en: '{state} on {nodes} since {time}', zh: '{nodes} {state}（自 {time} 起）'}
+  moreInstances: {en: '`nacoscope status` shows {count} more.', zh: '另有 {count} 个，可用 `nacoscope status` 查看。'}
+
+# The states in the table of `status`.
+ListingState:
+  online: {en: 'online', zh: '在线'}
+  unhealthy: {en: 'unhealthy', zh: '不健康'}
+  offline: {en: 'offline', zh: '已下线'}
+  gone: {en: 'gone', zh: '未注册'}
+  hidden: {en: 'hidden', zh: '未列出'}
+  unknown: {en: 'unknown', zh: '未知'}
 
 # Parts of tasks that depend on the state of the nodes when the logs end.
 WordingTask:

@@ -228,6 +228,17 @@ extension LiveRun {
     return aheads.mapValues { from + $0 }
   }
 
+  /// The names of the servers none of whose logs was modified since `wall`, in ms on this machine's clock.
+  package func servers(notWrittenSince wall: Int64) -> [String] {
+    var written: Set<NodeID> = []
+    for source in sources where follow.lastWrite(source.run.id) ?? .min >= wall {
+      written.insert(source.run.node)
+    }
+    let names = nodeNames
+    return analyzer.clusterState.servers.filter { !written.contains($0) }
+      .map { names[Int($0.rawValue)] }
+  }
+
   package var directories: Set<Path> { follow.directories }
 
   /// The file descriptor to poll for standard input, or nil if no more input is expected from it.

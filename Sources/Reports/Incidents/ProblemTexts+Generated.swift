@@ -299,7 +299,7 @@ Report.Text(("If it must not get traffic, take it offline again.", "若它不应
     Self(
 text: Report.Text(("{service} has no instance online: {hidden} {hidden|is|are} registered but offline.", "{service} 没有在线实例：已注册的 {hidden} 个实例都处于下线状态。")),
 advice: [
-Report.Text(("Put at least one of its instances online.", "请至少将一个实例上线。")),])
+Report.Text(("Put at least one of its instances online; \"nacoscope status\" lists them.", "请至少将一个实例上线；可用“nacoscope status”列出它们。")),])
   }
   static var deregistered: Self {
     Self(

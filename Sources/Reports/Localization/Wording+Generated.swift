@@ -81,7 +81,7 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -129,6 +129,9 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`operations`: return Report.Text(("Successful operations: {counts}.", "执行成功的操作：{counts}。"))
     case .`anotherNode`: return Report.Text(("another node", "其他节点"))
     case .`followed`: return Report.Text(("all nodes applied it", "所有节点均已生效"))
+    case .`offlineBy`: return Report.Text(("{what} was taken offline through {node} by {sender}", "{what} 由 {sender} 经 {node} 下线"))
+    case .`offlineInConsole`: return Report.Text(("{what} was taken offline by {sender} in the console of {node}", "{what} 由 {sender} 在 {node} 的控制台下线"))
+    case .`accountUnknown`: return Report.Text(("(account not logged)", "（账号未记录）"))
     case .`followedWithin`: return Report.Text(("all nodes applied it in {seconds} s", "{seconds} 秒内所有节点生效"))
     case .`someFollowed`: return Report.Text(("it took effect on {nodes}", "已在 {nodes} 生效"))
     case .`keptListing`: return Report.Text(("{nodes} kept listing it for {time}", "{nodes} 继续显示它在线 {time}"))
@@ -166,7 +169,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingDone: String, CaseIterable, LocalizedMessage {
-  case `offline`, `oneOffline`, `online`, `delete`, `removed`, `deregister`, `register`, `expire`
+  case `offline`, `oneOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire`
 
   package var text: Report.Text {
     switch self {
@@ -176,8 +179,128 @@ package enum WordingDone: String, CaseIterable, LocalizedMessage {
     case .`delete`: return Report.Text(("{what} was deleted through {node}", "{what} 经 {node} 删除"))
     case .`removed`: return Report.Text(("{what} was deregistered or deleted through {node}", "{what} 经 {node} 注销或删除"))
     case .`deregister`: return Report.Text(("{what} deregistered through {node}", "{what} 经 {node} 注销"))
+    case .`zeroWeight`: return Report.Text(("{what} was set to weight 0 through {node}: it is not offline, but the Nacos client no longer selects it", "{what} 的权重经 {node} 设为 0：它并未下线，但 Nacos 客户端不再选择它"))
     case .`register`: return Report.Text(("{what} registered through {node}", "{what} 经 {node} 注册"))
     case .`expire`: return Report.Text(("{node} removed {what}: its client left or sent no heartbeats", "{node} 移除了 {what}：其客户端已断开或停止心跳"))
+    }
+  }
+}
+
+package enum WordingList: String, CaseIterable, LocalizedMessage {
+  case `header`, `agree`, `notComparable`, `askAgain`, `refused`, `apiRemoved`, `singleInstance`, `truncated`, `noResponse`, `notAList`, `noService`, `tooManyNodes`, `noList`, `partial`, `undated`, `tooEarly`, `newerThanLogs`, `listedBySome`, `offlineOnSome`, `healthDiffers`, `weightDiffers`, `findCause`, `askTogether`, `deleteAccepted`, `stopOrDisable`, `writeAccepted`, `compareLists`, `someInstance`
+
+  package var text: Report.Text {
+    switch self {
+    case .`header`: return Report.Text(("{count} instance {count|list|lists}, no logs", "{count} 份实例列表，无日志"))
+    case .`agree`: return Report.Text(("The {count} nodes that were asked list the same instances.", "所查询的 {count} 个节点列出的实例一致。"))
+    case .`notComparable`: return Report.Text(("These responses are not enough to compare the nodes: that needs the complete instance list of one service from each node, and at least one instance.", "这些响应不足以比较各节点：需要每个节点上同一服务的完整实例列表，且至少包含一个实例。"))
+    case .`askAgain`: return Report.Text(("{reason}. Run `{command}` instead", "{reason}。请改用 `{command}` 查询"))
+    case .`refused`: return Report.Text(("{node} refused the request: it needs a valid login", "{node} 拒绝了请求：需要有效的登录"))
+    case .`apiRemoved`: return Report.Text(("{node} no longer serves this API, as is the default from Nacos 3.0 on", "{node} 不再提供该接口（Nacos 3.0 起默认如此）"))
+    case .`singleInstance`: return Report.Text(("the details of one instance do not show whether {node} lists it for consumers", "单个实例的详情无法说明 {node} 是否向消费者列出该实例"))
+    case .`truncated`: return Report.Text(("the response of {node} is cut off or is not valid JSON", "{node} 的响应被截断或不是有效的 JSON"))
+    case .`noResponse`: return Report.Text(("no list from {node} follows the command; check that the node is reachable", "命令之后没有 {node} 的列表，请确认该节点可以访问"))
+    case .`notAList`: return Report.Text(("the response of {node} is an error or not an instance list", "{node} 的响应是错误信息，或不是实例列表"))
+    case .`noService`: return Report.Text(("the response of {node} does not identify its service and namespace, so it must be saved with its command", "{node} 的响应无法确定服务和命名空间，需要连同命令一起保存"))
+    case .`tooManyNodes`: return Report.Text(("only the responses of the first {count} nodes were compared", "只比较了前 {count} 个节点的响应"))
+    case .`noList`: return Report.Text(("No log line and no current list shows the state on {node}.", "没有日志或最新的列表能说明 {node} 上的状态。"))
+    case .`partial`: return Report.Text(("The list of {node} ({source}) is paged or filtered, so it does not show that an instance is absent.", "{node} 的列表（{source}）经过分页或过滤，不能说明某个实例不存在。"))
+    case .`undated`: return Report.Text(("The list of {node} ({source}) contradicts its logs, and it is not known which is newer.", "{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。"))
+    case .`tooEarly`: return Report.Text(("The list of {node} ({source}) lacks the last change, but was taken just after it.", "{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。"))
+    case .`newerThanLogs`: return Report.Text(("The state on {node} is from its list ({source}), which is newer than the last logged change.", "{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。"))
+    case .`listedBySome`: return Report.Text(("The nodes disagree: {subject} is listed only by {nodes}, not by {others}.", "各节点不一致：{subject} 仅出现在 {nodes} 的列表中，{others} 没有列出。"))
+    case .`offlineOnSome`: return Report.Text(("The nodes disagree: {subject} is still listed by {nodes}, but offline on {others}.", "各节点不一致：{subject} 仍在 {nodes} 的列表中，但在 {others} 上已下线。"))
+    case .`healthDiffers`: return Report.Text(("The health of {subject} on {nodes} differs from that on {others}.", "{subject} 在 {nodes} 上的健康状态与 {others} 不同。"))
+    case .`weightDiffers`: return Report.Text(("The weight of {subject} on {nodes} differs from that on {others}.", "{subject} 在 {nodes} 上的权重与 {others} 不同。"))
+    case .`findCause`: return Report.Text(("It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.", "它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。"))
+    case .`askTogether`: return Report.Text(("These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.", "这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。"))
+    case .`deleteAccepted`: return Report.Text(("The DELETE of {subject} was answered “ok”, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.", "删除 {subject} 的请求返回了“ok”，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。"))
+    case .`stopOrDisable`: return Report.Text(("Stop the application, or take the instance offline with enabled=false. Then check the list of each node.", "请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。"))
+    case .`writeAccepted`: return Report.Text(("The request for {subject} was answered “ok”, which does not show that every node has applied it.", "针对 {subject} 的请求返回了“ok”，但这不能说明每个节点都已生效。"))
+    case .`compareLists`: return Report.Text(("Ask each node for its list, and give the commands with their output to nacoscope.", "请查询每个节点的列表，并把命令和输出一起交给 nacoscope。"))
+    case .`someInstance`: return Report.Text(("an instance", "某个实例"))
+    }
+  }
+}
+
+package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
+  case `agree`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
+
+  package var text: Report.Text {
+    switch self {
+    case .`agree`: return Report.Text(("The nodes agree.", "各节点一致。"))
+    case .`noDisagreement`: return Report.Text(("No disagreement in what was read.", "已读取的内容中没有不一致。"))
+    case .`someUnknown`: return Report.Text(("The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.", "有 {count} 个实例的状态不完全清楚；已知的状态没有不一致。"))
+    case .`nodesDisagree`: return Report.Text(("The nodes disagree about {count} {count|instance|instances}.", "各节点对 {count} 个实例的状态不一致。"))
+    case .`consumersDisagree`: return Report.Text(("Nodes or consumers disagree about {count} {count|instance|instances}.", "节点或消费者对 {count} 个实例的状态不一致。"))
+    case .`noMatch`: return Report.Text(("No instance in the input matches {names}.", "输入中没有与 {names} 匹配的实例。"))
+    case .`noInstances`: return Report.Text(("The input shows no registered instance.", "输入中看不到已注册的实例。"))
+    case .`isOffline`: return Report.Text(("No node lists {address} any more.", "已没有节点列出 {address}。"))
+    case .`isOnline`: return Report.Text(("{address} is online on every node.", "{address} 已在所有节点上线。"))
+    case .`stillListed`: return Report.Text(("Not yet: {names} still {count|lists|list} {address}.", "尚未完成：{names} 仍列出 {address}。"))
+    case .`notOnline`: return Report.Text(("Not yet: {address} is not online on {names}.", "尚未完成：{address} 在 {names} 上不是在线状态。"))
+    case .`notSettled`: return Report.Text(("Not yet: {address} has had the expected state for only {held} of {settle}.", "尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。"))
+    case .`maybeOffline`: return Report.Text(("Cannot tell whether {address} is offline everywhere.", "无法判断 {address} 是否已处处下线。"))
+    case .`maybeOnline`: return Report.Text(("Cannot tell whether {address} is online everywhere.", "无法判断 {address} 是否已处处上线。"))
+    case .`missingMembers`: return Report.Text(("The logs of these cluster members are missing: {names}.", "缺少以下集群成员的日志：{names}。"))
+    case .`shutDown`: return Report.Text(("The cluster shut down at {time}; this is its state before that.", "集群已于 {time} 关闭；以下是关闭前的状态。"))
+    case .`neverNamed`: return Report.Text(("The logs never name an instance {address}. Check the address and the service.", "日志中从未出现实例 {address}。请核对地址和服务名。"))
+    case .`portNotLogged`: return Report.Text(("The logs name the IP of {address}, but no port. Give the IP alone, or add the log of a consumer.", "日志中有 {address} 的 IP，但没有端口。请只写 IP，或加上消费者的日志。"))
+    case .`noServers`: return Report.Text(("No server log was read, so the members of the cluster are not known.", "没有读到服务端日志，无法得知集群有哪些成员。"))
+    case .`membersUnknown`: return Report.Text(("The logs do not show the members of the cluster. Add conf/cluster.conf or nacos-cluster.log of a node.", "日志看不出集群有哪些成员。请加上某个节点的 conf/cluster.conf 或 nacos-cluster.log。"))
+    case .`unreadInput`: return Report.Text(("Some input could not be used.", "部分输入无法使用。"))
+    case .`unknownOn`: return Report.Text(("Its state on {names} is unknown.", "它在 {names} 上的状态未知。"))
+    case .`sinceUnknown`: return Report.Text(("The logs do not show since when it has had this state.", "日志看不出该状态从何时开始。"))
+    }
+  }
+}
+
+package enum WordingStatusTable: String, CaseIterable, LocalizedMessage {
+  case `title`, `asOf`, `service`, `instance`, `consumers`, `lastChange`, `noWeight`, `listedBy`, `unknownCount`, `by`, `inConsole`, `onNode`, `callsUntil`, `callsEnded`, `noConsumers`, `keptBy`, `missedBy`, `inferred`, `hidden`, `noAccount`, `allOnline`, `othersOnline`, `othersUnknown`, `moreNotes`, `askNodes`, `stateOn`, `stateOnSince`, `moreInstances`
+
+  package var text: Report.Text {
+    switch self {
+    case .`title`: return Report.Text(("Instance status", "实例状态"))
+    case .`asOf`: return Report.Text(("as of {time}", "截至 {time}"))
+    case .`service`: return Report.Text(("SERVICE", "服务"))
+    case .`instance`: return Report.Text(("INSTANCE", "实例"))
+    case .`consumers`: return Report.Text(("CONSUMERS", "消费者"))
+    case .`lastChange`: return Report.Text(("LAST CHANGE", "最近变更"))
+    case .`noWeight`: return Report.Text(("(weight 0)", "（权重 0）"))
+    case .`listedBy`: return Report.Text(("{count} of {all} {count|lists|list} it", "{count}/{all} 个列出"))
+    case .`unknownCount`: return Report.Text(("{count} unknown", "{count} 个未知"))
+    case .`by`: return Report.Text(("by {who}", "由 {who}"))
+    case .`inConsole`: return Report.Text(("in the console of {node}", "在 {node} 的控制台操作"))
+    case .`onNode`: return Report.Text(("through {node}", "经 {node}"))
+    case .`callsUntil`: return Report.Text(("Calls may still arrive until {time}: Spring Cloud's load balancer keeps an address for up to 35 s.", "{time} 之前仍可能有调用到达：Spring Cloud 的负载均衡器最多再保留地址 35 秒。"))
+    case .`callsEnded`: return Report.Text(("Calls could arrive until {time}, when the default cache of Spring Cloud's load balancer (35 s) expired.", "Spring Cloud 负载均衡器的默认缓存（35 秒）已于 {time} 过期，此后不应再有调用。"))
+    case .`noConsumers`: return Report.Text(("No log of a running consumer was read, so only the nodes were checked.", "没有读到运行中的消费者的日志，只检查了节点。"))
+    case .`keptBy`: return Report.Text(("Consumers that list {what}: {names}.", "列出 {what} 的消费者：{names}。"))
+    case .`missedBy`: return Report.Text(("Consumers that do not list {what}: {names}.", "未列出 {what} 的消费者：{names}。"))
+    case .`inferred`: return Report.Text(("inferred: the node did not log the change, and nothing shows that it missed it.", "推断：该节点没有记录这次变更，也没有迹象表明它漏掉了变更。"))
+    case .`hidden`: return Report.Text(("hidden: not listed; the input does not show whether it is offline or gone.", "未列出：不在列表中，但看不出是已下线还是未注册。"))
+    case .`noAccount`: return Report.Text(("The account that made a change is not logged.", "日志不记录操作账号。"))
+    case .`allOnline`: return Report.Text(("{count} {count|instance is|instances are} online; `--all` lists all.", "{count} 个实例在线；加 `--all` 可全部列出。"))
+    case .`othersOnline`: return Report.Text(("{count} other {count|instance is|instances are} online; `--all` lists all.", "另有 {count} 个实例在线；加 `--all` 可全部列出。"))
+    case .`othersUnknown`: return Report.Text(("{count} more {count|instance has|instances have} an unknown state on some node; `--all` shows why.", "另有 {count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。"))
+    case .`moreNotes`: return Report.Text(("… and {count} more; name one instance, or use `--format json`.", "……另有 {count} 条；请指定实例，或使用 `--format json`。"))
+    case .`askNodes`: return Report.Text(("To settle the unknown states, save the answer of each node in its directory and run this again:", "要确定未知的状态，请把各节点的响应保存到该节点的目录后重新运行："))
+    case .`stateOn`: return Report.Text(("{state} on {nodes}", "{nodes} {state}"))
+    case .`stateOnSince`: return Report.Text(("{state} on {nodes} since {time}", "{nodes} {state}（自 {time} 起）"))
+    case .`moreInstances`: return Report.Text(("`nacoscope status` shows {count} more.", "另有 {count} 个，可用 `nacoscope status` 查看。"))
+    }
+  }
+}
+
+extension ListingState: LocalizedMessage {
+  package var text: Report.Text {
+    switch self {
+    case .`online`: return Report.Text(("online", "在线"))
+    case .`unhealthy`: return Report.Text(("unhealthy", "不健康"))
+    case .`offline`: return Report.Text(("offline", "已下线"))
+    case .`gone`: return Report.Text(("gone", "未注册"))
+    case .`hidden`: return Report.Text(("hidden", "未列出"))
+    case .`unknown`: return Report.Text(("unknown", "未知"))
     }
   }
 }
@@ -300,11 +423,12 @@ package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScope: String, CaseIterable, LocalizedMessage {
-  case `unread`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
+  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
 
   package var text: Report.Text {
     switch self {
     case .`unread`: return Report.Text(("Not read in full: {source}: {reason}", "未完整读取：{source}：{reason}"))
+    case .`unusable`: return Report.Text(("{source}: {reason}", "{source}：{reason}"))
     case .`moreUnread`: return Report.Text(("{count} more inputs were not read in full; the report names them.", "另有 {count} 个输入未完整读取，详见报告。"))
     case .`unreadNode`: return Report.Text(("No logs of {node} were read: {reason}", "节点 {node} 的日志全部未读取：{reason}"))
     case .`othersOnly`: return Report.Text(("This report covers only {nodes}.", "以下内容只涉及 {nodes}。"))

@@ -89,7 +89,7 @@ struct ShortAnswer {
     verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause()
+      + contents.commonCause() + contents.presentStates()
     caveats = contents.missingAccessLogs(verdict)
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),

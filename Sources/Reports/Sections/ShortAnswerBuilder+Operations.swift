@@ -36,9 +36,16 @@ extension ShortAnswerBuilder {
     // A forwarded request shows neither its original sender nor the node that received it.
     let isCopy =
       operation.requestedAt == nil && operation.executedAt != nil && operation.isByRequest
-    let says = words(
+    var says = words(
       isCopy && entry == .delete ? .removed : entry,
       ["what": what, "node": isCopy ? words(WordingAnswer.anotherNode) : "\(node ?? "?")"])
+    if entry == .offline, !isCopy, let sender = operation.by?.address, !sender.isEmpty, let node {
+      says = words(
+        operation.via == "console" ? WordingAnswer.offlineInConsole : .offlineBy,
+        ["what": what, "node": "\(node)", "sender": "\(sender)"])
+      // The answer about the whole cluster has no space for this.
+      if report.askedName != nil { says += words.gap + words(WordingAnswer.accountUnknown) }
+    }
     return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
   }
 

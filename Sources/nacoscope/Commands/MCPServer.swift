@@ -17,7 +17,7 @@ struct MCPServer<Reader: AnalysisEngine> {
   /// All supported MCP protocol revisions; from 2026-07-28 on there is no handshake, and each request names its
   /// revision.
   private var revisions: [String] { ["2026-07-28"] + handshakeRevisions }
-  /// Size limits in bytes for a request and for the output of `trace` and `explain`.
+  /// Size limits in bytes for a request and for the output of `trace`, `status` and `explain`.
   private let maxRequestBytes = 1 << 20, maxTextBytes = 8_000
 
   /// An MCP tool, whose arguments are all strings.
@@ -36,6 +36,13 @@ struct MCPServer<Reader: AnalysisEngine> {
       (
         "trace", AssistantWords.trace, ["what"],
         ["what": AssistantWords.what, "path": path, "since": since, "until": until]
+      ),
+      (
+        "status", AssistantWords.status, [],
+        [
+          "path": path, "about": AssistantWords.about, "service": AssistantWords.service,
+          "expect": AssistantWords.expect, "until": until,
+        ]
       ),
       ("explain", AssistantWords.explain, ["line"], ["line": AssistantWords.line]),
     ]

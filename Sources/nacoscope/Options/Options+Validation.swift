@@ -34,14 +34,15 @@ extension Options {
   ) {
     var operands = parsed.operands[...]
     switch parsed.command.words.first {
-    case "analyze":
+    case "analyze", "status":
       about = parsed.text("about")
       // `nacoscope logs orders`: an operand that is not a file may be the subject of the report.
       let words = operands.filter { word in
         !word.isEmpty && !word.contains { "=/".contains($0) } && word != "-"
           && !processEnvironment.exists(word)
       }
-      guard about == nil, words.count == 1, operands.count > 1 else { break }
+      let hasSource = operands.count > 1 || parsed.text("cluster") != nil
+      guard about == nil, words.count == 1, hasSource else { break }
       about = words[0]
       operands.removeAll { $0 == words[0] }
       filters.append(Report.Filter(option: "--about", value: words[0]))
@@ -79,6 +80,9 @@ extension Options {
       events = try EventOptions(parsed, sources: sources)
     } else if parsed.command.name == "collect" {
       try readArchive(parsed.all("output"))
+    } else if parsed.command.name == "status" {
+      status = try StatusOptions(parsed, about: about)
+      try readStatusOutputs(paths, word)
     } else if !reports.isEmpty {
       try readReviewOutputs(parsed.all("output"), word)
       // As with `grep -q`, the exit status is the answer.
@@ -170,6 +174,7 @@ extension Options {
       throw .conflict("--format \(format.rawValue)", "-o \(first)", RefusalWords.otherExtension)
     }
     if !reports.isEmpty { outputs = outputs.map(\.forReview) }
+    if status != nil { outputs = outputs.map(\.forStatus) }
     let read = sources + reports.map { Source($0, exists: { _ in true }) }
     try Options.checkTargets(files, read)
   }
@@ -183,6 +188,19 @@ extension Options {
     // Metrics are computed from logs, not from saved reports.
     if let path = paths.first(where: { ReportFormat(extensionOf: $0) == .metrics }) {
       throw .refused("-o", path, RefusalWords.noReviewFormat)
+    }
+    try readOutputs(paths, format, onTerminal: .text)
+  }
+
+  private mutating func readStatusOutputs(_ paths: [String], _ word: String?) throws(UsageError) {
+    let supported: [ReportFormat?] = [.text, .markdown, .json]
+    let format = word.flatMap { ReportFormat(word: $0) }
+    if let word, !supported.contains(format) {
+      throw .refused("--format", word, StatusWords.noFormat)
+    }
+    for path in paths
+    where path != "-" && !supported.contains(ReportFormat(extensionOf: path) ?? format) {
+      throw .refused("-o", path, StatusWords.noFormat)
     }
     try readOutputs(paths, format, onTerminal: .text)
   }

@@ -29,6 +29,8 @@ struct Options: Sendable {
   var log = LogKind.unknown
   /// The options of `events`; nil for other commands.
   var events: EventOptions?
+  /// The options of `status`; nil for other commands.
+  var status: StatusOptions?
   /// Whether `explain` or `follow` writes JSON lines.
   var writesJSONLines = false
   /// The destinations of the report, which include stdout only without `-o` or with `-o -`.
@@ -112,6 +114,7 @@ struct Options: Sendable {
     self.mask = mask
     subject = subject.map(mask.reveal)
     about = about.map(mask.reveal)
+    status?.reveal(mask)
     if var asked = events {
       asked.about = asked.about.map(mask.reveal)
       asked.filter.nodes = Set(asked.filter.nodes.map(mask.reveal))

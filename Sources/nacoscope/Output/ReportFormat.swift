@@ -104,6 +104,8 @@ struct OutputDestination: Sendable, Equatable {
     return output
   }
 
+  var forStatus: OutputDestination { OutputDestination(path: path, format: format, kind: .status) }
+
   /// The file; nil is stdout.
   func file(forces: Bool) -> OutputFile? { path.map { OutputFile($0, kind, forces: forces) } }
 }

@@ -68,6 +68,17 @@ struct AssistantTests {
     }
   }
 
+  @Test("the status tool checks an expectation, and reports wrong arguments")
+  func status() throws {
+    let answers = try call(
+      [
+        ("status", #""about":"10.0.4.1:8080","expect":"offline","until":"07:14:20""#),
+        ("status", #""expect":"offline""#),
+      ], in: Self.fixture.directory)
+    #expect(answers.map(\.isError) == [false, true])
+    #expect(answers.first?.text.contains("node3 still lists 10.0.4.1:8080") == true)
+  }
+
   @Test("the server initialises, lists its tools and rejects unknown requests")
   func greeting() throws {
     let answers = try exchange(
@@ -82,7 +93,7 @@ struct AssistantTests {
     #expect(answers[0]["id"]?.string == "a" && answers[1]["id"]?.integer == 2)
     #expect(answers[0]["result"]?["protocolVersion"]?.string == "2025-06-18")
     let tools = answers[1]["result"]?["tools"]?.elements.map { $0["name"]?.string }
-    #expect(tools == ["analyze", "trace", "explain"])
+    #expect(tools == ["analyze", "trace", "status", "explain"])
     #expect(answers[2...].map { $0["error"]?["code"]?.integer } == [-32601, -32700, -32602])
   }
 

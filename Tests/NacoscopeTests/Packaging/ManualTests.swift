@@ -6,7 +6,7 @@ struct ManualTests {
   /// The pages for users, which exist in both languages.
   private static let guide = [
     "README", "docs/collecting", "docs/answer", "docs/following", "docs/reports", "docs/installing",
-    "docs/failed-calls",
+    "docs/failed-calls", "docs/status", "docs/deploy-check",
   ]
   private static let pages =
     guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] }
@@ -17,7 +17,7 @@ struct ManualTests {
   }
 
   /// The contents of a page's fenced code blocks in the language `kind`.
-  private static func blocks(_ kind: String, of page: String) throws -> [String] {
+  static func blocks(_ kind: String, of page: String) throws -> [String] {
     try text(page).components(separatedBy: "```\(kind)\n").dropFirst().compactMap {
       $0.components(separatedBy: "```").first
     }
@@ -126,6 +126,14 @@ struct ManualTests {
           "\(command): \(answer.status)\n\(answer.err)")
       }
     }
+  }
+
+  @Test("the sample status matches the program's output", arguments: ["en", "zh"])
+  func statusSample(language: String) throws {
+    let logs = Fixture("clicked-node-behind").directory.path
+    let output = try ToolRunner.run(["status", logs, "--until", "05:04:45", "--lang", language]).out
+    let page = language == "en" ? "docs/status.md" : "docs/status.zh-CN.md"
+    #expect(try ManualTests.blocks("text", of: page).first == output)
   }
 
   @Test(

@@ -8,6 +8,8 @@ package enum ToolOutputKind: CaseIterable, Sendable {
   /// JSON with the schema `nacoscope.report/1`.
   case reportData
   case trace
+  /// The output of `status` in any format.
+  case status
   /// JSON lines with the schema `nacoscope.event/1`.
   case events
   case eventTable
@@ -98,6 +100,9 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     ),
     (.review, [""], ["nacoscope 核对位置：", "nacoscope 未找到任何"]),
     (.reviewData, ["{\n"], ["verify", "diff", "fleet"].map { "  \"schema\": \"nacoscope.\($0)/" }),
+    (.status, ["● ", "✓ "], ["Instance status", "实例状态"]),
+    (.status, ["# Instance status\n", "# 实例状态\n"], ["**"]),
+    (.status, ["{\n"], ["  \"schema\": \"nacoscope.status/"]),
     (.manifest, ["{\n"], ["  \"schema\": \"nacoscope.collection/"]),
     (.report, ["{\"schema\":\"nacoscope.answer/"], []),
     (.events, ["{\"schema\":\"nacoscope.event/"], []),

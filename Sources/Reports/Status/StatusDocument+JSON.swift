@@ -1,0 +1,57 @@
+internal import Analysis
+
+extension StatusDocument {
+  /// The status as `nacoscope.status/1`.
+  package var json: [UInt8] {
+    JsonWriter.document("nacoscope.status/1") { json in
+      json.member("at", at: status.at)
+      json.member("outcome", verdict.outcome.rawValue)
+      json.member("verdict", words.language.pick(verdict.headline))
+      json.member("caveats", caveats.map(\.plainText))
+      json.object("expectation", verdict.expectation) { json, expectation in
+        json.member("state", expectation.goal.rawValue)
+        json.member("address", expectation.address)
+        json.member("settleMs", expectation.settleMs)
+        json.member("waitingFor", verdict.waitingFor)
+        json.member("heldSince", at: verdict.heldSince)
+        json.member("callsUntil", at: verdict.callsUntil)
+      }
+      json.member("nodes", status.nodes)
+      json.member("membersWithoutLogs", status.membersWithoutLogs)
+      json.objects("instances", status.instances) { write($1, to: &$0) }
+      json.member("others", status.otherCount)
+      json.member("othersUnknown", status.unknownCount)
+      json.member("commands", commands)
+    }
+  }
+
+  private func write(_ row: ClusterStatus.Row, to json: inout JsonWriter) {
+    json.member("namespace", row.subject.namespace)
+    json.member("group", row.subject.group)
+    json.member("service", row.subject.service)
+    json.member("address", row.subject.address)
+    json.member("weight", row.weight)
+    json.member("disagreement", row.hasDisagreement)
+    json.object("nodes") { write(row.nodes, to: &$0) }
+    json.object("consumers") { write(row.consumers, to: &$0) }
+    json.object("lastChange", row.lastChange) { json, change in
+      json.member("at", at: change.at)
+      json.member("kind", change.kind)
+      json.member("sender", change.sender)
+      json.member("via", change.via)
+      json.member("node", change.node)
+    }
+  }
+
+  private func write(_ cells: [String: ClusterStatus.Cell], to json: inout JsonWriter) {
+    for (name, cell) in cells.sorted(by: { $0.key < $1.key }) {
+      json.object(name) { json in
+        json.member("state", cell.state.rawValue)
+        json.member("since", at: cell.since)
+        json.member("inferred", cell.isInferred)
+        if let node = cell.node { json.member("node", node) }
+        if let reason = cell.reason { json.member("reason", words.language.pick(reason)) }
+      }
+    }
+  }
+}

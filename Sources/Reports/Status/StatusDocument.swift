@@ -1,0 +1,216 @@
+internal import Analysis
+
+/// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
+package struct StatusDocument {
+  let sections: ReportSections
+  let status: ClusterStatus
+  let verdict: StatusVerdict
+  var words: Localizer { sections.words }
+
+  /// The maximum number of notes of one kind below the table; JSON has all of them.
+  private static let maxNotes = 12
+
+  /// Redacts and masks the status of a report and its verdict.
+  package init(_ report: Report, _ verdict: StatusVerdict, _ options: RenderOptions) {
+    sections = ReportSections(Redacted(report, options))
+    status = sections.fullReport.status ?? ClusterStatus()
+    self.verdict = Redacted(verdict, options).value
+  }
+
+  package var text: String {
+    var writer = TextWriter(sections.options)
+    if !writer.wraps { writer.width = .max }
+    let isClear =
+      verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
+      && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
+    let tone: SemanticColor = isClear ? .shown : verdict.outcome == .no ? .critical : .warning
+    let head: [RichText] = [
+      .toned((isClear ? "✓ " : "● ") + headline, tone), .toned(header, .faint),
+    ]
+    let parts = [
+      (head + caveats).flatMap { writer.wrapped($0) }, tableLines(writer),
+      notes.flatMap { writer.wrapped($0) },
+    ]
+    let texts = parts.map { $0.map { $0 + "\n" }.joined() } + [writer.text(commandBlocks)]
+    return texts.filter { !$0.isEmpty }.joined(separator: "\n")
+  }
+
+  package var markdown: String {
+    var blocks: [DocumentBlock] = [.heading(words(WordingStatusTable.title), level: 1)]
+    blocks += ([headline, header] + caveats).map { .paragraph($0) }
+    if !status.instances.isEmpty { blocks.append(.table(table)) }
+    if case let notes = notes, !notes.isEmpty { blocks.append(.list(notes)) }
+    return MarkdownReport.render(blocks + commandBlocks)
+  }
+
+  // MARK: above the table
+
+  private var headline: RichText { .strong(sections.localized(verdict.headline)) }
+
+  private var header: RichText {
+    var parts = [words(WordingStatusTable.title)]
+    if let cluster = sections.report.cluster { parts.append("\(cluster)") }
+    if !status.nodes.isEmpty {
+      let versions = Set(sections.report.nodes.compactMap { $0.version?.value }).sorted()
+      let nodes = words(WordingAnswer.nodes, ["count": "\(status.nodes.count)"])
+      parts.append([nodes, sections.list(versions)].joined(separator: " "))
+    }
+    if let at = status.at, sections.clock.isKnown(at) {
+      let time = RichText(own: String(sections.clock.dateAndTime(at).dropLast(".000".count)))
+      let zone: RichText = sections.clock.zone.map { " (\($0))" } ?? RichText()
+      parts.append(words(WordingStatusTable.asOf, ["time": time + zone]))
+    }
+    return parts.joined(separator: " · ")
+  }
+
+  /// Sentences about what the verdict lacks, and about calls that may still arrive.
+  var caveats: [RichText] {
+    var caveats = verdict.doubts.map(sections.localized)
+    caveats += sections.report.inputProblems.prefix(Self.maxNotes).map {
+      sections.asSentence(.code($0.source) + words.colon + sections.localized($0.message))
+    }
+    if let until = verdict.callsUntil, sections.clock.isKnown(until) {
+      let isOver = until <= status.at ?? .min
+      let roundedUp = sections.clock.second(until + 999)
+      caveats.append(
+        words(isOver ? WordingStatusTable.callsEnded : .callsUntil, ["time": roundedUp]))
+    }
+    if verdict.heldSince != nil, !hasConsumers {
+      caveats.append(words(WordingStatusTable.noConsumers))
+    }
+    return caveats
+  }
+
+  // MARK: the table
+
+  private var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
+
+  private var table: Table {
+    var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
+      (words(WordingStatusTable.service), service), (words(WordingStatusTable.instance), instance),
+    ]
+    for node in status.nodes { columns.append(("\(node)", { state(of: $0, on: node) })) }
+    if hasConsumers { columns.append((words(WordingStatusTable.consumers), consumers)) }
+    columns.append((words(WordingStatusTable.lastChange), lastChange))
+    return Table(
+      head: columns.map(\.title), rows: status.instances.map { row in columns.map { $0.cell(row) } }
+    )
+  }
+
+  /// The table as text; on a narrow terminal the last change moves below its row.
+  private func tableLines(_ writer: TextWriter) -> [String] {
+    guard !status.instances.isEmpty else { return [] }
+    let table = table
+    let cells = ([table.head] + table.rows).map { $0.map { writer.line($0) } }
+    let wide = TextColumns.table(cells)
+    if !writer.wraps || wide.allSatisfy({ TextColumns.width($0) <= writer.width }) { return wide }
+    let narrow = TextColumns.table(cells.map { $0.dropLast() })
+    return zip(narrow, [nil] + table.rows.map(\.last)).flatMap { line, change -> [String] in
+      guard let change, !change.isEmpty else { return [line] }
+      return [line] + writer.wrapped(.toned(change, .faint), prefix: "  ")
+    }
+  }
+
+  private func service(_ row: ClusterStatus.Row) -> RichText {
+    sections.subject(row.subject.serviceOnly)
+  }
+
+  private func instance(_ row: ClusterStatus.Row) -> RichText {
+    let address = RichText.code(row.subject.address ?? "?")
+    return row.weight == 0 ? address + words.gap + words(WordingStatusTable.noWeight) : address
+  }
+
+  private func state(of row: ClusterStatus.Row, on node: String) -> RichText {
+    let cell = row.nodes[node] ?? ClusterStatus.Cell(state: .unknown)
+    // Untrusted text, so that Markdown escapes the asterisk.
+    let mark = cell.isInferred ? "*" : ""
+    let name = words.text(cell.state)
+    guard cell.state.isListed == true, row.hasDisagreement else {
+      return .toned("\(name)\(mark)", cell.state == .unknown ? .warning : nil)
+    }
+    return .toned("\(name.uppercased())\(mark)", .critical)
+  }
+
+  private func consumers(_ row: ClusterStatus.Row) -> RichText {
+    guard !row.consumers.isEmpty else { return "–" }
+    let listing = row.consumers.values.count { $0.state.isListed == true }
+    let unknown = row.consumers.values.count { $0.state == .unknown }
+    let text = words(
+      WordingStatusTable.listedBy, ["count": "\(listing)", "all": "\(row.consumers.count)"])
+    guard unknown > 0 else { return text }
+    return text + words.comma + words(WordingStatusTable.unknownCount, ["count": "\(unknown)"])
+  }
+
+  private func lastChange(_ row: ClusterStatus.Row) -> RichText {
+    guard let change = row.lastChange else { return RichText() }
+    var origin: [RichText] = []
+    if let sender = change.sender {
+      origin.append(words(WordingStatusTable.by, ["who": "\(sender)"]))
+    }
+    if let node = change.node {
+      let place: WordingStatusTable = change.via == "console" ? .inConsole : .onNode
+      origin.append(words(place, ["node": "\(node)"]))
+    }
+    let what: RichText = "\(sections.clock.second(change.at)) \(sections.kind(change.kind))"
+    return [what, origin.joined(separator: " ")].joined(separator: words.comma)
+  }
+
+  // MARK: below the table
+
+  private var notes: [RichText] {
+    let cells = status.instances.flatMap(\.cells).map(\.cell)
+    let reasons = cells.compactMap(\.reason).grouped(by: \.en).map { sections.localized($0[0]) }
+    var notes = limited(reasons) + limited(status.instances.compactMap(disagreeingConsumers))
+    if cells.contains(where: \.isInferred) {
+      notes.append("\("*") " + words(WordingStatusTable.inferred))
+    }
+    if status.instances.contains(where: { $0.nodes.values.contains { $0.state == .hidden } }) {
+      notes.append(words(WordingStatusTable.hidden))
+    }
+    let changes = status.instances.compactMap(\.lastChange)
+    if changes.contains(where: { $0.kind == "offline" && $0.sender != nil }) {
+      notes.append(words(WordingStatusTable.noAccount))
+    }
+    if status.otherCount > 0 {
+      let message: WordingStatusTable = status.instances.isEmpty ? .allOnline : .othersOnline
+      notes.append(words(message, ["count": "\(status.otherCount)"]))
+    }
+    if status.unknownCount > 0 {
+      notes.append(words(WordingStatusTable.othersUnknown, ["count": "\(status.unknownCount)"]))
+    }
+    return notes
+  }
+
+  private func limited(_ notes: [RichText]) -> [RichText] {
+    let rest = notes.count - Self.maxNotes
+    guard rest > 0 else { return notes }
+    return notes.prefix(Self.maxNotes) + [words(WordingStatusTable.moreNotes, ["count": "\(rest)"])]
+  }
+
+  /// Names the consumers that list a disputed instance or, if every node lists it, those that do not.
+  private func disagreeingConsumers(_ row: ClusterStatus.Row) -> RichText? {
+    guard row.hasDisagreement else { return nil }
+    let isWithdrawn = row.nodes.isEmpty || row.nodes.values.contains { $0.state.isListed == false }
+    let names = row.consumers.filter { $0.value.state.isListed == isWithdrawn }
+      .sorted { $0.key < $1.key }
+      .map { name, cell -> RichText in cell.node.map { "\(name) (\($0))" } ?? "\(name)" }
+    guard !names.isEmpty else { return nil }
+    return words(
+      isWithdrawn ? WordingStatusTable.keptBy : .missedBy,
+      [
+        "what": sections.subject(row.subject.short),
+        "names": sections.abbreviatedList(names, Self.maxNotes, separator: words.listComma),
+      ])
+  }
+
+  /// The requests whose answers would settle the unknown cells.
+  var commands: [String] {
+    status.instances.flatMap(sections.report.listCommands).grouped { $0 }.map { $0[0] }
+  }
+
+  private var commandBlocks: [DocumentBlock] {
+    let commands = commands.prefix(Self.maxNotes).joined(separator: "\n")
+    return commands.isEmpty
+      ? [] : [.paragraph(words(WordingStatusTable.askNodes)), .command(commands)]
+  }
+}

@@ -1,0 +1,57 @@
+import Analysis
+import Arguments
+import Reports
+
+/// `nacoscope status SOURCE… [WHAT]`: which nodes and consumers list which instances at the end of the logs.
+enum StatusCommand {
+  static func run(
+    _ status: StatusOptions, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
+  ) throws(UsageError) -> ExitStatus {
+    var report: Report
+    if let timeoutMs = status.timeoutMs {
+      var announcesWait = options.verbosity != .quiet && timeoutMs > 0
+      report = try engine.wait(options, processEnvironment, timeoutMs: timeoutMs) {
+        let verdict = status.verdict(on: $0)
+        if announcesWait, verdict.outcome != .yes {
+          announcesWait = false
+          let reason = processEnvironment.language.pick(verdict.headline)
+          processEnvironment.printMessage(
+            StatusWords.waiting(
+              reason: options.mask?.apply(reason) ?? reason, seconds: (timeoutMs + 999) / 1_000))
+        }
+        return verdict.outcome == .yes
+      }
+    } else {
+      report = try engine.analyze(options, processEnvironment)
+    }
+    try UsageError.check(report, options)
+    options.cluster?.complete(&report)
+    AnalyzeCommand.printInputProblems(report, options, processEnvironment)
+    let verdict = status.verdict(on: report)
+    if status.expectation != nil, verdict.outcome == .yes {
+      warnOfOldLogs(report, options, processEnvironment)
+    }
+    var writer = ReportWriter(options, processEnvironment)
+    let isWritten = writer.write { [report] renderer, output in
+      let document = StatusDocument(report, verdict, renderer.options(for: output.path))
+      if output.format == .json { return document.json }
+      return Array((output.format == .markdown ? document.markdown : document.text).utf8)
+    }
+    guard isWritten else { return .incomplete }
+    return switch verdict.outcome {
+    case .yes: .finished
+    case .no: .findings
+    case .unknown: .incomplete
+    }
+  }
+
+  private static func warnOfOldLogs(
+    _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) {
+    guard options.until == nil, options.verbosity != .quiet, let at = report.status?.at,
+      processEnvironment.now * 1_000 - at > WaitLoop.maxIdleMs
+    else { return }
+    processEnvironment.printMessage(StatusWords.oldLogs(time: RFC3339.text(at)))
+  }
+}

@@ -1,0 +1,58 @@
+import Analysis
+import Arguments
+import Reports
+
+/// The validated options of `status`.
+struct StatusOptions: Sendable {
+  var query: StatusQuery
+  var expectation: StatusExpectation?
+  /// How long to follow the logs until the expectation holds; nil reads them once.
+  var timeoutMs: Int64?
+
+  /// - Throws: `UsageError` for options that do not fit together.
+  init(_ parsed: ParsedArguments, about: String?) throws(UsageError) {
+    query = StatusQuery(what: about, service: parsed.text("service"), all: parsed.isOn("all"))
+    timeoutMs = parsed.milliseconds("timeout")
+    guard let goal = parsed.text("expect").flatMap(StatusExpectation.Goal.init) else {
+      for option in ["timeout", "settle"] where parsed.text(option) != nil {
+        throw UsageError(StatusWords.needsExpect(option: option))
+      }
+      return
+    }
+    guard let about else { throw UsageError(StatusWords.needsAddress) }
+    if timeoutMs != nil, parsed.text("until") != nil {
+      throw .conflict("--timeout", "--until", StatusWords.pastIsFixed)
+    }
+    expectation = StatusExpectation(goal, of: about, settleMs: parsed.milliseconds("settle") ?? 0)
+  }
+
+  /// Rejects sources that `--timeout` cannot follow, or that a relative `--until` cannot read twice.
+  ///
+  /// A pipe does not show when its old lines end, so a past state could pass for the present one.
+  func check(_ sources: [Options.Source], until: TimeArgument?) throws(UsageError) {
+    if case .before = until, sources.contains(where: { $0.location == "-" }) {
+      throw UsageError(StatusWords.relativeUntil)
+    }
+    guard timeoutMs != nil else { return }
+    let packed = [".zip", ".7z", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".lz4"]
+    for location in sources.map(\.location) {
+      let kind = (try? SystemCalls.status(of: Path(location)).kind) ?? .regular
+      if kind == .directory { continue }
+      if kind != .regular || location == "-" || RemoteSource.isAddress(location)
+        || packed.contains(where: location.hasSuffix)
+      {
+        throw UsageError(StatusWords.notFollowed(source: location))
+      }
+    }
+  }
+
+  /// Replaces the pseudonyms of `--mask addresses` with their addresses.
+  mutating func reveal(_ mask: AddressMask) {
+    query.what = query.what.map(mask.reveal)
+    if let address = query.what { expectation?.address = address }
+  }
+
+  func verdict(on report: Report) -> StatusVerdict {
+    StatusVerdict(report, query, expecting: expectation)
+  }
+}

@@ -1,0 +1,137 @@
+import Analysis
+import Testing
+
+@testable import Reports
+
+@Suite("status passes an expectation only without doubt")
+struct StatusVerdictTests {
+  private static let end: Int64 = 1_790_000_000_000
+
+  /// An instance whose states began 10 s before the end.
+  private func row(
+    _ states: [ListingState], port: Int? = 9000, consumer: ListingState? = nil
+  ) -> ClusterStatus.Row {
+    var row = ClusterStatus.Row()
+    row.subject = Report.Subject(service: "billing", ip: "10.4.0.7", port: port)
+    for (name, state) in zip(["east", "west"], states) {
+      row.nodes[name] = .init(state: state, since: Self.end - 10_000)
+    }
+    row.consumers["shop"] = consumer.map { .init(state: $0, since: Self.end - 4_000, node: "west") }
+    return row
+  }
+
+  private func report(_ rows: ClusterStatus.Row...) -> Report {
+    var status = ClusterStatus()
+    (status.at, status.nodes, status.instances) = (Self.end, ["east", "west"], rows)
+    status.areMembersKnown = true
+    var log = Report.LogCoverage()
+    (log.log, log.records) = ("naming-server", 500)
+    var report = Report()
+    report.status = status
+    report.nodes = status.nodes.map { name in
+      var node = Report.Node()
+      (node.id, node.logs) = (name, [log])
+      return node
+    }
+    return report
+  }
+
+  private func verdict(
+    _ report: Report, _ goal: StatusExpectation.Goal = .offline,
+    of address: String = "10.4.0.7:9000", settleMs: Int64 = 0
+  ) -> StatusVerdict {
+    StatusVerdict(
+      report, StatusQuery(what: address), expecting: .init(goal, of: address, settleMs: settleMs))
+  }
+
+  @Test(
+    "one node or consumer decides",
+    arguments: [
+      (.online, .no, .yes), (.unhealthy, .no, .no), (.offline, .yes, .no), (.gone, .yes, .no),
+      (.hidden, .yes, .no), (.unknown, .unknown, .unknown),
+    ] as [(ListingState, StatusVerdict.Outcome, StatusVerdict.Outcome)])
+  func states(state: ListingState, offline: StatusVerdict.Outcome, online: StatusVerdict.Outcome) {
+    #expect(verdict(report(row([.offline, state]))).outcome == offline)
+    #expect(verdict(report(row([.offline, .gone], consumer: state))).outcome == offline)
+    #expect(verdict(report(row([.online, state])), .online).outcome == online)
+    #expect(verdict(report(row([.online, .online], consumer: state)), .online).outcome == online)
+  }
+
+  @Test("incomplete input never passes, but a listing is still reported")
+  func doubts() {
+    let defects: [(inout Report) -> Void] = [
+      { $0.status?.membersWithoutLogs = ["10.4.9.3:8848"] }, { $0.shutdown = Self.end },
+      { $0.inputProblems = [.init("west/naming-push.log", Report.Text("unreadable"))] },
+      { $0.nodes = [] }, { $0.status?.areMembersKnown = false },
+    ]
+    for apply in defects {
+      var (dropped, listed) = (report(row([.gone, .gone])), report(row([.gone, .online])))
+      apply(&dropped)
+      apply(&listed)
+      #expect(verdict(dropped).outcome == .unknown && verdict(dropped).doubts.count == 1)
+      #expect(verdict(listed).outcome == .no && verdict(listed).waitingFor == ["west"])
+    }
+  }
+
+  @Test(
+    "a name that is not the instance's address does not pass",
+    arguments: ["10.4.0.7:900", "10.4.0.70", "billing", "east"])
+  func typo(address: String) {
+    #expect(verdict(report(row([.gone, .gone])), of: address).outcome == .unknown)
+  }
+
+  @Test("an IP stands for all its instances, and a port that is not logged proves nothing")
+  func ports() {
+    let (gone, unnamed) = (row([.gone, .gone]), report(row([.gone, .gone], port: nil)))
+    let two = report(gone, row([.online, .online], port: 9001))
+    #expect(verdict(two).outcome == .yes && verdict(two, of: "10.4.0.7").outcome == .no)
+    #expect(verdict(unnamed).outcome == .unknown)
+    #expect(verdict(unnamed, of: "10.4.0.7").outcome == .yes)
+    #expect(verdict(report(gone, row([.online, .online], port: nil))).outcome == .no)
+  }
+
+  @Test("settling starts when the last consumer drops the instance")
+  func settling() {
+    var report = report(row([.offline, .offline], consumer: .hidden))
+    #expect(verdict(report, settleMs: 4_000).outcome == .yes)
+    #expect(verdict(report, settleMs: 4_001).outcome == .no)
+    #expect(verdict(report).callsUntil == Self.end + 31_000)
+    report.status?.instances[0].nodes["east"]?.since = nil
+    #expect(verdict(report, settleMs: 1).outcome == .unknown)
+  }
+
+  @Test("without an expectation, a disagreement fails and a filter must match")
+  func agreement() {
+    func outcome(_ report: Report) -> StatusVerdict.Outcome {
+      StatusVerdict(report, StatusQuery(service: "billing"), expecting: nil).outcome
+    }
+    #expect(outcome(report(row([.offline, .gone], consumer: .hidden))) == .yes)
+    #expect(outcome(report(row([.offline, .offline], consumer: .online))) == .no)
+    #expect(outcome(report()) == .unknown)
+  }
+
+  @Test("every format is masked, escaped and recognised as output", arguments: [Language.en, .zh])
+  func formats(language: Language) {
+    var hostile = row([.offline, .online], consumer: .online)
+    hostile.subject.service = "a\u{1B}[2Jb"
+    hostile.lastChange = .init(at: Self.end, kind: "offline", sender: "10.4.5.5", node: "east")
+    var options = RenderOptions()
+    (options.language, options.mask) = (language, AddressMask())
+    let document = StatusDocument(report(hostile), verdict(report(hostile)), options)
+    for text in [document.text, document.markdown, String(decoding: document.json, as: UTF8.self)] {
+      #expect(text.contains("shop") && !text.contains("10.4.") && !text.contains("\u{1B}"))
+      #expect(ToolOutputKind(head: Array(text.utf8)[...]) == .status)
+    }
+  }
+
+  @Test("on a narrow terminal the last change moves below its row")
+  func narrow() {
+    var changed = row([.offline, .online])
+    changed.lastChange = .init(at: Self.end, kind: "offline", sender: "10.4.5.5", node: "east")
+    var options = RenderOptions()
+    (options.wraps, options.width) = (true, 64)
+    let text = StatusDocument(report(changed), verdict(report(changed)), options).text
+    #expect(text.contains("offline  ONLINE\n") && text.contains("by 10.4.5.5 through east"))
+    #expect(text.split(separator: "\n").allSatisfy { $0.count <= 64 })
+  }
+}
