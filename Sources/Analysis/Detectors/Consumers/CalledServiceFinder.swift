@@ -22,21 +22,22 @@ struct CalledServiceFinder {
       let isOnNodes = subscribed.isEmpty && clusterState.named[service]?.contains(instance) == true
       return period != nil || isOnNodes ? (service, period?.until?.at ?? .distantFuture) : nil
     }
-    // The error of an unknown library may be about a database on the same host.
-    if holders.isEmpty, subscribed.isEmpty, client != .unknown {
-      return onlyService(leaving: names.ip(address))
+    // Other libraries also call programs on the same host that are not registered.
+    if holders.isEmpty, subscribed.isEmpty, client == .gateway || client == .dubbo {
+      return onlyService(among: services, at: names.ip(address))
     }
     return holders.max {
       ($0.until, names.serviceName($1.service)) < ($1.until, names.serviceName($0.service))
     }?.service ?? .none
   }
 
-  /// The one service that recently lost a gRPC client at a host; the nodes do not log the port of such an instance.
-  private func onlyService(leaving host: NameID) -> ServiceID {
-    let services = Set(
-      clusterState.recent.departures.filter { $0.host == host && $0.instance.isNone }.map(\.service)
-    )
-    return services.count == 1 ? services.first ?? .none : .none
+  /// The one service with a provider at a host whose port the nodes did not log, as for a gRPC client.
+  private func onlyService(among services: [ServiceID], at host: NameID) -> ServiceID {
+    let served = services.filter {
+      clusterState.consumerNamespaces.wasServed($0, at: host)
+        && clusterState.named($0, at: host).isEmpty
+    }
+    return served.count == 1 ? served[0] : .none
   }
 
   /// Whether callers know a service by this name; Dubbo registers an interface as `providers:NAME:VERSION:GROUP`.
