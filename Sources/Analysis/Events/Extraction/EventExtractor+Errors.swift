@@ -181,7 +181,13 @@ extension EventExtractor {
   ) -> String {
     let all = buffer.extracting(0..<Int(record.bytes.end))
     guard let cause = EventExtractor.cause(in: all, after: told) else { return "" }
-    let text = EventExtractor.exception(at: cause, in: all)
+    var text = EventExtractor.exception(at: cause, in: all)
+    // Guava's timeout ends with a dump of the pending future, which tells a reader nothing.
+    if ByteSearch.find("[status=PENDING", in: text.utf8.span) != nil,
+      let end = ByteSearch.find(" for ", in: text.utf8.span)
+    {
+      text = String(decoding: text.utf8.prefix(end), as: UTF8.self)
+    }
     // Skip the wrappers of Spring and Nacos, and short remnants of a truncated name.
     if text.utf8.count < 5 || ByteSearch.find("Error creating bean", in: text.utf8.span) != nil
       || text.hasPrefix("ErrCode:")
