@@ -39,12 +39,14 @@ extension ShortAnswerBuilder {
     var says = words(
       isCopy && entry == .delete ? .removed : entry,
       ["what": what, "node": isCopy ? words(WordingAnswer.anotherNode) : "\(node ?? "?")"])
-    if entry == .offline, !isCopy, let sender = operation.by?.address, !sender.isEmpty, let node {
+    // In the answer about the whole cluster, the sender would push out other entries.
+    if entry == .offline, !isCopy, report.askedName != nil, let sender = operation.by?.address,
+      !sender.isEmpty, let node
+    {
       says = words(
         operation.via == "console" ? WordingAnswer.offlineInConsole : .offlineBy,
         ["what": what, "node": "\(node)", "sender": "\(sender)"])
-      // The answer about the whole cluster has no space for this.
-      if report.askedName != nil { says += words.gap + words(WordingAnswer.accountUnknown) }
+      says += words.gap + words(WordingAnswer.accountUnknown)
     }
     return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
   }

@@ -84,6 +84,7 @@ package struct StatusDocument {
   // MARK: the table
 
   private var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
+  private var hasChanges: Bool { status.instances.contains { $0.lastChange != nil } }
 
   private var table: Table {
     var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
@@ -91,7 +92,7 @@ package struct StatusDocument {
     ]
     for node in status.nodes { columns.append(("\(node)", { state(of: $0, on: node) })) }
     if hasConsumers { columns.append((words(WordingStatusTable.consumers), consumers)) }
-    columns.append((words(WordingStatusTable.lastChange), lastChange))
+    if hasChanges { columns.append((words(WordingStatusTable.lastChange), lastChange)) }
     return Table(
       head: columns.map(\.title), rows: status.instances.map { row in columns.map { $0.cell(row) } }
     )
@@ -103,7 +104,9 @@ package struct StatusDocument {
     let table = table
     let cells = ([table.head] + table.rows).map { $0.map { writer.line($0) } }
     let wide = TextColumns.table(cells)
-    if !writer.wraps || wide.allSatisfy({ TextColumns.width($0) <= writer.width }) { return wide }
+    if !writer.wraps || !hasChanges || wide.allSatisfy({ TextColumns.width($0) <= writer.width }) {
+      return wide
+    }
     let narrow = TextColumns.table(cells.map { $0.dropLast() })
     return zip(narrow, [nil] + table.rows.map(\.last)).flatMap { line, change -> [String] in
       guard let change, !change.isEmpty else { return [line] }

@@ -99,10 +99,16 @@ struct StatusCommandTests {
     #expect(result.status == 64 && result.err.contains(message), "\(result.err)")
   }
 
+  @Test("the answer about an instance says who took it offline")
+  func sender() throws {
+    let answer = try ToolRunner.run([Self.fixture.directory.path, "10.77.0.112"]).out
+    #expect(answer.contains("offline by 10.77.0.101 in the console of node3 (account not logged)"))
+  }
+
   @Test("analyze shows the state of an instance to which nothing happened")
   func healthyInstance() throws {
-    let result = try ToolRunner.run([Self.fixture.directory.path, "10.88.0.4:8080", "--brief"])
+    let result = try ToolRunner.run([Self.fixture.directory.path, "10.77.0.111:8080", "--brief"])
     #expect(result.err.isEmpty)
-    #expect(result.out.contains("10.88.0.4:8080 (bg-service-1): online on all nodes since 05:03:"))
+    #expect(result.out.contains("10.77.0.111:8080 (orders): online on all nodes since 05:03:"))
   }
 }
