@@ -129,6 +129,37 @@ struct InstanceListTests {
       try merged("HTTP/1.1 200\nDate: Tue, 14 Nov 2023 22:13:30 GMT\n\n" + undated) == [.online])
   }
 
+  @Test("A saved v3 list settles an unknown state, unless a write may have followed it")
+  func unknownState() throws {
+    var row = ClusterStatus.Row()
+    row.subject = Report.Subject(group: "G", service: "pay", ip: "10.8.1.2")
+    var logged = ClusterStatus()
+    logged.instances = [row]
+    let saved = #"{"code":0,"data":[\#(Self.item(1))]}"#
+    #expect(states(try report(saved, logged: logged)) == [.hidden])
+
+    var clicked = Report()
+    clicked.status = logged
+    let later = Report.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
+    clicked.operations = [.init(kind: "write", requestedAt: .init(node: "n1", interval: later))]
+    clicked.merge(
+      [try #require(HTTPTranscript(Array(Self.short.utf8)))], query: StatusQuery(), until: nil)
+    #expect(states(clicked) == [.unknown])
+
+    logged.instances[0].lastChange = .init(at: Self.changed, kind: "online")
+    #expect(states(try report(saved, logged: logged)) == [.unknown])
+  }
+
+  @Test("Lists name the instance of a logged lag instead of adding a second task")
+  func loggedLag() throws {
+    var report = Report()
+    let service = Report.Subject(group: "G", service: "pay")
+    report.unresolvedIssues = [.init(reason: "never-arrived", subject: service, nodes: ["#2"])]
+    report.merge(
+      [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], query: nil, until: nil)
+    #expect(report.unresolvedIssues.map(\.subject.address) == ["10.8.1.2:70"])
+  }
+
   @Test("A DELETE that was answered ok is to check until a list confirms it")
   func delete() throws {
     let paste =

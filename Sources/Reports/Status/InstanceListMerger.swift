@@ -12,6 +12,8 @@ struct InstanceListMerger {
   /// The observations by row index and node, for each row of a service that has a list.
   private(set) var observations: [Int: [String: Observation]] = [:]
   private let report: Report
+  /// The time of the last write to an unknown instance, by service; nil stands for an unknown service.
+  private let unidentifiedWrites: [String?: Int64]
 
   /// How long a healthy node may need to show a change, in ms.
   private static let propagationMs: Int64 = 3_000
@@ -19,6 +21,9 @@ struct InstanceListMerger {
   /// Merges the lists that were taken up to `until` into `logged`, which must have a row for every instance.
   init(_ reader: InstanceListReader, into logged: ClusterStatus, report: Report, until: Int64?) {
     (status, self.report) = (logged, report)
+    let writes = report.operations.filter { $0.kind == "write" }
+    unidentifiedWrites = Dictionary(
+      writes.map { ($0.subject.service, $0.began ?? .min) }, uniquingKeysWith: max)
     status.nodes += reader.nodes.filter { !logged.nodes.contains($0) }
     status.membersWithoutLogs.removeAll(where: reader.nodes.contains)
     let lists = reader.lists.map(onReferenceClock).filter { list in
@@ -93,7 +98,9 @@ struct InstanceListMerger {
       {
         continue
       }
-      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster) else {
+      let isLoggedAsListed = logged.nodes[list.node]?.state.isListed == true
+      let assumed = list.isLikelyForAllClusters && !isLoggedAsListed ? "DEFAULT" : nil
+      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster ?? assumed) else {
         if row.nodes[list.node]?.state.isListed == nil {
           row.nodes[list.node] = Self.unknown(.partial, list)
         }
@@ -129,7 +136,18 @@ struct InstanceListMerger {
       if isNewer { logged.isInferred = false }
       return logged
     }
-    guard isNewer || logged.state == .unknown else { return Self.unknown(.undated, list) }
+    if logged.state == .unknown,
+      hasUnidentifiedWrite(list.service, after: list.time?.upperBound ?? .max)
+    {
+      return nil
+    }
+    let deniesLastChange =
+      state.isListed == false && ["online", "register"].contains(row.lastChange?.kind)
+      && !row.nodes.values.contains { $0.state.isListed == false }
+      && !hasUnidentifiedWrite(list.service, after: changed)
+    guard isNewer || logged.state == .unknown && !deniesLastChange else {
+      return Self.unknown(.undated, list)
+    }
     // A list that was taken while the change was under way says nothing about the time after it.
     let settled = changed + Self.propagationMs
     if logged.isInferred, list.time?.upperBound ?? .max < settled, status.at ?? .min > settled {
@@ -139,6 +157,10 @@ struct InstanceListMerger {
     return ClusterStatus.Cell(
       state: state, since: list.time?.upperBound,
       reason: logged.state == .unknown ? nil : Self.reason(.newerThanLogs, list))
+  }
+
+  private func hasUnidentifiedWrite(_ service: Report.Subject, after time: Int64) -> Bool {
+    [service.service, nil].contains { unidentifiedWrites[$0] ?? .min > time }
   }
 
   private static func unknown(_ words: WordingList, _ list: InstanceList) -> ClusterStatus.Cell {

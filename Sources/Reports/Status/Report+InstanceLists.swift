@@ -29,7 +29,7 @@ extension Report {
     let issues = InstanceListIssues(reader: reader, merger: merger).all.filter {
       !covered.contains([$0.subject.service, $0.subject.address])
     }
-    unresolvedIssues += issues.prefix(Self.maxListIssues)
+    for issue in issues.prefix(Self.maxListIssues) { add(issue) }
     if issues.count > Self.maxListIssues {
       omittedCounts["open", default: 0] += issues.count - Self.maxListIssues
     }
@@ -48,6 +48,19 @@ extension Report {
       coverage.parsed += bytes
     }
     status = query.map(merger.status.selecting)
+  }
+
+  /// Adds an issue from lists, or uses it to name the instance of a lag that the logs already show.
+  private mutating func add(_ issue: UnresolvedIssue) {
+    let same = unresolvedIssues.firstIndex {
+      $0.isLag && $0.nodes == issue.nodes && $0.subject.port == nil
+        && [nil, issue.subject.ip].contains($0.subject.ip)
+        && $0.subject.listedService == issue.subject.listedService
+    }
+    guard let same, issue.isCertain else { return unresolvedIssues.append(issue) }
+    unresolvedIssues[same].subject = issue.subject
+    unresolvedIssues[same].text = issue.text
+    unresolvedIssues[same].isCertain = true
   }
 
   /// True if the input has HTTP responses and no log records.

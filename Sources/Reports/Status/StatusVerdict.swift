@@ -93,6 +93,8 @@ package struct StatusVerdict: Sendable {
       conclude(
         .no, amongNodes ? .nodesDisagree : .consumersDisagree,
         ["count": Report.Text("\(disputed.count)")])
+    } else if rows.isEmpty, report.hasOnlyResponses, !report.responses.areComparable {
+      headline = WordingList.notComparable.text
     } else if rows.isEmpty, !filters.isEmpty {
       conclude(.unknown, .noMatch, ["names": Self.list(filters)])
     } else if rows.isEmpty, status.otherCount + unknown == 0 {
