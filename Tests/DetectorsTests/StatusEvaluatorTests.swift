@@ -190,6 +190,22 @@ struct StatusEvaluatorTests {
     #expect(shop.cells(of: address, at: 90) == everywhere("online"))
   }
 
+  @Test("In logs that begin after the registration, only a logged removal makes an instance gone")
+  func lateLogs() {
+    var shop = Shop()
+    shop.scene = Scenario()
+    shop.scene.isTicking = false
+    _ = shop.scene.instance("stock", Shop.first)
+    for node in 1...3 {
+      for second in stride(from: 0.0, to: 300, by: 3) {
+        shop.scene.add(node, .alive, .namingServer, at: second)
+      }
+    }
+    for node in 1...2 { shop.scene.remove(node, "stock", Shop.first + "#true", at: 30) }
+    #expect(shop.cells(at: 60) == "gone gone ?noNamingLog")
+    #expect(shop.cells(at: 290) == "gone* gone* ?noNamingLog")
+  }
+
   @Test("1.x nodes log every change, so nothing is inferred")
   func datums() {
     var shop = Shop()

@@ -87,7 +87,8 @@ extension ReportBuilder {
     row.lastChange = one.lastOperation.map { id in
       let operation = clusterState.operations[id]
       return ClusterStatus.Change(
-        at: operation.opener.at.milliseconds, kind: operation.kind.rawValue,
+        at: (operation.span?.from ?? operation.opener.at).milliseconds,
+        kind: operation.kind.rawValue,
         sender: operation.remote.isNone ? nil : clusterState.names.text(operation.remote),
         via: operation.via.rawValue, node: node(operation.opener.node))
     }

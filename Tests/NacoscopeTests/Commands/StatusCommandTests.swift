@@ -74,6 +74,13 @@ struct StatusCommandTests {
     }
   }
 
+  @Test("--until gives the state at that time", arguments: ["05:04:50", "40s"])
+  func until(time: String) throws {
+    let result = try ToolRunner.run(["status", Self.fixture.directory.path, "--until", time])
+    #expect(result.status == 1 && result.out.contains(/112:8080 +offline +offline\* +ONLINE/))
+    #expect(result.out.contains("not heard from its raft leader since 05:04:08"))
+  }
+
   @Test("the JSON matches its schema, and a member without logs prevents a pass")
   func json() throws {
     let nodes = ["node1", "node3", "app-web"].map { Self.fixture.directory.path + "/" + $0 }

@@ -61,7 +61,11 @@ struct ConsumerListings {
   /// The state of an instance in the last list that a node pushed, if one of its subscribers logged that list.
   func lastPush(of instance: InstanceID, by replay: ServiceReplay) -> InstanceListing? {
     guard !instance.isNone, !consumers.isEmpty else { return nil }
-    let changed = [replay.transitions.last?.from, replay.unexplained.last?.at].compactMap(\.self)
+    // A consumer logs only the lists that differ from its previous one.
+    let visible = replay.transitions.last {
+      $0.kind == .gone ? $0.wasShown : $0.kind != .bornHidden
+    }
+    let changed = [visible?.from, replay.unexplained.last?.at].compactMap(\.self)
     return consumers.first { consumer in
       consumer.server == replay.node && consumer.disconnected == nil && consumer.list.isComplete
         && consumer.size == replay.state.delivered

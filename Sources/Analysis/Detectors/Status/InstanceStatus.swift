@@ -8,7 +8,7 @@ package struct InstanceStatus: Sendable {
   /// One entry per server, in node order.
   package var nodes: [InstanceListing] = []
   package var consumers: [InstanceListing] = []
-  /// The id of the last successful write to the instance.
+  /// The id of the last write that changed the instance.
   package var lastOperation: Int?
 
   /// True if the instance is or may be offline, is unhealthy or has weight 0, or if nodes or consumers disagree.

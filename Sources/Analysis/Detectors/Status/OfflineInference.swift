@@ -15,6 +15,10 @@ struct OfflineInference {
 
   /// Nacos keeps the offline state of an instance that has left for at least this long.
   private static let metadataLifetimeMs: Int64 = 60_000
+  /// A follower that hears nothing from its leader logs `start preVote` within this time.
+  ///
+  /// Source: JRaft's `NodeImpl`: the election timeout is 5 s, and is checked every 5 to 6 s.
+  private static let preVoteDueMs: Int64 = 11_000
 
   private let evaluator: StatusEvaluator
   private let service: ServiceEvidence
@@ -45,11 +49,14 @@ struct OfflineInference {
     if let list = lists[index], !isOutdated(list, by: newest) {
       let confirmed = newest?.isOffline == list.isOffline ? newest ?? list : list
       if let doubt = doubt(about: confirmed, one, node) { return doubt }
-      let unlisted: ListingState = own.count < one.rivals ? .hidden : .offline
       return InstanceListing(
-        writer: node, state: list.isOffline ? unlisted : .online, since: list.since)
+        writer: node, state: listingState(list, one, index), since: list.since)
     }
-    if own.count < one.rivals || own.count > one.rivals && claim?.isOffline == true {
+    // A peer's list also settles a shared host, provided that both nodes have the same connections from it.
+    let isLikePeers =
+      newest != nil && one.nodes.allSatisfy { $0.count == own.count }
+      && evaluator.problems.allSatisfy(\.isOver)
+    if !isLikePeers, own.count < one.rivals || own.count > one.rivals && claim?.isOffline == true {
       return .unknown(node, .sharedAddress)
     }
     // Some list shows that an instance is offline, and it may be this one.
@@ -68,6 +75,11 @@ struct OfflineInference {
       return InstanceListing(writer: node, state: .online, since: own.changed ?? own.arrived)
     }
     return infer(claim, after: request, one, index)
+  }
+
+  private func listingState(_ claim: Claim, _ one: InstanceEvidence, _ index: Int) -> ListingState {
+    // With fewer connections than instances on the host, this one may not be registered at all.
+    !claim.isOffline ? .online : one.nodes[index].count < one.rivals ? .hidden : .offline
   }
 
   // MARK: evidence
@@ -93,8 +105,9 @@ struct OfflineInference {
       replay.state.listedAt >= own.arrived ?? .distantPast
     else { return nil }
     var list = Claim(isOffline: false, since: own.changed, asOf: replay.state.listedAt)
+    // A request for a port that the consumer never had may be a typo.
     if let logged = consumers.lastPush(of: one.instance, by: replay),
-      logged.since != nil || logged.state != .hidden || own.shown == 0
+      logged.since != nil || logged.state != .hidden || own.shown == 0 || one.writes.isEmpty
     {
       list.isOffline = logged.state == .hidden
       if own.unknown > 0 || own.count > 1 || list.since == nil { list.since = logged.since }
@@ -125,7 +138,8 @@ struct OfflineInference {
   /// True if a peer's list changed after this node pushed its last one.
   private func isOutdated(_ list: Claim, by newest: Claim?) -> Bool {
     guard let newest, newest.isOffline != list.isOffline else { return false }
-    return list.asOf < newest.since ?? newest.asOf
+    // An offline gives way to any later list, because the time of an old change is not retained.
+    return list.asOf < (list.isOffline ? newest.asOf : newest.since ?? newest.asOf)
   }
 
   private func isExplainedByRequests(_ index: Int) -> Bool {
@@ -200,7 +214,7 @@ struct OfflineInference {
     let (state, own) = (evaluator.nodes[index], one.nodes[index])
     let node = state.node
     let asked = request?.isOffline == claim.isOffline ? request?.since : nil
-    let changed = asked ?? claim.since ?? claim.asOf
+    let changed = claim.since ?? claim.asOf
     if claim.isOffline, let arrived = own.arrived, arrived > claim.asOf + Self.metadataLifetimeMs {
       return .unknown(node, .offlineMayHaveExpired, since: arrived)
     }
@@ -210,7 +224,8 @@ struct OfflineInference {
       var listing = InstanceListing.unknown(node, .noLeader, since: outage.first.at)
       let missedIt =
         hasSubscriber(index)
-        || cluster.connectivity.raftOutage(of: node, at: changed, asOf: evaluator.moment) != nil
+        || cluster.connectivity.raftOutage(of: node, at: asked ?? changed, asOf: evaluator.moment)
+          != nil
       if claim.isOffline, own.shown == own.count, missedIt {
         (listing.state, listing.since) = (.online, own.changed ?? own.arrived)
       }
@@ -222,7 +237,7 @@ struct OfflineInference {
     if hasSubscriber(index) { return .unknown(node, .missedPush, since: changed) }
     if let doubt = raftDoubt(on: state, since: changed) { return doubt }
     return InstanceListing(
-      writer: node, state: claim.isOffline ? .offline : .online,
+      writer: node, state: listingState(claim, one, index),
       since: max(recovery(of: node, after: changed), own.arrived ?? changed), isInferred: true)
   }
 
@@ -247,8 +262,8 @@ struct OfflineInference {
     }
     reachable = max(reachable, recovery(of: node, after: changed))
     guard state.begin(of: .alipayJraft) < .distantFuture else { return .unknown(node, .noRaftLog) }
-    guard state.lastSeen ?? .distantPast >= reachable + ClusterState.raftNoticeMs else {
-      return .unknown(node, .tooRecent, since: reachable + ClusterState.raftNoticeMs)
+    guard state.lastSeen ?? .distantPast >= reachable + Self.preVoteDueMs else {
+      return .unknown(node, .tooRecent, since: reachable + Self.preVoteDueMs)
     }
     return nil
   }

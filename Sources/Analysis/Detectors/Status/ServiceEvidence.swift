@@ -6,10 +6,11 @@ struct NodeEvidence {
   var unknown = 0
   /// True if a 1.x datum gives the state, which includes `enabled`.
   var isDatum = false
-  /// The times of the latest registration, removal and visible change, if they are still known.
+  /// The times of the latest registration and visible change, if they are still known.
   var arrived: Instant?
-  var left: Instant?
   var changed: Instant?
+  /// True if the latest retained change is a logged removal.
+  var hasLeft = false
 
   var count: Int { shown + hidden + unknown }
 
@@ -53,7 +54,7 @@ struct ServiceEvidence {
   private var byHost: [NameID: [Int]] = [:]
 
   init(
-    _ service: ServiceID, instances known: [InstanceID], writes: [Int], departures: [Int],
+    _ service: ServiceID, instances known: [InstanceID], writes: [Int],
     at moment: Instant, _ cluster: ClusterState
   ) {
     names = cluster.names
@@ -78,11 +79,6 @@ struct ServiceEvidence {
       for index in group { instances[index].rivals = group.count }
     }
     for replay in all { add(replay, at: moment, cluster) }
-    for departure in departures.map({ cluster.recent.departures[$0] }) {
-      for index in matches(names.address(departure.instance), departure.host) {
-        instances[index].nodes[Int(departure.node.rawValue) - 1].left = departure.at
-      }
-    }
     for id in writes { add(cluster.operations[id]) }
   }
 
@@ -136,6 +132,7 @@ struct ServiceEvidence {
     for transition in replay.transitions {
       for index in matches(transition.instance, transition.client) {
         instances[index].nodes[node].changed = min(transition.from, moment)
+        instances[index].nodes[node].hasLeft = transition.kind == .gone && !transition.byRestart
       }
     }
   }

@@ -16,8 +16,6 @@ package struct StatusEvaluator {
   private var writes: [ServiceID: [Int]] = [:]
   /// The last write of which not even the service is known.
   private(set) var lastUnidentifiedWrite: Operation.ProcessingPeriod?
-  /// The indices in `RecentEvents.departures`, by service.
-  private var departures: [ServiceID: [Int]] = [:]
 
   /// Creates an evaluator; `problems` are those of the whole run.
   /// - Complexity: O(instances + operations log operations)
@@ -28,10 +26,6 @@ package struct StatusEvaluator {
     self.problems = problems.filter { $0.began <= moment }
     for instance in cluster.names.allInstances {
       instances[cluster.names.service(instance), default: []].append(instance)
-    }
-    let departed = cluster.recent.departures
-    for index in departed.indices where departed[index].at <= moment {
-      departures[departed[index].service, default: []].append(index)
     }
     let operations = cluster.operations
     let starts = operations.all.map { $0.span?.from ?? .distantFuture }
@@ -57,14 +51,13 @@ package struct StatusEvaluator {
   /// - Complexity: One replay per node
   package func instances(of service: ServiceID) -> [InstanceStatus] {
     let evidence = ServiceEvidence(
-      service, instances: instances[service] ?? [], writes: writes[service] ?? [],
-      departures: departures[service] ?? [], at: moment, cluster)
+      service, instances: instances[service] ?? [], writes: writes[service] ?? [], at: moment,
+      cluster)
     let consumers = ConsumerListings(
       service, at: moment < cluster.now ? moment : cluster.latest, cluster)
     let inference = OfflineInference(evaluator: self, service: evidence, consumers: consumers)
     return evidence.instances.map { one in
       var status = InstanceStatus(service: service, instance: one.instance, host: one.host)
-      status.lastOperation = one.writes.last { cluster.operations[$0].status < 400 }
       status.consumers = consumers.listings(of: one.instance)
       status.weight = weight(of: one.instance, consumers)
       status.nodes = nodes.indices.map { index in
@@ -73,12 +66,20 @@ package struct StatusEvaluator {
             ? absence(of: one, on: index, evidence, consumers)
             : inference.listing(of: one, on: index))
       }
+      status.lastOperation = one.writes.last { tookEffect(cluster.operations[$0], status.nodes) }
       for index in nodes.indices {
         checkAgainstPeers(&status, index, one)
         applyHealth(to: &status.nodes[index], of: one, index)
       }
       return status
     }
+  }
+
+  /// True if a request succeeded, or was an offline that timed out and is in force all the same.
+  private func tookEffect(_ operation: Operation, _ listings: [InstanceListing]) -> Bool {
+    guard operation.status >= 400, let span = operation.span else { return true }
+    return operation.kind == .offline
+      && listings.contains { $0.state == .offline && $0.since ?? .distantPast >= span.from }
   }
 
   /// An unknown state if the node's logs say nothing about the present; otherwise nil.
@@ -101,8 +102,8 @@ package struct StatusEvaluator {
   ) -> InstanceListing {
     let (node, own, replay) = (nodes[index].node, one.nodes[index], service.replays[index])
     let isComplete = namesEveryInstance(nodes[index], replay)
-    if one.wasRegistered, isComplete || own.left != nil && one.rivals == 1 {
-      return InstanceListing(writer: node, state: .gone, since: own.changed ?? own.left)
+    if one.wasRegistered, isComplete || own.hasLeft && one.rivals == 1 {
+      return InstanceListing(writer: node, state: .gone, since: own.changed)
     }
     if var listing = replay.flatMap({ consumers.lastPush(of: one.instance, by: $0) }) {
       // The last list may be older than a request that has not reached the node.
@@ -111,6 +112,13 @@ package struct StatusEvaluator {
         (listing.writer, listing.server, listing.reason) = (node, nil, nil)
         return listing
       }
+    }
+    // A node logged the removal so long ago that the line is not retained, and Distro has since verified all copies.
+    if one.wasRegistered, one.rivals == 1, replay != nil,
+      nodes[index].begin(of: .namingServer) < moment - ServiceView.retentionMs,
+      one.nodes.allSatisfy({ $0.count == 0 && $0.changed == nil }), problems.allSatisfy(\.isOver)
+    {
+      return InstanceListing(writer: node, state: .gone, isInferred: true)
     }
     return .unknown(node, isComplete ? .neverRegistered : .noNamingLog)
   }
