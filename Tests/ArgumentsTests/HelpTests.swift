@@ -31,8 +31,7 @@ struct HelpTests {
 
         Commands:
           analyze                     read the logs and report what happened (the default command)
-          status                      show which nodes and consumers list which
-                                      instances now
+          status                      show which nodes and consumers list which instances now
           follow                      watch the logs and report new findings
           trace                       show the log lines of all nodes about one instance, service, client or
                                       minute
@@ -67,8 +66,7 @@ struct HelpTests {
                                       warning)
               --ignore-healed         do not exit with 1 for problems that are over
               --expect offline|online
-                                      exit with 0 only if the instance has this state
-                                      everywhere
+                                      exit with 0 only if the instance has this state everywhere
               --settle SECONDS        the state of --expect must have held this long
               --mask addresses        replace each address with a pseudonym, the same one everywhere
               --no-redact             show tokens, passwords and secrets in cited lines; collect keeps them
@@ -82,10 +80,9 @@ struct HelpTests {
               --root DIR              look for the logs in this directory
 
         Filters:
-              --about WHAT            only one service, IP, ip:port or client id; for analyze also a node,
-                                      for events also a minute
-              --service NAME          only the instances of this service: NAME or
-                                      GROUP@@NAME
+              --about WHAT            only one service, IP, ip:port, application or client id; for analyze
+                                      also a node, for events also a minute
+              --service NAME          only the instances of this service: NAME or GROUP@@NAME
               --all                   also list the instances that are online or gone
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
                                       2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday
@@ -104,8 +101,7 @@ struct HelpTests {
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
               --until-idle SECONDS    exit after SECONDS without new lines
-              --timeout SECONDS       follow the logs until --expect holds, at most this
-                                      long
+              --timeout SECONDS       follow the logs until --expect holds, at most this long
 
         Messages:
               --progress auto|always|never

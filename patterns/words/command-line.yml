@@ -27,7 +27,7 @@ commands:
     operands: 'SOURCE… [WHAT]'
     least: 1
     formats: [txt, md, json]
-    examples: ['status /logs', 'status /logs --service orders', 'status /logs 10.0.4.1:8080 --expect offline --timeout 90s --settle 35s']
+    examples: ['status /logs', 'status /logs --service orders', 'status /logs 10.0.4.1 --expect offline']
     says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
     details:
       en: |-

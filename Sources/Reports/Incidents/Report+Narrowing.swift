@@ -13,6 +13,7 @@ extension Report {
     var all = Set(findings.map(\.subject))
     all.formUnion(timelines.map(\.subject))
     all.formUnion(unresolvedIssues.map(\.subject))
+    all.formUnion(status?.instances.map(\.subject) ?? [])
     for operation in operations { all.formUnion(operation.subjects) }
     return all
   }
@@ -20,7 +21,7 @@ extension Report {
   /// The subjects that `word` names.
   ///
   /// Servers do not log the port of a gRPC client, so an ip:port also names its bare ip.
-  private func subjects(named word: String) -> Set<Subject> {
+  func subjects(named word: String) -> Set<Subject> {
     let all = allSubjects
     let exact = all.filter { $0.names.contains(word) }
     guard let port = word.split(separator: ":").last.flatMap({ Int($0) }) else { return exact }

@@ -5,9 +5,8 @@ extension ShortAnswerBuilder {
   func presentStates() -> [RichText] {
     guard let name = report.askedName, let status = report.status, report.operations.isEmpty
     else { return [] }
-    let rows = status.instances.filter {
-      !$0.nodes.isEmpty && ($0.subject.names.contains(name) || !report.mentions(name))
-    }
+    let named = report.subjects(named: name)
+    let rows = status.instances.filter { !$0.nodes.isEmpty && named.contains($0.subject) }
     let rest = rows.count - Self.maxNames
     return rows.prefix(Self.maxNames).map { presentState(of: $0, in: status) }
       + (rest > 0 ? [words(WordingStatusTable.moreInstances, ["count": "\(rest)"])] : [])

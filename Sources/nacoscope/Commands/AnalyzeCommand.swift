@@ -14,8 +14,7 @@ enum AnalyzeCommand {
     options.cluster?.complete(&report)
     report.match(known)
     printInputProblems(report, options, processEnvironment)
-    let hasInstances = report.status?.instances.isEmpty == false
-    let isKnown = hasInstances || options.about.map(report.mentions) ?? true
+    let isKnown = options.about.map(report.mentions) ?? true
     if let about = options.about {
       if isKnown {
         report = report.about(about)

@@ -12,14 +12,19 @@ struct WaitLoop {
   /// The time without a write after which a node's logs count as an outdated copy.
   static let maxIdleMs: Int64 = 120_000
   private static let pollIntervalMs: Int64 = 200
+  /// Logs that are read in less time are read again and again, because a live run waits 12 s for late access lines.
+  private static let quickReadMs: Int64 = 3_000
 
   /// Returns the first complete report that meets the condition, or else the report at the deadline.
   func run(until isMet: (Report) -> Bool) -> Report {
     while true {
+      let start = MonotonicClock.milliseconds
       var run = LiveRun(plan, patterns)
-      _ = run.poll(now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+      _ = run.poll(now: start, wall: WallClock.milliseconds)
       let lateCount = run.lateCount
-      follow(&run, until: isMet)
+      let readMs = MonotonicClock.milliseconds - start
+      let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
+      follow(&run, endingAt: min(end, deadline), until: isMet)
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
       if run.lateCount > lateCount { run = LiveRun(plan, patterns) }
       // A live report lacks the newest seconds, in which the instance may have come back.
@@ -31,10 +36,10 @@ struct WaitLoop {
   }
 
   /// Polls until the condition is met, a record arrives late, or the time is up.
-  private func follow(_ run: inout LiveRun, until isMet: (Report) -> Bool) {
+  private func follow(_ run: inout LiveRun, endingAt end: Int64, until isMet: (Report) -> Bool) {
     let lateCount = run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
-    while case let now = MonotonicClock.milliseconds, now < deadline, run.lateCount <= lateCount {
+    while case let now = MonotonicClock.milliseconds, now < end, run.lateCount <= lateCount {
       _ = run.poll(now: now, wall: WallClock.milliseconds)
       if reports.isDue(now) {
         reports.begin(MonotonicClock.milliseconds)
