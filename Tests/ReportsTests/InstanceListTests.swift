@@ -68,6 +68,7 @@ struct InstanceListTests {
     #expect(states(report) == [.hidden, .online])
     #expect(report.unresolvedIssues.map(\.nodes) == [[node]] && report.inputProblems.isEmpty)
     #expect(report.tasks.map(\.isCertain) == [true])
+    #expect(ToolOutputKind(head: Array(ShortAnswerText.render(report).utf8)[...]) == .report)
   }
 
   private static let forms: [(path: String, body: String, state: ListingState)] = [

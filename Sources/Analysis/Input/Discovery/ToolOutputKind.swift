@@ -120,7 +120,7 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     if rest.startIndex > first.startIndex { return nodes.contains { rest.starts(with: $0.utf8) } }
     let others = [
       " with a Nacos client", " 个 Nacos 客户端应用", "Lines without a time", "未带时间的日志", " file read",
-      " files read", " 个文件",
+      " files read", " 个文件", ", no logs", " 份实例列表",
     ]
     return ["● ", "✓ "].contains { first.starts(with: $0.utf8) }
       && lines.prefix(8).contains { line in
