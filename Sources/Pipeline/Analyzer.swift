@@ -246,7 +246,8 @@ final class Analyzer {
     visibilityHistory.record(
       remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
     var traceFilters = traceFilter
-    visibilityHistory.track(calls, clusterState, &traceFilters)
+    visibilityHistory.track(
+      calls.map { ($0.consumer, $0.service, $0.instance) }, clusterState, &traceFilters)
     return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
   }
 

@@ -165,7 +165,8 @@ package struct VisibilityHistory: Sendable {
 
   /// Tracks the instances that calls failed to reach and, without server logs, the traced ones that consumers listed.
   package mutating func track(
-    _ calls: [FailedCalls], _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
+    _ calls: [(consumer: NodeID, service: ServiceID, instance: InstanceID)],
+    _ clusterState: ClusterState, _ traceFilter: inout some TraceFilter
   ) {
     let (lists, names) = (clusterState.consumers, clusterState.names)
     let hasServers = clusterState.nodeCount > 0
