@@ -35,7 +35,9 @@ struct ShippedPatternTests {
   func until() throws {
     let all = try ExtractionPlan.shipped().patterns.definitions
     let named = Set(all.flatMap { $0.declaredError?.until ?? [] })
-    #expect(named == Set(all.filter { $0.event == "reached" }.map(\.id)))
+    // `LoggedErrorRules` reads this one itself.
+    let used = named.union(["client-spring.dubbo-overrides"])
+    #expect(used == Set(all.filter { $0.event == "reached" }.map(\.id)))
   }
 
   @Test("Every event of a log line has a pattern")
