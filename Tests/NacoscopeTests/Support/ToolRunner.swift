@@ -4,8 +4,10 @@ import Glibc
 
 /// Runs the built executable, or another program, as a subprocess.
 enum ToolRunner {
-  /// The path of the built executable, next to the test runner.
-  static let path = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
+  /// The executable under test: the absolute path in `NACOSCOPE_TEST_TOOL`, or else the one next to the test runner.
+  static let path =
+    ProcessInfo.processInfo.environment["NACOSCOPE_TEST_TOOL"]
+    ?? URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("nacoscope").path
 
   /// The exit status, stdout and stderr of a finished process.
