@@ -112,6 +112,9 @@ struct StatusEvaluatorTests {
     var (clicked, expired, timedOut, restored) = (shop, shop, shop, shop)
     clicked.scene.hiddenPut(2, at: 120)
     #expect(clicked.cells(at: 200) == everywhere("?unidentifiedWrite"))
+    clicked.scene.change(2, "cart", Shop.client(5), at: 5)
+    clicked.scene.page(2, "cart", size: 400, at: 110)
+    #expect(clicked.cells(at: 200) == everywhere("?unidentifiedWrite"))
     expired.scene.forget(2, "stock", Shop.first, at: 120)
     #expect(expired.cells(at: 900) == everywhere("?offlineMayHaveExpired"))
     timedOut.scene.put(2, "stock", Shop.first, enabled: true, at: 120, status: 500)
@@ -202,6 +205,7 @@ struct StatusEvaluatorTests {
       }
     }
     for node in 1...2 { shop.scene.remove(node, "stock", Shop.first + "#true", at: 30) }
+    for node in 1...2 { shop.scene.change(node, "stock", Shop.client(2), at: 70) }
     #expect(shop.cells(at: 60) == "gone gone ?noNamingLog")
     #expect(shop.cells(at: 290) == "gone* gone* ?noNamingLog")
   }

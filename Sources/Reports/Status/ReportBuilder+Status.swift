@@ -71,8 +71,16 @@ extension ReportBuilder {
     status.areMembersKnown = isStandalone || !members.isEmpty
     // Counted, because the logs may not show which address belongs to which node.
     guard !isStandalone, members.count > clusterState.nodeCount else { return }
-    let unread = members.filter { clusterState.node(of: $0) == nil && !nodeNames.contains($0) }
-    status.membersWithoutLogs = (unread.isEmpty ? members : unread).sorted()
+    func host(_ member: String) -> Substring {
+      member[..<(member.lastIndex(of: ":") ?? member.endIndex)]
+    }
+    status.membersWithoutLogs = members.filter { member in
+      guard !nodeNames.contains(member) else { return false }
+      guard let node = clusterState.node(of: member) else { return true }
+      // A directory that is named after a host does not stand for all members on that host.
+      return members.count { host($0) == host(member) } > 1
+        && !clusterState.nodeNames.addresses(of: node).contains(member)
+    }.sorted()
   }
 
   private func row(_ one: InstanceStatus, at moment: Instant) -> ClusterStatus.Row {

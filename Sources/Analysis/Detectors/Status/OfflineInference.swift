@@ -200,7 +200,7 @@ struct OfflineInference {
     }
     let clicks = [
       service.unidentifiedWrites.last.flatMap { operations[$0].span },
-      evaluator.lastUnidentifiedWrite,
+      evaluator.lastUnidentifiedWrite, isOffline && !hasList ? evaluator.lastGuessedWrite : nil,
     ]
     return clicks.first(where: isUnseen).map {
       .unknown(node, .unidentifiedWrite, since: $0?.evidence.at)

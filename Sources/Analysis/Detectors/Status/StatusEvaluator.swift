@@ -16,6 +16,8 @@ package struct StatusEvaluator {
   private var writes: [ServiceID: [Int]] = [:]
   /// The last write of which not even the service is known.
   private(set) var lastUnidentifiedWrite: Operation.ProcessingPeriod?
+  /// The last write whose service is only a guess, such as the console page that its sender read last.
+  private(set) var lastGuessedWrite: Operation.ProcessingPeriod?
 
   /// Creates an evaluator; `problems` are those of the whole run.
   /// - Complexity: O(instances + operations log operations)
@@ -34,6 +36,7 @@ package struct StatusEvaluator {
       let own = operations[id].service
       if let service = own.isNone ? operations[id].candidates.first?.service : own {
         writes[service, default: []].append(id)
+        if own.isNone { lastGuessedWrite = operations[id].span }
       } else {
         lastUnidentifiedWrite = operations[id].span
       }
