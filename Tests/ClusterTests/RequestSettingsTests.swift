@@ -21,9 +21,9 @@ struct RequestSettingsTests {
   @Test("An operator's weight outlasts a new registration until it expires")
   func operatorWins() {
     var settings = settings((.register, 2), (.update, 7), (.register, 3))
-    #expect(settings.weight(of: instance)?.value.text == "7")
+    #expect(settings.weight(of: instance)?.value.text == "7.0")
     settings.expireUpdate(of: instance)
-    #expect(settings.weight(of: instance)?.value.text == "3")
+    #expect(settings.weight(of: instance)?.value.text == "3.0")
   }
 
   @Test("A hidden update leaves the weight in doubt until the next logged update")

@@ -186,6 +186,9 @@ struct TimelineChartTests {
   @Test("the table of instances has the state on each node, the last change and the last request")
   func instances() {
     var report = Self.report()
+    var log = Report.LogCoverage()
+    log.log = "naming-server"
+    report.nodes[0].logs = [log]
     for place in report.operations.indices { report.operations[place].by = ("10.9.9.9", "") }
     // A period of unknown state is not a change.
     let (from, to) = (Self.begin + 90_000, Self.begin + 95_000)
