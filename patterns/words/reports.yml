@@ -216,8 +216,8 @@ WordingList:
     en: 'No log line and no current list shows the state on {node}.'
     zh: '没有日志或最新的列表能说明 {node} 上的状态。'
   partial:
-    en: 'The list of {node} ({source}) is paged or filtered, so it does not show that an instance is absent.'
-    zh: '{node} 的列表（{source}）经过分页或过滤，不能说明某个实例不存在。'
+    en: 'The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.'
+    zh: '{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。'
   undated:
     en: 'The list of {node} ({source}) contradicts its logs, and it is not known which is newer.'
     zh: '{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。'

@@ -32,8 +32,6 @@ struct InstanceList {
   /// The Nacos clusters that were requested; empty for all.
   private var clusters: Set<String> = []
   private var includesOffline = false
-  /// True for a v3 response without its command that looks like the output of `InstanceListCommand`.
-  private(set) var isLikelyForAllClusters = false
 
   /// The state of an instance that is not in the list; nil if the request may have excluded it.
   func stateIfAbsent(cluster: String?) -> ListingState? {
@@ -64,7 +62,6 @@ struct InstanceList {
     if clusters.isEmpty, includesOffline || request == nil && data["hosts"] == nil {
       // These APIs return one cluster, or may have been asked for one.
       clusters = entries.isEmpty ? ["DEFAULT"] : Set(entries.values.compactMap(\.cluster))
-      isLikelyForAllClusters = !includesOffline && !entries.values.contains { $0.state == .offline }
     }
     let total = (data["count"] ?? data["totalCount"])?.integer
     // Nacos never returns a bare array, so a tool has extracted it.

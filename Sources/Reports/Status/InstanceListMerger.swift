@@ -98,9 +98,7 @@ struct InstanceListMerger {
       {
         continue
       }
-      let isLoggedAsListed = logged.nodes[list.node]?.state.isListed == true
-      let assumed = list.isLikelyForAllClusters && !isLoggedAsListed ? "DEFAULT" : nil
-      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster ?? assumed) else {
+      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster) else {
         if row.nodes[list.node]?.state.isListed == nil {
           row.nodes[list.node] = Self.unknown(.partial, list)
         }
