@@ -137,6 +137,9 @@ struct InstanceListTests {
     var logged = ClusterStatus()
     logged.instances = [row]
     let saved = #"{"code":0,"data":[\#(Self.item(1))]}"#
+    // Without its command, the list may be that of another Nacos cluster.
+    #expect(states(try report(saved, logged: logged)) == [.unknown])
+    logged.instances[0].subject.cluster = "DEFAULT"
     #expect(states(try report(saved, logged: logged)) == [.hidden])
 
     var clicked = Report()
