@@ -142,8 +142,8 @@ WordingListing:
     en: '{node} has been stopped or starting since {time}.'
     zh: '{node} 自 {time} 起已停止或仍在启动。'
   logsEnd:
-    en: 'The logs of {node} end at {time}, {duration} before the others: it is down or paused, or they were copied earlier.'
-    zh: '{node} 的日志止于 {time}，比其他节点早 {duration}：节点已停止或停顿，或日志复制得较早。'
+    en: 'The logs of {node} have no line in the {duration} since {time}: it is down or paused, or they are incomplete or were copied earlier.'
+    zh: '{node} 的日志自 {time} 起已有 {duration} 没有记录：节点已停止或停顿，或日志不全、复制得较早。'
   noNamingLog:
     en: 'The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.'
     zh: '{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。'

@@ -204,7 +204,7 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
     case .`noService`: return Report.Text(("the response of {node} does not identify its service and namespace, so it must be saved with its command", "{node} 的响应无法确定服务和命名空间，需要连同命令一起保存"))
     case .`tooManyNodes`: return Report.Text(("only the responses of the first {count} nodes were compared", "只比较了前 {count} 个节点的响应"))
     case .`noList`: return Report.Text(("No log line and no current list shows the state on {node}.", "没有日志或最新的列表能说明 {node} 上的状态。"))
-    case .`partial`: return Report.Text(("The list of {node} ({source}) is paged or filtered, so it does not show that an instance is absent.", "{node} 的列表（{source}）经过分页或过滤，不能说明某个实例不存在。"))
+    case .`partial`: return Report.Text(("The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.", "{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。"))
     case .`undated`: return Report.Text(("The list of {node} ({source}) contradicts its logs, and it is not known which is newer.", "{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。"))
     case .`tooEarly`: return Report.Text(("The list of {node} ({source}) lacks the last change, but was taken just after it.", "{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。"))
     case .`newerThanLogs`: return Report.Text(("The state on {node} is from its list ({source}), which is newer than the last logged change.", "{node} 的状态取自其列表（{source}），该列表晚于日志中的最近一次变更。"))
