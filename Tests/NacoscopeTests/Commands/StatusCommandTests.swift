@@ -17,7 +17,9 @@ struct StatusCommandTests {
     let rests = try Fixture.logs(in: directory).map { file in
       let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
       let head = lines.prefix { line in
-        line.prefix(60).firstMatch(of: /(?:^2026-\d\d-\d\d.|\/2026:)([\d:]{8})/)?.1 ?? "" < time
+        let stamp = line.drop { !line.hasPrefix("2026-") && $0 != "[" }
+        if stamp.hasPrefix("[29/Dec/2026:") { return stamp.dropFirst(13) < time }
+        return !stamp.hasPrefix("2026-") || stamp.dropFirst(11) < time
       }
       try Data(head.map { $0 + "\n" }.joined().utf8).write(to: file)
       return (file, lines.dropFirst(head.count).map { $0 + "\n" }.joined())
