@@ -210,6 +210,14 @@ struct StatusEvaluatorTests {
     #expect(shop.cells(at: 290) == "gone* gone* ?noNamingLog")
   }
 
+  @Test("A removal does not count while the push to subscribers is still due")
+  func pushDue() {
+    var shop = Shop()
+    for node in 1...3 { shop.scene.disconnect(node, Shop.client(1), at: 39.8) }
+    #expect(shop.cells(at: 40) == "?missedPush gone gone")
+    #expect(shop.cells(at: 42) == everywhere("gone"))
+  }
+
   @Test("1.x nodes log every change, so nothing is inferred")
   func datums() {
     var shop = Shop()

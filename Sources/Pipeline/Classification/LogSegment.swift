@@ -249,8 +249,15 @@ struct FirstPassResult {
     let own = sources.filter { $0.run.node == since.node }.compactMap {
       timeline.newest(of: $0.run.id)
     }
-    let ends = clusterState.servers.filter { $0 != since.node }.compactMap {
-      clusterState.state(of: $0).lastSeen
+    let ends = clusterState.servers.filter { $0 != since.node }.compactMap { node -> Instant? in
+      guard conclusions.cutoff != nil else { return clusterState.state(of: node).lastSeen }
+      // The cluster state has not seen the end of the logs.
+      let newest = sources.filter { $0.run.node == node }.compactMap {
+        timeline.newest(of: $0.run.id)
+      }
+      guard let end = newest.max(), end != Record.noTimestamp, let ahead = conclusions.ahead(node)
+      else { return nil }
+      return Instant(end - ahead.zone - ahead.clock)
     }
     guard let newest = own.max(), let others = ends.max() else { return nil }
     let pause = until.written - since.written

@@ -76,10 +76,10 @@ struct StatusCommandTests {
     }
   }
 
-  @Test("--until gives the state at that time", arguments: ["05:04:35", "55s"])
+  @Test("--until gives the state at that time", arguments: ["05:04:50", "40s"])
   func until(time: String) throws {
     let result = try ToolRunner.run(["status", Self.fixture.directory.path, "--until", time])
-    #expect(result.status == 1 && result.out.contains(/112:8080 +offline +\S+ +ONLINE/))
+    #expect(result.status == 1 && result.out.contains(/112:8080 +offline +offline\* +ONLINE/))
     #expect(result.out.contains("not heard from its raft leader since 05:04:08"))
   }
 

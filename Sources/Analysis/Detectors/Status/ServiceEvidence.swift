@@ -11,6 +11,8 @@ struct NodeEvidence {
   var changed: Instant?
   /// True if the latest retained change is a logged removal.
   var hasLeft = false
+  /// True if the latest change is so recent that the node has not rebuilt its list yet.
+  var awaitsPush = false
 
   var count: Int { shown + hidden + unknown }
 
@@ -133,6 +135,9 @@ struct ServiceEvidence {
       for index in matches(transition.instance, transition.client) {
         instances[index].nodes[node].changed = min(transition.from, moment)
         instances[index].nodes[node].hasLeft = transition.kind == .gone && !transition.byRestart
+        instances[index].nodes[node].awaitsPush =
+          transition.basis == .clientLine && transition.wasShown && transition.to > moment
+          && replay.state.delivered > 0
       }
     }
   }

@@ -104,6 +104,7 @@ package struct StatusEvaluator {
     _ consumers: ConsumerListings
   ) -> InstanceListing {
     let (node, own, replay) = (nodes[index].node, one.nodes[index], service.replays[index])
+    if own.awaitsPush { return .unknown(node, .missedPush, since: own.changed) }
     let isComplete = namesEveryInstance(nodes[index], replay)
     if one.wasRegistered, isComplete || own.hasLeft && one.rivals == 1 {
       return InstanceListing(writer: node, state: .gone, since: own.changed)
