@@ -65,6 +65,24 @@ struct StatusEvaluatorTests {
     #expect(shop.status(of: "10.4.0.2", at: 70)?.needsAttention == false)
   }
 
+  @Test(
+    "A provider's deregistration is not the last change once it has registered again",
+    arguments: [false, true])
+  func restarted(isOffline: Bool) {
+    var shop = Shop(subscribersOn: [1, 2, 3])
+    shop.scene.connect(1, Shop.client(1), at: 0.5)
+    if isOffline { shop.offline(pushedBy: [1, 2, 3]) }
+    for node in 1...3 {
+      shop.scene.remove(node, "stock", Shop.client(1), at: 50)
+      shop.scene.push(node, "stock", 1, of: 1, at: 50.6)
+    }
+    shop.register(Shop.client(1, port: 40_001), at: 70)
+    for node in 1...3 { shop.scene.push(node, "stock", isOffline ? 1 : 2, of: 2, at: 70.6) }
+    let before = shop.status(at: 45)?.lastOperation
+    #expect((before != nil) == isOffline && shop.status(at: 60)?.lastOperation != before)
+    #expect(shop.status(at: 90)?.lastOperation == before)
+  }
+
   @Test("Nothing is inferred without the raft log, or for a node whose subscriber got no list")
   func notInferred() {
     var shop = Shop(subscribersOn: [1, 2], raftLogsOn: [1, 2])

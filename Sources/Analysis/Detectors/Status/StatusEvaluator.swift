@@ -69,13 +69,24 @@ package struct StatusEvaluator {
             ? absence(of: one, on: index, evidence, consumers)
             : inference.listing(of: one, on: index))
       }
-      status.lastOperation = one.writes.last { tookEffect(cluster.operations[$0], status.nodes) }
+      status.lastOperation = lastOperation(on: one, status.nodes)
       for index in nodes.indices {
         checkAgainstPeers(&status, index, one)
         applyHealth(to: &status.nodes[index], of: one, index)
       }
       return status
     }
+  }
+
+  /// The last effective write; of those before a restart of the provider, only an offline that is still in force.
+  private func lastOperation(on one: InstanceEvidence, _ listings: [InstanceListing]) -> Int? {
+    let effective = one.writes.filter { tookEffect(cluster.operations[$0], listings) }
+    guard let last = effective.last, cluster.operations[last].kind == .deregister,
+      let left = cluster.operations[last].span?.to,
+      one.nodes.allSatisfy({ $0.arrived ?? .distantPast > left })
+    else { return effective.last }
+    guard listings.contains(where: { $0.state == .offline }) else { return nil }
+    return effective.last { cluster.operations[$0].kind == .offline }
   }
 
   /// True if a request succeeded, or was an offline that timed out and is in force all the same.
