@@ -89,7 +89,7 @@ struct ShortAnswer {
     verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause() + contents.presentStates()
+      + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
     caveats = contents.missingAccessLogs(verdict)
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),

@@ -31,6 +31,14 @@ extension ShortAnswerBuilder {
     return .init(state: .unknown, headline: words(WordingConsumer.staleList, placeholders(kept)))
   }
 
+  /// The answer about a consumer, placed above the tasks, which could otherwise use up the screen.
+  func leadingConsumerLines() -> [RichText] {
+    guard let word = report.askedName, !report.consumers(named: word).isEmpty,
+      !sections.tasks.isEmpty
+    else { return [] }
+    return keptInstances().first.map { entry($0).lines } ?? []
+  }
+
   /// Entries for the instances that were kept longest, and for consumers that were asked about and kept none.
   func consumerEntries() -> [Entry] {
     guard let word = report.askedName else { return [] }
@@ -44,6 +52,7 @@ extension ShortAnswerBuilder {
     let late = Set(kept.map(\.consumer.name))
     entries += asked.filter { !late.contains($0.name) && $0.serviceCount > 0 }
       .prefix(Self.maxNames).map(entry)
+    guard leadingConsumerLines().isEmpty else { return Array(entries.dropFirst()) }
     // This entry answers the question, so it is the last to be dropped.
     if !asked.isEmpty, !entries.isEmpty { (entries[0].weight, entries[0].rank) = (.outage, .max) }
     return entries

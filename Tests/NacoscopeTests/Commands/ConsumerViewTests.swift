@@ -184,6 +184,7 @@ struct ConsumerViewTests {
       text.contains(
         "app-web gets its lists from node3 and kept 10.77.0.112:8080 (orders) until 05:05:11; app-gateway dropped it by 05:04:24."
       ))
+    #expect(text.contains(/app-web gets its lists.*LEFT TO DO/.dotMatchesNewlines()))
     #expect(report.failedCalls.count == 1 && whole.about("app-gateway").failedCalls.isEmpty)
   }
 }
