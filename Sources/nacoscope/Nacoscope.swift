@@ -124,7 +124,7 @@ protocol AnalysisEngine {
   /// Follows the logs until their report meets a condition or the time is up, and returns that report.
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool
+    until isMet: (Report) -> Bool, onWait: (Report) -> Void
   ) throws(UsageError) -> Report
   /// Reads the logs once and collects the lines about `options.subject`.
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)

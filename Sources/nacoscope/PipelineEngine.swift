@@ -104,12 +104,13 @@ struct PipelineEngine: AnalysisEngine {
 
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool
+    until isMet: (Report) -> Bool, onWait: (Report) -> Void
   ) throws(UsageError) -> Report {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    return WaitLoop(plan: plan, patterns: patterns.plan, deadline: deadline).run(until: isMet)
+    return WaitLoop(plan: plan, patterns: patterns.plan, deadline: deadline)
+      .run(until: isMet, onWait: onWait)
   }
 
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)

@@ -10,17 +10,14 @@ enum StatusCommand {
   ) throws(UsageError) -> ExitStatus {
     var report: Report
     if let timeoutMs = status.timeoutMs {
-      var announcesWait = options.verbosity != .quiet && timeoutMs > 0
       report = try engine.wait(options, processEnvironment, timeoutMs: timeoutMs) {
-        let verdict = status.verdict(on: $0)
-        if announcesWait, verdict.outcome != .yes {
-          announcesWait = false
-          let reason = processEnvironment.language.pick(verdict.headline)
-          processEnvironment.printMessage(
-            StatusWords.waiting(
-              reason: options.mask?.apply(reason) ?? reason, seconds: (timeoutMs + 999) / 1_000))
-        }
-        return verdict.outcome == .yes
+        status.verdict(on: $0).outcome == .yes
+      } onWait: {
+        guard options.verbosity != .quiet else { return }
+        let reason = processEnvironment.language.pick(status.verdict(on: $0).headline)
+        processEnvironment.printMessage(
+          StatusWords.waiting(
+            reason: options.mask?.apply(reason) ?? reason, seconds: (timeoutMs + 999) / 1_000))
       }
     } else {
       report = try engine.analyze(options, processEnvironment)

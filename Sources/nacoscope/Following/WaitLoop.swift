@@ -16,7 +16,10 @@ struct WaitLoop {
   private static let quickReadMs: Int64 = 3_000
 
   /// Returns the first complete report that meets the condition, or else the report at the deadline.
-  func run(until isMet: (Report) -> Bool) -> Report {
+  ///
+  /// `onWait` receives the report of the existing logs if it does not meet the condition.
+  func run(until isMet: (Report) -> Bool, onWait: (Report) -> Void) -> Report {
+    var isFirstRun = true
     while true {
       let start = MonotonicClock.milliseconds
       var run = LiveRun(plan, patterns)
@@ -24,13 +27,15 @@ struct WaitLoop {
       let lateCount = run.lateCount
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
-      follow(&run, endingAt: min(end, deadline), until: isMet)
+      if !isFirstRun { follow(&run, endingAt: min(end, deadline), until: isMet) }
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
       if run.lateCount > lateCount { run = LiveRun(plan, patterns) }
       // A live report lacks the newest seconds, in which the instance may have come back.
       var report = run.finish(now: MonotonicClock.milliseconds)
       report.inputProblems += outdatedLogs(run)
       if isMet(report) || MonotonicClock.milliseconds >= deadline { return report }
+      if isFirstRun { onWait(report) }
+      isFirstRun = false
       Sleep.milliseconds(Self.pollIntervalMs)
     }
   }
