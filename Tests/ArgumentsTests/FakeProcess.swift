@@ -101,7 +101,7 @@ struct FakeEngine: AnalysisEngine {
   }
   func wait(
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
-    until isMet: (Report) -> Bool
+    until isMet: (Report) -> Bool, onWait: (Report) -> Void
   ) throws(UsageError) -> Report {
     try analyze(options, processEnvironment)
   }
