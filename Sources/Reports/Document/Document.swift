@@ -6,6 +6,8 @@ package enum DocumentBlock: Sendable, Equatable {
   case heading(RichText, level: Int)
   case paragraph(RichText)
   case list([RichText], isNumbered: Bool = false)
+  /// Things to do, each with an empty box.
+  case checklist([RichText])
   case table(Table)
   /// A command as it is typed in a shell.
   case command(String)
@@ -23,7 +25,7 @@ package enum DocumentBlock: Sendable, Equatable {
   var phrases: [RichText] {
     switch self {
     case .heading(let phrase, _), .paragraph(let phrase): [phrase]
-    case .list(let items, _): items
+    case .list(let items, _), .checklist(let items): items
     case .table(let table): table.head + table.rows.joined()
     case .part(let title, _, let blocks): [title] + blocks.flatMap(\.phrases)
     case .ofRun(let blocks): blocks.flatMap(\.phrases)

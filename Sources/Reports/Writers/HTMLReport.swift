@@ -117,6 +117,7 @@ package enum HTMLReport {
       case .list(let items, let isNumbered):
         let tag = isNumbered ? "ol" : "ul"
         return "<\(tag)>\n" + items.map { "<li>\(html($0))</li>\n" }.joined() + "</\(tag)>\n"
+      case .checklist(let items): return text(DocumentBlock.list(items))
       case .table(let table): return text(table)
       case .command(let command): return text(command: command)
       case .picture(let picture): return SVGChartRenderer.page(picture)

@@ -31,6 +31,7 @@ package enum MarkdownReport {
         items.enumerated().map { place, item in
           (isNumbered ? "\(place + 1). " : "- ") + Escaping.lineStart(markdown(item))
         } + [""]
+      case .checklist(let items): items.map { "- [ ] " + Escaping.lineStart(markdown($0)) } + [""]
       case .table(let table):
         [row(table.head), "|" + String(repeating: "---|", count: table.head.count)]
           + table.rows.map { row($0) } + [""]

@@ -71,6 +71,7 @@ struct TextWriter: Sendable {
     case .paragraph(let phrase): wrapped(phrase)
     case .list(let items, let isNumbered):
       items.enumerated().flatMap { wrapped($1, prefix: isNumbered ? "\($0 + 1). " : "- ") }
+    case .checklist(let items): items.flatMap { wrapped($0, prefix: "[ ] ") }
     case .table(let table): lines(table)
     case .command(let command): [indented(command)]
     case .picture(let picture): TextChartRenderer.lines(picture, width: width).map { line($0) }
