@@ -7,6 +7,9 @@ struct ReportSections {
   /// The report without the problems acknowledged in `--known`.
   let report: Report
   let tasks: [Report.Task]
+  /// The incidents as users see them, the main one first.
+  let episodes: [Episode]
+  let standingRisks: StandingRisks
   let index: ReportIndex
   let words: Localizer
   let clock: NodeTimeFormatter
@@ -19,6 +22,8 @@ struct ReportSections {
     fullReport = outgoing.value
     report = fullReport.withoutKnown
     tasks = report.tasks
+    let grouping = EpisodeGrouping(report, tasks: tasks)
+    (episodes, standingRisks) = (grouping.episodes, grouping.standingRisks)
     index = ReportIndex(report.withoutConsequences)
     words = Localizer(language: outgoing.options.language)
     clock = NodeTimeFormatter(fullReport)
