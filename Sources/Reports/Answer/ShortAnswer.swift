@@ -1,0 +1,101 @@
+internal import Analysis
+
+/// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
+struct ShortAnswer {
+  /// A heading of the answer with its entries.
+  struct AnswerSection {
+    var title: WordingAnswer
+    var entries: [Entry]
+  }
+
+  /// One task or past event in the answer, with its time if known.
+  struct Entry {
+    /// The importance of an entry; the lowest is dropped first when space is short.
+    enum Importance: Comparable {
+      /// A successful operation.
+      case ordinary
+      /// Background that explains another entry.
+      case context
+      /// A failure.
+      case fault
+      /// A full or partial outage of a node.
+      case outage
+    }
+
+    /// The start time in ms since the epoch, by which past events are sorted.
+    var at: Int64 = 0
+    var time: RichText?
+    /// The main statement, followed by its consequences.
+    var lines: [RichText]
+    /// For a task, the first line without its advice.
+    var gist: RichText?
+    /// The location of the last log line, for outputs that cannot link to `evidence`.
+    var proof: [RichText] = []
+    /// True for a task whose advice is omitted before any past event if the answer is too long.
+    var isMinor = false
+    var weight = Importance.fault
+    /// Breaks ties between entries of equal weight: the lowest rank is dropped first, then the last entry.
+    var rank: Int64 = 0
+    /// Shell commands that fix the problem, one per instance.
+    var commands: [String] = []
+    /// Ids of the log lines that support the entry.
+    var evidence: [String] = []
+  }
+
+  /// The answer's headline, which says whether the user has to act.
+  struct Verdict {
+    enum State: String {
+      case toDo = "to-do"
+      case toCheck = "to-check"
+      /// Something happened, and no task is left.
+      case over
+      case well
+      /// No problem was found, but the logs cannot show that there is none.
+      case unknown
+    }
+
+    var state: State
+    /// One sentence, such as "2 things left to do".
+    var headline: RichText
+
+    var tone: SemanticColor {
+      switch state {
+      case .toDo: .critical
+      case .toCheck, .unknown: .warning
+      case .over, .well: .shown
+      }
+    }
+  }
+
+  let verdict: Verdict
+  /// A summary of the analysed logs: nodes, version and time range.
+  let header: RichText
+  /// Caveats about the input, such as missing logs and active filters.
+  let scope: [RichText]
+  /// The non-empty parts of the answer, the most important first.
+  let parts: [AnswerSection]
+  /// The closing sentence, which says whether the problems have ended.
+  let closing: RichText
+  /// What an all-clear could not check, shown as the last lines.
+  let caveats: [RichText]
+
+  /// Builds the short answer for a report.
+  init(_ sections: ReportSections) {
+    let contents = ShortAnswerBuilder(sections)
+    header = contents.header()
+    let tasks = sections.tasks
+    let toDo = contents.entries(tasks.filter(\.isCertain))
+    let toCheck = contents.entries(tasks.filter { !$0.isCertain })
+    verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    scope =
+      sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
+      + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
+    caveats = contents.missingAccessLogs(verdict)
+    parts = [
+      AnswerSection(title: .leftToDo, entries: toDo),
+      AnswerSection(title: .toCheck, entries: toCheck),
+      AnswerSection(title: .happened, entries: contents.happened()),
+    ].filter { !$0.entries.isEmpty }
+    closing = contents.closing(hasTasks: !tasks.isEmpty)
+  }
+}

@@ -1,0 +1,131 @@
+internal import Analysis
+
+/// The first and the last sentence of the answer.
+extension ShortAnswerBuilder {
+  private var problems: [Report.Finding] {
+    standaloneFindings.filter { $0.severity >= .warning || $0.isLoggedError }
+  }
+
+  /// True if the input is a short excerpt that contains errors.
+  var isAboutErrors: Bool { report.isExcerpt && problems.contains(where: \.isLoggedError) }
+
+  private var isQuiet: Bool {
+    report.nodeProblems.isEmpty && report.unresolvedIssues.isEmpty && problems.isEmpty
+  }
+
+  /// The verdict, given the numbers of entries to do and to check.
+  func verdict(toDo: Int, toCheck: Int) -> ShortAnswer.Verdict {
+    if toDo > 0 {
+      let counts: [String: RichText] = ["count": "\(toDo)", "checks": "\(toCheck)"]
+      return .init(state: .toDo, headline: words(toCheck > 0 ? WordingVerdict.both : .toDo, counts))
+    }
+    if toCheck > 0 {
+      return .init(
+        state: .toCheck, headline: words(WordingVerdict.toCheck, ["count": "\(toCheck)"]))
+    }
+    if !unfinishedStarts().isEmpty {
+      return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
+    }
+    if let stale = staleListVerdict() { return stale }
+    let quiet = sections.quiet()
+    if isQuiet { return quiet }
+    // An all-clear requires logs that were fully read and understood.
+    let isFew = isAboutErrors && report.inputProblems.isEmpty
+    return quiet.state == .unknown
+      ? .init(state: .unknown, headline: words(isFew ? WordingVerdict.noCertainFault : .incomplete))
+      : .init(state: .over, headline: words(WordingVerdict.noTask))
+  }
+
+  /// The closing sentence: whether and when the problems ended, and what to investigate.
+  func closing(hasTasks: Bool) -> RichText {
+    if report.hasOnlyResponses { return RichText() }
+    guard !isQuiet else {
+      if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) {
+        return RichText()
+      }
+      let isUnknown = report.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
+      let isOpen =
+        report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
+      let isClean = report.hasOnlyApplications && !isUnknown
+      if isOpen { return words(isClean ? WordingAnswer.noFaultShown : .noErrorShown) }
+      // Users will see these lines in the logs and wonder about them.
+      let harmless = report.harmless.reduce(0) { $0 + $1.count }
+      return harmless > 0 && report.meanings.isEmpty
+        ? words(WordingAnswer.harmlessLines, ["count": "\(harmless)"]) : RichText()
+    }
+    guard !report.nodeProblems.isEmpty else {
+      // Suggest a bug only if no cause is known.
+      let isOpen = !problems.contains { $0.isLeftToDo || $0.isUnsettledError && !$0.mayBeBug }
+      let mayBeBug = hasTasks && isAboutErrors && isOpen
+      let version = mayBeBug ? words(WordingAnswer.suspectVersion) + words.gap : RichText()
+      if let from = report.span.from, let to = report.span.to, to - from < Report.minCoverageMs,
+        report.shutdown == nil, problems.contains(where: \.isUnsettledError)
+      {
+        return version + words(WordingAnswer.tooShort)
+      }
+      if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
+      // For longer logs the answer does not list every notice.
+      let listed = problems.filter {
+        report.isExcerpt || $0.severity >= .warning
+      }
+      if !hasTasks, !report.isApplicationHistory || report.lastStarts.isEmpty,
+        problems.allSatisfy({ $0.isLoggedError && $0.healed == true }),
+        let over = areOver(listed)
+      {
+        return over
+      }
+      let areNodesWell =
+        report.includesNodeProblems && !report.hasOnlyRequests
+        && problems.allSatisfy(\.isAboutInstance)
+        && longestLags.isEmpty && problems.allSatisfy { $0.calls == nil }
+      return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
+    }
+    // Ongoing problems are listed as tasks instead.
+    let isFailing = standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
+    guard !isFailing, report.nodeProblems.allSatisfy(\.isOver) else { return RichText() }
+    // A past restart or slowdown of a single server says nothing about its tasks.
+    let isSingle =
+      report.nodes.count == 1
+      && report.nodeProblems.allSatisfy { ["down", "slow", "log-hole"].contains($0.kind) }
+    let isRoutine = isSingle && report.nodeProblems.allSatisfy { $0.kind == "down" }
+    if isSingle && hasTasks || isRoutine && problems.isEmpty { return RichText() }
+    let ends = report.nodeProblems.flatMap { one in
+      [one.interval.to]
+        + sections.consequences(of: one).filter { $0.healed == true }.map(\.interval.to)
+    }
+    let errors = standaloneFindings.filter {
+      ($0.isLoggedError || $0.calls != nil) && $0.severity >= .warning
+    }
+    guard let recovered = ends.compactMap(\.self).max() else { return RichText() }
+    let last = errors.compactMap(\.interval.to).reduce(recovered, max)
+    // It also says nothing about ongoing or later problems.
+    let isLater = standaloneFindings.contains {
+      $0.isOngoing ? $0.isFrequent || $0.isStillEmpty : $0.interval.to ?? last > last
+    }
+    if isLater, isSingle { return RichText() }
+    if isRoutine { return areOver(errors) ?? RichText() }
+    let says =
+      hasTasks
+      ? words(WordingVerdict.recovered, ["time": clock.second(recovered)])
+      : words(WordingAnswer.over, ["time": clock.second(last)])
+    // A misconfiguration that ended has been fixed, so earlier problems need no advice.
+    let fixTimes = report.nodeProblems.filter { $0.kind == "misconfigured" }.compactMap(
+      \.interval.to)
+    let advised = NodeProblemGroup.of(report.nodeProblems).lazy
+      .filter { one in
+        isRecent(one.interval) && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
+      }
+      .map { sections.advice($0) }
+    return says + advice(advised.first { !$0.isEmpty } ?? [])
+  }
+
+  /// A sentence with the time of the last error, or nil if that is unknown.
+  private func areOver(_ errors: [Report.Finding]) -> RichText? {
+    let ends = errors.compactMap(\.interval.to)
+    // Undated times cannot be compared with dated ones.
+    guard Set(ends.map(SyntheticTime.holds)).count == 1 else { return nil }
+    return time(ends.max()).map {
+      words(WordingAnswer.errorsOver, ["time": $0])
+    }
+  }
+}

@@ -1,0 +1,191 @@
+internal import Analysis
+
+/// Chooses what the short answer says.
+struct ShortAnswerBuilder {
+  typealias Entry = ShortAnswer.Entry
+
+  let sections: ReportSections
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
+  let standaloneFindings: [Report.Finding]
+  /// Indices of the few operations with the longest lag (a node kept listing the instance afterwards), the longest
+  /// first.
+  let longestLags: [Int]
+  var report: Report { sections.report }
+  var words: Localizer { sections.words }
+  var clock: NodeTimeFormatter { sections.clock }
+
+  /// The maximum number of names or consequences listed before the rest is only counted.
+  static let maxNames = 3
+
+  init(_ sections: ReportSections) {
+    self.sections = sections
+    standaloneFindings = sections.report.standaloneFindings
+    let lags = sections.report.operations.enumerated().compactMap { index, operation in
+      operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
+    }
+    longestLags = lags.sorted(by: <).prefix(Self.maxNames).map(\.1)
+  }
+
+  /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
+  func header() -> RichText {
+    if report.hasOnlyResponses, report.responses.lists > 0 {
+      return words(WordingList.header, ["count": "\(report.responses.lists)"])
+    }
+    guard !report.hasNoRecords else {
+      return words(WordingVerdict.filesRead, ["count": "\(report.coverage.files)"])
+    }
+    let areServers = !report.hasOnlyApplications
+    // A pasted exception or console output may come from a server or an application.
+    let isOfConsole = report.nodes.flatMap(\.logs).allSatisfy { $0.log == LogKind.startOut.name }
+    let isPasted =
+      !clock.isKnown(report.span.from ?? .max) && report.nodes.allSatisfy { $0.version == nil }
+      && (!areServers || report.isExcerpt || isOfConsole)
+    let nodes = words(
+      isPasted ? WordingAnswer.pasted : areServers ? .nodes : .applicationsAlone,
+      ["count": "\(report.nodes.count)"])
+    var parts = [[nodes, versions()].joined(separator: " ")]
+    let reportedNodes = Set(report.findings.flatMap(\.nodes.affected))
+    if !reportedNodes.isDisjoint(with: report.applications) {
+      let count: RichText = "\(report.applications.count)"
+      parts[0] += words.gap + words(WordingAnswer.applications, ["count": count])
+    }
+    if let cluster = report.cluster { parts.append(.strong("\(cluster)")) }
+    if let from = report.span.from, let to = report.span.to, clock.isKnown(from) {
+      parts.append(clock.minutes(from, to) + (clock.zone.map { " (\($0))" } ?? RichText()))
+      if report.endsUndated { parts[parts.count - 1] += words(WordingAnswer.laterDay) }
+    }
+    if let end = report.shutdown, !report.endsUndated {
+      let hasFailed =
+        report.gaveUpStarting && standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
+      let says = hasFailed ? WordingAnswer.startFailed : .shutDown
+      parts.append(words(says, ["time": clock.second(end)]))
+    }
+    return parts.joined(separator: " · ")
+  }
+
+  /// The Nacos versions, such as `1.4.7 → 2.1.0` after an upgrade; empty if unknown.
+  private func versions() -> RichText {
+    let last = Set(report.nodes.compactMap { $0.version?.value }).sorted()
+    let former = Set(report.nodes.flatMap(\.formerVersions)).subtracting(last).sorted()
+    guard !last.isEmpty else { return RichText() }
+    return [sections.list(former), sections.list(last)].joined(separator: " → ")
+  }
+
+  /// A sentence for each node that is still starting when its logs end and that no task mentions.
+  func unfinishedStarts() -> [RichText] {
+    // An excerpt can end anywhere, and unread input may show that the start finished.
+    guard !report.starting.isEmpty, !report.isExcerpt, report.inputProblems.isEmpty else {
+      return []
+    }
+    let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
+    let reportedNodes = Set(tasks.flatMap(\.nodes.affected))
+    return report.starting.filter { !reportedNodes.contains($0.node) }.prefix(
+      ShortAnswerBuilder.maxNames
+    )
+    .compactMap { node, since in
+      time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
+    }
+  }
+
+  /// A caveat to add if no task was found but no access log was read: only that log shows a request that had no effect.
+  func missingAccessLogs(_ verdict: ShortAnswer.Verdict) -> [RichText] {
+    guard [.well, .over].contains(verdict.state), !report.hasOnlyApplications else { return [] }
+    let logs = report.nodes.flatMap(\.logs)
+    let hasRequests = logs.contains { $0.log == LogKind.access.name && $0.records > 0 }
+    return hasRequests ? [] : [words(WordingScope.noAccessLog)]
+  }
+
+  /// Converts tasks to entries, merging similar ones.
+  func entries(_ tasks: [Report.Task]) -> [Entry] {
+    tasks.grouped(by: \.group).flatMap { alike -> [Entry] in
+      var open: [Report.UnresolvedIssue] = []
+      var disturbances: [Report.NodeProblem] = []
+      var findings: [Report.Finding] = []
+      for task in alike {
+        switch task.source {
+        case .open(let one): open.append(one)
+        case .disturbance(let one): disturbances.append(one)
+        case .finding(let one): findings.append(one)
+        }
+      }
+      return [entry(open), entry(findings)].compactMap(\.self) + entries(disturbances)
+    }
+  }
+
+  /// One entry for similar unresolved issues, with a command for each.
+  private func entry(_ alike: [Report.UnresolvedIssue]) -> Entry? {
+    // The most recently emptied service matters most.
+    let alike = alike.contains { $0.isCertain || $0.operation != nil } ? alike : alike.reversed()
+    guard let first = alike.first else { return nil }
+    var says = sections.asSentence(sections.localized(first.text))
+    // The text for a console action already names all candidate instances.
+    let others = first.isUnnamed ? [] : alike.dropFirst().compactMap { sections.name($0.subject) }
+    if !others.isEmpty {
+      let names = sections.abbreviatedList(
+        others, ShortAnswerBuilder.maxNames, separator: words.listComma)
+      says += words.gap + words(WordingAnswer.alsoTrue, ["names": names])
+    }
+    return Entry(
+      time: since(first.since), lines: [says + advice(first.advice)], gist: says,
+      commands: alike.compactMap(\.command), evidence: first.evidence)
+  }
+
+  /// One entry for similar ongoing findings, with the first piece of advice.
+  private func entry(_ alike: [Report.Finding]) -> Entry? {
+    guard let first = alike.first else { return nil }
+    if first.calls != nil { return entry(ofFailedCalls: alike) }
+    let says = title(of: alike)
+    return Entry(
+      time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
+      gist: first.mayBeOver ? says + words.gap + words(WordingAnswer.mayBeOver) : says,
+      proof: proof(of: first), isMinor: report.isApplicationHistory && first.isOld,
+      evidence: first.evidence)
+  }
+
+  /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.
+  func why(_ finding: Report.Finding) -> [RichText] {
+    report.isExcerpt && finding.isLoggedError ? [sections.localized(finding.text)] : []
+  }
+
+  /// The title of the first finding, followed by the subjects of the similar ones.
+  func title(of alike: [Report.Finding]) -> RichText {
+    let says = sections.localized(alike[0].title) + sections.similarSuffix(alike[0], in: alike)
+    // With several applications, name those that logged the error.
+    let names = alike.flatMap(\.nodes.affected).grouped { $0 }.map { $0[0] }
+    guard report.hasOnlyApplications, report.nodes.count > 1, let first = names.first,
+      !alike[0].title.en.split(separator: " ").contains(first[...])
+    else { return sections.asSentence(says) }
+    let whose = sections.abbreviatedList(names, ShortAnswerBuilder.maxNames)
+    let isAlike = alike.allSatisfy { $0.title == alike[0].title }
+    return whose + words.colon
+      + sections.asSentence(isAlike ? sections.localized(alike[0].title) : says)
+  }
+
+  /// The finding's title, followed by the number of similar findings.
+  func title(_ first: Report.Finding, _ count: Int) -> RichText {
+    sections.asSentence(sections.localized(first.title) + sections.similarSuffix(count - 1))
+  }
+
+  /// The formatted time, or nil if it is unknown.
+  func time(_ at: Int64?) -> RichText? {
+    at.flatMap { clock.isKnown($0) ? clock.second($0) : nil }
+  }
+
+  func since(_ at: Int64?) -> RichText? {
+    // Without a label, this entry would look like part of the timed entry above it.
+    let isOdd = at != nil && clock.isKnown(report.span.from ?? .max)
+    return time(at).map { words(WordingNote.opened, ["time": $0]) }
+      ?? (isOdd ? words(WordingAnswer.noTime) : nil)
+  }
+
+  /// The first piece of advice, preceded by a space; empty if there is none.
+  func advice(_ advice: [Report.Text]) -> RichText {
+    advice.first.map { words.gap + sections.asSentence(sections.localized($0)) } ?? RichText()
+  }
+
+  /// True if the interval ended within a day of the end of the logs; older problems need no advice.
+  func isRecent(_ interval: Report.Interval) -> Bool {
+    guard let to = interval.to, let end = report.span.to else { return true }
+    return end - to < CivilCalendar.day
+  }
+}
