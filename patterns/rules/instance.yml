@@ -315,7 +315,7 @@ offline-inherited:
           zh: '若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。'
     # The same process over a new connection.
     reconnect:
-      title: {en: '{subject} reconnected and stayed offline', zh: '{subject} 重连后仍保持下线'}
+      title: {en: '{subject} reconnected and stayed offline on {affected}', zh: '{subject} 重连后在 {affected} 上仍保持下线'}
       text:
         en: 'The client of {subject} registered it again over a new connection. It stays offline on {affected}, which is correct.'
         zh: '{subject} 的客户端通过新连接重新注册；它在 {affected} 上继续保持下线，符合预期。'

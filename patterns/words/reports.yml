@@ -664,7 +664,27 @@ WordingPicture:
   inWords: {en: 'As text', zh: '文字说明'}
   kept: {en: 'Written {time}. This page reloads while nacoscope follows the logs.', zh: '写入时间：{time}；nacoscope 跟踪日志期间，本页会自动刷新。'}
   notDrawn: {en: '{count} more {count|instance is|instances are} not shown; use `nacoscope trace` to see any of them.', zh: '另有 {count} 个实例未画出；可用 `nacoscope trace` 查看其中任意一个。'}
+  tracksNotDrawn: {en: '({count} {count|row|rows} omitted)', zh: '（省略 {count} 行）'}
   nodesNotDrawn: {en: '{count} more {count|node|nodes} with problems {count|is|are} not shown.', zh: '另有 {count} 个异常节点未画出。'}
+
+# The figures on sync delay.
+WordingSync:
+  toVisible:
+    en: 'Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.'
+    zh: '从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 s 左右属于正常。'
+  transfers: {en: 'Time to copy a registration or removal to another node:', zh: '将注册或注销同步到其他节点的耗时：'}
+  node: {en: 'Node', zh: '节点'}
+  link: {en: 'Link', zh: '链路'}
+  changes: {en: 'Changes', zh: '变更数'}
+  copies: {en: 'Copies', zh: '同步次数'}
+  median: {en: 'Median', zh: '中位数'}
+  worst: {en: 'Worst', zh: '最慢'}
+  unknown: {en: 'Time not logged', zh: '耗时未记录'}
+  atLeast: {en: 'at least {time}', zh: '至少 {time}'}
+  slowed: {en: 'Sync from {from} to {to} slowed from {usual} to {slow}.', zh: '{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}。'}
+  slowedAndFailed:
+    en: 'Sync from {from} to {to} slowed from {usual} to {slow}, then failed {count} {count|time|times}.'
+    zh: '{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}，随后失败 {count} 次。'
 
 # What only a page says.
 WordingPage:

@@ -581,7 +581,7 @@ text: ("{subject} registered while Nacos still kept the offline state of the pre
 advice: [
 ("Put it online if it should get traffic (the console's Online button, or PUT with enabled=true).", "若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。"),]),
 "reconnect": RuleWords(
-title: ("{subject} reconnected and stayed offline", "{subject} 重连后仍保持下线"),
+title: ("{subject} reconnected and stayed offline on {affected}", "{subject} 重连后在 {affected} 上仍保持下线"),
 text: ("The client of {subject} registered it again over a new connection. It stays offline on {affected}, which is correct.", "{subject} 的客户端通过新连接重新注册；它在 {affected} 上继续保持下线，符合预期。"),
 advice: []),
 "deploy": RuleWords(

@@ -102,7 +102,8 @@ extension RecordPairing {
       let delay = Int64(arrival.sinceStart) - skew
       guard delay >= -tolerance, Int64(arrival.sinceEnd) - skew <= tolerance else { continue }
       rows[index].isCounted = true
-      matrix.update(arrival.from, arrival.peer) { $0.delays.add(delay) }
+      let sentAt = rows[index].time
+      matrix.update(arrival.from, arrival.peer) { $0.addSend(at: sentAt, delayMs: delay) }
     }
     arrivals.removeAll(keepingCapacity: true)
   }
@@ -137,6 +138,25 @@ package struct SyncDelayMatrix: Sendable {
     /// The delays of the sends that arrived.
     package var delays = DelayHistogram()
     package var count: Int { delays.count }
+    /// The periods of slow or failed sends, on the sender's clock.
+    package var degradations: [SyncDegradation] = []
+    var slowCount = 0
+
+    /// The median delay of the sends that were not slow.
+    package var usualMs: Int64 { delays.percentile(50 * (count - slowCount) / max(1, count)) }
+
+    mutating func addSend(at time: Int64, delayMs: Int64) {
+      delays.add(delayMs)
+      guard delayMs >= SyncDegradation.slowMs else { return }
+      slowCount += 1
+      // The first sends after a start are slow in a healthy cluster too.
+      if count > slowCount { degradations.record(.init(slowSendAt: time, delayMs: delayMs)) }
+    }
+
+    mutating func addFailure(at time: Int64) {
+      failed += 1
+      degradations.record(.init(failureAt: time))
+    }
   }
 
   private var cells: [Row] = []
@@ -172,6 +192,8 @@ package struct SyncDelayMatrix: Sendable {
         merged[i].failed += row.failed
         merged[i].unfinished += row.unfinished
         merged[i].delays.merge(row.delays)
+        merged[i].slowCount += row.slowCount
+        for period in row.degradations { merged[i].degradations.record(period) }
       } else {
         places[[row.from, row.to]] = merged.count
         merged.append(row)

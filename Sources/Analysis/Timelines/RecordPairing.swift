@@ -170,7 +170,7 @@ struct RecordPairing: Sendable {
     }
     guard found >= 0 else { return }
     guard isOK else {
-      matrix.update(node, clue.peer) { $0.failed += 1 }
+      matrix.update(node, clue.peer) { $0.addFailure(at: now) }
       return
     }
     var candidates = 0

@@ -238,6 +238,13 @@ struct ReportFacts {
       made.maxMs = Int(row.delays.longest)
       made.failed = row.failed
       made.unfinished = row.unfinished
+      made.usualMs = Int(row.usualMs)
+      let skew = Int64(analyzer.timeline.latestClock(of: row.from)?.applied ?? 0)
+      made.degradations = row.degradations.map { period in
+        var corrected = period
+        (corrected.from, corrected.to) = (period.from - skew, period.to - skew)
+        return corrected
+      }
       return made
     }
   }

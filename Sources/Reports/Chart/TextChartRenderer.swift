@@ -1,6 +1,6 @@
 internal import Analysis
 
-/// Renders a chart as text; bars are ASCII, so that they align in any chat, font or terminal.
+/// Renders a chart as text; symbols are ASCII, so that they align in any chat, font or terminal.
 struct TextChartRenderer {
   private let picture: TimelineChart
   /// The line width in columns; `margin` is the width before the bars, and `cells` that of the bars.
@@ -37,30 +37,31 @@ struct TextChartRenderer {
     return lines + legend
   }
 
+  /// Explains the symbols that occur in the chart.
   private var legend: [RichText] {
     let words = picture.words
     let strips = picture.rows.flatMap(\.strips)
-    var shades: [TimelineChart.BarStyle] = picture.rows.isEmpty ? [] : [.shown, .wrong, .hidden]
-    if strips.contains(where: {
-      self.symbols(of: $0).contains(TimelineChart.BarStyle.unknown.rawValue)
-    }) {
-      shades.append(.unknown)
-    }
-    if picture.nodes.contains(where: { !$0.bars.isEmpty && !$0.isConsumer }) {
-      shades.append(.disturbed)
-    }
-    var key = shades.map { RichText(own: $0.rawValue + " ") + words($0) }
-    if picture.nodes.contains(where: \.isConsumer) {
-      key.append("# " + words(WordingConsumer.disconnected))
+    let drawn = Set(strips.flatMap(symbols))
+    var key = [TimelineChart.BarStyle.shown, .wrong, .hidden, .unknown]
+      .filter { drawn.contains($0.rawValue) }.map { RichText(own: $0.rawValue + " ") + words($0) }
+    // A short bar has no space for its label.
+    let labels = picture.nodes.flatMap(\.bars).map(\.label).grouped(by: \.plainText).map { $0[0] }
+    if !labels.isEmpty {
+      let all = labels.joined(separator: words.listComma)
+      key.append("# " + (labels.count > 2 ? words(TimelineChart.BarStyle.disturbed) : all))
     }
     key += picture.callSymbols.map { RichText(own: $0.rawValue + " ") + words($0) }
-    let lines = key.packed("   ", width: width)
-    guard strips.contains(where: { !$0.marks.isEmpty && !$0.isConsumer }) else { return lines }
-    let signs = TimelineChart.MarkerSymbol.allCases.filter { !$0.isCall }.map {
-      RichText(own: $0.rawValue + " ") + words($0)
+    let marked = Set(strips.flatMap(\.marks).map(\.sign))
+    let signs = TimelineChart.MarkerSymbol.allCases.filter { !$0.isCall && marked.contains($0) }
+      .map { RichText(own: $0.rawValue + " ") + words($0) }
+    if !signs.isEmpty {
+      let all = signs.joined(separator: words.comma) + words.closingColon
+      key += [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
     }
-    let all = signs.joined(separator: words.comma) + words.closingColon
-    return lines + [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
+    if picture.omittedTracks > 0 {
+      key.append(words(WordingPicture.tracksNotDrawn, ["count": "\(picture.omittedTracks)"]))
+    }
+    return key.packed("   ", width: width)
   }
 
   private var axis: String {
@@ -113,14 +114,13 @@ struct TextChartRenderer {
       return TextChartRenderer.shade(from, to, strip.bars).rawValue
     }
     for bar in strip.bars where bar.shade == .disturbed {
-      let label = " \(bar.label.plainText) "
-      let start = columnIndex(bar.from)
-      let availableWidth = columnIndex(bar.to) - start + 1
-      guard label.utf8.allSatisfy({ $0 < 0x7F }), label.count > 2, label.count + 2 <= availableWidth
-      else {
-        continue
+      // A Chinese character fills its own column and the next.
+      let label = " \(bar.label.plainText) ".map(String.init).flatMap {
+        TextColumns.width($0) > 1 ? [$0, ""] : [$0]
       }
-      for (offset, letter) in label.enumerated() { signs[start + 1 + offset] = String(letter) }
+      let start = columnIndex(bar.from) + 1
+      guard label.count > 2, start + label.count <= columnIndex(bar.to) else { continue }
+      signs.replaceSubrange(start..<start + label.count, with: label)
     }
     return signs
   }

@@ -89,6 +89,8 @@ package struct TimelineChart: Sendable, Equatable {
   package var leftOut: Int
   /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
   package var nodesLeftOut = RichText()
+  /// The number of tracks that were removed to limit the height of a text chart.
+  var omittedTracks = 0
 
   /// The markers of failed calls that occur in the chart.
   var callSymbols: [MarkerSymbol] {
@@ -153,7 +155,7 @@ struct ChartSelection {
       strip.marks.isEmpty ? fingerprint(strip, in: time) : "\(place)"
     }.map { alike in
       var first = alike[0].element
-      first.others = alike.count - 1
+      first.others = alike.reduce(-1) { $0 + 1 + $1.element.others }
       return first
     }
   }

@@ -81,14 +81,11 @@ extension Report.Timeline {
       nodes[place].periods = all[place].periods.flatMap { one -> [VisibilityPeriod] in
         guard one.state == .unknown, one.reason == reason else { return [one] }
         return Report.Timeline.pieces(of: one, others).map { piece in
-          guard let state = Report.Timeline.common(others, in: piece),
-            isReached(all[place].node, piece.from ?? .min, piece.to ?? .max)
-          else { return piece }
           // A node that changes did not reach says nothing about the others.
           let reached = all.filter { isReached($0.node, piece.from ?? .min, piece.to ?? .max) }
-          guard Report.Timeline.common(reached.map(\.periods), in: piece) == state else {
-            return piece
-          }
+          guard reached.contains(where: { $0.node == all[place].node }),
+            let state = Report.Timeline.common(reached.map(\.periods), in: piece)
+          else { return piece }
           return VisibilityPeriod(from: piece.from, to: piece.to, state: state)
         }
       }.joined { $0.state == $1.state && $0.reason == $1.reason && $0.evidence == $1.evidence }

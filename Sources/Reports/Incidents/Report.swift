@@ -363,6 +363,10 @@ package struct Report: Sendable {
     package var maxMs = 0
     package var failed = 0
     package var unfinished = 0
+    /// The median delay of the sends that were not slow; not part of the JSON report.
+    package var usualMs = 0
+    /// The periods of slow or failed sends; not part of the JSON report.
+    package var degradations: [SyncDegradation] = []
     package init() {}
   }
 

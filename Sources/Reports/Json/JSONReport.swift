@@ -59,6 +59,15 @@ extension JsonWriter {
     objects("tasks", whole.withoutKnown.tasks) { $0.task($1, of: whole, options) }
     objects("timelines", report.timelines) { $0.timeline($1) }
     objects("sync", report.sync) { $0.syncRow($1) }
+    objects("visibilityDelays", whole.visibilityDelays) { json, delay in
+      json.member("node", options.clean(delay.node))
+      json.member("count", delay.samples.count)
+      json.member("p50Ms", delay.percentile(50)?.milliseconds)
+      json.member("p99Ms", delay.percentile(99)?.milliseconds)
+      json.member("maxMs", delay.percentile(100)?.milliseconds)
+      json.member("notApplied", delay.notApplied)
+      json.member("unknown", delay.unknown)
+    }
     objects("notEvaluable", report.notEvaluable) { $0.notEvaluable($1) }
     objects("harmless", report.harmless) { $0.harmless($1) }
     objects("unmatched", report.unmatched) { $0.unmatched($1) }

@@ -689,7 +689,7 @@ extension NodeProblem.Kind: LocalizedMessage {
 }
 
 package enum WordingPicture: String, CaseIterable, LocalizedMessage {
-  case `atAsked`, `filter`, `noMatch`, `inWords`, `kept`, `notDrawn`, `nodesNotDrawn`
+  case `atAsked`, `filter`, `noMatch`, `inWords`, `kept`, `notDrawn`, `tracksNotDrawn`, `nodesNotDrawn`
 
   package var text: Report.Text {
     switch self {
@@ -699,7 +699,29 @@ package enum WordingPicture: String, CaseIterable, LocalizedMessage {
     case .`inWords`: return Report.Text(("As text", "文字说明"))
     case .`kept`: return Report.Text(("Written {time}. This page reloads while nacoscope follows the logs.", "写入时间：{time}；nacoscope 跟踪日志期间，本页会自动刷新。"))
     case .`notDrawn`: return Report.Text(("{count} more {count|instance is|instances are} not shown; use `nacoscope trace` to see any of them.", "另有 {count} 个实例未画出；可用 `nacoscope trace` 查看其中任意一个。"))
+    case .`tracksNotDrawn`: return Report.Text(("({count} {count|row|rows} omitted)", "（省略 {count} 行）"))
     case .`nodesNotDrawn`: return Report.Text(("{count} more {count|node|nodes} with problems {count|is|are} not shown.", "另有 {count} 个异常节点未画出。"))
+    }
+  }
+}
+
+package enum WordingSync: String, CaseIterable, LocalizedMessage {
+  case `toVisible`, `transfers`, `node`, `link`, `changes`, `copies`, `median`, `worst`, `unknown`, `atLeast`, `slowed`, `slowedAndFailed`
+
+  package var text: Report.Text {
+    switch self {
+    case .`toVisible`: return Report.Text(("Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.", "从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 s 左右属于正常。"))
+    case .`transfers`: return Report.Text(("Time to copy a registration or removal to another node:", "将注册或注销同步到其他节点的耗时："))
+    case .`node`: return Report.Text(("Node", "节点"))
+    case .`link`: return Report.Text(("Link", "链路"))
+    case .`changes`: return Report.Text(("Changes", "变更数"))
+    case .`copies`: return Report.Text(("Copies", "同步次数"))
+    case .`median`: return Report.Text(("Median", "中位数"))
+    case .`worst`: return Report.Text(("Worst", "最慢"))
+    case .`unknown`: return Report.Text(("Time not logged", "耗时未记录"))
+    case .`atLeast`: return Report.Text(("at least {time}", "至少 {time}"))
+    case .`slowed`: return Report.Text(("Sync from {from} to {to} slowed from {usual} to {slow}.", "{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}。"))
+    case .`slowedAndFailed`: return Report.Text(("Sync from {from} to {to} slowed from {usual} to {slow}, then failed {count} {count|time|times}.", "{from} 到 {to} 的同步耗时从 {usual} 升至 {slow}，随后失败 {count} 次。"))
     }
   }
 }

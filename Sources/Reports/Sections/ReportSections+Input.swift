@@ -1,60 +1,7 @@
 internal import Analysis
 
-/// The sections on sync between nodes, log coverage, clocks and time zones.
+/// The sections on log coverage, clocks and time zones.
 extension ReportSections {
-  /// Tables of sync delays, with senders as rows and receivers as columns; large clusters get only the worst pairs.
-  func syncMatrix() -> [DocumentBlock] {
-    let tables = Set(report.sync.map(\.kind)).sorted().flatMap { kind -> [DocumentBlock] in
-      let rows = report.sync.filter { $0.kind == kind }
-      let receivers = ordered(Set(rows.map(\.to)))
-      guard receivers.count <= ReportSections.receivers else { return worstPairs(rows, kind) }
-      let cells = ordered(Set(rows.map(\.from))).map { sender in
-        ["\(sender)"]
-          + receivers.map { receiver in
-            rows.filter { $0.from == sender && $0.to == receiver }.map { transfers($0) }
-              .joined(separator: words.comma)
-          }
-      }
-      let head: [RichText] = ["\(kind) · p50 / p95 / max"] + receivers.map { "→ \($0)" }
-      return [.table(Table(head: head, rows: cells))]
-    }
-    return section(.sync, tables)
-  }
-
-  /// The maximum number of node columns in a sync table, and of rows in the table of worst pairs.
-  private static let receivers = 12
-
-  /// A table of the node pairs with the most failed or unfinished syncs, then the slowest ones.
-  private func worstPairs(_ rows: [Report.SyncStatistics], _ kind: String) -> [DocumentBlock] {
-    let worst = rows.sorted {
-      ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs)
-    }
-    let cells = worst.prefix(ReportSections.receivers).map { row -> [RichText] in
-      ["\(row.from) → \(row.to)", transfers(row)]
-    }
-    let head: [RichText] = [words(WordingHeading.nodes), "\(kind) · p50 / p95 / max"]
-    return [.table(Table(head: head, rows: cells))] + leftOut(rows.count - cells.count)
-  }
-
-  /// The sync durations and failure counts of one node pair.
-  private func transfers(_ row: Report.SyncStatistics) -> RichText {
-    var parts: [RichText] = []
-    if row.count > 0 {
-      let times = [row.p50Ms, row.p95Ms, row.maxMs].map { Wording.duration(Int64($0)) }
-      parts.append(RichText(own: times.joined(separator: " / ")))
-      parts.append(words(WordingNote.count, ["count": "\(row.count)"]))
-    }
-    if row.failed > 0 { parts.append(.strong("\(words(WordingHeading.failed)) \(row.failed)")) }
-    if row.unfinished > 0 { parts.append("\(words(WordingHeading.unfinished)) \(row.unfinished)") }
-    return parts.isEmpty ? "0" : parts.joined(separator: words.comma)
-  }
-
-  /// Sorts names in the report's node order, followed by the other names alphabetically.
-  private func ordered(_ names: Set<String>) -> [String] {
-    let known = report.nodes.map(\.id).filter { names.contains($0) }
-    return known + names.subtracting(known).sorted()
-  }
-
   /// The log coverage section, with one row per node.
   func coverage() -> [DocumentBlock] {
     let nodes = report.nodes.filter { !$0.logs.isEmpty }

@@ -12,7 +12,8 @@ extension ReportSections {
     let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(render)
     let pictures = HTMLPage.sections(chart())
     let details = known(fullReport) + failedCalls() + nodeProblems() + incidents()
-    let closed = looseFindings() + operations() + timeline() + syncMatrix()
+    let closed =
+      looseFindings() + operations() + timeline() + section(.sync, SyncDelay(self).blocks)
     // "It is over" would mislead next to open tasks, so it then goes after the past events.
     let (early, late) =
       tasks.isEmpty ? ([answer.closing] + answer.caveats, []) : ([], [answer.closing])

@@ -44,7 +44,7 @@ struct ReportSections {
       [.heading(words(WordingHeading.answer), level: 2)] + render(answer),
       known(fullReport), chart(), failedCalls(), nodeProblems(), incidents(), looseFindings(),
       operations(),
-      timeline(), syncMatrix(), about(),
+      timeline(), section(.sync, SyncDelay(self).blocks), about(),
     ]
     let blocks = sections.flatMap(\.self)
     return blocks + evidence(citedBy: blocks)

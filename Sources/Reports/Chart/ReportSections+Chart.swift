@@ -6,8 +6,6 @@ extension ReportSections {
   static let maxChartRows = 12
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
   private static let maxSeparateNodes = 5
-  /// The time before a cluster shutdown that charts omit, in ms, because clients are often stopped first.
-  private static let shutdownMarginMs: Int64 = 15_000
 
   /// The chart section; empty if there was no removal, offline or node problem.
   func chart() -> [DocumentBlock] {
@@ -35,21 +33,28 @@ extension ReportSections {
     guard let timeline = ofTask ?? worst?.timeline, var picture = chart(of: [timeline]) else {
       return nil
     }
-    picture.nodes.removeAll(where: \.bars.isEmpty)
     // The answer above the chart already names these nodes.
     if picture.nodes.count > ShortAnswerBuilder.maxNames { picture.nodes = [] }
     (picture.leftOut, picture.nodesLeftOut) = (0, RichText())
     return picture
   }
 
-  /// The chart of these instances, or nil if there is nothing to draw.
-  func chart(of timelines: [Report.Timeline]) -> TimelineChart? {
-    guard !timelines.isEmpty || !report.nodeProblems.isEmpty,
-      let time = time(of: timelines), time.upperBound > time.lowerBound
-    else { return nil }
+  /// The chart of these instances and all node problems, or nil if there is nothing to draw.
+  ///
+  /// Its time axis also covers `moments`.
+  func chart(of timelines: [Report.Timeline], covering moments: [Int64] = []) -> TimelineChart? {
+    guard !timelines.isEmpty || !report.nodeProblems.isEmpty else { return nil }
+    return time(of: timelines, covering: moments).map {
+      chart(of: timelines, report.nodeProblems, in: $0)
+    }
+  }
+
+  func chart(
+    of timelines: [Report.Timeline], _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
+  ) -> TimelineChart {
     let drawn = ChartSelection(
       timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
-    let nodes = nodes(in: time)
+    let nodes = nodes(problems, in: time)
     let shown = drawn.shown.map(\.timeline)
     return TimelineChart(
       from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time),
@@ -64,14 +69,13 @@ extension ReportSections {
   // MARK: time range
 
   /// The end of the logs, or the last moment before the cluster was shut down.
-  var lastMoment: Int64? {
-    report.span.to.map {
-      min($0, report.shutdown.map { $0 - ReportSections.shutdownMarginMs } ?? $0)
-    }
-  }
+  var lastMoment: Int64? { report.lastMoment }
 
-  /// The chart's time range: from the first to the last change plus a margin, limited to the logs.
-  private func time(of timelines: [Report.Timeline]) -> ClosedRange<Int64>? {
+  /// The chart's time range: from the first to the last change in `window` plus a margin, limited to the logs.
+  func time(
+    of timelines: [Report.Timeline], covering others: [Int64] = [],
+    within window: ClosedRange<Int64> = Int64.min...Int64.max
+  ) -> ClosedRange<Int64>? {
     guard let begin = report.span.from, let last = lastMoment, begin < report.span.to ?? begin
     else { return nil }
     let end = max(begin + 1, last)
@@ -85,9 +89,11 @@ extension ReportSections {
       moments += calls
     }
     moments += report.nodeProblems.flatMap { [$0.interval.from, $0.interval.to] }.compactMap { $0 }
-    moments = moments.filter { $0 >= begin && $0 <= end }
+    moments = (moments.filter(window.contains) + others).filter { $0 >= begin && $0 <= end }
     guard var first = moments.min(), var until = moments.max() else { return begin...end }
-    let isOpen = timelines.contains { wronglyListedPeriods(of: $0).contains { $0.to == .max } }
+    let isOpen = timelines.contains {
+      wronglyListedPeriods(of: $0).contains { $0.to == .max && $0.from <= window.upperBound }
+    }
     if isOpen { until = end }
     let margin = max(10_000, (until - first) / 15)
     first = max(begin, first - margin)
@@ -110,7 +116,7 @@ extension ReportSections {
   }
 
   /// True if calls to the instance failed, or calls to its service whose instance is unknown.
-  private func hasFailedCalls(_ timeline: Report.Timeline) -> Bool {
+  func hasFailedCalls(_ timeline: Report.Timeline) -> Bool {
     timeline.consumers.contains { !$0.failedCalls.isEmpty }
       || report.consumers.contains {
         $0.callsWithoutInstance[timeline.subject.service ?? ""] != nil
@@ -134,29 +140,22 @@ extension ReportSections {
   func wronglyListedPeriods(_ row: Report.Timeline.NodeHistory, _ away: [Report.Interval]) -> [(
     from: Int64, to: Int64
   )] {
-    row.periods.filter { $0.state == .shown }.flatMap { stretch in
-      away.compactMap { interval in
-        let from = max(stretch.from ?? .min, interval.from ?? .min)
-        let to = min(stretch.to ?? .max, interval.to ?? .max)
-        return to > from && to - max(from, 0) > Report.Timeline.usualDelayMs ? (from, to) : nil
-      }
-    }
+    row.wronglyListedPeriods(away)
   }
 
   // MARK: tracks
 
   /// The tracks that show node problems, and the number of omitted nodes.
   ///
-  /// A small cluster shows every node. A large one shows nodes with problems by start time, merges similar ones, and
+  /// A small cluster keeps its node order. A large one sorts the nodes by start time, merges similar ones, and
   /// keeps the longest problems if there are still too many.
-  private func nodes(in time: ClosedRange<Int64>) -> (
+  private func nodes(_ problems: [Report.NodeProblem], in time: ClosedRange<Int64>) -> (
     shown: [TimelineChart.NodeTrack], leftOut: Int
   ) {
-    if report.hasOnlyApplications, report.nodeProblems.isEmpty { return ([], 0) }
     let all = report.nodes.map { node in
-      TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, in: time))
+      TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, problems, in: time))
     }
-    if all.count <= ReportSections.maxSeparateNodes { return (all, 0) }
+    if all.count <= ReportSections.maxSeparateNodes { return (all.filter { !$0.bars.isEmpty }, 0) }
     let strips = ChartSelection.folded(all.filter { !$0.bars.isEmpty }, in: time)
     func length(_ place: Int) -> Int64 { strips[place].bars.reduce(0) { $0 + $1.to - $1.from } }
     let longest = strips.indices.sorted { (length($1), $0) < (length($0), $1) }
@@ -167,9 +166,11 @@ extension ReportSections {
     return (shown.map { strips[$0] }, left.reduce(0) { $0 + 1 + strips[$1].others })
   }
 
-  private func problemBars(_ node: String, in time: ClosedRange<Int64>) -> [TimelineChart.Bar] {
+  private func problemBars(
+    _ node: String, _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
+  ) -> [TimelineChart.Bar] {
     var bars: [TimelineChart.Bar] = []
-    for one in report.nodeProblems where one.nodes.contains(node) {
+    for one in problems where one.nodes.contains(node) {
       let from = max(one.interval.from ?? .min, time.lowerBound, bars.last?.to ?? .min)
       let to = min(one.interval.to ?? .max, time.upperBound)
       guard to > from else { continue }

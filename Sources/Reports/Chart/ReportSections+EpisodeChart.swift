@@ -1,0 +1,82 @@
+internal import Analysis
+
+/// The small chart of one episode.
+extension ReportSections {
+  /// The maximum height of an episode's chart as text, including its axis and legend.
+  static let maxEpisodeChartLines = 11
+
+  /// The chart of the episode's main instance and node problems; empty if it would show only one bar.
+  func chart(of episode: Episode) -> [DocumentBlock] {
+    let from = episode.interval.from ?? .min
+    let window = from...max(from, episode.isOver ? episode.interval.to ?? .max : .max)
+    let timelines = mainTimeline(of: episode, in: window).map { [$0] } ?? []
+    // A removal period begins at its request, which may precede the first symptom.
+    let removal = timelines.first?.removalPeriods.last {
+      $0.from ?? .min <= from && from < $0.to ?? .max
+    }
+    let moments = [episode.interval.from, episode.interval.to, removal?.from].compactMap(\.self)
+    guard let time = time(of: timelines, covering: moments, within: window) else { return [] }
+    var chart = chart(of: timelines, episode.nodeProblems, in: time)
+    guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
+    chart.leftOut = 0
+    return chart.fitted(toLines: Self.maxEpisodeChartLines).map { [.picture($0)] } ?? []
+  }
+
+  /// The first of the episode's instances that was listed wrongly or had failed calls, or else the first that changed.
+  private func mainTimeline(of episode: Episode, in window: ClosedRange<Int64>) -> Report.Timeline?
+  {
+    let byService = Dictionary(grouping: report.timelines, by: \.subject.serviceOnly)
+    let candidates = episode.subjects.prefix(Self.maxChartRows).flatMap { subject in
+      byService[subject.serviceOnly, default: []].filter {
+        subject.ip == nil || $0.subject.isSame(as: subject)
+      }
+    }
+    let affected = candidates.first { timeline in
+      timeline.consumers.contains { $0.failedCalls.contains(where: window.contains) }
+        || wrongListings(of: timeline).flatMap(\.periods).contains {
+          $0.from ?? .min <= window.upperBound && $0.to ?? .max >= window.lowerBound
+        }
+    }
+    return affected
+      ?? candidates.first { timeline in
+        hasFailedCalls(timeline)
+          || timeline.nodes.flatMap(\.periods).compactMap(\.from).contains(where: window.contains)
+      }
+  }
+}
+
+extension TimelineChart {
+  /// The chart with similar tracks merged and the least important ones counted instead of drawn, until its text fits.
+  ///
+  /// Nil if it cannot be made to fit.
+  fileprivate func fitted(toLines limit: Int) -> TimelineChart? {
+    var chart = self
+    var fits: Bool { TextChartRenderer.lines(chart).count <= limit }
+    if fits { return chart }
+    chart.nodes = ChartSelection.folded(nodes, in: from...to)
+    for index in rows.indices {
+      chart.rows[index].strips = rows[index].strips.grouped(by: \.isConsumer).flatMap {
+        ChartSelection.folded($0, in: from...to)
+      }
+    }
+    while !fits {
+      let strips = chart.rows.first?.strips ?? []
+      let unaffected = strips.lastIndex { strip in
+        strip.marks.isEmpty && !strip.bars.contains { $0.shade == .wrong }
+      }
+      if let unaffected, strips[unaffected].isConsumer {
+        chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: unaffected).others
+      } else if chart.rows.count > 1 {
+        chart.omittedTracks += chart.rows.removeLast().strips.reduce(0) { $0 + 1 + $1.others }
+      } else if chart.nodes.count > 1 {
+        chart.omittedTracks += 1 + chart.nodes.removeLast().others
+      } else if strips.count > 2 {
+        let index = strips.count(where: \.isConsumer) > 1 ? nil : unaffected
+        chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: index ?? strips.count - 1).others
+      } else {
+        return nil
+      }
+    }
+    return chart
+  }
+}
