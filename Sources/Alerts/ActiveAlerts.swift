@@ -81,7 +81,11 @@ struct ActiveAlerts: AlertOutbox {
       }
     }
     // Severity is a label, so a new severity is a new alert.
-    for index in alerts.indices where isFormer(alerts[index]) { end(index, wall) }
+    for index in alerts.indices where isFormer(alerts[index]) {
+      // The resolution must not say that the problem continues.
+      alerts[index].change.summary = change.summary
+      end(index, wall)
+    }
     guard change.isFiring else { return }
     number += 1
     alerts.append(
@@ -182,6 +186,9 @@ struct ActiveAlerts: AlertOutbox {
     }
     writer.object("annotations") {
       $0.member("summary", Escaping.visible(receiver.language.pick(change.title)))
+      if let summary = change.summary {
+        $0.member("description", Escaping.visible(receiver.language.pick(summary.text)))
+      }
       let advice = Escaping.visible(receiver.language.pick(change.advice))
       if !advice.isEmpty { $0.member("advice", advice) }
     }
@@ -220,6 +227,7 @@ struct ActiveAlerts: AlertOutbox {
       case .at(let end): writer.write(end)
       }
     }
+    for alert in alerts { alert.change.encodeSummary(&writer) }
   }
 
   mutating func decode(_ reader: inout StateReader) throws(CheckpointError) {
@@ -234,5 +242,6 @@ struct ActiveAlerts: AlertOutbox {
         change: change, start: start, end: end == .min ? .none : end == .max ? .shortly : .at(end),
         number: number)
     }
+    for index in alerts.indices { try alerts[index].change.decodeSummary(&reader) }
   }
 }

@@ -320,6 +320,7 @@ struct AlertQueue: AlertOutbox {
   func encode(_ writer: inout StateWriter) {
     writer.write(UInt64(leftOut))
     writer.write(list: changes) { $1.encode(&$0) }
+    for change in changes { change.encodeSummary(&writer) }
   }
 
   mutating func decode(_ reader: inout StateReader) throws(CheckpointError) {
@@ -327,6 +328,7 @@ struct AlertQueue: AlertOutbox {
     changes = try reader.readList { reader throws(CheckpointError) in
       try AlertChange(decoding: &reader)
     }
+    for index in changes.indices { try changes[index].decodeSummary(&reader) }
     bytes = changes.reduce(0) { $0 + $1.size }
   }
 }

@@ -106,6 +106,8 @@ package struct AlertChange: Sendable, Equatable {
   package var title = Report.Text()
   /// The first recommended step; empty if there is none.
   package var advice = Report.Text()
+  /// The summary of the finding's episode; nil if it is part of none.
+  package var summary: AlertSummary?
   /// The change as a `--format jsonl` line with its newline; empty if no receiver needs it.
   package var line: [UInt8] = []
 
@@ -141,8 +143,8 @@ package struct AlertChange: Sendable, Equatable {
   var isFiring: Bool { kind == .new || kind == .worsened }
 
   var size: Int {
-    200 + line.count + title.en.utf8.count + title.zh.utf8.count + advice.en.utf8.count
-      + advice.zh.utf8.count
+    let texts = [title, advice, summary?.text ?? Report.Text()]
+    return texts.reduce(200 + line.count) { $0 + $1.en.utf8.count + $1.zh.utf8.count }
   }
 }
 
@@ -174,6 +176,21 @@ extension AlertChange {
     let isOver: UInt8 = try reader.read()
     self.isOver = isOver == 0 ? nil : isOver == 2
     line = try reader.readBytes()
+  }
+
+  /// Writes the summary; outboxes store these after all changes, where older releases stop reading.
+  func encodeSummary(_ writer: inout StateWriter) {
+    for text in [summary?.episodeID, summary?.text.en, summary?.text.zh] {
+      writer.write(text ?? "")
+    }
+  }
+
+  /// Reads the output of `encodeSummary`, which the state of an older release lacks.
+  mutating func decodeSummary(_ reader: inout StateReader) throws(CheckpointError) {
+    guard !reader.isAtEnd else { return }
+    let id = try reader.readText()
+    let text = Report.Text(en: try reader.readText(), zh: try reader.readText())
+    summary = id.isEmpty ? nil : AlertSummary(episodeID: id, text: text)
   }
 }
 

@@ -5,7 +5,7 @@ internal import Reports
 ///
 ///     prod: 2 critical, 14 warning, 1 healed
 ///     CRITICAL new 22:09:39: node3 was cut off from node1 and node2
-///     → Look at the network between them
+///     Summary: 10.0.4.1:8080 was taken offline through node1 … Look at the network between them.
 ///     WARNING new 22:09:50: node3 came 11.2 s late with … (and 13 like it)
 struct ChatAlertSummary {
   let head: String
@@ -17,6 +17,7 @@ struct ChatAlertSummary {
   private static let examples = 5
   /// The maximum number of characters in a title or piece of advice.
   private static let maxTextLength = 240
+  private static let maxSummaryLength = 700
 
   /// Summarises the changes, using `escape` for untrusted text; `leftOut` counts earlier changes that were dropped.
   init(
@@ -35,11 +36,13 @@ struct ChatAlertSummary {
     var lines: [String] = []
     var remainingBytes = AlertReceiverKind.maxTextBytes - self.head.utf8.count - 200
     var listedCount = 0
+    // Each episode is summarised once, in its latest version.
+    var summaries = Dictionary(changes.compactMap(\.summary).map { ($0.episodeID, $0.text) }) { $1 }
     for group in ChatAlertSummary.groups(settled).prefix(ChatAlertSummary.examples) {
-      let example = ChatAlertSummary.lines(of: group, language, escape)
-      let size = example.reduce(0) { $0 + $1.utf8.count + 2 }
-      guard size <= remainingBytes else { break }
-      remainingBytes -= size
+      let summary = group[0].summary.flatMap { summaries.removeValue(forKey: $0.episodeID) }
+      let versions = [summary, nil].map { Self.lines(of: group, summary: $0, language, escape) }
+      guard let example = versions.first(where: { Self.size($0) <= remainingBytes }) else { break }
+      remainingBytes -= Self.size(example)
       listedCount += group.count
       lines += example
     }
@@ -49,6 +52,8 @@ struct ChatAlertSummary {
     if leftOut > 0 { lines.append(WordingAlert.leftOut(language, ["count": String(leftOut)])) }
     self.lines = lines
   }
+
+  private static func size(_ lines: [String]) -> Int { lines.reduce(0) { $0 + $1.utf8.count + 2 } }
 
   /// The latest change of each finding, omitting findings that were both raised and retracted in this batch.
   private static func latestChanges(_ changes: [AlertChange]) -> [AlertChange] {
@@ -98,7 +103,8 @@ struct ChatAlertSummary {
   }
 
   private static func lines(
-    of group: [AlertChange], _ language: Language, _ escape: (String) -> String
+    of group: [AlertChange], summary: Report.Text?, _ language: Language,
+    _ escape: (String) -> String
   ) -> [String] {
     let change = group[0]
     let severity = language.pick(change.severity.text).uppercased()
@@ -115,8 +121,16 @@ struct ChatAlertSummary {
     if group.count > 1 {
       line += WordingAlert.alike(language, ["count": String(group.count - 1)])
     }
-    if language.pick(change.advice).isEmpty { return [line] }
-    return [line, WordingAlert.advice(language, ["advice": clean(change.advice)])]
+    var lines = [line]
+    let paragraph = summary.map { language.pick($0).clipped(to: maxSummaryLength) } ?? ""
+    if !paragraph.isEmpty {
+      lines.append(WordingAlert.summary(language, ["summary": escape(paragraph)]))
+    }
+    let advice = language.pick(change.advice)
+    if !advice.isEmpty, !paragraph.hasSuffix(advice) {
+      lines.append(WordingAlert.advice(language, ["advice": clean(change.advice)]))
+    }
+    return lines
   }
 }
 

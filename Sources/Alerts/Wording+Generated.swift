@@ -4,7 +4,7 @@
 package import Reports
 
 package enum WordingAlert: String, CaseIterable, LocalizedMessage {
-  case `severityCount`, `healedCount`, `takenBackCount`, `example`, `alike`, `rest`, `leftOut`, `advice`, `notDelivered`, `refused`, `droppedAtEnd`, `noHost`, `noConnection`, `noAnswer`, `noCertificate`, `noStart`, `curlFailed`, `redirect`, `status`, `code`, `tooFast`, `signature`, `keyword`, `address`, `exit`
+  case `severityCount`, `healedCount`, `takenBackCount`, `example`, `alike`, `rest`, `leftOut`, `summary`, `advice`, `notDelivered`, `refused`, `droppedAtEnd`, `noHost`, `noConnection`, `noAnswer`, `noCertificate`, `noStart`, `curlFailed`, `redirect`, `status`, `code`, `tooFast`, `signature`, `keyword`, `address`, `exit`
 
   package var text: Report.Text {
     switch self {
@@ -15,6 +15,7 @@ package enum WordingAlert: String, CaseIterable, LocalizedMessage {
     case .`alike`: return Report.Text((" (and {count} similar)", "（另有 {count} 个同类）"))
     case .`rest`: return Report.Text(("and {count} more", "另有 {count} 项"))
     case .`leftOut`: return Report.Text(("{count} earlier {count|change|changes} could not be delivered.", "此前有 {count} 项变化未能送达。"))
+    case .`summary`: return Report.Text(("Summary: {summary}", "摘要：{summary}"))
     case .`advice`: return Report.Text(("→ {advice}", "→ {advice}"))
     case .`notDelivered`: return Report.Text(("--alert {name}: {reason}; nacoscope keeps the changes and tries again", "--alert {name}：{reason}；将重试，变化暂存"))
     case .`refused`: return Report.Text(("--alert {name}: {reason}; {count} {count|change was|changes were} dropped", "--alert {name}：{reason}；已丢弃 {count} 项变化"))

@@ -88,7 +88,7 @@ enum StatusWords {
 }
 
 enum AssistantWords {
-  static var `analyze`: Bilingual { ("Start here. Reads the logs of a Nacos cluster and returns the verdict, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
+  static var `analyze`: Bilingual { ("Start here. Reads the logs of a Nacos cluster and returns the verdict, a summary of the main incident, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、主要故障的摘要、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
   static var `trace`: Bilingual { ("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
   static var `explain`: Bilingual { ("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
   static var `status`: Bilingual { ("Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.", "显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。") }

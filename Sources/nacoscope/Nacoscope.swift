@@ -209,8 +209,8 @@ struct FollowSession {
   var shouldStop: () -> Bool
   /// Returns true once for each request to reload the patterns.
   var shouldReload: () -> Bool = { false }
-  /// Receives the nodes before findings are printed, so that times can be shown in their time zone.
-  var setNodes: ([Report.Node]) -> Void = { _ in }
+  /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
+  var setReport: (Report?) -> Void = { _ in }
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?
   /// The known issues, which reports list separately and other outputs suppress.

@@ -39,6 +39,43 @@ struct MessageTests {
     #expect(lines.suffix(2) == ["and 3680 more", "7 earlier changes could not be delivered."])
   }
 
+  @Test(
+    "a chat message has the latest summary of each incident once, and does not repeat its advice")
+  func summaries() throws {
+    var changes = (0..<3).map { AlertSamples.change($0, rule: "rule-\($0)") }
+    changes[0].advice = Report.Text("Open the port.")
+    changes[0].summary = AlertSummary(episodeID: "d-1", text: Report.Text("A port is closed."))
+    changes[1].summary = AlertSummary(
+      episodeID: "d-1", text: Report.Text("node3 lags. Open the port."))
+    changes[2].summary = AlertSummary(episodeID: "d-2", text: Report.Text("<!channel> froze."))
+    let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
+    #expect(
+      text.split(separator: "\n").dropFirst().filter { !$0.hasPrefix("WARNING") } == [
+        "Summary: node3 lags. Open the port.", "Summary: \(Escaping.slack("<!channel> froze."))",
+      ])
+    #expect(!text.contains("<!channel>"))
+  }
+
+  @Test(
+    "a summary survives a restart, and state without summaries is still read",
+    arguments: [AlertReceiverKind.slack, .alertmanager], [true, false])
+  func storedSummary(_ preset: AlertReceiverKind, _ isStored: Bool) throws {
+    let receiver = try AlertSamples.receiver(preset)
+    var before: any AlertOutbox = preset.isChat ? AlertQueue(receiver) : ActiveAlerts(receiver)
+    var after = before
+    var change = AlertSamples.change(1)
+    change.summary = AlertSummary(episodeID: "d-1", text: Report.Text("A port is closed"))
+    before.add(change, now: 0, wall: Self.wall)
+    var (state, summary) = (StateWriter(), StateWriter())
+    before.encode(&state)
+    change.encodeSummary(&summary)
+    var reader = StateReader(state.bytes.dropLast(isStored ? 0 : summary.bytes.count))
+    try after.decode(&reader)
+    let body = String(
+      decoding: after.next(now: 60_000, wall: Self.wall, isLast: true) ?? [], as: UTF8.self)
+    #expect(body.contains("node3 came late") && body.contains("A port is closed") == isStored)
+  }
+
   @Test("only a finding's latest state is sent, and nothing if it was raised and retracted")
   func settled() throws {
     let changes = [

@@ -131,8 +131,8 @@ StatusWords:
 # What the server of the Model Context Protocol says to an assistant.
 AssistantWords:
   analyze:
-    en: 'Start here. Reads the logs of a Nacos cluster and returns the verdict, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.'
-    zh: '首先调用。读取 Nacos 集群的日志，返回结论、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。'
+    en: 'Start here. Reads the logs of a Nacos cluster and returns the verdict, a summary of the main incident, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.'
+    zh: '首先调用。读取 Nacos 集群的日志，返回结论、主要故障的摘要、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。'
   trace:
     en: 'Lists what all nodes logged about one instance, service, client or minute, in the order of time.'
     zh: '按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。'

@@ -72,6 +72,10 @@ struct ShortAnswer {
   let header: RichText
   /// Caveats about the input, such as missing logs and active filters.
   let scope: [RichText]
+  /// The summary of the main episode; empty unless the answer has a lead.
+  let summary: RichText
+  /// One sentence for the standing risks that `parts` omits; empty unless the answer has a lead.
+  let standingRisks: RichText
   /// The non-empty parts of the answer, the most important first.
   let parts: [AnswerSection]
   /// The closing sentence, which says whether the problems have ended.
@@ -80,13 +84,19 @@ struct ShortAnswer {
   let caveats: [RichText]
 
   /// Builds the short answer for a report.
-  init(_ sections: ReportSections) {
-    let contents = ShortAnswerBuilder(sections)
+  ///
+  /// With a lead, `parts` omits the events that it describes; without one, it has every task and event.
+  init(_ sections: ReportSections, lead: AnswerLead? = nil) {
+    let contents = ShortAnswerBuilder(sections, lead: lead)
     header = contents.header()
-    let tasks = sections.tasks
+    summary = lead?.text ?? RichText()
+    let (tasks, standing) = contents.partitionedTasks()
+    standingRisks = contents.standingRisks(standing)
     let toDo = contents.entries(tasks.filter(\.isCertain))
     let toCheck = contents.entries(tasks.filter { !$0.isCertain })
-    verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    verdict = contents.verdict(
+      toDo: toDo.count + contents.entries(standing.filter(\.isCertain)).count,
+      toCheck: toCheck.count + contents.entries(standing.filter { !$0.isCertain }).count)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()

@@ -31,10 +31,10 @@ extension ShortAnswerBuilder {
     return .init(state: .unknown, headline: words(WordingConsumer.staleList, placeholders(kept)))
   }
 
-  /// The answer about a consumer, placed above the tasks, which could otherwise use up the screen.
+  /// The answer about a consumer, placed above the summary and the tasks, which could otherwise use up the screen.
   func leadingConsumerLines() -> [RichText] {
     guard let word = report.askedName, !report.consumers(named: word).isEmpty,
-      !sections.tasks.isEmpty
+      !sections.tasks.isEmpty || lead != nil
     else { return [] }
     return keptInstances().first.map { entry($0).lines } ?? []
   }

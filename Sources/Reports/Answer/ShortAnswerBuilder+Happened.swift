@@ -5,10 +5,12 @@ extension ShortAnswerBuilder {
   /// The entries about past events, in time order.
   func happened() -> [Entry] {
     let lagged = laggedOperations()
-    let reported = faults(besides: lagged.operations)
+    let inLead = report.operations.indices.filter { isInLead(report.operations[$0].id) }
+    let reported = faults(besides: lagged.operations.union(inLead))
     let context = explaining(besides: reported.operations)
     let all =
-      entries(report.nodeProblems.filter(\.isOver)) + lagged.entries + reported.entries
+      entries(report.nodeProblems.filter { $0.isOver && !isInLead($0.id) }) + otherConsequences()
+      + lagged.entries + reported.entries
       + context.entries
       + ordinary(besides: reported.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
@@ -21,11 +23,7 @@ extension ShortAnswerBuilder {
   func entries(_ disturbances: [Report.NodeProblem]) -> [Entry] {
     NodeProblemGroup.of(disturbances).map { group in
       let areOver = group.first.isOver
-      let consequences = sections.kinds(
-        of: group.all.flatMap { sections.consequences(of: $0) }
-          .filter {
-            $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
-          })
+      let consequences = sections.kinds(of: consequences(of: group.all))
       let advice = areOver ? RichText() : advice(sections.advice(group))
       var lines = [sections.asSentence(describe(group)) + advice]
       // Ongoing problems all report the same missing instances.
@@ -40,6 +38,24 @@ extension ShortAnswerBuilder {
         lines: lines, gist: sections.asSentence(describe(group)),
         weight: !areOver ? .fault : isRoutine ? .context : .outage,
         evidence: group.first.evidence)
+    }
+  }
+
+  /// The effects of node problems on instances that no other part of the answer describes.
+  private func consequences(of problems: [Report.NodeProblem]) -> [Report.Finding] {
+    problems.flatMap { sections.consequences(of: $0) }.filter {
+      $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
+        && !isInLead($0.id)
+    }
+  }
+
+  /// Entries for the effects of the lead's past node problems on other instances than the main one.
+  private func otherConsequences() -> [Entry] {
+    let problems = lead?.episode.nodeProblems.filter(\.isOver) ?? []
+    return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
+      Entry(
+        at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
+        lines: [title(alike[0], alike.count)], evidence: alike[0].evidence)
     }
   }
 
@@ -63,7 +79,8 @@ extension ShortAnswerBuilder {
 
   /// The entries for the operations in `longestLags`, and the indices of those operations.
   private func laggedOperations() -> (entries: [Entry], operations: Set<Int>) {
-    let entries = longestLags.enumerated().compactMap { order, index in
+    let entries = longestLags.enumerated().compactMap { order, index -> Entry? in
+      guard !isInLead(report.operations[index].id) else { return nil }
       var entry = entry(report.operations[index], order == 0 ? .outage : .fault)
       // It names its cause, so it can stand in for the entry of that node problem.
       if order == 0 { entry?.rank = 1 }
@@ -84,7 +101,7 @@ extension ShortAnswerBuilder {
     let symptoms = disconnectionSymptoms()
     let over = standaloneFindings.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
-        && !symptoms.contains($0.id)
+        && !symptoms.contains($0.id) && !isInLead($0.id)
     }
     let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
     let entries = over.grouped(by: \.kind).map { alike in
@@ -135,7 +152,9 @@ extension ShortAnswerBuilder {
     func since(_ one: Report.Finding) -> Int64 {
       (one.interval.to ?? 0) - (one.measured["emptyMs"] ?? 0)
     }
-    let all = standaloneFindings.filter(\.isStillEmpty).sorted { since($0) > since($1) }
+    let all = standaloneFindings.filter { $0.isStillEmpty && !isInLead($0.id) }.sorted {
+      since($0) > since($1)
+    }
     guard let last = all.first, let first = all.last else { return nil }
     let names = all.compactMap { sections.name($0.subject) }
     let some = sections.abbreviatedList(
@@ -208,7 +227,7 @@ extension ShortAnswerBuilder {
       && !standaloneFindings.contains { $0.severity > .notice }
     let notices = standaloneFindings.filter {
       $0.severity == .notice && $0.calls == nil && !isOwnError($0) && !$0.isStillEmpty
-        && !$0.isAboutLogs
+        && !$0.isAboutLogs && !isInLead($0.id) && (isQuiet || !isSideIssue($0))
         && !$0.isUnsettledError
         && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isApplicationHistory
           || $0.isOngoing && !$0.reason.isEmpty)
@@ -240,8 +259,10 @@ extension ShortAnswerBuilder {
     }
     // Failed requests whose instance is unknown.
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let unnamed = report.operations.filter { $0.isUnnamedFailure && !open.contains($0.id) }
-      .prefix(ShortAnswerBuilder.maxNames)
+    let unnamed = report.operations.filter {
+      $0.isUnnamedFailure && !open.contains($0.id) && !isInLead($0.id)
+    }
+    .prefix(ShortAnswerBuilder.maxNames)
     let others = reported + unnamed.compactMap { entry($0, .context) }
     let all = report.operations
     let asked = all.indices.filter {
@@ -251,7 +272,9 @@ extension ShortAnswerBuilder {
       return others + asked.compactMap { entry(all[$0], .ordinary) }
     }
     let counts = asked.grouped { all[$0].kind }.map { alike in
-      "\(sections.kind(all[alike[0]].kind)) \(alike.count)" as RichText
+      words(
+        WordingAnswer.operationCount,
+        ["kind": sections.kind(all[alike[0]].kind), "count": "\(alike.count)"])
     }
     let says = words(WordingAnswer.operations, ["counts": counts.joined(separator: words.comma)])
     let span = Report.Interval(from: all[asked[0]].began, to: all[asked[asked.count - 1]].began)
@@ -259,6 +282,16 @@ extension ShortAnswerBuilder {
       Entry(
         at: span.from ?? 0, time: clock.span(span, isOver: true), lines: [says], weight: .ordinary)
     ]
+  }
+
+  /// True for a notice that would distract from the rest of the answer.
+  ///
+  /// These are internals that affect no instance, and lasting harmless messages next to an incident of a cluster.
+  private func isSideIssue(_ notice: Report.Finding) -> Bool {
+    guard !report.isExcerpt else { return false }
+    return notice.rule == Rule.verifyLoop.rawValue
+      || lead != nil && report.nodes.count > 1 && notice.disposition == .harmless
+        && notice.isOngoing
   }
 
   /// The maximum number of ordinary operations listed individually.

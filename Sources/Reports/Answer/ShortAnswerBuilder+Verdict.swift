@@ -76,7 +76,7 @@ extension ShortAnswerBuilder {
       }
       let areNodesWell =
         report.includesNodeProblems && !report.hasOnlyRequests
-        && problems.allSatisfy(\.isAboutInstance)
+        && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
         && longestLags.isEmpty && problems.allSatisfy { $0.calls == nil }
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }
@@ -113,10 +113,18 @@ extension ShortAnswerBuilder {
       \.interval.to)
     let advised = NodeProblemGroup.of(report.nodeProblems).lazy
       .filter { one in
-        isRecent(one.interval) && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
+        !(lead?.hasNextStep == true && isInLead(one.first.id)) && isRecent(one.interval)
+          && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
       .map { sections.advice($0) }
     return says + advice(advised.first { !$0.isEmpty } ?? [])
+  }
+
+  /// True for a minor error of an application that is no sign of a node's failure, such as an empty list.
+  private func isApplicationNotice(_ one: Report.Finding) -> Bool {
+    !report.hasOnlyApplications && one.severity == .notice && one.lost == nil
+      && !one.isUnsettledError
+      && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(report.applications.contains)
   }
 
   /// A sentence with the time of the last error, or nil if that is unknown.

@@ -5,6 +5,7 @@ struct ShortAnswerBuilder {
   typealias Entry = ShortAnswer.Entry
 
   let sections: ReportSections
+  let lead: AnswerLead?
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let standaloneFindings: [Report.Finding]
   /// Indices of the few operations with the longest lag (a node kept listing the instance afterwards), the longest
@@ -17,8 +18,9 @@ struct ShortAnswerBuilder {
   /// The maximum number of names or consequences listed before the rest is only counted.
   static let maxNames = 3
 
-  init(_ sections: ReportSections) {
+  init(_ sections: ReportSections, lead: AnswerLead? = nil) {
     self.sections = sections
+    self.lead = lead
     standaloneFindings = sections.report.standaloneFindings
     let lags = sections.report.operations.enumerated().compactMap { index, operation in
       operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }

@@ -17,9 +17,10 @@ package enum AnswerJSON {
   package static func bytes(_ report: Report, _ options: RenderOptions) -> [UInt8] {
     let sections = ReportSections(Redacted(report, options))
     let answer = ShortAnswer(sections)
+    let summary = sections.episodes.first.map { EpisodeSummary($0, sections) }
     let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: sections.records(cited).map { ($0.id, $0) })
-    return limitSteps.lazy.map { bytes(answer, sections, records, $0) }.first {
+    return limitSteps.lazy.map { bytes(answer, summary, sections, records, $0) }.first {
       $0.count <= maxBytes
     } ?? []
   }
@@ -30,7 +31,8 @@ package enum AnswerJSON {
   }
 
   private static func bytes(
-    _ answer: ShortAnswer, _ sections: ReportSections, _ records: [String: Report.Evidence],
+    _ answer: ShortAnswer, _ summary: EpisodeSummary?, _ sections: ReportSections,
+    _ records: [String: Report.Evidence],
     _ limits: SizeLimits
   ) -> [UInt8] {
     func text(_ phrase: RichText) -> String { phrase.plainText.clipped(to: limits.text) }
@@ -63,6 +65,9 @@ package enum AnswerJSON {
       json.member("notice", notice(sections.words.language))
       json.member("state", answer.verdict.state.rawValue)
       json.member("verdict", text(answer.verdict.headline))
+      json.member("title", summary.map { text($0.title) })
+      // The summary stays whole for longer than the other texts.
+      json.member("summary", summary?.text.plainText.clipped(to: 2 * limits.text))
       json.member("logs", text(answer.header))
       json.objects("tasks", Array(tasks.prefix(limits.tasks))) { json, task in
         json.member("certain", task.0)

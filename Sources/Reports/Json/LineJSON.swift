@@ -132,12 +132,13 @@ package enum FindingChangeJSON {
   ///   - finding: the finding to report.
   ///   - change: how the finding changed.
   ///   - evidence: the records it cites, best first.
+  ///   - summary: the summary of the finding's episode, if it has one.
   ///   - options: redaction and mask; the output always has both languages.
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
     _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
-    _ options: RenderOptions = RenderOptions()
+    summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let finding = Redacted(finding, options).value
     let bytes = JsonWriter.document("nacoscope.change/1", openDepth: 0) { json in
@@ -146,6 +147,7 @@ package enum FindingChangeJSON {
       json.head(of: finding)
       json.member("title", finding.title)
       json.member("text", finding.text)
+      json.member("summary", summary?.text)
       json.member(advice: finding.advice)
       json.object("failedCalls", finding.calls) { $0.summary(of: $1) }
       json.objects("evidence", evidence) { $0.evidence(Redacted($1, options).value) }

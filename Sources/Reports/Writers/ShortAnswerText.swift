@@ -24,14 +24,16 @@ package enum ShortAnswerText {
 
   /// Renders the short answer without the chart.
   static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
-    let answer = ShortAnswer(sections)
+    let answer = ShortAnswer(sections, lead: AnswerLead(sections))
     let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
     let head = head(answer, writer)
+    let summary = answer.summary.isEmpty ? [] : writer.wrapped(answer.summary)
     var lines: [String] = []
     for limits in DisplayLimits.all(for: answer) {
-      lines =
-        head + answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
+      lines = head + (limits.hasGaps && !summary.isEmpty ? [""] : []) + summary
+      lines += answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
+      if !answer.standingRisks.isEmpty { lines += writer.wrapped(answer.standingRisks) }
       lines += answer.caveats.flatMap { writer.wrapped($0) }
       if lines.count <= maxLines { break }
     }
@@ -57,7 +59,7 @@ package enum ShortAnswerText {
 
     /// The limits to try, from most to least detailed.
     ///
-    /// Consequences are dropped before their causes, past events before commands, and tasks last.
+    /// Consequences are dropped before their causes, past events before commands, and tasks last. The summary always stays.
     static func all(for answer: ShortAnswer) -> [DisplayLimits] {
       var candidates = [DisplayLimits()]
       func cut(_ change: (inout DisplayLimits) -> Void) {
@@ -77,18 +79,26 @@ package enum ShortAnswerText {
       cut { $0.advisesMinor = false }
       cut { $0.lines = 2 }
       cut { $0.minWeight = .fault }
+      let hasToDo = answer.parts.contains { $0.title == .leftToDo }
       let longest = answer.parts.flatMap(\.entries).map(\.commands.count).max() ?? 0
       // Space freed by dropping commands goes back to past events.
       for commands in [3] + [1, 0].filter({ $0 < longest }) {
-        cut { ($0.commands, $0.lines, $0.hasClosing, $0.entries) = (commands, 2, true, [:]) }
+        cut {
+          ($0.commands, $0.lines, $0.hasClosing) = (commands, 2, true)
+          ($0.entries, $0.advised) = ([:], [:])
+        }
         cut { $0.lines = 1 }
         shorten(.happened, to: 1)
         cut { $0.hasClosing = false }
         cut { ($0.hasClosing, $0.entries[.happened]) = (true, 0) }
         cut { $0.hasClosing = false }
+        // Next to a summary, the commands fit only at the cost of advice on things to check.
+        if hasToDo, commands > 0, longest > 0, !answer.summary.isEmpty {
+          cut { $0.advised[.toCheck] = 0 }
+          shorten(.toCheck, to: 0)
+        }
       }
       let barest = candidates[candidates.count - 1].commands
-      let hasToDo = answer.parts.contains { $0.title == .leftToDo }
       for fewer in hasToDo ? [2, 1, 0] : [2, 1] { cut { $0.advised[.toCheck] = fewer } }
       shorten(.toCheck, to: 1)
       guard hasToDo else {

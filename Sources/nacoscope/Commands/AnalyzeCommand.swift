@@ -108,7 +108,7 @@ enum FollowCommand {
       shouldStop: {
         processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
       },
-      shouldReload: processEnvironment.reloads, setNodes: { writing.rendering.zones.nodes = $0 },
+      shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
       alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)

@@ -95,7 +95,8 @@ struct ReportedFindings {
     let present = Set(report.findings.map(\.id)).union(report.nodeProblems.map(\.id))
     let settled = settled(report)
     var gone = reported.filter { !present.contains($0.key) && $0.value.finding != nil }
-    session.setNodes(report.nodes)
+    session.setReport(report)
+    defer { session.setReport(nil) }
     let candidates = candidates(report).sorted {
       $0.interval.from ?? .min < $1.interval.from ?? .min
     }

@@ -120,6 +120,8 @@ struct OutputRenderer {
   private var stdoutOptions = RenderOptions()
   /// A report that contains only the nodes, from which `follow` takes the time zone for printing times.
   var zones = Report()
+  /// The summaries of the report whose changes `follow` is printing.
+  private var summaries: AlertSummaries?
   private let writesJSONLines: Bool
 
   /// Combines the redaction, masking and colour options with the language and terminal of the process.
@@ -137,12 +139,19 @@ struct OutputRenderer {
   /// The render options for an output path, or for stdout if it is nil.
   func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
 
+  /// Sets the report whose changes follow; nil releases it.
+  mutating func setReport(_ report: Report?) {
+    if let report { zones.nodes = report.nodes }
+    summaries = report.map { AlertSummaries($0, options) }
+  }
+
   /// One finding as `follow` prints it: a line or two, or an object for programs.
   func line(
     _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence]
   ) -> String {
     writesJSONLines
-      ? FindingChangeJSON.line(finding, change, evidence, options)
+      ? FindingChangeJSON.line(
+        finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
       : FindingChangeText.render(
         finding, change: change, evidence: evidence, zones: zones, stdoutOptions)
   }
@@ -152,9 +161,12 @@ struct OutputRenderer {
     _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
     withLine: Bool
   ) -> AlertChange {
-    let line = withLine ? FindingChangeJSON.line(finding, change, evidence, options) : ""
+    let summary = summaries?.summary(for: finding.id)
+    let line =
+      withLine ? FindingChangeJSON.line(finding, change, evidence, summary: summary, options) : ""
     var alert = AlertChange(Redacted(finding, options).value, change, line: Array(line.utf8))
     alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
+    alert.summary = summary
     return alert
   }
 
