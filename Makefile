@@ -16,7 +16,7 @@ tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
 export PREFIX ?= /usr/local
 export DESTDIR
-example := fixtures/offline-one-node-behind
+example := fixtures/clicked-node-behind
 sources := Sources Tests Package.swift
 captures ?= ../shared/captures
 scorer ?= ../shared/score/score.py

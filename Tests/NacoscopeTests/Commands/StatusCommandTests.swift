@@ -76,7 +76,7 @@ struct StatusCommandTests {
     }
   }
 
-  @Test("--until gives the state at that time", arguments: ["05:04:50", "40s"])
+  @Test("--until gives the state at that time", arguments: ["05:04:50", "64s"])
   func until(time: String) throws {
     let result = try ToolRunner.run(["status", Self.fixture.directory.path, "--until", time])
     #expect(result.status == 1 && result.out.contains(/112:8080 +offline +offline\* +ONLINE/))
