@@ -70,6 +70,18 @@ struct OutputFileTests {
     }
   }
 
+  @Test(
+    "an incident report is recognised by the line after its title",
+    arguments: [
+      ("# node2 was paused\nover · Read by nacoscope: 3 nodes\n\n## Summary\n", true),
+      ("node2 暂停\n==========\n\nnacoscope 已读取：3 个节点\n", true),
+      ("# node2 was paused\nOur notes\n\nRead by nacoscope: 3 nodes\n", false),
+      ("Our notes\nRead by nacoscope: 3 nodes\nand more\n", false),
+    ])
+  func incidentReport(head: String, isReport: Bool) {
+    #expect(ToolOutputKind(head: Array(head.utf8)[...]) == (isReport ? .report : nil))
+  }
+
   @Test("a report is recognised by its title or schema comment") func known() {
     for head in ["Nacos cluster report\n=====\n", "<!doctype html>\n<!-- nacoscope.report/1 -->\n"]
     {

@@ -30,12 +30,18 @@ struct DocumentTests {
   @Test("the document is unescaped and links only to evidence that it contains")
   func report() {
     let report = HostileTexts.texts("a|b")
-    let phrases = ReportSections(Redacted(report, RenderOptions())).all().flatMap(\.phrases)
+    let blocks = PostMortem(ReportSections(Redacted(report, RenderOptions()))).document()
+    let phrases = blocks.flatMap(\.phrases)
     #expect(phrases.contains { $0.plainText.contains("a|b") })
     #expect(!phrases.contains { $0.plainText.contains("a\\|b") })
-    let ids = Set(report.evidence.all.map(\.id))
+    let ids = blocks.flatMap { block -> [String] in
+      guard case .folded(_, let inner) = block, case .evidence(let lines)? = inner.first else {
+        return []
+      }
+      return lines.map(\.id)
+    }
     #expect(report.evidence["e\(Int.min)"] == nil)
     let cited = Set(phrases.flatMap(\.evidence))
-    #expect(!cited.isEmpty && ids.isSuperset(of: cited))
+    #expect(!cited.isEmpty && Set(ids) == cited)
   }
 }

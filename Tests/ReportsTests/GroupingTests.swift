@@ -86,12 +86,6 @@ struct GroupingTests {
       "node-silent",
     ]
     #expect(Self.rules(findings).flatMap { $0 } == order)
-    var report = Report()
-    report.findings = findings
-    report.incidents = IncidentGrouping.incidents(of: findings).reversed()
-    #expect(
-      ReportIndex(report).incidents.map(\.title.en).map { $0.prefix(6) }
-        == order.map { $0.prefix(6) })
   }
 
   @Test("similar findings are explained once and then listed, without repeating the title")
@@ -102,10 +96,12 @@ struct GroupingTests {
     }
     report.incidents = IncidentGrouping.incidents(of: report.findings)
     let text = MarkdownReport.render(report, RenderOptions())
-    func count(_ word: String) -> Int { text.ranges(of: word).count }
+    func count(_ word: String) -> Int {
+      text.split(separator: "## Appendix")[1].ranges(of: word).count
+    }
     #expect(count("It was instance-expired.") == 1)
-    #expect(count("### 1. notice: instance-expired of 8080 (and 2 similar)\n") == 1)
-    #expect(count("#### instance-expired") == 0)
-    #expect(count("- instance-expired of 8082 · likely") == 1)
+    #expect(count("#### instance-expired of 8080 (and 2 similar)\n") == 1)
+    #expect(count("#### instance-expired") == 1)
+    #expect(count("- instance-expired of 8082 · ") == 1)
   }
 }

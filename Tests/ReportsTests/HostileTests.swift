@@ -108,10 +108,20 @@ struct HostileTests {
     #expect(value["nodes"]?[0]?["id"]?.string == hostile)
   }
 
+  private static let ownMarkup = [
+    MarkdownReport.runOpens, MarkdownReport.runCloses, "<details><summary>Show</summary>",
+    "<details><summary>展开</summary>", "</details>",
+  ]
+
   /// True if the line has active Markdown syntax outside code spans, escapes and evidence links.
   private static func acts(_ line: String) -> Bool {
-    if line == MarkdownReport.runOpens || line == MarkdownReport.runCloses { return false }
-    guard let plain = ParsedMarkdown.plain(line) else { return true }
+    if ownMarkup.contains(line) { return false }
+    var text = line.trimmingPrefix("- [ ] ")
+    if text.hasPrefix("<a ") {
+      let number = text.dropFirst("<a id=\"line-".count).prefix(while: \.isNumber)
+      text = text.trimmingPrefix("<a id=\"line-\(number)\"></a>")
+    }
+    guard let plain = ParsedMarkdown.plain(String(text)) else { return true }
     let signs = Set("<[]@$~`".utf8)
     return plain.utf8.contains { signs.contains($0) } || plain.contains("://")
   }

@@ -42,15 +42,15 @@ struct ManyFindingsTests {
   func folded() {
     let text = MarkdownReport.render(Self.report(2_000))
     #expect(text.utf8.count < 200_000)
-    #expect(text.contains("### 1. warning: number 0 came back (and 1999 similar)\n"))
+    #expect(text.contains("#### number 0 came back (and 1999 similar)\n"))
     #expect(
       text.contains(
         "Similar: 2000 in total, from 1970-01-01 08:00:00.000 to 1970-03-25 15:00:00.000.")
     )
     #expect(text.contains("To see one of them on every node: `nacoscope trace "))
     // Each line that something links to is listed.
-    let ids = text.matches(of: /\]\(#(e[0-9]+)\)/).map { $0.1 }
-    #expect(ids.count > 10 && ids.allSatisfy { text.contains("\n#### \($0)\n") })
+    let ids = text.matches(of: /\]\(#(line-[0-9]+)\)/).map { $0.1 }
+    #expect(ids.count > 10 && ids.allSatisfy { text.contains("<a id=\"\($0)\">") })
   }
 
   @Test("the short answer stays short and counts similar findings")

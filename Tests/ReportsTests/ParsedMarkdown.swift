@@ -24,7 +24,7 @@ struct ParsedMarkdown {
   var skeleton: [String] {
     lines.map { line in
       if line.isEmpty { return "" }
-      if line.hasPrefix("<!--") { return line }
+      if line.hasPrefix("<!--") || line == "</details>" { return line }
       if line.hasPrefix("|") { return "|" + String(ParsedMarkdown.cells(line)) }
       for marker in ["# ", "## ", "### ", "#### ", "##### ", "- ", "  - "]
       where line.utf8.starts(with: marker.utf8) {
@@ -76,14 +76,13 @@ struct ParsedMarkdown {
     return String(decoding: result, as: UTF8.self)
   }
 
-  /// The end offset of a link such as `[e12](#e12)` that starts at `i`, or nil if there is none.
+  /// The end offset of a link such as `[[12]](#line-12)` that starts at `i`, or nil if there is none.
   private static func evidenceLink(_ bytes: [UInt8], _ i: Int) -> Int? {
-    guard bytes[i] == 0x5B, let close = bytes[i...].firstIndex(of: 0x5D) else { return nil }
-    let name = String(decoding: bytes[(i + 1)..<close], as: UTF8.self)
-    guard name.hasPrefix("e"), Int(name.dropFirst()) != nil else { return nil }
-    let target = "(#\(name))"
-    guard bytes[(close + 1)...].starts(with: target.utf8) else { return nil }
-    return close + 1 + target.utf8.count
+    guard bytes[i] == 0x5B else { return nil }
+    let digits = bytes.dropFirst(i + 2).prefix { (0x30...0x39).contains($0) }
+    let number = String(decoding: digits, as: UTF8.self)
+    let link = "[[\(number)]](#line-\(number))".utf8
+    return bytes[i...].starts(with: link) ? i + link.count : nil
   }
 
   private static func closing(_ bytes: [UInt8], _ start: Int, _ length: Int) -> Int? {

@@ -79,8 +79,7 @@ struct WordingTests {
     var options = RenderOptions()
     options.language = .zh
     let text = MarkdownReport.render(SampleReports.full(), options)
-    let evidence = text.firstRange(of: "\n## 证据")?.lowerBound ?? text.endIndex
-    for line in text[..<evidence].split(separator: "\n") where line.hasPrefix("#") {
+    for line in text.split(separator: "\n") where line.hasPrefix("#") {
       #expect(line.unicodeScalars.contains { $0.value > 0x3000 }, "\(line)")
     }
   }

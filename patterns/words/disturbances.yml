@@ -258,8 +258,8 @@ deregistrationUndone:
     - {en: 'If it is still there when the nodes agree again, deregister it again.', zh: '各节点恢复一致后，若它仍在，请再次注销。'}
 undone:
   text:
-    en: '{subject} was taken offline or removed through {node} but is online again on {nodes}. Nobody put it online.'
-    zh: '{subject} 经 {node} 下线或注销后在{nodes}上重新上线，但无人执行过上线。'
+    en: '{subject} was {removal} through {node} but is online again on {nodes}. Nobody put it online.'
+    zh: '{subject} 经 {node} {removal}后在{nodes}上重新上线，但无人执行过上线。'
   advice:
     - {en: 'Take it offline again.', zh: '请再次下线。'}
 deletedAndBack:

@@ -6,7 +6,19 @@
 # Titles of sections and columns.
 WordingHeading:
   report: {en: 'Nacos cluster report', zh: 'Nacos 集群诊断报告'}
-  answer: {en: 'Answer', zh: '结论'}
+  summary: {en: 'Summary', zh: '摘要'}
+  impact: {en: 'Impact', zh: '影响'}
+  cause: {en: 'Cause', zh: '原因'}
+  actions: {en: 'Actions', zh: '待办事项'}
+  otherActions: {en: 'Actions for the other incidents', zh: '其余故障的待办事项'}
+  moreActions: {en: 'More actions', zh: '更多待办事项'}
+  appendix: {en: 'Appendix', zh: '附录'}
+  findings: {en: 'Findings in detail', zh: '问题明细'}
+  input: {en: 'Logs and clocks', zh: '日志与时钟'}
+  number: {en: 'No.', zh: '序号'}
+  incident: {en: 'Incident', zh: '故障'}
+  state: {en: 'State', zh: '状态'}
+  certainty: {en: 'Certainty', zh: '可信度'}
   picture: {en: 'What each node showed', zh: '各节点显示的状态'}
   known: {en: 'Known issues', zh: '已知问题'}
   disturbances: {en: 'What happened to the nodes', zh: '节点与网络'}
@@ -73,6 +85,32 @@ WordingHeading:
   lines: {en: 'Lines', zh: '行数'}
   firstLine: {en: 'The first line looks like', zh: '首行形如'}
   unfinished: {en: 'Unfinished', zh: '未完成'}
+
+# The frame of the incident report.
+WordingReport:
+  severalTitle: {en: '{title}, and {count} more {count|incident|incidents}', zh: '{title}，另有 {count} 起故障'}
+  risksTitle: {en: 'A standing risk needs attention', zh: '存在需要关注的隐患'}
+  uncertainTitle: {en: 'This input gives no certain answer', zh: '现有输入不足以得出确定结论'}
+  # ToolOutputKind recognises a saved report by these words.
+  source: {en: 'Read by nacoscope: {logs}', zh: 'nacoscope 已读取：{logs}'}
+  over: {en: 'over', zh: '已结束'}
+  ongoing: {en: 'not over', zh: '尚未结束'}
+  endUnknown: {en: 'no end logged', zh: '日志中未见结束'}
+  risks: {en: 'Standing {count|risk|risks}', zh: '隐患（{count} 项）'}
+  show: {en: 'Show', zh: '展开'}
+  operationCount: {en: '{kind} {count}', zh: '{kind} {count} 次'}
+  unknownClick: {en: 'A change in the console of {node} (instance unknown)', zh: '{node} 上的一次控制台操作（实例未知）'}
+  unknownRequest: {en: 'A change through {node} (instance unknown)', zh: '经 {node} 的一次修改（实例未知）'}
+  whyHarmless:
+    en: 'These lines are routine, or were logged only during a start or shutdown, or too briefly to count. The same message at another time can be a fault.'
+    zh: '这些日志属于正常输出，或只出现在启动、停止期间，或只是短暂出现。同样的消息若出现在其他时间，仍可能是故障。'
+
+# The value of `{removal}` in findings and tasks, by the kind of the request.
+WordingRemoval:
+  offline: {en: 'taken offline', zh: '下线'}
+  deregister: {en: 'deregistered', zh: '注销'}
+  delete: {en: 'removed', zh: '删除'}
+  unknown: {en: 'taken offline or removed', zh: '下线或删除'}
 
 # The short answer.
 WordingAnswer:
@@ -386,7 +424,7 @@ WordingNote:
   inEffect: {en: 'took effect {time}', zh: '{time}生效'}
   within: {en: 'within {seconds} s', zh: '{seconds} 秒内'}
   after: {en: 'after {seconds} s', zh: '{seconds} 秒后'}
-  someInstance: {en: 'an unknown instance', zh: '日志中未指明的实例'}
+  someInstance: {en: 'an unknown instance', zh: '未知实例'}
   troublesNote: {en: 'Input that could not be read: {count}, see “What could not be read”.', zh: '有 {count} 项输入无法读取，见“无法读取的输入”。'}
   statusWas: {en: 'status {status}', zh: '状态码 {status}'}
   capped: {en: '{count} more not shown.', zh: '此处省略 {count} 项。'}
@@ -552,7 +590,7 @@ Operation.Kind:
   deregister: {en: 'deregistration', zh: '注销'}
   delete: {en: 'deletion', zh: '删除'}
   update: {en: 'update', zh: '修改'}
-  write: {en: 'write (body not logged)', zh: '写请求（请求体未记录）'}
+  write: {en: 'change (details not logged)', zh: '修改（内容未记录）'}
   beatStop: {en: 'heartbeats stop', zh: '心跳停止'}
   expire: {en: 'expiry', zh: '过期'}
 

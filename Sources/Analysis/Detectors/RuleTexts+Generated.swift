@@ -913,13 +913,13 @@ references: [])
 summary: ("An instance registered again after it was taken offline or removed", "实例被下线或删除后又重新注册"),
 words: [
 "": RuleWords(
-title: ("{subject} registered again after it was taken offline or removed", "{subject} 被下线或删除后又重新注册"),
-text: ("{subject} was taken offline or removed through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.", "{subject} 经 {node} 下线或删除，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。"),
+title: ("{subject} registered again after it was {removal}", "{subject} 被{removal}后又重新注册"),
+text: ("{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.", "{subject} 经 {node} {removal}，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。"),
 advice: [
 ("Find out who registers {subject}: the cited registration shows the address. Stop that process. On 2.0 and later you can also take the instance offline (enabled=false) instead of deleting it; a registration does not undo that.", "找出是谁注册了 {subject}（所引注册请求中有来源地址），并停止该进程。2.0 起也可以改为下线（enabled=false）而不是删除，重新注册不会撤销下线。"),]),
 "address": RuleWords(
 title: ("{subject}, or another instance at its address, was registered again", "{subject}（或同一地址的另一个实例）被重新注册"),
-text: ("{subject} was taken offline or removed through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} showed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} 下线或删除。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。"),
+text: ("{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} showed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。"),
 advice: [
 ("Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.", "在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何注册它。"),]),],
 falsePositives: [
@@ -1136,7 +1136,7 @@ summary: ("An older copy from another node brought an instance back", "其他节
 words: [
 "": RuleWords(
 title: ("An older copy from another node brought {subject} back on {affected}", "其他节点的旧副本使 {subject} 重新出现在 {affected} 上"),
-text: ("{subject} was taken offline or removed through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} 下线或删除，{backAfterMs} 后 {affected} 又显示它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。"),
+text: ("{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又显示它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。"),
 advice: [
 ("If it is still shown, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若仍然显示，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。"),]),
 "raft": RuleWords(

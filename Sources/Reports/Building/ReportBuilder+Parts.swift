@@ -49,7 +49,7 @@ extension ReportBuilder {
       words.append(words.isEmpty ? service : "(\(service))")
     }
     return words.isEmpty
-      ? Report.Text(en: "an instance not named in any line", zh: "日志中未指明的实例")
+      ? Report.Text(en: "an instance not named in any line", zh: "未知实例")
       : Report.Text(words.joined(separator: " "))
   }
 
@@ -177,6 +177,7 @@ extension ReportBuilder {
       "detail": Report.Text(detail.isEmpty ? "–" : detail),
       "peer": detail.isEmpty ? affected : Report.Text(detail),
       "backAfterMs": Report.Text("?"), "lastBeatBeforeMs": Report.Text("?"),
+      "removal": Wording.removal(finding.opener.flatMap { requestKinds[$0.ref] }),
     ]
     for (key, value) in finding.measured {
       places[key] = Report.Text(key.hasSuffix("Ms") ? Wording.duration(value) : String(value))

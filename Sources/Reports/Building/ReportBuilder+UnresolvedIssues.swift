@@ -55,6 +55,8 @@ extension ReportBuilder {
       "subject": describe(made.subject), "service": Report.Text(made.subject.service ?? "?"),
       "nodes": isEverywhere ? WordingTask.allNodes.text : Wording.list(made.nodes),
       "node": Report.Text(node(one.operated) ?? "–"), "status": Report.Text(String(one.status)),
+      "removal": Wording.removal(
+        one.operation < 0 ? nil : clusterState.operations[one.operation].kind),
       "hidden": Report.Text(String(one.hidden)),
       "from": Report.Text(namespace(one.subject.service)), "to": Report.Text(namespace(one.twin)),
       "candidates": Report.Text(candidates.joined(separator: ", ")),

@@ -26,6 +26,8 @@ package struct ReportBuilder {
   /// The per-node visibility of removed or offline instances; `stripsLeftOut` counts the omitted instances.
   package var strips: [VisibilityHistory.InstanceHistory] = []
   package var stripsLeftOut = 0
+  /// The kinds of the operations that have findings, by their first record.
+  private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
   /// Cache of converted cause lists; most operations have equal lists, which then share memory.
   private var causes: [[CandidateCause]: [Report.Cause]] = [:]
   /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
@@ -70,7 +72,11 @@ package struct ReportBuilder {
     let requests = LastRequestAudit(operationResults, clusterState)
     let open = UnresolvedIssues.of(requests, standing, clusterState)
     for operationResult in operationResults where isInSpan(operationResult) {
-      findings += requests.findings(of: operationResult).filter(isWanted)
+      let own = requests.findings(of: operationResult).filter(isWanted)
+      if let opener = own.first?.opener {
+        requestKinds[opener.ref] = operationResult.operation.kind
+      }
+      findings += own
     }
     findings += standing.lazy.filter(isWanted)
     truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }

@@ -11,8 +11,10 @@ package enum DocumentBlock: Sendable, Equatable {
   case table(Table)
   /// A command as it is typed in a shell.
   case command(String)
-  /// A titled group of blocks that can be collapsed.
+  /// A titled group of blocks, which a page collapses.
   case part(RichText, level: Int, [DocumentBlock])
+  /// Blocks that stay hidden until the reader clicks the label; plain text always shows them.
+  case folded(label: RichText, [DocumentBlock])
   /// A chart of instance visibility over time.
   case picture(TimelineChart)
   /// The lines that a document cites; `InlineElement.evidence` links to them.
@@ -28,7 +30,7 @@ package enum DocumentBlock: Sendable, Equatable {
     case .list(let items, _), .checklist(let items): items
     case .table(let table): table.head + table.rows.joined()
     case .part(let title, _, let blocks): [title] + blocks.flatMap(\.phrases)
-    case .ofRun(let blocks): blocks.flatMap(\.phrases)
+    case .ofRun(let blocks), .folded(_, let blocks): blocks.flatMap(\.phrases)
     case .command, .evidence, .picture: []
     }
   }
@@ -46,7 +48,7 @@ package struct Table: Sendable, Equatable {
 
 /// A line of a log that a document cites.
 package struct CitedLine: Sendable, Equatable {
-  /// The evidence id that links refer to, such as `e12`.
+  /// The evidence id that links refer to, such as `e12`, or its number after `CitationNumbering`.
   package var id: String
   /// The record's location: node, file and line number.
   package var location: RichText

@@ -54,6 +54,24 @@ package struct RichText: Sendable, Equatable {
     }
   }
 
+  /// Transforms each element that is not a container, also inside emphasis and colour.
+  func mapElements(_ transform: (InlineElement) -> InlineElement) -> RichText {
+    var text = self
+    text.pieces = pieces.map { piece in
+      switch piece {
+      case .strong(let inner): .strong(inner.mapElements(transform))
+      case .toned(let inner, let tone): .toned(inner.mapElements(transform), tone)
+      case .own, .foreign, .code, .evidence, .link: transform(piece)
+      }
+    }
+    return text
+  }
+
+  /// The text itself if it has at most `limit` characters, or else its truncated plain text.
+  func clipped(to limit: Int) -> RichText {
+    plainText.unicodeScalars.count > limit ? RichText(plainText.clipped(to: limit)) : self
+  }
+
   /// The text with its first letter in upper case, if it begins with trusted text.
   var capitalized: RichText {
     guard case .own(let text)? = pieces.first else { return self }

@@ -279,7 +279,7 @@ Report.Text(("If it is still there when the nodes agree again, deregister it aga
   }
   static var undone: Self {
     Self(
-text: Report.Text(("{subject} was taken offline or removed through {node} but is online again on {nodes}. Nobody put it online.", "{subject} 经 {node} 下线或注销后在{nodes}上重新上线，但无人执行过上线。")),
+text: Report.Text(("{subject} was {removal} through {node} but is online again on {nodes}. Nobody put it online.", "{subject} 经 {node} {removal}后在{nodes}上重新上线，但无人执行过上线。")),
 advice: [
 Report.Text(("Take it offline again.", "请再次下线。")),])
   }

@@ -227,7 +227,13 @@ extension Wording {
       let name = String(part.prefix { $0 != "}" && $0 != "|" })
       names[name] = Report.Text(samples[name] ?? (name.hasSuffix("Ms") ? "N s" : "…"))
     }
+    names["removal"] = removal(nil)
     return fill(Report.Text(text), names)
+  }
+
+  /// The participle for a request that ended a listing, such as "taken offline".
+  static func removal(_ kind: Operation.Kind?) -> Report.Text {
+    (kind.flatMap { WordingRemoval(rawValue: $0.rawValue) } ?? .unknown).text
   }
 }
 

@@ -4,12 +4,24 @@
 package import Analysis
 
 package enum WordingHeading: String, CaseIterable, LocalizedMessage {
-  case `report`, `answer`, `picture`, `known`, `disturbances`, `consequence`, `failedCalls`, `calls`, `delays`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
+  case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `moreActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `disturbances`, `consequence`, `failedCalls`, `calls`, `delays`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
 
   package var text: Report.Text {
     switch self {
     case .`report`: return Report.Text(("Nacos cluster report", "Nacos 集群诊断报告"))
-    case .`answer`: return Report.Text(("Answer", "结论"))
+    case .`summary`: return Report.Text(("Summary", "摘要"))
+    case .`impact`: return Report.Text(("Impact", "影响"))
+    case .`cause`: return Report.Text(("Cause", "原因"))
+    case .`actions`: return Report.Text(("Actions", "待办事项"))
+    case .`otherActions`: return Report.Text(("Actions for the other incidents", "其余故障的待办事项"))
+    case .`moreActions`: return Report.Text(("More actions", "更多待办事项"))
+    case .`appendix`: return Report.Text(("Appendix", "附录"))
+    case .`findings`: return Report.Text(("Findings in detail", "问题明细"))
+    case .`input`: return Report.Text(("Logs and clocks", "日志与时钟"))
+    case .`number`: return Report.Text(("No.", "序号"))
+    case .`incident`: return Report.Text(("Incident", "故障"))
+    case .`state`: return Report.Text(("State", "状态"))
+    case .`certainty`: return Report.Text(("Certainty", "可信度"))
     case .`picture`: return Report.Text(("What each node showed", "各节点显示的状态"))
     case .`known`: return Report.Text(("Known issues", "已知问题"))
     case .`disturbances`: return Report.Text(("What happened to the nodes", "节点与网络"))
@@ -80,8 +92,43 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
   }
 }
 
+package enum WordingReport: String, CaseIterable, LocalizedMessage {
+  case `severalTitle`, `risksTitle`, `uncertainTitle`, `source`, `over`, `ongoing`, `endUnknown`, `risks`, `show`, `operationCount`, `unknownClick`, `unknownRequest`, `whyHarmless`
+
+  package var text: Report.Text {
+    switch self {
+    case .`severalTitle`: return Report.Text(("{title}, and {count} more {count|incident|incidents}", "{title}，另有 {count} 起故障"))
+    case .`risksTitle`: return Report.Text(("A standing risk needs attention", "存在需要关注的隐患"))
+    case .`uncertainTitle`: return Report.Text(("This input gives no certain answer", "现有输入不足以得出确定结论"))
+    case .`source`: return Report.Text(("Read by nacoscope: {logs}", "nacoscope 已读取：{logs}"))
+    case .`over`: return Report.Text(("over", "已结束"))
+    case .`ongoing`: return Report.Text(("not over", "尚未结束"))
+    case .`endUnknown`: return Report.Text(("no end logged", "日志中未见结束"))
+    case .`risks`: return Report.Text(("Standing {count|risk|risks}", "隐患（{count} 项）"))
+    case .`show`: return Report.Text(("Show", "展开"))
+    case .`operationCount`: return Report.Text(("{kind} {count}", "{kind} {count} 次"))
+    case .`unknownClick`: return Report.Text(("A change in the console of {node} (instance unknown)", "{node} 上的一次控制台操作（实例未知）"))
+    case .`unknownRequest`: return Report.Text(("A change through {node} (instance unknown)", "经 {node} 的一次修改（实例未知）"))
+    case .`whyHarmless`: return Report.Text(("These lines are routine, or were logged only during a start or shutdown, or too briefly to count. The same message at another time can be a fault.", "这些日志属于正常输出，或只出现在启动、停止期间，或只是短暂出现。同样的消息若出现在其他时间，仍可能是故障。"))
+    }
+  }
+}
+
+package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
+  case `offline`, `deregister`, `delete`, `unknown`
+
+  package var text: Report.Text {
+    switch self {
+    case .`offline`: return Report.Text(("taken offline", "下线"))
+    case .`deregister`: return Report.Text(("deregistered", "注销"))
+    case .`delete`: return Report.Text(("removed", "删除"))
+    case .`unknown`: return Report.Text(("taken offline or removed", "下线或删除"))
+    }
+  }
+}
+
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `operationCount`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -93,6 +140,8 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`leftToDo`: return Report.Text(("LEFT TO DO", "待处理"))
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
+    case .`riskToFix`: return Report.Text(("Standing risk to fix: {risks}", "待处理的长期隐患：{risks}"))
+    case .`riskToCheck`: return Report.Text(("Standing risk to check: {risks}", "待确认的长期隐患：{risks}"))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
     case .`seeReport`: return Report.Text(("The report says what to do.", "处理方法见报告。"))
     case .`stillEmpty`: return Report.Text(("{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.", "{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。"))
@@ -127,6 +176,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`restarts`: return Report.Text(("Nodes were restarted one by one", "各节点依次重启"))
     case .`again`: return Report.Text((" ({count} times, last {time})", "（共 {count} 次，最近一次 {time}）"))
     case .`operations`: return Report.Text(("Successful operations: {counts}.", "执行成功的操作：{counts}。"))
+    case .`operationCount`: return Report.Text(("{kind} {count}", "{kind} {count} 次"))
     case .`anotherNode`: return Report.Text(("another node", "其他节点"))
     case .`followed`: return Report.Text(("all nodes applied it", "所有节点均已生效"))
     case .`offlineBy`: return Report.Text(("{what} was taken offline through {node} by {sender}", "{what} 由 {sender} 经 {node} 下线"))
@@ -348,7 +398,7 @@ package enum WordingNote: String, CaseIterable, LocalizedMessage {
     case .`inEffect`: return Report.Text(("took effect {time}", "{time}生效"))
     case .`within`: return Report.Text(("within {seconds} s", "{seconds} 秒内"))
     case .`after`: return Report.Text(("after {seconds} s", "{seconds} 秒后"))
-    case .`someInstance`: return Report.Text(("an unknown instance", "日志中未指明的实例"))
+    case .`someInstance`: return Report.Text(("an unknown instance", "未知实例"))
     case .`troublesNote`: return Report.Text(("Input that could not be read: {count}, see “What could not be read”.", "有 {count} 项输入无法读取，见“无法读取的输入”。"))
     case .`statusWas`: return Report.Text(("status {status}", "状态码 {status}"))
     case .`capped`: return Report.Text(("{count} more not shown.", "此处省略 {count} 项。"))
@@ -540,7 +590,7 @@ extension Operation.Kind: LocalizedMessage {
     case .`deregister`: return Report.Text(("deregistration", "注销"))
     case .`delete`: return Report.Text(("deletion", "删除"))
     case .`update`: return Report.Text(("update", "修改"))
-    case .`write`: return Report.Text(("write (body not logged)", "写请求（请求体未记录）"))
+    case .`write`: return Report.Text(("change (details not logged)", "修改（内容未记录）"))
     case .`beatStop`: return Report.Text(("heartbeats stop", "心跳停止"))
     case .`expire`: return Report.Text(("expiry", "过期"))
     }

@@ -14,7 +14,7 @@ extension ReportSections {
       ]
     }
     return section(
-      .failedCalls,
+      .failedCalls, level: 4,
       table([.when, .calls, .delays, .evidence], rows) + leftOut(all.count - rows.count))
   }
 }

@@ -94,6 +94,10 @@ extension ReportSections {
       case (_, _?): .operationExecuted
       case (nil, nil): .operationUnplaced
       }
+    if operation.kind == Operation.Kind.write.rawValue, name(operation.subject) == nil, let asked {
+      let isConsole = operation.via == Operation.RequestChannel.console.rawValue
+      return words(isConsole ? WordingReport.unknownClick : .unknownRequest, ["node": "\(asked)"])
+    }
     var text = words(
       entry,
       [

@@ -89,59 +89,13 @@ struct NodeProblemGroup {
 
 extension [Report.NodeProblem] {
   /// The interval that covers all problems, which must be sorted by start time.
-  fileprivate var interval: Report.Interval {
+  var interval: Report.Interval {
     Report.Interval(from: first?.interval.from, to: compactMap(\.interval.to).max())
   }
 }
 
-/// The section on node problems and their consequences.
+/// Texts about groups of node problems.
 extension ReportSections {
-  /// The maximum number of consequence kinds listed per node problem.
-  private static let kindsOfConsequences = 12
-
-  func nodeProblems() -> [DocumentBlock] {
-    let listed = NodeProblemGroup.of(report.nodeProblems).flatMap { problems in
-      problems.isFolded
-        ? [(problems.first, folded(problems))] : problems.all.map { ($0, self.problemBlock($0)) }
-    }
-    return section(.disturbances, NodeProblemGroup.inOrder(listed, by: \.0).map(\.1))
-  }
-
-  private func problemBlock(_ one: Report.NodeProblem) -> DocumentBlock {
-    let facts = [
-      interval(one.interval), .strong(words(one.verdict)), links(one.evidence, limit: 3),
-    ]
-    let says = ([one.text] + one.advice).map { asSentence(localized($0)) } + lacking(one)
-    let blocks: [DocumentBlock] = [
-      .paragraph(facts.joined(separator: " · ")), .paragraph(says.joined(separator: words.gap)),
-    ]
-    return .part(localized(one.title), level: 3, blocks + consequences(of: [one]))
-  }
-
-  // MARK: groups of similar problems
-
-  /// Summarises a problem of many nodes with one example and a table of times and nodes.
-  private func folded(_ problems: NodeProblemGroup) -> DocumentBlock {
-    let example = asSentence(
-      words(WordingHeading.example) + words.colon + localized(problems.first.text))
-    let says =
-      [example] + advice(problems).map { asSentence(localized($0)) } + lacking(problems.first)
-    let rows = problems.times.prefix(ReportSections.maxListedEpisodes).map { time in
-      [
-        interval(time.interval), list(NodeProblemGroup.names(time)),
-        links(time.compactMap(\.evidence.first), limit: 3),
-      ]
-    }
-    return .part(
-      title(problems), level: 3,
-      [.paragraph(says.joined(separator: words.gap))]
-        + table([.when, .nodes, .evidence], rows) + leftOut(problems.times.count - rows.count)
-        + consequences(of: problems.all))
-  }
-
-  /// The maximum number of episodes listed for a recurring node problem.
-  private static let maxListedEpisodes = 20
-
   /// The group's title, with the numbers of nodes and repetitions if it is summarised.
   func title(_ problems: NodeProblemGroup) -> RichText {
     let count = problems.names.count
@@ -186,20 +140,6 @@ extension ReportSections {
           "names": abbreviatedList(names, ShortAnswerBuilder.maxNames, separator: words.listComma),
         ])
     }
-  }
-
-  /// A table of the findings that the node problems caused, one row per kind, the most severe first.
-  private func consequences(of all: [Report.NodeProblem]) -> [DocumentBlock] {
-    let kinds = kinds(of: ReportIndex.worstFirst(all.flatMap { consequences(of: $0) }))
-    let rows = kinds.prefix(ReportSections.kindsOfConsequences).map { first, count in
-      [
-        chip(first.severity), localized(first.title) + similarSuffix(count - 1),
-        interval(first.interval),
-        links(first.evidence, limit: 1),
-      ]
-    }
-    return table([.severity, .consequence, .when, .evidence], rows)
-      + leftOut(kinds.count - rows.count)
   }
 }
 

@@ -11,9 +11,6 @@ extension ReportSections {
     let toCheck = cards(tasks.filter { !$0.isCertain })
     let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(render)
     let pictures = HTMLPage.sections(chart())
-    let details = known(fullReport) + failedCalls() + nodeProblems() + incidents()
-    let closed =
-      looseFindings() + operations() + timeline() + section(.sync, SyncDelay(self).blocks)
     // "It is over" would mislead next to open tasks, so it then goes after the past events.
     let (early, late) =
       tasks.isEmpty ? ([answer.closing] + answer.caveats, []) : ([], [answer.closing])
@@ -31,10 +28,10 @@ extension ReportSections {
     let story = (happened.isEmpty ? [] : [DocumentBlock.list(happened)]) + paragraphs(late)
     page.sections.append(
       HTMLPage.Section(title: words(WordingPage.happened), content: .blocks(story)))
-    page.sections +=
-      instances() + HTMLPage.sections(details) + HTMLPage.sections(closed, areOpen: false)
-    page.sections.append(
-      HTMLPage.Section(title: words(WordingPage.about), content: .blocks(about()), isOpen: false))
+    page.sections += instances() + HTMLPage.sections(known(fullReport))
+    for case .part(let title, _, let blocks) in Appendix(self).parts {
+      page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
+    }
     page.sections += HTMLPage.sections(evidence(citedBy: page.blocks), areOpen: false)
     return page
   }

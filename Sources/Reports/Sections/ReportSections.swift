@@ -1,6 +1,6 @@
 internal import Analysis
 
-/// Builds a report's sections as format-independent blocks, with one function per section.
+/// A redacted report with the indexes and formatting helpers that all its outputs share.
 struct ReportSections {
   /// The report including the problems acknowledged in `--known`.
   let fullReport: Report
@@ -36,49 +36,12 @@ struct ReportSections {
     Redacted(report.evidence.read(ids), options).value
   }
 
-  /// The blocks of all non-empty sections, the most important first.
-  func all() -> [DocumentBlock] {
-    let answer = ShortAnswer(self)
-    let sections: [[DocumentBlock]] = [
-      [.heading(words(WordingHeading.report), level: 1), .paragraph(answer.header + clockNote())],
-      [.heading(words(WordingHeading.answer), level: 2)] + render(answer),
-      known(fullReport), chart(), failedCalls(), nodeProblems(), incidents(), looseFindings(),
-      operations(),
-      timeline(), section(.sync, SyncDelay(self).blocks), about(),
-    ]
-    let blocks = sections.flatMap(\.self)
-    return blocks + evidence(citedBy: blocks)
-  }
-
-  /// The sections about the input, the checks that were not possible, and how to reproduce the report.
-  func about() -> [DocumentBlock] {
-    let sections = [
-      coverage(), skipped(), late(), clocks(), notEvaluable(), unmatched(), harmless(),
-      inputProblems(),
-      reproduce(),
-    ]
-    return sections.flatMap(\.self)
-  }
-
   /// A note naming the reference clock, if any node's times were corrected.
   func clockNote() -> RichText {
     guard report.nodes.contains(where: \.isCorrected),
       let node = report.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
     else { return RichText() }
     return " · " + words(WordingNote.timesNote, ["node": "\(node)"])
-  }
-
-  /// The short answer as blocks, with evidence links and caveats.
-  private func render(_ answer: ShortAnswer) -> [DocumentBlock] {
-    let parts = answer.parts.flatMap { part -> [DocumentBlock] in
-      let commands = part.entries.flatMap(\.commands)
-      return [.paragraph(.strong(words(part.title))), .list(part.entries.map(render))]
-        + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
-    }
-    let verdict = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
-    let closing = ([answer.closing] + answer.caveats).filter { !$0.isEmpty } + limits()
-    return ([verdict] + answer.scope).map { .paragraph($0) } + parts
-      + closing.map { .paragraph($0) }
   }
 
   /// An entry of the answer with its time and the lines that prove it.

@@ -129,6 +129,7 @@ package enum HTMLReport {
           inner += folded("cited", count, text(cited))
         }
         return folded("part", title, inner)
+      case .folded(let label, let blocks): return folded("more", label, text(blocks))
       case .evidence(let citations): return text(unwritten(citations))
       case .ofRun(let blocks): return "<!-- run -->\n" + text(blocks) + "<!-- /run -->\n"
       }

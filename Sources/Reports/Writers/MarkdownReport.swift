@@ -1,8 +1,8 @@
 /// Renders a report as Markdown that is readable as plain text and in GitHub, GitLab, DingTalk and Feishu.
 ///
-/// All text goes through `markdown`, which escapes untrusted parts. Evidence links (`[e12](#e12)`, no HTML) point to
-/// headings at the end. Equal reports give equal bytes; run-specific details (version, sources) are between `<!-- run
-/// -->` and `<!-- /run -->`.
+/// All text goes through `markdown`, which escapes untrusted parts. HTML is used only for folds and link targets, so
+/// nothing is lost where it is removed. Equal reports give equal bytes; run-specific details (version, sources) are
+/// between `<!-- run -->` and `<!-- /run -->`.
 package enum MarkdownReport {
   /// Opens the one block that may differ between two runs over the same logs.
   package static let runOpens = "<!-- run -->"
@@ -12,20 +12,26 @@ package enum MarkdownReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(ReportSections(Redacted(report, options)).all())
+    render(PostMortem(ReportSections(Redacted(report, options))).document(), isCompact: true)
   }
 
-  /// Renders document blocks as Markdown.
-  static func render(_ blocks: [DocumentBlock]) -> String {
-    lines(blocks).map { $0 + "\n" }.joined()
+  /// Renders document blocks as Markdown; `isCompact` omits the blank line after headings.
+  static func render(_ blocks: [DocumentBlock], isCompact: Bool = false) -> String {
+    lines(blocks, isCompact).map { $0 + "\n" }.joined()
+  }
+
+  /// The number of lines that the blocks have in a report, including blank ones.
+  static func lineCount(_ blocks: [DocumentBlock]) -> Int {
+    render(blocks, isCompact: true).utf8.count { $0 == 0x0A }
   }
 
   /// The Markdown lines of the blocks, with a blank line after each block.
-  static func lines(_ blocks: [DocumentBlock]) -> [String] {
+  private static func lines(_ blocks: [DocumentBlock], _ isCompact: Bool) -> [String] {
     blocks.flatMap { block -> [String] in
       switch block {
       case .heading(let title, let level):
-        [String(repeating: "#", count: level) + " " + Escaping.headingEnd(markdown(title)), ""]
+        [String(repeating: "#", count: level) + " " + Escaping.headingEnd(markdown(title))]
+          + (isCompact ? [] : [""])
       case .paragraph(let phrase): [Escaping.lineStart(markdown(phrase)), ""]
       case .list(let items, let isNumbered):
         items.enumerated().map { place, item in
@@ -40,9 +46,12 @@ package enum MarkdownReport {
         Escaping.fence(TextChartRenderer.lines(picture).map(\.plainText).joined(separator: "\n"))
           + [""]
       case .part(let title, let level, let blocks):
-        lines([.heading(title, level: level)] + blocks)
-      case .evidence(let citations): citations.flatMap { cited($0) } + [""]
-      case .ofRun(let blocks): [runOpens, ""] + lines(blocks) + [runCloses, ""]
+        lines([.heading(title, level: level)] + blocks, isCompact)
+      case .folded(let label, let blocks):
+        ["<details><summary>\(Escaping.html(label.plainText))</summary>", ""]
+          + lines(blocks, isCompact) + ["</details>", ""]
+      case .evidence(let citations): citations.flatMap { cited($0) + [""] }
+      case .ofRun(let blocks): [runOpens, ""] + lines(blocks, isCompact) + [runCloses, ""]
       }
     }
   }
@@ -59,7 +68,7 @@ package enum MarkdownReport {
       case .foreign(let words): text += Escaping.inline(words)
       case .code(let words): text += Escaping.code(words)
       case .strong(let phrase): text += "**\(markdown(phrase))**"
-      case .evidence(let id): text += "[\(id)](#\(id))"
+      case .evidence(let id): text += "[[\(id)]](#line-\(id))"
       // Renderers link a bare URL, and it is also readable as plain text.
       case .link(let address): text += address
       case .toned(let phrase, _): text += markdown(phrase)
@@ -67,12 +76,11 @@ package enum MarkdownReport {
     }
   }
 
-  /// Renders a cited line below a heading that serves as its link target; headings need no blank lines around them.
+  /// Renders a cited line as a paragraph that begins with its link target.
   private static func cited(_ citation: CitedLine) -> [String] {
-    let heading = "#### \(citation.id)"
-    guard citation.text.contains(where: \.isNewline) else {
-      return [heading, "\(markdown(citation.location)) \(Escaping.code(citation.text))"]
-    }
-    return [heading, markdown(citation.location)] + Escaping.fence(citation.text)
+    let label =
+      "<a id=\"line-\(citation.id)\"></a>**\(citation.id).** \(markdown(citation.location))"
+    return citation.text.contains(where: \.isNewline)
+      ? [label] + Escaping.fence(citation.text) : ["\(label) \(Escaping.code(citation.text))"]
   }
 }

@@ -5,7 +5,7 @@ package enum TextReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    TextWriter(options).text(ReportSections(Redacted(report, options)).all())
+    TextWriter(options).text(PostMortem(ReportSections(Redacted(report, options))).document())
   }
 }
 
@@ -77,7 +77,7 @@ struct TextWriter: Sendable {
     case .picture(let picture): TextChartRenderer.lines(picture, width: width).map { line($0) }
     case .part(let title, let level, let blocks):
       heading(line(title), level) + (blocks.isEmpty ? [] : ["", joined(blocks)])
-    case .ofRun(let blocks): [joined(blocks)]
+    case .ofRun(let blocks), .folded(_, let blocks): [joined(blocks)]
     case .evidence(let citations):
       citations.flatMap { [line("[\($0.id)] \($0.location)"), indented($0.text)] }
     }

@@ -68,7 +68,7 @@ struct ToolTests {
       let answer = try ToolRunner.run([copy.path])
       #expect(answer.status == 2)
       #expect(answer.err.contains(gzip.lastPathComponent), "\(answer.err)")
-      #expect(answer.out.contains("# Nacos cluster report"))
+      #expect(answer.out.contains("\n## Appendix\n"))
     }
   }
 
@@ -146,7 +146,7 @@ struct ToolTests {
       let text = String(decoding: try Data(contentsOf: URL(fileURLWithPath: json)), as: UTF8.self)
       #expect(text.hasPrefix("{\n  \"schema\": \"nacoscope.report/1\""))
       let prose = try Data(contentsOf: URL(fileURLWithPath: markdown))
-      #expect(String(decoding: prose, as: UTF8.self).hasPrefix("# Nacos cluster report"))
+      #expect(String(decoding: prose, as: UTF8.self).contains("\n## Appendix\n"))
     }
   }
 

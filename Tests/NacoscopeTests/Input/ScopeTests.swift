@@ -31,7 +31,12 @@ struct ScopeTests {
   private static func section(_ heading: String, of report: String) -> Substring {
     guard let start = report.range(of: "## \(heading)\n") else { return "" }
     let rest = report[start.upperBound...]
-    return rest[..<(rest.range(of: "\n## ")?.lowerBound ?? rest.endIndex)]
+    return rest[..<(rest.range(of: "\n##")?.lowerBound ?? rest.endIndex)]
+  }
+
+  /// The title, header and caveats of a Markdown report.
+  private static func opening(of report: String) -> Substring {
+    report[..<(report.range(of: "\n## ")?.lowerBound ?? report.endIndex)]
   }
 
   // MARK: Empty time ranges
@@ -130,7 +135,7 @@ struct ScopeTests {
       Issue.record("\(answer.err)")
       return
     }
-    let said = Self.section("Answer", of: answer.out)
+    let said = Self.opening(of: answer.out)
     #expect(!said.contains("Nothing went wrong"))
     for filter in ["--since -10s", "--only sync-failed", "--limit sync-failed.apart=9000"] {
       #expect(said.contains("`\(filter)`"), "\(said)")
@@ -179,7 +184,7 @@ struct ScopeTests {
       let others = ["node1", "node3"].map { "\($0)=\(folder.path)/\($0)" }
       let answer = try ToolRunner.run(others + ["second=\(archive.path)"])
       #expect(answer.status == 2)
-      #expect(Self.section("Answer", of: answer.out).contains("No logs of second were read"))
+      #expect(Self.opening(of: answer.out).contains("No logs of second were read"))
     }
   }
 
@@ -188,7 +193,7 @@ struct ScopeTests {
     #expect(answer.status == 2)
     #expect(answer.err.contains("\(node): ") || answer.err.contains("the node \(node)"))
     // The warning follows the verdict.
-    let first = section("Answer", of: answer.out).split(separator: "\n").dropFirst().first ?? ""
+    let first = opening(of: answer.out).split(separator: "\n").dropFirst(2).first ?? ""
     #expect(first.contains("No logs of \(node) were read"), "\(first)")
     #expect(first.contains("covers only node1, node3."), "\(first)")
     #expect(!answer.out.contains("Nothing went wrong in these logs"))
@@ -336,7 +341,7 @@ struct ScopeTests {
       let known = "2026-11-23 07:01:00,000 INFO Client connection 10.0.1.21:8080#true connect\n"
       try Data((lines.joined() + known).utf8).write(
         to: folder.appendingPathComponent("naming-server.log"))
-      let answer = Self.section("Answer", of: try ToolRunner.run([folder.path]).out)
+      let answer = Self.opening(of: try ToolRunner.run([folder.path]).out)
       #expect(!answer.contains("Nothing went wrong"), "\(answer)")
     }
   }

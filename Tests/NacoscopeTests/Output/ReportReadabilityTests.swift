@@ -5,37 +5,64 @@ import Testing
 
 @Suite("Reports are easy to read for an on-call engineer")
 struct ReportReadabilityTests {
-  private func answer(_ fixture: Fixture) throws -> String {
-    let text = MarkdownReport.render(fixture.report)
-    let start = try #require(text.firstRange(of: "## Answer\n\n")?.upperBound)
-    let rest = text[start...]
-    return String(rest[..<(rest.firstRange(of: "\n## ")?.lowerBound ?? rest.endIndex)])
+  /// The Markdown report before its appendix.
+  private func body(_ fixture: Fixture, _ language: Language = .en) throws -> String {
+    var options = RenderOptions()
+    options.language = language
+    let text = MarkdownReport.render(fixture.report, options)
+    let appendix = try #require(text.range(of: language == .en ? "## Appendix\n" : "## 附录\n"))
+    return String(text[..<appendix.lowerBound])
   }
 
-  @Test("the answer names what happened to the node, what it still shows, then the operation")
-  func oneNodeBehind() throws {
-    let text = try answer(Fixture("offline-one-node-behind"))
-    let parts = [
-      "**WHAT HAPPENED**", "node3 was cut off from node1 and node2",
-      "node3 showed 10.0.4.1:8080 (cut-0) online again: its offline state was missing.",
-      "`10.0.4.1:8080` (`cut-0`) was taken offline through node1", "it took effect on node1",
-      "The nodes recovered at", "Find out why the network of node3 failed.",
-    ]
-    var from = text.startIndex
-    for part in parts {
-      let found = try #require(text[from...].firstRange(of: part), "\(part) in \(text)")
-      from = found.upperBound
-    }
+  @Test("one incident follows the outline of a post-mortem")
+  func outline() throws {
+    let lines = try body(Fixture("offline-one-node-behind")).components(separatedBy: "\n")
+    #expect(lines[0].hasPrefix("# ") && lines[0].contains("node3") && lines[0].contains("10.0.4.1"))
+    #expect(lines[1].contains(" · over · **1 thing to check.**"))
+    #expect(
+      lines.filter { $0.hasPrefix("##") } == [
+        "## Summary", "## Impact", "## Cause", "## Timeline", "## Actions",
+      ])
+    #expect(lines.contains("```text") && lines.contains { $0.hasPrefix("- [ ] ") })
   }
 
-  @Test("every event in the answer cites its log lines", arguments: Fixture.all)
-  func cited(_ fixture: Fixture) throws {
-    // Aggregates over many lines cite none of them.
-    let ofMany = ["Successful operations: ", "The clock of "]
-    for line in try answer(fixture).split(separator: "\n") where line.hasPrefix("- **") {
-      let isOfMany = ofMany.contains { line.contains($0) }
-      #expect(isOfMany || line.contains("](#e"), "\(fixture): \(line)")
+  @Test(
+    "an incident has at most 60 lines, and no rule id, raw line or repeated sentence",
+    arguments: Fixture.all, Language.allCases)
+  func concise(_ fixture: Fixture, _ language: Language) throws {
+    let text = try body(fixture, language)
+    let lines = text.components(separatedBy: "\n").dropLast()
+    let incidents = lines.count { $0.hasSuffix(language == .en ? "## Summary" : "## 摘要") }
+    #expect(lines.count <= (incidents == 0 ? 20 : 60 * incidents))
+    #expect(Rule.allCases.map(\.rawValue).filter { text.contains($0) } == [])
+    #expect(!text.contains(/:\d\d[.,]\d{3}\b/), "milliseconds")
+    let rawEnds = fixture.report.evidence.all.map {
+      String($0.text.prefix { !$0.isNewline }.suffix(60))
     }
+    #expect(rawEnds.filter { $0.count == 60 && text.range(of: $0, options: .literal) != nil } == [])
+    var seen: Set<String> = []
+    #expect(sentences(in: text).filter { !seen.insert($0).inserted } == [])
+  }
+
+  /// The sentences outside headings, tables and code blocks, without their citations.
+  private func sentences(in markdown: String) -> [String] {
+    let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
+    return prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
+      .filter { !$0.hasPrefix("#") && !$0.hasPrefix("|") }
+      .map { $0.replacing(/^- (\[ \] )?|\[\[\d+\]\]\(#line-\d+\)/, with: "") + " " }
+      .flatMap { $0.replacing("。", with: ". ").components(separatedBy: ". ").dropLast() }
+      .map { $0.trimmingCharacters(in: .whitespaces) }
+  }
+
+  @Test("a message that a node problem explains is not called harmless, and requests are named")
+  func consistent() {
+    let text = MarkdownReport.render(Fixture("undone-by-peer").report)
+    #expect(text.contains("(`undone-by-peer`)") && !text.contains("the client registered again"))
+    #expect(!text.contains("taken offline or removed"))
+    #expect(
+      !Fixture("undone-by-peer").report.harmless.contains {
+        $0.pattern == "naming-server.forward-failed"
+      })
   }
 
   @Test("texts have no unfilled placeholders or doubled punctuation", arguments: Fixture.all)
@@ -57,7 +84,7 @@ struct ReportReadabilityTests {
   @Test("alternative causes are listed at most once per operation", arguments: Fixture.all)
   func once(_ fixture: Fixture) {
     let text = MarkdownReport.render(fixture.report)
-    let lists = text.matches(of: /\n\*\*Other causes considered\*\*\n/).count
+    let lists = text.matches(of: /\n- Other causes considered:/).count
     #expect(lists <= fixture.report.operations.count)
   }
 }

@@ -84,7 +84,7 @@ extension DispositionRule {
       Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
       Self("ordinary-start", .harmless, omits: true) { $0.isPartOfOrdinaryStart },
       Self("no-override-rules", .harmless, omits: true) { $0.logged.isAboutOverrides },
-      Self("below-threshold", .harmless, omits: true) { $0.error.severity == .info },
+      Self("below-threshold", .harmless, omits: true) { $0.isBelowThreshold },
     ],
     .coverage: [
       Self("failed-calls", .explained, omits: true) { $0.isCoveredByFailedCalls },

@@ -146,6 +146,11 @@ struct ErrorFacts {
       && own.contains { error.ended <= $0.last + margin }
   }
 
+  /// True if the error was too brief to count, and is not the symptom of a node problem.
+  var isBelowThreshold: Bool {
+    error.severity == .info && (context.nodeProblems.isEmpty || !isCausedByNodeProblem)
+  }
+
   /// True if the error recurs with each node problem and at shutdown, but does not last from a start to the next stop.
   var isCausedByNodeProblem: Bool {
     guard logged.suppressionConditions.contains(.disturbed), !mayBlockStart else { return false }

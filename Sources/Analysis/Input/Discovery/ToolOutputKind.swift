@@ -43,7 +43,7 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     }
     if let found {
       self = found.output
-    } else if ToolOutputKind.isAnswer(lines) {
+    } else if ToolOutputKind.isAnswer(lines) || ToolOutputKind.isIncidentReport(lines) {
       self = .report
     } else if lines.prefix(2).contains(where: { $0.holds("nacoscope.report/") }) {
       // Formats that support comments name the schema in one.
@@ -126,6 +126,17 @@ package enum ToolOutputKind: CaseIterable, Sendable {
       && lines.prefix(8).contains { line in
         (nodes + others).contains { line.firstRange(of: $0.utf8) != nil }
       }
+  }
+
+  /// Whether a Markdown or underlined title is followed by the line that names the logs of an incident report.
+  private static func isIncidentReport(_ lines: [ArraySlice<UInt8>]) -> Bool {
+    let lines = lines.filter { !$0.isEmpty }
+    guard lines.count > 2 else { return false }
+    let isUnderlined = lines[1].starts(with: "=====".utf8)
+    guard isUnderlined || lines[0].starts(with: "# ".utf8) else { return false }
+    return ["Read by nacoscope: ", "nacoscope 已读取："].contains {
+      lines[isUnderlined ? 2 : 1].firstRange(of: $0.utf8) != nil
+    }
   }
 
   /// Whether `line` is the "layout" row that appears near the top of `explain` output.

@@ -19,10 +19,10 @@ extension ReportSections {
     let described = Set(shown)
     let others = report.operations.indices.filter { !described.contains($0) }
     let table = others.count <= ReportSections.inTable ? compactTable(others) : kindTable(others)
-    blocks += section(.otherOperations, level: 3, table)
+    blocks += shown.isEmpty ? table : section(.otherOperations, level: 4, table)
     if !report.uncited.isEmpty {
       let counts = report.uncited.sorted { $0.key < $1.key }.map {
-        "\(kind($0.key)) \($0.value)" as RichText
+        words(WordingReport.operationCount, ["kind": kind($0.key), "count": "\($0.value)"])
       }
       let all = counts.joined(separator: words.comma)
       blocks.append(.paragraph(words(WordingNote.uncited, ["counts": all])))
@@ -31,7 +31,7 @@ extension ReportSections {
       let note = words(WordingNote.cutList, ["list": "\(list)", "count": "\(count)"])
       blocks.append(.paragraph(note))
     }
-    return section(.operations, blocks)
+    return blocks
   }
 
   /// How notable the operation at this index is; 0 if it is identified, applied everywhere and has no finding above
@@ -69,7 +69,7 @@ extension ReportSections {
     let items = effects + causes(operation.differential)
     if !items.isEmpty { blocks.append(.list(items)) }
     blocks += candidates(operation)
-    return .part(describe(operation), level: 3, blocks)
+    return .part(describe(operation), level: 4, blocks)
   }
 
   /// Describes the operation's effects, grouping nodes with the same result.
@@ -77,25 +77,16 @@ extension ReportSections {
   /// A large group names only a few nodes, first those that received or executed the request.
   private func groups(of operation: Report.Operation) -> [(says: RichText, lines: [String])] {
     let effects = operation.effects.map { (node: $0.node, shown: shown($0), lines: $0.evidence) }
+    let involved = [operation.requestedAt?.node, operation.executedAt?.node]
     return effects.grouped(by: \.shown.plainText).map { group in
-      var nodes = group.map { one in
-        (name: one.node, roles: roles(of: one.node, in: operation).joined(separator: words.comma))
-      }
+      var nodes = group.map(\.node)
       let isMany = nodes.count > NodeProblemGroup.manyNodes
-      if isMany { nodes = nodes.filter { !$0.roles.isEmpty } + nodes.filter(\.roles.isEmpty) }
-      let names = nodes.map { name, roles in
-        roles.isEmpty ? "\(name)" : "\(name) (\(roles))" as RichText
+      if isMany {
+        nodes = nodes.filter { involved.contains($0) } + nodes.filter { !involved.contains($0) }
       }
-      let some = abbreviatedList(
-        names, isMany ? ShortAnswerBuilder.maxNames : names.count, separator: words.listComma)
-      return (some + words.colon + group[0].shown, group.flatMap(\.lines))
+      let names = abbreviatedList(nodes, isMany ? ShortAnswerBuilder.maxNames : nodes.count)
+      return (names + words.colon + group[0].shown, group.flatMap(\.lines))
     }
-  }
-
-  /// The node's roles in the operation: received, executed, or both.
-  func roles(of node: String, in operation: Report.Operation) -> [RichText] {
-    (node == operation.requestedAt?.node ? [words(WordingTerm.asked)] : [])
-      + (node == operation.executedAt?.node ? [words(WordingTerm.executed)] : [])
   }
 
   /// Describes an operation's effect on one node: applied with its delay, not applied, unchanged or unknown.
@@ -139,7 +130,8 @@ extension ReportSections {
   private func compactTable(_ places: [Int]) -> [DocumentBlock] {
     let rows = places.map { report.operations[$0] }.map { operation in
       [
-        moment(operation.began), kind(operation.kind), subject(operation.subject),
+        moment(operation.began), kind(operation.kind),
+        name(operation.subject) ?? words(WordingNote.someInstance),
         status(operation), weight(of: operation) ?? shownEach(operation),
         links(operation.evidence, limit: 3),
       ]
@@ -180,72 +172,6 @@ extension ReportSections {
   }
 }
 
-/// The timeline section, built from the log lines that findings and operations cite.
-extension ReportSections {
-  private static let steps = 60
-
-  func timeline() -> [DocumentBlock] {
-    let (chosen, labels) = labels()
-    let steps = records(chosen).filter { $0.at != nil }.sorted { $0.at ?? 0 < $1.at ?? 0 }
-    let rows = steps.map {
-      [moment($0.at), cell($0, labels[$0.id] ?? .code($0.message.clippedInside(to: 100)))]
-    }
-    return section(.timeline, table([.time, .what], rows))
-  }
-
-  /// Selects the timeline's log lines, and labels those that belong to an operation.
-  ///
-  /// Lines of findings from `notice` severity up are chosen first, worst first, then lines of their operations.
-  private func labels() -> (chosen: Set<String>, labels: [String: RichText]) {
-    var chosen = findingLines()
-    var labels: [String: RichText] = [:]
-    func add(_ id: String, _ label: @autoclosure () -> RichText) {
-      guard labels[id] == nil, report.evidence[id] != nil else { return }
-      if chosen.count < ReportSections.steps { chosen.insert(id) }
-      if chosen.contains(id) { labels[id] = label() }
-    }
-    for (place, operation) in report.operations.enumerated() {
-      guard let worst = index.worst(of: place), worst.severity >= .notice else { continue }
-      func what() -> RichText { "\(kind(operation.kind)) \(subject(operation.subject))" }
-      var described: Set<String> = []
-      for id in operation.evidence {
-        guard let node = report.evidence[id]?.node, described.insert(node).inserted else {
-          continue
-        }
-        let roles = roles(of: options.clean(node), in: operation).joined(separator: words.comma)
-        add(id, roles.isEmpty ? what() : "\(roles)\(words.colon)\(what())")
-      }
-      for effect in operation.effects where effect.state == "applied" {
-        for id in effect.evidence {
-          add(id, "\(words(WordingTerm.applied))\(words.colon)\(what())")
-        }
-      }
-    }
-    return (chosen, labels)
-  }
-
-  /// The id of the first cited line of each finding from `notice` severity up.
-  ///
-  /// This covers the first incident of each kind, then the findings outside incidents.
-  private func findingLines() -> Set<String> {
-    var lines: Set<String> = []
-    for finding in index.incidentGroups.flatMap({ index.findings(of: $0[0]) })
-      + index.ungroupedFindings
-    where finding.severity >= .notice && lines.count < ReportSections.steps {
-      if let id = finding.evidence.first, report.evidence[id] != nil { lines.insert(id) }
-    }
-    return lines
-  }
-
-  /// A timeline cell of the form "node1: label", with the original timestamp if the node's clock was corrected.
-  private func cell(_ step: Report.Evidence, _ label: RichText) -> RichText {
-    let node = report.nodes.first { $0.id == step.node }
-    let described: RichText = "\(step.node)\(words.colon)\(label) \(link(step.id))"
-    guard node?.isCorrected == true, !step.written.isEmpty else { return described }
-    return "\(described) (\(words(WordingHeading.written)) \(RichText.code(step.written)))"
-  }
-}
-
 extension Report.Node {
   /// True if the node's clock correction is large enough for a reader to notice.
   var isCorrected: Bool { (clock?.appliedMs ?? 0).magnitude >= 100 }
@@ -254,16 +180,4 @@ extension Report.Node {
 extension Report.Evidence {
   /// The record's location as `file:line`, or `archive!member:line`.
   var location: String { (member.map { "\(file)!\($0)" } ?? file) + ":\(line)" }
-
-  /// The first line without timestamp and level; for an access log line, the part from the request on.
-  var message: String {
-    let first = text.prefix { $0 != "\n" && $0 != "\r\n" }
-    if !written.isEmpty, first.hasPrefix(written) {
-      let rest = first.dropFirst(written.count).drop { $0 == " " || $0 == "|" }
-      let level = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR"].first { rest.hasPrefix($0 + " ") }
-      return String(rest.dropFirst(level?.count ?? 0).drop { $0 == " " })
-    }
-    guard let request = first.firstRange(of: "] \"") else { return String(first) }
-    return String(first[first.index(request.lowerBound, offsetBy: 2)...])
-  }
 }

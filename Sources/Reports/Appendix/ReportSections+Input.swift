@@ -19,7 +19,7 @@ extension ReportSections {
     let lossy = Set(nodes.flatMap(\.logs).filter(\.lossy).map(\.log)).sorted()
     let note = words(WordingCoverage.lossy, ["logs": list(lossy)])
     return section(
-      .coverage,
+      .coverage, level: 4,
       table([.node, .when, .records, .gaps], rows) + byteTotals()
         + (lossy.isEmpty ? [] : [.paragraph(note)]))
   }
@@ -45,7 +45,8 @@ extension ReportSections {
       ]
     }
     return section(
-      .clocks, table([.node, .addresses, .version, .zone, .clock, .pairs, .applied], rows))
+      .clocks, level: 4,
+      table([.node, .addresses, .version, .zone, .clock, .pairs, .applied], rows))
   }
 
   private func clock(of node: Report.Node) -> RichText {
@@ -93,7 +94,8 @@ extension ReportSections {
     let others = Report.SkipReason.allCases.filter { $0 != .unrecognised }.compactMap { reason in
       skipped(report.skipped.filter { $0.reason == reason }, reason)
     }
-    return section(.skipped, unrecognised(unknown) + (others.isEmpty ? [] : [.list(others)]))
+    return section(
+      .skipped, level: 4, unrecognised(unknown) + (others.isEmpty ? [] : [.list(others)]))
   }
 
   private func unrecognised(_ files: [Report.SkippedInput]) -> [DocumentBlock] {
@@ -131,7 +133,7 @@ extension ReportSections {
       ]
     }
     return section(
-      .late,
+      .late, level: 4,
       [.paragraph(words(WordingCoverage.late))]
         + table([.node, .file, .records, .first, .last, .latest], rows)
         + leftOut(report.late.count - ReportSections.fileRows))
@@ -144,7 +146,7 @@ extension ReportSections {
     let rows: [[RichText]] = report.notEvaluable.map { item in
       [.code(item.rule), "\(item.node ?? "")", localized(item.reason), localized(item.remedy)]
     }
-    return section(.notEvaluable, table([.rule, .node, .reason, .remedy], rows))
+    return section(.notEvaluable, level: 4, table([.rule, .node, .reason, .remedy], rows))
   }
 
   func unmatched() -> [DocumentBlock] {
@@ -155,18 +157,20 @@ extension ReportSections {
         shape.example.map { link($0) } ?? RichText(),
       ]
     }
-    return section(.unmatched, table([.log, .shape, .count, .example], rows))
+    return section(.unmatched, level: 4, table([.log, .shape, .count, .example], rows))
   }
 
   func harmless() -> [DocumentBlock] {
+    guard !report.harmless.isEmpty else { return [] }
     let mostFrequent = report.harmless.sorted { $0.count > $1.count }.prefix(
       ReportSections.harmlessKinds)
     let rows: [[RichText]] = mostFrequent.map { item in
       [.code(item.pattern), "\(item.count)", localized(item.says)]
     }
     return section(
-      .harmless,
-      table([.pattern, .count, .meaning], rows) + leftOut(report.harmless.count - rows.count))
+      .harmless, level: 4,
+      [.paragraph(words(WordingReport.whyHarmless))] + table([.pattern, .count, .meaning], rows)
+        + leftOut(report.harmless.count - rows.count))
   }
 
   /// The number of most frequent harmless patterns to list.
@@ -177,7 +181,7 @@ extension ReportSections {
     let items = report.inputProblems.map { trouble in
       "\(RichText.code(trouble.source))\(words.colon)\(localized(trouble.message))" as RichText
     }
-    return section(.troubles, [.list(items)])
+    return section(.troubles, level: 4, [.list(items)])
   }
 
   func reproduce() -> [DocumentBlock] {
@@ -195,17 +199,21 @@ extension ReportSections {
     }
     let command = ([tool.name] + report.arguments).map { Escaping.shell($0) }
     run.append(.command(command.joined(separator: " ")))
-    return section(.reproduce, [.ofRun(run)])
+    return [.ofRun(run)]
   }
 
   /// The evidence section, with the log lines that `blocks` link to.
   func evidence(citedBy blocks: [DocumentBlock]) -> [DocumentBlock] {
-    let citations = records(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
+    let lines = citedLines(in: blocks)
+    return lines.isEmpty ? [] : section(.evidence, [.evidence(lines)])
+  }
+
+  func citedLines(in blocks: [DocumentBlock]) -> [CitedLine] {
+    records(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
       CitedLine(
         id: item.id, location: "\(item.node) \(RichText.code(item.location))",
         text: item.text.clipped(to: ReportSections.maxLineLength))
     }
-    return citations.isEmpty ? [] : section(.evidence, [.evidence(citations)])
   }
 
   /// The maximum number of characters shown of a cited line.

@@ -1,0 +1,183 @@
+internal import Analysis
+
+/// The incident report: a title, a part for each incident, and a folded appendix.
+struct PostMortem {
+  /// The number of incidents that get a part; the others are only rows of the overview.
+  static let maxParts = 5
+  /// The Markdown lines that an incident may use before its chart moves to the appendix.
+  private static let maxLines = 60
+  private static let maxOverviewRows = 50
+  /// The maximum number of events listed in a report without an incident.
+  private static let maxRoutineEvents = 5
+  /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
+  private static let maxTitleLength = 300
+
+  private let sections: ReportSections
+  private let answer: ShortAnswer
+  private let episodes: [Episode]
+  private var words: Localizer { sections.words }
+
+  init(_ sections: ReportSections) {
+    self.sections = sections
+    answer = ShortAnswer(sections)
+    episodes = sections.episodes
+  }
+
+  /// The whole report, with its citations numbered from 1.
+  func document() -> [DocumentBlock] {
+    var body = [.heading(title, level: 1), .paragraph(header)] + caveats + overview
+    let ending = routineEvents + standingRisks + closing
+    let described = episodes.prefix(Self.maxParts)
+    var freeLines = Self.maxLines * described.count - MarkdownReport.lineCount(body + ending)
+    var movedCharts: [DocumentBlock] = []
+    for (index, episode) in described.enumerated() {
+      let heading: RichText = "\(index + 1). \(EpisodeSummary(episode, sections).title)"
+      let opening: [DocumentBlock] = episodes.count > 1 ? [.heading(heading, level: 2)] : []
+      var blocks = opening + parts(of: episode, level: 2 + opening.count)
+      let share = freeLines / (described.count - index)
+      if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines) {
+        movedCharts += blocks.filter(\.isChart)
+        blocks.removeAll(where: \.isChart)
+      }
+      freeLines -= MarkdownReport.lineCount(blocks)
+      body += blocks
+    }
+    body += remainingTasks + ending + sections.known(sections.fullReport)
+    return appendingAppendix(to: body, charts: movedCharts)
+  }
+
+  // MARK: opening
+
+  /// The title of the main incident, or the state of a cluster that had none.
+  var title: RichText {
+    guard let main = episodes.first else {
+      if isVerdictTitle { return answer.verdict.headline }
+      return words(sections.tasks.isEmpty ? WordingReport.uncertainTitle : .risksTitle)
+    }
+    let title = EpisodeSummary(main, sections).title.clipped(to: Self.maxTitleLength)
+    guard episodes.count > 1 else { return title }
+    return words(WordingReport.severalTitle, ["title": title, "count": "\(episodes.count - 1)"])
+  }
+
+  private var isVerdictTitle: Bool {
+    episodes.isEmpty && [.well, .over].contains(answer.verdict.state)
+  }
+
+  /// The time and state of a single incident, the verdict, and the logs that were read.
+  private var header: RichText {
+    var facts = episodes.count == 1 ? [time(of: episodes[0]), state(of: episodes[0])] : []
+    if !isVerdictTitle {
+      facts.append(.toned(.strong(answer.verdict.headline), answer.verdict.tone))
+    }
+    let source = words(WordingReport.source, ["logs": answer.header + sections.clockNote()])
+    return [facts.joined(separator: " · "), source].joined(separator: " ")
+  }
+
+  /// Missing input and active filters, which a reader must know before trusting the rest.
+  private var caveats: [DocumentBlock] {
+    let all = (answer.scope + answer.caveats + sections.limits()).filter { !$0.isEmpty }
+    return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
+  }
+
+  /// A table of the incidents; empty unless there are several.
+  var overview: [DocumentBlock] {
+    guard episodes.count > 1 else { return [] }
+    let rows = episodes.prefix(Self.maxOverviewRows).enumerated().map { index, one -> [RichText] in
+      ["\(index + 1)", time(of: one), EpisodeSummary(one, sections).title, state(of: one)]
+    }
+    return sections.table([.number, .when, .incident, .state], rows)
+      + sections.leftOut(episodes.count - rows.count)
+  }
+
+  private func time(of episode: Episode) -> RichText {
+    guard let from = episode.interval.from, sections.clock.isKnown(from) else { return RichText() }
+    return episode.isOver
+      ? sections.clock.span(episode.interval, isOver: true)
+      : words(WordingNote.opened, ["time": sections.clock.second(from)])
+  }
+
+  private func state(of episode: Episode) -> RichText {
+    if episode.isOver { return words(WordingReport.over) }
+    return words(episode.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
+  }
+
+  // MARK: incidents
+
+  /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
+  func parts(of episode: Episode, level: Int, withChart: Bool = true) -> [DocumentBlock] {
+    let chart: [DocumentBlock] = withChart ? sections.chart(of: episode) : []
+    let parts: [(WordingHeading, [DocumentBlock])] = [
+      (.summary, [.paragraph(EpisodeSummary(episode, sections).text)]),
+      (.impact, chart),
+    ]
+    return parts.flatMap { sections.section($0, level: level, $1) }
+  }
+
+  /// The open tasks of the incidents that have no part.
+  private var remainingTasks: [DocumentBlock] {
+    let tasks = episodes.dropFirst(Self.maxParts).flatMap(\.tasks)
+    guard !tasks.isEmpty else { return [] }
+    let entries = ShortAnswerBuilder(sections).entries(tasks)
+    return sections.section(
+      .otherActions, [.checklist(entries.map(sections.render))] + commands(of: entries))
+  }
+
+  private func commands(of entries: [ShortAnswer.Entry]) -> [DocumentBlock] {
+    let commands = entries.flatMap(\.commands)
+    return commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))]
+  }
+
+  // MARK: ending
+
+  /// The first few events of logs without an incident, such as successful operations.
+  private var routineEvents: [DocumentBlock] {
+    let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries)
+    guard episodes.isEmpty, !entries.isEmpty else { return [] }
+    return [.list(entries.prefix(Self.maxRoutineEvents).map(sections.render))]
+      + sections.leftOut(entries.count - Self.maxRoutineEvents)
+  }
+
+  /// One paragraph with the open tasks that belong to no incident.
+  private var standingRisks: [DocumentBlock] {
+    let tasks = sections.standingRisks.tasks
+    guard !tasks.isEmpty else { return [] }
+    let entries = ShortAnswerBuilder(sections).entries(tasks)
+    let risks = entries.flatMap { $0.lines + $0.evidence.prefix(1).map(sections.link) }
+    let label = RichText.strong(words(WordingReport.risks, ["count": "\(entries.count)"]))
+    return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
+  }
+
+  /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
+  private var closing: [DocumentBlock] {
+    let report = sections.report
+    let isNew = episodes.isEmpty || report.isExcerpt && report.nodeProblems.isEmpty
+    return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
+  }
+
+  // MARK: appendix
+
+  private func appendingAppendix(to body: [DocumentBlock], charts: [DocumentBlock])
+    -> [DocumentBlock]
+  {
+    let overflow: [DocumentBlock] = [
+      .part(words(WordingHeading.picture), level: 3, charts)
+    ]
+    let parts = overflow + Appendix(sections).parts
+    let numbering = CitationNumbering(body + parts)
+    let lines = numbering.apply(to: sections.citedLines(in: body + parts))
+    let cited = DocumentBlock.part(
+      words(WordingHeading.evidence), level: 3, lines.isEmpty ? [] : [.evidence(lines)])
+    let appendix = ([cited] + parts).flatMap { part -> [DocumentBlock] in
+      guard case .part(let title, let level, let blocks) = part, !blocks.isEmpty else { return [] }
+      // The heading stays outside the fold, so that it survives in viewers that remove HTML.
+      return [.heading(title, level: level), .folded(label: words(WordingReport.show), blocks)]
+    }
+    return numbering.apply(to: body + sections.section(.appendix, appendix))
+  }
+}
+
+extension DocumentBlock {
+  fileprivate var isChart: Bool {
+    if case .picture = self { true } else { false }
+  }
+}
