@@ -807,6 +807,147 @@ EvidenceVerification.LineStatus:
   gone: {en: 'Gone', zh: '不存在'}
   unchecked: {en: 'Not checked', zh: '未核对'}
 
+# The Impact part of an incident.
+WordingImpact:
+  listed: {en: '{nodes} listed {instance} for {duration} while it should have been {state}', zh: '{instance} 本应{state}，{nodes} 却仍将其列为在线，持续 {duration}'}
+  stillListed: {en: '{nodes} still {nodes|lists|list} {instance}, although it should be {state} ({duration} so far)', zh: '{instance} 本应{state}，{nodes} 至今仍将其列为在线（已有 {duration}）'}
+  alsoListed: {en: '{nodes} listed it for {duration}', zh: '{nodes} 上持续 {duration}'}
+  offline: {en: 'offline', zh: '已下线'}
+  gone: {en: 'gone', zh: '已移除'}
+  inAll: {en: '{duration} in all', zh: '{duration}（累计）'}
+  upTo: {en: 'up to {duration}', zh: '{duration}（最长）'}
+  oneOf: {en: 'an instance of {service}', zh: '{service} 的一个实例'}
+  subscribers: {en: 'the consumers there, such as {names}, got that list', zh: '从那里订阅的消费者（如 {names}）拿到了这份列表'}
+  consumersUnknown: {en: 'the logs do not show which consumers got that list', zh: '日志未显示哪些消费者拿到了这份列表'}
+  consumersKept: {en: '{count|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.', zh: '消费者 {names} 错误地保留了 {instance}，持续 {duration}。'}
+  consumersKeep: {en: '{count|Consumer|Consumers} {names} still {count|lists|list} {instance}.', zh: '消费者 {names} 至今仍保留着 {instance}。'}
+  othersListed: {en: 'Also listed wrongly: {names}.', zh: '其他被错误列为在线的实例：{names}。'}
+  otherListed: {en: '{instance} on {nodes} for {duration}', zh: '{instance} 在 {nodes} 上持续 {duration}'}
+  calls: {en: '{count} {count|call|calls} to {services} failed ({time}): {shares}.', zh: '对 {services} 的调用失败 {count} 次（{time}）：{shares}。'}
+  callsOfOne: {en: '{consumer} logged {count} failed {count|call|calls} to {services} ({time}).', zh: '{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。'}
+  share: {en: '{count} from {consumer}', zh: '{consumer} {count} 次'}
+  callsUnknown: {en: 'The logs do not show how many calls went to {instance} from {time} on.', zh: '日志未显示 {time} 之后有多少调用发往 {instance}。'}
+  requests: {en: '{count} {count|request|requests} to change an instance failed on {nodes} ({time}).', zh: '{nodes} 上有 {count} 次实例变更请求失败（{time}）。'}
+  wereEmpty: {en: '{names} had no instance online for {duration}.', zh: '{names} 没有在线实例，持续 {duration}。'}
+  areEmpty: {en: '{names} {count|has|have} had no instance online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
+  mayBeEmpty: {en: '{names} had no instance online at {time}; the logs do not show for how long.', zh: '{names} 在 {time} 没有在线实例，日志未显示持续了多久。'}
+  removedAlive: {en: '{nodes} dropped instances that were still running: {names}.', zh: '{nodes} 移除了仍在运行的实例：{names}。'}
+  hostLeft: {en: 'Services that lost an instance on {host}: {names}.', zh: '在 {host} 上失去实例的服务：{names}。'}
+  noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
+  noLeader: {en: 'For {duration} some writes could not succeed, because the nodes had no leader for them.', zh: '各节点没有选出 Leader，部分写入无法成功，持续 {duration}。'}
+  notPushed: {en: '{nodes} could not send new lists to the consumers at {names}.', zh: '{nodes} 无法向 {names} 上的消费者推送新列表。'}
+  unavailable: {en: '{nodes} served no clients for {duration}.', zh: '{nodes} 无法为客户端提供服务，持续 {duration}。'}
+  errors: {en: '{nodes} logged {count} {count|error|errors}', zh: '{nodes} 记录了 {count} 条错误'}
+  notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
+  during: {en: '{what} ({time})', zh: '{what}（{time}）'}
+
+# The Cause part of an incident.
+WordingRootCause:
+  trigger: {en: 'Trigger ({certainty}):', zh: '起因（{certainty}）：'}
+  lasted: {en: 'Why it lasted ({certainty}):', zh: '为何持续（{certainty}）：'}
+  returned: {en: 'Why it came back ({certainty}):', zh: '为何重新上线（{certainty}）：'}
+  callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用为何失败（{certainty}）：'}
+  ruledOut: {en: 'Ruled out:', zh: '已排除：'}
+  asAbove: {en: 'as described above', zh: '如上所述'}
+  whyUnknown: {en: 'The logs do not say why.', zh: '日志没有说明其原因。'}
+  hostLeft: {en: 'The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.', zh: '{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。'}
+  stateCameLater:
+    en: 'Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.'
+    zh: 'Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。'
+  stateNeedsLeader:
+    en: 'A node gets the offline state only from the Raft leader, even for a request that it received itself, and {nodes} did not hear from the leader for {duration}.'
+    zh: '即使请求由节点自己接收，下线状态也只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'
+  ownCopy: {en: 'Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.', zh: '每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时到达 {nodes} 的副本。'}
+  oldCopy: {en: 'A node that had missed the change sent its old copy of {instance} to {nodes}.', zh: '未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。'}
+  heartbeat: {en: 'Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.', zh: '移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。'}
+  countedHeartbeats: {en: 'the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)', zh: '{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）'}
+  heartbeatsAfterOffline: {en: 'heartbeats of {instance} (they cannot undo an offline)', zh: '{instance} 的心跳（心跳不会撤销下线）'}
+  heartbeats: {en: 'heartbeats of {instance} ({reason})', zh: '{instance} 的心跳（{reason}）'}
+  sync: {en: 'slow sync (every node showed the change of {instance} in the usual time)', zh: '同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）'}
+  failedRequest: {en: 'a failed request ({node} accepted it)', zh: '请求失败（{node} 已接受该请求）'}
+
+# The rows of an incident's timeline.
+WordingMilestone:
+  cutOff: {en: '{nodes} loses contact with the other nodes', zh: '{nodes} 与其他节点失去联系'}
+  cutOffEnds: {en: '{nodes} is in contact with the other nodes again', zh: '{nodes} 与其他节点恢复联系'}
+  link: {en: 'requests between {nodes} begin to fail', zh: '{nodes} 之间的请求开始失败'}
+  linkEnds: {en: 'requests between {nodes} work again', zh: '{nodes} 之间的请求恢复正常'}
+  peerLost: {en: 'requests between {nodes} and another node begin to fail', zh: '{nodes} 与另一个节点之间的请求开始失败'}
+  portClosed: {en: '{nodes} {nodes|stops|stop} getting changes through the blocked port', zh: '端口不通，{nodes} 开始收不到变更'}
+  portClosedEnds: {en: 'the port of {nodes} works again', zh: '{nodes} 的端口恢复'}
+  paused: {en: '{nodes} stops responding', zh: '{nodes} 停止响应'}
+  pausedEnds: {en: '{nodes} responds again', zh: '{nodes} 恢复响应'}
+  down: {en: '{nodes} stops', zh: '{nodes} 停止运行'}
+  downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
+  slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
+  slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
+  logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一个日志中断'}
+  logHoleEnds: {en: '{nodes} writes that log again', zh: '{nodes} 恢复写入该日志'}
+  misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
+  misconfiguredEnds: {en: 'the settings of {nodes} match the cluster again', zh: '{nodes} 的配置恢复与集群一致'}
+  offline: {en: '{sender} takes {instance} offline {place}', zh: '{sender} {place}下线 {instance}'}
+  online: {en: '{sender} puts {instance} online {place}', zh: '{sender} {place}上线 {instance}'}
+  delete: {en: '{sender} deletes {instance} {place}', zh: '{sender} {place}删除 {instance}'}
+  deregister: {en: '{instance} deregisters {place}', zh: '{instance} {place}注销'}
+  register: {en: '{instance} registers {place}', zh: '{instance} {place}注册'}
+  change: {en: '{sender} changes {instance} {place}', zh: '{sender} {place}修改 {instance}'}
+  expire: {en: '{node} removes {instance}, because it no longer hears from its client', zh: '{node} 收不到客户端的消息，移除 {instance}'}
+  beatStop: {en: 'the heartbeats of {instance} stop', zh: '{instance} 的心跳停止'}
+  failedOffline: {en: '{sender} tries to take {instance} offline {place} and gets error {status}', zh: '{sender} {place}下线 {instance}，请求失败（{status}）'}
+  failedRemoval: {en: '{sender} tries to remove {instance} {place} and gets error {status}', zh: '{sender} {place}移除 {instance}，请求失败（{status}）'}
+  failedChange: {en: '{sender} tries to change {instance} {place} and gets error {status}', zh: '{sender} {place}修改 {instance}，请求失败（{status}）'}
+  somebody: {en: 'somebody', zh: '有人'}
+  someInstance: {en: 'an instance', zh: '某个实例'}
+  inConsole: {en: 'in the console of {node}', zh: '在 {node} 的控制台'}
+  through: {en: 'through {node}', zh: '经 {node} '}
+  throughUnknown: {en: 'through one of the nodes', zh: '经某个节点'}
+  stopsListing: {en: '{nodes} {nodes|stops|stop} listing {instance}', zh: '{nodes} 不再列出 {instance}'}
+  applies: {en: '{nodes} {nodes|applies|apply} the change of {instance}', zh: '{instance} 的变更在 {nodes} 上生效'}
+  keepsListing: {en: '{nodes} still {nodes|lists|list} it', zh: '{nodes} 仍将其列为在线'}
+  getsOffline: {en: '{nodes} {nodes|gets|get} the offline state of {instance}', zh: '{nodes} 收到 {instance} 的下线状态'}
+  dropsWithoutBeats: {en: '{nodes} {nodes|drops|drop} {instance}, because no heartbeat arrives there', zh: '{nodes} 收不到心跳，移除 {instance}'}
+  listsAgain: {en: '{nodes} {nodes|lists|list} {instance} again', zh: '{nodes} 重新将 {instance} 列为在线'}
+  backByHeartbeat: {en: 'a heartbeat brings {instance} back on {nodes}', zh: '心跳使 {instance} 在 {nodes} 上重新上线'}
+  backByClient: {en: 'the client registers {instance} again, and {nodes} {nodes|lists|list} it', zh: '客户端重新注册 {instance}，{nodes} 将其列为在线'}
+  backWithoutState: {en: '{nodes} {nodes|lists|list} {instance} again, without its offline state', zh: '{nodes} 缺少下线状态，重新将 {instance} 列为在线'}
+  backByOldCopy: {en: 'an old copy from another node brings {instance} back on {nodes}', zh: '其他节点的旧副本使 {instance} 在 {nodes} 上重新上线'}
+  flaps: {en: '{instance} leaves or rejoins the list of {nodes} {count} more times until {time}', zh: '到 {time} 为止，{instance} 在 {nodes} 的列表中又进出 {count} 次'}
+  allAgree: {en: 'all nodes agree', zh: '各节点恢复一致'}
+  drops: {en: '{nodes} {nodes|drops|drop} {instance}', zh: '{nodes} 移除 {instance}'}
+  noEffect: {en: 'nothing changes', zh: '没有产生任何效果'}
+  providerStops: {en: 'the provider {instance} stops', zh: '提供者 {instance} 停止运行'}
+  callsFail: {en: 'calls from {consumers} to {services} begin to fail', zh: '{consumers} 对 {services} 的调用开始失败'}
+  callFails: {en: '{count} {count|call|calls} from {consumers} to {services} {count|fails|fail}', zh: '{consumers} 对 {services} 的 {count} 次调用失败'}
+  lastCall: {en: 'the last of {count} calls to {services} fails', zh: '对 {services} 的最后一次调用失败（共 {count} 次）'}
+  consumerDrops: {en: 'the Nacos client of {consumer} drops {instance}', zh: '{consumer} 的 Nacos 客户端移除 {instance}'}
+  consumerDisconnects: {en: '{consumer} loses its connection to Nacos', zh: '{consumer} 与 Nacos 的连接中断'}
+  consumerReconnects: {en: '{consumer} is connected to Nacos again', zh: '{consumer} 重新连上 Nacos'}
+  hostLeaves: {en: 'the instances on {host} leave the lists', zh: '{host} 上的实例从列表中消失'}
+  emptied: {en: '{service} has no instance online any more', zh: '{service} 不再有在线实例'}
+  refilled: {en: '{service} has an instance online again', zh: '{service} 重新有了在线实例'}
+  firstSign: {en: 'first sign: {what}', zh: '首次出现：{what}'}
+  lastSign: {en: 'last sign of the problem that began at {time}', zh: '{time} 开始的问题最后一次出现'}
+  logsEnd: {en: 'the logs end without a full recovery from the problem of {time}', zh: '日志结束，{time} 开始的问题尚未完全恢复'}
+  moreUntil: {en: '{what} (and {count} more like this until {time})', zh: '{what}（到 {time} 为止另有 {count} 次类似情况）'}
+  moreSince: {en: '{what} (and {count} more like this since {time})', zh: '{what}（自 {time} 起另有 {count} 次类似情况）'}
+
+# The Actions part of an incident.
+WordingAction:
+  now: {en: 'Now:', zh: '立即：'}
+  check: {en: 'Check now:', zh: '立即确认：'}
+  next: {en: 'Next:', zh: '随后：'}
+  prevent: {en: 'Prevent:', zh: '预防：'}
+  deferred: {en: 'The appendix has {count} more {count|task|tasks} for this incident', zh: '本次故障另有 {count} 项待办，见附录'}
+  commandsDeferred: {en: 'The {count} commands are in the appendix.', zh: '{count} 条命令见附录。'}
+  checkHost: {en: 'Find out what happened on {host}.', zh: '请查明 {host} 上发生了什么。'}
+  checkPort: {en: 'Find out which firewall rule or network change blocked the port of {nodes}.', zh: '请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。'}
+  confirmOffline: {en: 'Before you stop an instance, check that no node lists it ("nacoscope status").', zh: '停止实例之前，先确认没有节点仍将其列为在线（“nacoscope status”）。'}
+  offlineNotDelete: {en: 'In scripts and runbooks, take running instances offline, and delete only stopped ones.', zh: '在脚本和操作手册中，对运行中的实例使用下线，只删除已停止的实例。'}
+  recheckOffline: {en: 'Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.', zh: '不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。'}
+  onlineAfterStart: {en: 'Make the deployment put each instance online after it has started.', zh: '让发布流程在实例启动后将其上线。'}
+  spreadInstances: {en: 'Run each service on at least two hosts.', zh: '每个服务至少部署在两台主机上。'}
+  alertOnNodes: {en: 'Alert on node problems, for example with "nacoscope follow", and pause deployments while one lasts.', zh: '为节点故障配置告警（例如使用“nacoscope follow”），并在故障期间暂停发布。'}
+
 # `fleet`.
 WordingFleet:
   needed: {en: '{count} of {all} {all|cluster|clusters} {count|needs|need} attention.', zh: '{all} 个集群中有 {count} 个需要立即处理。'}

@@ -868,6 +868,167 @@ extension EvidenceVerification.LineStatus: LocalizedMessage {
   }
 }
 
+package enum WordingImpact: String, CaseIterable, LocalizedMessage {
+  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `unavailable`, `errors`, `notShown`, `during`
+
+  package var text: Report.Text {
+    switch self {
+    case .`listed`: return Report.Text(("{nodes} listed {instance} for {duration} while it should have been {state}", "{instance} 本应{state}，{nodes} 却仍将其列为在线，持续 {duration}"))
+    case .`stillListed`: return Report.Text(("{nodes} still {nodes|lists|list} {instance}, although it should be {state} ({duration} so far)", "{instance} 本应{state}，{nodes} 至今仍将其列为在线（已有 {duration}）"))
+    case .`alsoListed`: return Report.Text(("{nodes} listed it for {duration}", "{nodes} 上持续 {duration}"))
+    case .`offline`: return Report.Text(("offline", "已下线"))
+    case .`gone`: return Report.Text(("gone", "已移除"))
+    case .`inAll`: return Report.Text(("{duration} in all", "{duration}（累计）"))
+    case .`upTo`: return Report.Text(("up to {duration}", "{duration}（最长）"))
+    case .`oneOf`: return Report.Text(("an instance of {service}", "{service} 的一个实例"))
+    case .`subscribers`: return Report.Text(("the consumers there, such as {names}, got that list", "从那里订阅的消费者（如 {names}）拿到了这份列表"))
+    case .`consumersUnknown`: return Report.Text(("the logs do not show which consumers got that list", "日志未显示哪些消费者拿到了这份列表"))
+    case .`consumersKept`: return Report.Text(("{count|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.", "消费者 {names} 错误地保留了 {instance}，持续 {duration}。"))
+    case .`consumersKeep`: return Report.Text(("{count|Consumer|Consumers} {names} still {count|lists|list} {instance}.", "消费者 {names} 至今仍保留着 {instance}。"))
+    case .`othersListed`: return Report.Text(("Also listed wrongly: {names}.", "其他被错误列为在线的实例：{names}。"))
+    case .`otherListed`: return Report.Text(("{instance} on {nodes} for {duration}", "{instance} 在 {nodes} 上持续 {duration}"))
+    case .`calls`: return Report.Text(("{count} {count|call|calls} to {services} failed ({time}): {shares}.", "对 {services} 的调用失败 {count} 次（{time}）：{shares}。"))
+    case .`callsOfOne`: return Report.Text(("{consumer} logged {count} failed {count|call|calls} to {services} ({time}).", "{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。"))
+    case .`share`: return Report.Text(("{count} from {consumer}", "{consumer} {count} 次"))
+    case .`callsUnknown`: return Report.Text(("The logs do not show how many calls went to {instance} from {time} on.", "日志未显示 {time} 之后有多少调用发往 {instance}。"))
+    case .`requests`: return Report.Text(("{count} {count|request|requests} to change an instance failed on {nodes} ({time}).", "{nodes} 上有 {count} 次实例变更请求失败（{time}）。"))
+    case .`wereEmpty`: return Report.Text(("{names} had no instance online for {duration}.", "{names} 没有在线实例，持续 {duration}。"))
+    case .`areEmpty`: return Report.Text(("{names} {count|has|have} had no instance online since {time}.", "{names} 自 {time} 起没有在线实例。"))
+    case .`mayBeEmpty`: return Report.Text(("{names} had no instance online at {time}; the logs do not show for how long.", "{names} 在 {time} 没有在线实例，日志未显示持续了多久。"))
+    case .`removedAlive`: return Report.Text(("{nodes} dropped instances that were still running: {names}.", "{nodes} 移除了仍在运行的实例：{names}。"))
+    case .`hostLeft`: return Report.Text(("Services that lost an instance on {host}: {names}.", "在 {host} 上失去实例的服务：{names}。"))
+    case .`noTraffic`: return Report.Text(("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"))
+    case .`noLeader`: return Report.Text(("For {duration} some writes could not succeed, because the nodes had no leader for them.", "各节点没有选出 Leader，部分写入无法成功，持续 {duration}。"))
+    case .`notPushed`: return Report.Text(("{nodes} could not send new lists to the consumers at {names}.", "{nodes} 无法向 {names} 上的消费者推送新列表。"))
+    case .`unavailable`: return Report.Text(("{nodes} served no clients for {duration}.", "{nodes} 无法为客户端提供服务，持续 {duration}。"))
+    case .`errors`: return Report.Text(("{nodes} logged {count} {count|error|errors}", "{nodes} 记录了 {count} 条错误"))
+    case .`notShown`: return Report.Text(("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))
+    case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
+    }
+  }
+}
+
+package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
+  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `asAbove`, `whyUnknown`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`
+
+  package var text: Report.Text {
+    switch self {
+    case .`trigger`: return Report.Text(("Trigger ({certainty}):", "起因（{certainty}）："))
+    case .`lasted`: return Report.Text(("Why it lasted ({certainty}):", "为何持续（{certainty}）："))
+    case .`returned`: return Report.Text(("Why it came back ({certainty}):", "为何重新上线（{certainty}）："))
+    case .`callsFailed`: return Report.Text(("Why calls failed ({certainty}):", "调用为何失败（{certainty}）："))
+    case .`ruledOut`: return Report.Text(("Ruled out:", "已排除："))
+    case .`asAbove`: return Report.Text(("as described above", "如上所述"))
+    case .`whyUnknown`: return Report.Text(("The logs do not say why.", "日志没有说明其原因。"))
+    case .`hostLeft`: return Report.Text(("The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.", "{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。"))
+    case .`stateCameLater`: return Report.Text(("Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.", "Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。"))
+    case .`stateNeedsLeader`: return Report.Text(("A node gets the offline state only from the Raft leader, even for a request that it received itself, and {nodes} did not hear from the leader for {duration}.", "即使请求由节点自己接收，下线状态也只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"))
+    case .`ownCopy`: return Report.Text(("Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.", "每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时到达 {nodes} 的副本。"))
+    case .`oldCopy`: return Report.Text(("A node that had missed the change sent its old copy of {instance} to {nodes}.", "未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。"))
+    case .`heartbeat`: return Report.Text(("Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.", "移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。"))
+    case .`countedHeartbeats`: return Report.Text(("the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)", "{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）"))
+    case .`heartbeatsAfterOffline`: return Report.Text(("heartbeats of {instance} (they cannot undo an offline)", "{instance} 的心跳（心跳不会撤销下线）"))
+    case .`heartbeats`: return Report.Text(("heartbeats of {instance} ({reason})", "{instance} 的心跳（{reason}）"))
+    case .`sync`: return Report.Text(("slow sync (every node showed the change of {instance} in the usual time)", "同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）"))
+    case .`failedRequest`: return Report.Text(("a failed request ({node} accepted it)", "请求失败（{node} 已接受该请求）"))
+    }
+  }
+}
+
+package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
+  case `cutOff`, `cutOffEnds`, `link`, `linkEnds`, `peerLost`, `portClosed`, `portClosedEnds`, `paused`, `pausedEnds`, `down`, `downEnds`, `slow`, `slowEnds`, `logHole`, `logHoleEnds`, `misconfigured`, `misconfiguredEnds`, `offline`, `online`, `delete`, `deregister`, `register`, `change`, `expire`, `beatStop`, `failedOffline`, `failedRemoval`, `failedChange`, `somebody`, `someInstance`, `inConsole`, `through`, `throughUnknown`, `stopsListing`, `applies`, `keepsListing`, `getsOffline`, `dropsWithoutBeats`, `listsAgain`, `backByHeartbeat`, `backByClient`, `backWithoutState`, `backByOldCopy`, `flaps`, `allAgree`, `drops`, `noEffect`, `providerStops`, `callsFail`, `callFails`, `lastCall`, `consumerDrops`, `consumerDisconnects`, `consumerReconnects`, `hostLeaves`, `emptied`, `refilled`, `firstSign`, `lastSign`, `logsEnd`, `moreUntil`, `moreSince`
+
+  package var text: Report.Text {
+    switch self {
+    case .`cutOff`: return Report.Text(("{nodes} loses contact with the other nodes", "{nodes} 与其他节点失去联系"))
+    case .`cutOffEnds`: return Report.Text(("{nodes} is in contact with the other nodes again", "{nodes} 与其他节点恢复联系"))
+    case .`link`: return Report.Text(("requests between {nodes} begin to fail", "{nodes} 之间的请求开始失败"))
+    case .`linkEnds`: return Report.Text(("requests between {nodes} work again", "{nodes} 之间的请求恢复正常"))
+    case .`peerLost`: return Report.Text(("requests between {nodes} and another node begin to fail", "{nodes} 与另一个节点之间的请求开始失败"))
+    case .`portClosed`: return Report.Text(("{nodes} {nodes|stops|stop} getting changes through the blocked port", "端口不通，{nodes} 开始收不到变更"))
+    case .`portClosedEnds`: return Report.Text(("the port of {nodes} works again", "{nodes} 的端口恢复"))
+    case .`paused`: return Report.Text(("{nodes} stops responding", "{nodes} 停止响应"))
+    case .`pausedEnds`: return Report.Text(("{nodes} responds again", "{nodes} 恢复响应"))
+    case .`down`: return Report.Text(("{nodes} stops", "{nodes} 停止运行"))
+    case .`downEnds`: return Report.Text(("{nodes} is up again", "{nodes} 重新启动完成"))
+    case .`slow`: return Report.Text(("{nodes} slows down", "{nodes} 开始变慢"))
+    case .`slowEnds`: return Report.Text(("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"))
+    case .`logHole`: return Report.Text(("a log of {nodes} breaks off", "{nodes} 的一个日志中断"))
+    case .`logHoleEnds`: return Report.Text(("{nodes} writes that log again", "{nodes} 恢复写入该日志"))
+    case .`misconfigured`: return Report.Text(("the settings of {nodes} conflict with the cluster", "{nodes} 的配置与集群不符"))
+    case .`misconfiguredEnds`: return Report.Text(("the settings of {nodes} match the cluster again", "{nodes} 的配置恢复与集群一致"))
+    case .`offline`: return Report.Text(("{sender} takes {instance} offline {place}", "{sender} {place}下线 {instance}"))
+    case .`online`: return Report.Text(("{sender} puts {instance} online {place}", "{sender} {place}上线 {instance}"))
+    case .`delete`: return Report.Text(("{sender} deletes {instance} {place}", "{sender} {place}删除 {instance}"))
+    case .`deregister`: return Report.Text(("{instance} deregisters {place}", "{instance} {place}注销"))
+    case .`register`: return Report.Text(("{instance} registers {place}", "{instance} {place}注册"))
+    case .`change`: return Report.Text(("{sender} changes {instance} {place}", "{sender} {place}修改 {instance}"))
+    case .`expire`: return Report.Text(("{node} removes {instance}, because it no longer hears from its client", "{node} 收不到客户端的消息，移除 {instance}"))
+    case .`beatStop`: return Report.Text(("the heartbeats of {instance} stop", "{instance} 的心跳停止"))
+    case .`failedOffline`: return Report.Text(("{sender} tries to take {instance} offline {place} and gets error {status}", "{sender} {place}下线 {instance}，请求失败（{status}）"))
+    case .`failedRemoval`: return Report.Text(("{sender} tries to remove {instance} {place} and gets error {status}", "{sender} {place}移除 {instance}，请求失败（{status}）"))
+    case .`failedChange`: return Report.Text(("{sender} tries to change {instance} {place} and gets error {status}", "{sender} {place}修改 {instance}，请求失败（{status}）"))
+    case .`somebody`: return Report.Text(("somebody", "有人"))
+    case .`someInstance`: return Report.Text(("an instance", "某个实例"))
+    case .`inConsole`: return Report.Text(("in the console of {node}", "在 {node} 的控制台"))
+    case .`through`: return Report.Text(("through {node}", "经 {node} "))
+    case .`throughUnknown`: return Report.Text(("through one of the nodes", "经某个节点"))
+    case .`stopsListing`: return Report.Text(("{nodes} {nodes|stops|stop} listing {instance}", "{nodes} 不再列出 {instance}"))
+    case .`applies`: return Report.Text(("{nodes} {nodes|applies|apply} the change of {instance}", "{instance} 的变更在 {nodes} 上生效"))
+    case .`keepsListing`: return Report.Text(("{nodes} still {nodes|lists|list} it", "{nodes} 仍将其列为在线"))
+    case .`getsOffline`: return Report.Text(("{nodes} {nodes|gets|get} the offline state of {instance}", "{nodes} 收到 {instance} 的下线状态"))
+    case .`dropsWithoutBeats`: return Report.Text(("{nodes} {nodes|drops|drop} {instance}, because no heartbeat arrives there", "{nodes} 收不到心跳，移除 {instance}"))
+    case .`listsAgain`: return Report.Text(("{nodes} {nodes|lists|list} {instance} again", "{nodes} 重新将 {instance} 列为在线"))
+    case .`backByHeartbeat`: return Report.Text(("a heartbeat brings {instance} back on {nodes}", "心跳使 {instance} 在 {nodes} 上重新上线"))
+    case .`backByClient`: return Report.Text(("the client registers {instance} again, and {nodes} {nodes|lists|list} it", "客户端重新注册 {instance}，{nodes} 将其列为在线"))
+    case .`backWithoutState`: return Report.Text(("{nodes} {nodes|lists|list} {instance} again, without its offline state", "{nodes} 缺少下线状态，重新将 {instance} 列为在线"))
+    case .`backByOldCopy`: return Report.Text(("an old copy from another node brings {instance} back on {nodes}", "其他节点的旧副本使 {instance} 在 {nodes} 上重新上线"))
+    case .`flaps`: return Report.Text(("{instance} leaves or rejoins the list of {nodes} {count} more times until {time}", "到 {time} 为止，{instance} 在 {nodes} 的列表中又进出 {count} 次"))
+    case .`allAgree`: return Report.Text(("all nodes agree", "各节点恢复一致"))
+    case .`drops`: return Report.Text(("{nodes} {nodes|drops|drop} {instance}", "{nodes} 移除 {instance}"))
+    case .`noEffect`: return Report.Text(("nothing changes", "没有产生任何效果"))
+    case .`providerStops`: return Report.Text(("the provider {instance} stops", "提供者 {instance} 停止运行"))
+    case .`callsFail`: return Report.Text(("calls from {consumers} to {services} begin to fail", "{consumers} 对 {services} 的调用开始失败"))
+    case .`callFails`: return Report.Text(("{count} {count|call|calls} from {consumers} to {services} {count|fails|fail}", "{consumers} 对 {services} 的 {count} 次调用失败"))
+    case .`lastCall`: return Report.Text(("the last of {count} calls to {services} fails", "对 {services} 的最后一次调用失败（共 {count} 次）"))
+    case .`consumerDrops`: return Report.Text(("the Nacos client of {consumer} drops {instance}", "{consumer} 的 Nacos 客户端移除 {instance}"))
+    case .`consumerDisconnects`: return Report.Text(("{consumer} loses its connection to Nacos", "{consumer} 与 Nacos 的连接中断"))
+    case .`consumerReconnects`: return Report.Text(("{consumer} is connected to Nacos again", "{consumer} 重新连上 Nacos"))
+    case .`hostLeaves`: return Report.Text(("the instances on {host} leave the lists", "{host} 上的实例从列表中消失"))
+    case .`emptied`: return Report.Text(("{service} has no instance online any more", "{service} 不再有在线实例"))
+    case .`refilled`: return Report.Text(("{service} has an instance online again", "{service} 重新有了在线实例"))
+    case .`firstSign`: return Report.Text(("first sign: {what}", "首次出现：{what}"))
+    case .`lastSign`: return Report.Text(("last sign of the problem that began at {time}", "{time} 开始的问题最后一次出现"))
+    case .`logsEnd`: return Report.Text(("the logs end without a full recovery from the problem of {time}", "日志结束，{time} 开始的问题尚未完全恢复"))
+    case .`moreUntil`: return Report.Text(("{what} (and {count} more like this until {time})", "{what}（到 {time} 为止另有 {count} 次类似情况）"))
+    case .`moreSince`: return Report.Text(("{what} (and {count} more like this since {time})", "{what}（自 {time} 起另有 {count} 次类似情况）"))
+    }
+  }
+}
+
+package enum WordingAction: String, CaseIterable, LocalizedMessage {
+  case `now`, `check`, `next`, `prevent`, `deferred`, `commandsDeferred`, `checkHost`, `checkPort`, `confirmOffline`, `offlineNotDelete`, `recheckOffline`, `onlineAfterStart`, `spreadInstances`, `alertOnNodes`
+
+  package var text: Report.Text {
+    switch self {
+    case .`now`: return Report.Text(("Now:", "立即："))
+    case .`check`: return Report.Text(("Check now:", "立即确认："))
+    case .`next`: return Report.Text(("Next:", "随后："))
+    case .`prevent`: return Report.Text(("Prevent:", "预防："))
+    case .`deferred`: return Report.Text(("The appendix has {count} more {count|task|tasks} for this incident", "本次故障另有 {count} 项待办，见附录"))
+    case .`commandsDeferred`: return Report.Text(("The {count} commands are in the appendix.", "{count} 条命令见附录。"))
+    case .`checkHost`: return Report.Text(("Find out what happened on {host}.", "请查明 {host} 上发生了什么。"))
+    case .`checkPort`: return Report.Text(("Find out which firewall rule or network change blocked the port of {nodes}.", "请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。"))
+    case .`confirmOffline`: return Report.Text(("Before you stop an instance, check that no node lists it (\"nacoscope status\").", "停止实例之前，先确认没有节点仍将其列为在线（“nacoscope status”）。"))
+    case .`offlineNotDelete`: return Report.Text(("In scripts and runbooks, take running instances offline, and delete only stopped ones.", "在脚本和操作手册中，对运行中的实例使用下线，只删除已停止的实例。"))
+    case .`recheckOffline`: return Report.Text(("Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.", "不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。"))
+    case .`onlineAfterStart`: return Report.Text(("Make the deployment put each instance online after it has started.", "让发布流程在实例启动后将其上线。"))
+    case .`spreadInstances`: return Report.Text(("Run each service on at least two hosts.", "每个服务至少部署在两台主机上。"))
+    case .`alertOnNodes`: return Report.Text(("Alert on node problems, for example with \"nacoscope follow\", and pause deployments while one lasts.", "为节点故障配置告警（例如使用“nacoscope follow”），并在故障期间暂停发布。"))
+    }
+  }
+}
+
 package enum WordingFleet: String, CaseIterable, LocalizedMessage {
   case `needed`, `notNeeded`, `noReport`, `compared`, `leftToDo`, `together`, `others`, `missing`, `unread`, `alike`, `event`, `network`, `shared`, `well`, `toCheck`, `incomplete`, `title`
 

@@ -266,6 +266,15 @@ package struct LoggedError: Sendable {
     return ("\(Self.capitalised(own.en)): \(why.en)", "\(own.zh)：\(why.zh)")
   }
 
+  /// The text of an error's finding up to the quoted exception, for outputs that show no log text.
+  package static func explanation(in text: String) -> String {
+    let quotation = ErrorWords.innermost(exception: "\n")
+    let starts = [quotation.en, quotation.zh].compactMap { sentence in
+      text.firstRange(of: sentence.prefix { $0 != "\n" })?.lowerBound
+    }
+    return String(text[..<(starts.min() ?? text.endIndex)])
+  }
+
   private var text: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause.both]

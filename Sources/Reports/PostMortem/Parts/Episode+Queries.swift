@@ -1,0 +1,85 @@
+internal import Analysis
+
+extension Episode {
+  /// The findings of these rules that are more than a remark or a guess, worst first.
+  func faults(_ rules: Rule...) -> [Report.Finding] {
+    let ids = rules.map(\.rawValue)
+    return findings.filter { $0.severity > .info && $0.verdict >= .likely && ids.contains($0.rule) }
+  }
+
+  /// The findings on failed calls, those with the most calls first.
+  var callFindings: [Report.Finding] {
+    findings.filter { $0.calls != nil }.sorted(on: { $0.calls?.count ?? 0 }, by: >)
+  }
+
+  /// The worst finding that says why this instance was listed again after its offline or removal.
+  func reappearance(of subject: Report.Subject) -> Report.Finding? {
+    faults(
+      .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
+      .offlineLostInBurst, .undoneByPeer
+    ).first { $0.subject.isSame(as: subject) && $0.measured["backAfterMs"] != nil }
+  }
+
+  /// Whether the period shares some time with the episode.
+  func overlaps(from: Int64?, to: Int64?) -> Bool {
+    to ?? .max >= interval.from ?? .min && (!isOver || from ?? .min <= interval.to ?? .max)
+  }
+
+  fileprivate var identity: [String?] {
+    [
+      nodeProblems.first?.id, findings.first?.id, operations.first?.id,
+      unresolvedIssues.first?.text.en, host,
+    ]
+  }
+}
+
+extension Report.Finding {
+  /// The start of the last period in which a service had no instance.
+  var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured["emptyMs"] ?? 0) } }
+}
+
+extension ReportSections {
+  /// The episodes that the report describes before this one.
+  func episodes(before episode: Episode) -> [Episode] {
+    Array(episodes.prefix { $0.identity != episode.identity })
+  }
+
+  /// The histories of the instances that the episode's operations and findings are about, the main one first.
+  func instanceHistories(of episode: Episode) -> [Report.Timeline] {
+    var remaining = Dictionary(grouping: report.timelines) { [$0.subject.service, $0.subject.ip] }
+    let subjects = episode.operations.map(\.guess.subject) + episode.subjects
+    return (subjects + episode.findings.map(\.subject)).compactMap { subject in
+      let key = [subject.service, subject.ip]
+      return remaining[key]?.firstIndex { $0.subject.isSame(as: subject) }
+        .flatMap { remaining[key]?.remove(at: $0) }
+    }
+  }
+
+  /// The distinct names in order, as in "node1, node2 and node3".
+  func enumeration(_ names: [String]) -> RichText {
+    localized(Wording.list(Set(names).sorted()))
+  }
+
+  /// Names an instance, or says as much of it as is known.
+  func instanceName(_ subject: Report.Subject) -> RichText {
+    if subject.ip != nil { return self.subject(subject.short) }
+    guard subject.service != nil else { return words(WordingMilestone.someInstance) }
+    return words(WordingImpact.oneOf, ["service": self.subject(subject.serviceOnly)])
+  }
+
+  /// The services, or else the addresses, that these calls went to.
+  func targets(of calls: [Report.FailedCalls]) -> RichText {
+    let names = calls.compactMap { $0.service ?? $0.instance }
+    return names.isEmpty ? words(WordingCalls.someService) : enumeration(names)
+  }
+
+  /// Ends a clause with the time of the episode, if the logs have one, and a full stop.
+  func sentence(_ clause: RichText, during episode: Episode) -> RichText {
+    guard let from = episode.interval.from, clock.isKnown(from) else { return asSentence(clause) }
+    let time =
+      episode.isOver
+      ? clock.span(episode.interval, isOver: true)
+      : words(WordingNote.opened, ["time": clock.second(from)])
+    return words(WordingImpact.during, ["what": clause, "time": time]) + words.stop
+  }
+}

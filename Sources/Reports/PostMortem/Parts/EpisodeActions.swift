@@ -1,0 +1,83 @@
+internal import Analysis
+
+/// The checklist of an episode: its open tasks, what to investigate, and how to prevent it.
+struct EpisodeActions {
+  /// The checklist, followed by the commands of its tasks.
+  private(set) var blocks: [DocumentBlock] = []
+  /// The tasks and commands that did not fit, for the appendix.
+  private(set) var deferred: [DocumentBlock] = []
+
+  private struct OpenTask {
+    var text: RichText
+    var commands: [String]
+  }
+
+  /// The number of lines that `blocks` may have in markdown.
+  static let maxLines = 9
+  /// The lines that commands need besides their own: a blank one and two fences.
+  private static let fenceLines = 3
+  private static let maxCommands = 2
+
+  init(_ episode: Episode, _ sections: ReportSections) {
+    let words = sections.words
+    var stated = StatedSentences()
+    for earlier in sections.episodes(before: episode) {
+      for step in FollowUpSteps(earlier, sections).prevention { stated.record(step) }
+    }
+    stated.record(EpisodeSummary(episode, sections).account)
+    var tasks = Self.openTasks(episode, sections, &stated)
+    let followUp = FollowUpSteps(episode, sections).items(besides: &stated)
+
+    var commands: [String] = []
+    var lines = followUp.count
+    var shown = 0
+    for (index, task) in tasks.enumerated() {
+      let fits = task.commands.count <= Self.maxCommands
+      let own = fits ? task.commands : []
+      lines += 1 + own.count + (commands.isEmpty && !own.isEmpty ? Self.fenceLines : 0)
+      // Unless this is the last task, the note on the others may need a line.
+      guard lines + (index + 1 < tasks.count ? 1 : 0) <= Self.maxLines else { break }
+      commands += own
+      shown += 1
+      guard !fits else { continue }
+      deferred += Self.blocks([task.text], task.commands)
+      tasks[index].text +=
+        words.gap + words(WordingAction.commandsDeferred, ["count": "\(task.commands.count)"])
+    }
+    var items = tasks.prefix(shown).map(\.text)
+    if shown < tasks.count {
+      let note = words(WordingAction.deferred, ["count": "\(tasks.count - shown)"])
+      items.append(words(WordingAction.now) + words.gap + sections.sentence(note, during: episode))
+      deferred += Self.blocks(tasks[shown...].map(\.text), tasks[shown...].flatMap(\.commands))
+    }
+    blocks = Self.blocks(items + followUp, commands)
+  }
+
+  private static func blocks(_ items: [RichText], _ commands: [String]) -> [DocumentBlock] {
+    (items.isEmpty ? [] : [.checklist(items)])
+      + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
+  }
+
+  /// The tasks as the short answer merges and words them, so that both count the same.
+  private static func openTasks(
+    _ episode: Episode, _ sections: ReportSections, _ stated: inout StatedSentences
+  ) -> [OpenTask] {
+    guard !episode.tasks.isEmpty else { return [] }
+    let (builder, words) = (ShortAnswerBuilder(sections), sections.words)
+    return episode.tasks.grouped(by: \.isCertain).flatMap { tasks in
+      let label = words(tasks[0].isCertain ? WordingAction.now : .check)
+      return builder.entries(tasks).map { entry in
+        let text = entry.lines.first ?? RichText()
+        // The first sentence says what the advice refers to, so it stays.
+        let sentences = StatedSentences.split(text.plainText)
+        let facts = Set(StatedSentences.split(entry.gist?.plainText ?? "").dropFirst())
+        let kept = sentences.map { sentence in
+          let new = stated.removingRepeats(from: RichText(sentence), gap: words.gap)
+          return facts.contains(sentence) ? new : RichText(sentence)
+        }
+        return OpenTask(
+          text: ([label] + kept).joined(separator: words.gap), commands: entry.commands)
+      }
+    }
+  }
+}

@@ -1,0 +1,218 @@
+internal import Analysis
+
+/// The course of an episode in a few rows: the start of the cause, the operation, its effects and the recovery.
+struct EpisodeTimeline {
+  /// A candidate for a row.
+  struct Milestone {
+    /// The lowest is omitted first.
+    enum Priority: Comparable { case detail, notable, essential }
+
+    var at: Int64
+    var priority: Priority
+    /// Milestones of one series share a row if there are too many.
+    var series: String?
+    /// Whether a shared row shows the last milestone of the series instead of the first.
+    var isRecovery = false
+    /// Called only for the rows that are shown.
+    var text: () -> RichText
+  }
+
+  static let maxRows = 10
+
+  let episode: Episode
+  let sections: ReportSections
+  var words: Localizer { sections.words }
+
+  init(_ episode: Episode, _ sections: ReportSections) {
+    self.episode = episode
+    self.sections = sections
+  }
+
+  /// One table; empty if the lines have no times.
+  var blocks: [DocumentBlock] {
+    var all = nodeProblems() + hostDeparture() + instanceMilestones() + failedCalls()
+    all += emptyServices()
+    all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(episode.kind))
+    all += endOfLogs(after: all)
+    let rows = select(all).map { [sections.clock.second($0.at), $0.text()] }
+    return sections.table([.time, .what], rows)
+  }
+
+  /// One milestone, or none if its time is unknown.
+  func milestone(
+    at: Int64?, _ priority: Milestone.Priority, series: String? = nil, isRecovery: Bool = false,
+    _ text: @autoclosure @escaping () -> RichText
+  ) -> [Milestone] {
+    guard let at, sections.clock.isKnown(at) else { return [] }
+    return [
+      Milestone(at: at, priority: priority, series: series, isRecovery: isRecovery, text: text)
+    ]
+  }
+
+  // MARK: selection
+
+  /// Folds series, the least important first, and then omits milestones until the rest fits.
+  private func select(_ all: [Milestone]) -> [Milestone] {
+    var rows = all.filter { $0.series == nil }
+    var count = all.count
+    let allSeries = all.filter { $0.series != nil }.sorted { $0.at < $1.at }.grouped(by: \.series)
+    for level in allSeries.sorted(on: { $0[0].priority }, by: <).grouped(by: { $0[0].priority }) {
+      // Starts and their ends have one priority, and must be folded together.
+      let mustFold = count > Self.maxRows
+      rows += mustFold ? level.map(fold) : level.flatMap(\.self)
+      if mustFold { count -= level.joined().count - level.count }
+    }
+    return rows.sorted { $0.priority > $1.priority }.prefix(Self.maxRows).sorted { $0.at < $1.at }
+  }
+
+  private func fold(_ series: [Milestone]) -> Milestone {
+    let (first, last) = (series[0], series[series.count - 1])
+    guard series.count > 1 else { return first }
+    let (shown, other) = first.isRecovery ? (last, first) : (first, last)
+    return Milestone(at: shown.at, priority: shown.priority) {
+      words(
+        first.isRecovery ? WordingMilestone.moreSince : .moreUntil,
+        [
+          "what": shown.text(), "count": "\(series.count - 1)",
+          "time": sections.clock.second(other.at),
+        ])
+    }
+  }
+
+  // MARK: causes
+
+  private func nodeProblems() -> [Milestone] {
+    episode.nodeProblems.flatMap { problem -> [Milestone] in
+      guard let (start, end) = Self.messages(for: problem) else { return [] }
+      let places = { ["nodes": sections.enumeration(problem.nodes)] }
+      // The logs of a node that was started again may not show when it had stopped.
+      let hasStart = !problem.isOver || problem.interval.from != problem.interval.to
+      return milestone(
+        at: hasStart ? problem.interval.from : nil, .essential, series: "problem",
+        words(start, places()))
+        + milestone(
+          at: problem.isOver ? problem.interval.to : nil, .essential, series: "recovery",
+          isRecovery: true, words(end, places()))
+    }
+  }
+
+  private static func messages(for problem: Report.NodeProblem) -> (
+    start: WordingMilestone, end: WordingMilestone
+  )? {
+    switch NodeProblem.Kind(rawValue: problem.kind) {
+    case .cutOff: (.cutOff, .cutOffEnds)
+    case .link: problem.nodes.count > 1 ? (.link, .linkEnds) : (.peerLost, .cutOffEnds)
+    case .portClosed: (.portClosed, .portClosedEnds)
+    case .paused: (.paused, .pausedEnds)
+    case .down: (.down, .downEnds)
+    case .slow: (.slow, .slowEnds)
+    case .logHole: (.logHole, .logHoleEnds)
+    case .misconfigured: (.misconfigured, .misconfiguredEnds)
+    case nil: nil
+    }
+  }
+
+  private func hostDeparture() -> [Milestone] {
+    guard let host = episode.host else { return [] }
+    return milestone(
+      at: episode.interval.from, .essential, words(WordingMilestone.hostLeaves, ["host": "\(host)"])
+    )
+  }
+
+  // MARK: consequences
+
+  private func failedCalls() -> [Milestone] {
+    let findings = episode.callFindings
+    let all = findings.compactMap(\.calls)
+    guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
+    let places: [String: RichText] = [
+      "consumers": sections.enumeration(all.map(\.consumer)), "services": sections.targets(of: all),
+      "count": "\(all.map(\.count).reduce(0, +))",
+    ]
+    let isBrief = last - first < 1_000
+    var rows = milestone(
+      at: first, .essential, words(isBrief ? WordingMilestone.callFails : .callsFail, places))
+    if !isBrief, !findings.contains(where: \.isOngoing) {
+      rows += milestone(at: last, .essential, words(WordingMilestone.lastCall, places))
+    }
+    for alike in all.grouped(by: { "\($0.instance ?? "") \($0.stoppedAt ?? 0)" }) {
+      guard let address = alike[0].instance else { continue }
+      rows += milestone(
+        at: alike[0].stoppedAt, .notable, series: "stop",
+        words(WordingMilestone.providerStops, ["instance": .code(address)]))
+    }
+    return rows + consumerMilestones(all[0])
+  }
+
+  /// When the consumer was without Nacos, and when it dropped the instance.
+  private func consumerMilestones(_ calls: Report.FailedCalls) -> [Milestone] {
+    let places: [String: RichText] = [
+      "consumer": "\(calls.consumer)", "instance": .code(calls.instance ?? ""),
+    ]
+    let drop = milestone(
+      at: calls.instance == nil ? nil : calls.droppedAt, .notable,
+      words(WordingMilestone.consumerDrops, places))
+    guard calls.causes.contains(FailedCalls.Cause.consumerDisconnected.rawValue),
+      let period = sections.report.consumers(named: calls.consumer).first?.disconnections
+        .first(where: { calls.first <= $0.to ?? .max && calls.last >= $0.from ?? .min })
+    else { return drop }
+    return drop
+      + milestone(at: period.from, .essential, words(WordingMilestone.consumerDisconnects, places))
+      + milestone(at: period.to, .notable, words(WordingMilestone.consumerReconnects, places))
+  }
+
+  private func emptyServices() -> [Milestone] {
+    // Beside an operation, an empty service is only that operation seen from the other side.
+    let isMain = episode.operations.isEmpty || ![.nodeProblem, .operation].contains(episode.kind)
+    return episode.faults(.serviceEmpty).filter { isMain || $0.severity >= .warning }.flatMap {
+      finding in
+      let places = { ["service": sections.subject(finding.subject.serviceOnly)] }
+      return milestone(
+        at: finding.lastEmptiedAt, .notable, series: "emptied",
+        words(WordingMilestone.emptied, places()))
+        + milestone(
+          at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
+          isRecovery: true, words(WordingMilestone.refilled, places()))
+    }
+  }
+
+  /// The rules whose findings are events that no other milestone shows.
+  private static let eventRules: Set<Rule?> = [
+    .massExpiry, .lostInRestart, .offlineInherited, .offlineRecordExpired,
+  ]
+
+  /// The first sign of each kind of finding, and the last one if the findings are the episode itself.
+  private func findings(areMain: Bool) -> [Milestone] {
+    let chosen = episode.findings.filter { finding in
+      if areMain { return finding.severity > .info && finding.calls == nil }
+      let isTrigger = episode.nodeProblems.first?.isExplained(by: finding) ?? finding.isReason
+      return finding.severity >= .warning
+        && (isTrigger || Self.eventRules.contains(Rule(rawValue: finding.rule)))
+    }
+    return chosen.grouped(by: \.kind).enumerated().flatMap { index, alike in
+      let first = alike.min { $0.interval.from ?? .max < $1.interval.from ?? .max } ?? alike[0]
+      let priority: Milestone.Priority = areMain && index == 0 ? .essential : .notable
+      // This finding begins with the offline, long before the state is deleted.
+      let from = first.interval.from.map { $0 + (first.measured["offlineForMs"] ?? 0) }
+      let title = { sections.localized(first.title) + sections.similarSuffix(alike.count - 1) }
+      var rows = milestone(at: from, priority, words(WordingMilestone.firstSign, ["what": title()]))
+      if !first.isAboutInstance, areMain || first.isReason, let from, !rows.isEmpty,
+        let to = alike.compactMap(\.interval.to).max(), to - from >= 1_000
+      {
+        rows += milestone(
+          at: to, index == 0 ? priority : .detail,
+          words(WordingMilestone.lastSign, ["time": sections.clock.second(from)]))
+      }
+      return rows
+    }
+  }
+
+  private func endOfLogs(after all: [Milestone]) -> [Milestone] {
+    guard !episode.isOver, let first = all.map(\.at).min(), let last = all.map(\.at).max(),
+      let end = sections.report.span.to, end - first >= 1_000
+    else { return [] }
+    return milestone(
+      at: max(end, last) + 1, .essential,
+      words(WordingMilestone.logsEnd, ["time": sections.clock.second(first)]))
+  }
+}
