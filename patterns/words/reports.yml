@@ -201,6 +201,105 @@ WordingVerdict:
   commands: {en: '({count} {count|command|commands}: add `-o report.html`)', zh: '（{count} 条命令：加上 `-o report.html` 查看）'}
   traceTimes: {en: 'Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.', zh: '相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。'}
 
+# The title and summary of an incident. Most entries are clauses, which get their full stop later.
+WordingSummary:
+  at: {en: '{what} at {time}', zh: '{time}，{what}'}
+  during: {en: '{what} ({time})', zh: '{what}（{time}）'}
+  since: {en: '{what} (since {time})', zh: '{what}（自 {time} 起）'}
+  atTime: {en: 'At {time}, {what}', zh: '{time}，{what}'}
+  sinceTime: {en: 'Since {time}, {what}', zh: '自 {time} 起，{what}'}
+  because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
+  partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
+  probablyBecause: {en: '{what}, probably because {cause}', zh: '{what}，原因很可能是：{cause}'}
+  possiblyBecause: {en: '{what}, possibly because {cause}', zh: '{what}，原因可能是：{cause}'}
+  noCause: {en: '{what}; the logs do not show why', zh: '{what}，日志未显示原因'}
+  andAlso: {en: '{what}; also, {other}', zh: '{what}；此外，{other}'}
+  loggedBy: {en: 'It was logged by {nodes}', zh: '该错误见于 {nodes} 的日志'}
+  # A node missed an offline or removal.
+  keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
+  stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
+  mayShow: {en: '{nodes} may have kept {what} online after it {done}', zh: '{what} {done}后，{nodes} 可能仍显示其在线'}
+  lateTitle: {en: 'A change did not reach all nodes in time', zh: '一次变更未及时到达所有节点'}
+  instanceOf: {en: 'an instance of {what}', zh: '{what} 的一个实例'}
+  wasTakenOffline: {en: 'was taken offline', zh: '下线'}
+  wasRemoved: {en: 'was removed', zh: '移除'}
+  applied: {en: '{nodes} applied that', zh: '{nodes} 已生效'}
+  appliedWithin: {en: '{nodes} applied that within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
+  alsoInferred: {en: ', and very likely {nodes} too', zh: '，{nodes} 很可能也已生效'}
+  missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍显示它在线'}
+  mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
+  stillListed: {en: 'It was still listed there {time} later, when the logs end', zh: '{time} 后日志结束时依然如此'}
+  listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
+  caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
+  listedUntil: {en: 'That lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
+  listedInAll: {en: 'That lasted {time} in all and ended at {end}', zh: '这一状态累计 {time}，于 {end} 结束'}
+  notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
+  # An operation failed or was undone.
+  backTitle: {en: '{what} came back online after it was taken offline', zh: '{what} 下线后又自行上线'}
+  clickTitle: {en: 'A click in the console failed', zh: '一次控制台操作失败'}
+  onlineTitle: {en: '{what} is online although it should not be', zh: '{what} 本不应在线，却仍然在线'}
+  maybeOnlineTitle: {en: '{what} may still be online', zh: '{what} 可能仍然在线'}
+  back: {en: 'It came back', zh: '它又恢复在线'}
+  backAfter: {en: 'It was back {time} later', zh: '{time} 后它又恢复在线'}
+  notRemoved: {en: 'The request succeeded but removed nothing', zh: '请求返回成功，但没有移除任何实例'}
+  registeredOffline: {en: 'It was still offline when it registered again', zh: '它重新注册，但仍处于下线状态'}
+  byHeartbeat:
+    en: 'its client kept sending heartbeats, which register a removed instance again'
+    zh: '其客户端仍在发送心跳，而心跳会让已移除的实例重新注册'
+  byLongAbsence:
+    en: 'it registered again after being away longer than Nacos keeps an offline state (60 s by default)'
+    zh: '它离开的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册'
+  byForgetting:
+    en: 'it left the list and registered again, and this version then forgets the offline state'
+    zh: '它离开列表后重新注册，而该版本此时不会保留下线状态'
+  byRegistration: {en: 'a client registered it again', zh: '有客户端重新注册了它'}
+  byOldCopy: {en: 'a node that had missed the change sent out its old copy', zh: '未收到该变更的节点发出了旧副本'}
+  byMissingState: {en: 'a node got the instance without its offline state', zh: '有节点收到了实例，却没有收到其下线状态'}
+  byParallelChange: {en: 'a simultaneous change of the service wrote back an old list', zh: '该服务的另一项并发变更写回了旧列表'}
+  byGrpcClient: {en: 'an HTTP DELETE cannot remove the instance of a gRPC client', zh: 'HTTP DELETE 无法移除 gRPC 客户端的实例'}
+  byKeptState: {en: 'Nacos keeps the offline state across a short restart', zh: 'Nacos 在短暂重启期间会保留下线状态'}
+  stillOnline: {en: 'It is still online on {nodes}', zh: '它在 {nodes} 上仍然在线'}
+  stayedUntil: {en: 'It stayed listed until {time}', zh: '它在列表中一直保留到 {time}'}
+  # Node problems.
+  repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
+  becauseOfThat: {en: 'Because of that, {what}', zh: '受此影响，{what}'}
+  droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
+  emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
+  noHarm: {en: 'The logs show no effect on instances', zh: '日志未显示有实例受到影响'}
+  # A host left, or a service is empty.
+  hostTitle: {en: 'Host {host} left with its instances of {count} {count|service|services}', zh: '主机 {host} 上 {count} 个服务的实例同时消失'}
+  hostLeft: {en: '{count} {count|service lost its|services lost their} instances on {host}', zh: '{count} 个服务失去了 {host} 上的实例'}
+  hostDisconnected: {en: '{what}, because the client on that host disconnected', zh: '{what}，原因：该主机上的客户端断开了连接'}
+  hostSilent: {en: '{what}, because heartbeats from that host had stopped', zh: '{what}，原因：该主机的心跳已停止'}
+  hostVanished: {en: '{what}, probably because that host or a process on it stopped', zh: '{what}，原因很可能是：该主机或其上的进程已停止'}
+  hostBack: {en: '{count} {count|was|were} back on it after {time}', zh: '其中 {count} 个服务在 {time} 后重新注册'}
+  hostNotBack: {en: 'None of them came back', zh: '这些实例均未恢复'}
+  stillEmpty: {en: '{names} {count|is|are} still empty', zh: '{names} 仍然没有实例'}
+  emptyTitle: {en: '{names} {count|has|have} no instance to call', zh: '{names} 没有可调用的实例'}
+  stayedOffline:
+    en: 'Restarted instances stayed offline, because Nacos keeps that state until somebody puts them online'
+    zh: '重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线'
+  # Why calls failed.
+  callsNotNoticed: {en: 'a provider failed without deregistering', zh: '提供者未注销就已失效'}
+  callsNodeBehind: {en: '{consumer} got an old list from its node', zh: '{consumer} 从所连节点拿到的是旧列表'}
+  callsDisconnected: {en: '{consumer} had lost its connection to Nacos and kept an old list', zh: '{consumer} 与 Nacos 断开，一直使用旧列表'}
+  callsCached: {en: 'a load balancer used an outdated list', zh: '负载均衡器使用了过期的列表'}
+  callsRegistered: {en: '{consumer} could not use a listed instance', zh: '{consumer} 无法调通列表中的某个实例'}
+  callsNoInstance: {en: 'the service had no usable instance', zh: '该服务没有可用实例'}
+  # The next step.
+  next: {en: 'Next step: {step}.', zh: '下一步：{step}。'}
+  nextTwo: {en: 'Next steps: {step}; then {other}.', zh: '下一步：{step}；然后，{other}。'}
+  openPort: {en: 'open that port between all nodes', zh: '在所有节点之间放通该端口'}
+  checkHost: {en: 'check {host}, and start what should run there', zh: '检查 {host}，并启动应在其上运行的服务'}
+  findOutHost: {en: 'unless this was planned, find out what happened on {host}', zh: '若非计划内操作，查明 {host} 上发生了什么'}
+  keepRunning: {en: 'keep {what} running, and check {nodes}', zh: '先不要停止 {what}，并检查 {nodes}'}
+  offlineInstead: {en: 'take the instance offline instead of deleting it, or stop its client', zh: '改用下线而不是删除，或停止其客户端'}
+  repeatOffline: {en: 'repeat the failed offline of {what}', zh: '重新执行对 {what} 失败的下线操作'}
+  offlineAgain: {en: 'take {what} offline again if it must not get traffic', zh: '若 {what} 不应接收流量，再次将其下线'}
+  startService: {en: 'start {what} if it should run', zh: '若 {what} 应当运行，将其启动'}
+  checkNodes: {en: 'check {nodes} for a network fault, a pause or overload at that time', zh: '检查 {nodes} 当时是否有网络故障、停顿或过载'}
+  checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
+
 # What an operation did, by its kind.
 WordingDone:
   offline: {en: '{what} was taken offline through {node}', zh: '{what} 经 {node} 下线'}

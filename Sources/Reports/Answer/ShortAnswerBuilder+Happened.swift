@@ -98,7 +98,7 @@ extension ShortAnswerBuilder {
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
-    let symptoms = disconnectionSymptoms()
+    let symptoms = report.disconnectionSymptoms(among: standaloneFindings)
     let over = standaloneFindings.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id) && !isInLead($0.id)
@@ -126,7 +126,7 @@ extension ShortAnswerBuilder {
       var lines = [title(of: alike) + outcome(alike)]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
-        let says = sentence(report.operations[place])
+        let says = sections.sentence(report.operations[place])
       {
         lines.insert(says, at: 0)
         at = report.operations[place].began ?? at
@@ -292,6 +292,13 @@ extension ShortAnswerBuilder {
     return notice.rule == Rule.verifyLoop.rawValue
       || lead != nil && report.nodes.count > 1 && notice.disposition == .harmless
         && notice.isOngoing
+  }
+
+  func entry(_ operation: Report.Operation, _ weight: Entry.Importance) -> Entry? {
+    guard let says = sections.sentence(operation) else { return nil }
+    let at = operation.began
+    return Entry(
+      at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
   }
 
   /// The maximum number of ordinary operations listed individually.

@@ -22,6 +22,51 @@ extension Report {
   func consumers(named word: String) -> [Consumer] {
     consumers.filter { $0.name == word || $0.host == word }
   }
+
+  /// How long before a client logs a lost connection, and after it reconnects, requests may time out, in ms.
+  private static let disconnectionMarginMs: Int64 = 15_000
+  private static let pushTimeout = "reasons-core-naming.push-timeout"
+
+  /// Ids of the findings that only repeat a disconnection which made calls fail.
+  func disconnectionSymptoms(among findings: [Finding]) -> Set<String> {
+    let cause = Analysis.FailedCalls.Cause.consumerDisconnected.rawValue
+    let calls = Dictionary(
+      grouping: findings.compactMap(\.calls).filter { $0.causes.contains(cause) },
+      by: \.consumer)
+    // The described disconnections, by consumer name and by IP.
+    var periods: [String: [Report.Interval]] = [:]
+    for consumer in consumers {
+      let described = consumer.disconnections.filter { period in
+        calls[consumer.name, default: []].contains {
+          $0.first <= period.to ?? .max && $0.last >= period.from ?? .min
+        }
+      }
+      for key in [consumer.name, consumer.host].compactMap(\.self) {
+        periods[key, default: []] += described
+      }
+    }
+    func lies(_ one: Report.Finding, within periods: [Report.Interval]?) -> Bool {
+      guard let periods, let from = one.interval.from, let to = one.interval.to else {
+        return false
+      }
+      let (start, end) = (from + Self.disconnectionMarginMs, to - Self.disconnectionMarginMs)
+      return periods.contains { start >= $0.from ?? .min && end <= $0.to ?? .max }
+    }
+    let pushes = findings.filter {
+      lies($0, within: $0.subscriber.flatMap { periods[$0] })
+    }
+    let pushPeriods = Dictionary(grouping: pushes, by: \.nodes.affected).mapValues {
+      $0.map(\.interval)
+    }
+    let errors = findings.filter { one in
+      if [one.variant, one.reason].contains(Self.pushTimeout) {
+        return lies(one, within: pushPeriods[one.nodes.affected])
+      }
+      return one.isAboutNacos && one.lost != nil
+        && one.nodes.affected.allSatisfy { lies(one, within: periods[$0]) }
+    }
+    return Set((pushes + errors).map(\.id))
+  }
 }
 
 extension Report.Timeline {

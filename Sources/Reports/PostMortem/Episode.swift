@@ -1,3 +1,5 @@
+internal import Analysis
+
 /// One cause with all its consequences; the outputs call it an incident.
 ///
 /// `Report.Incident` is narrower: it groups only findings that are close in time.
@@ -5,7 +7,7 @@ struct Episode {
   enum Kind {
     /// Nodes were cut off, paused, slow, down or misconfigured. `nodeProblems` is not empty.
     case nodeProblem
-    /// Instances of several services left at once with their `host`.
+    /// Several instances left at once with their `host`.
     case hostLeft
     /// An operation failed, was late or was undone, and no node problem explains that.
     case operation
@@ -34,8 +36,47 @@ struct Episode {
   var tasks: [Report.Task] = []
   /// The affected instances and services, the main one first.
   var subjects: [Report.Subject] = []
+  /// The instances that left, for `Kind.hostLeft`.
+  var departure: HostDeparture?
+
   /// The IP of the host that left, for `Kind.hostLeft`.
-  var host: String?
+  var host: String? { departure?.host }
+
+  /// The node problem that lasted longest, preferring one that continues.
+  var mainProblem: Report.NodeProblem? {
+    func weight(_ one: Report.NodeProblem) -> (Int, Int64) {
+      (one.isOver ? 0 : 1, (one.interval.to ?? 0) - (one.interval.from ?? 0))
+    }
+    return nodeProblems.max { weight($0) < weight($1) }
+  }
+
+  /// The finding that best says what went wrong.
+  /// - Complexity: O(findings)
+  var mainFinding: Report.Finding? {
+    switch kind {
+    case .operation:
+      let instance = operations.first?.subject
+      return findings.first {
+        $0.isAboutOperation && $0.subject.service == instance?.service
+          && $0.subject.ip == instance?.ip
+          && ($0.subject.port == nil || $0.subject.port == instance?.port)
+          && ($0.severity >= .warning || !$0.matches(.offlineInherited))
+      }
+    case .failedCalls:
+      // Every outage ends with a stale cache, so any other cause says more.
+      func weight(_ one: Report.Finding) -> (Int, Int, Int) {
+        let cache = FailedCalls.Cause.balancerCache.rawValue
+        let hasCause = one.calls?.causes.contains { $0 != cache } == true
+        return (one.isOngoing ? 1 : 0, hasCause ? 1 : 0, one.calls?.count ?? 0)
+      }
+      return findings.filter { $0.calls != nil }.max { weight($0) < weight($1) }
+    case .emptyService: return findings.first(where: \.isEmptyService)
+    case .nodeProblem, .hostLeft: return findings.first
+    case .loggedError, .other:
+      if case .finding(let open)? = tasks.first?.source { return open }
+      return findings.first
+    }
+  }
 }
 
 /// The problems that belong to no episode, because they are a state of the cluster rather than an event.
@@ -45,4 +86,53 @@ struct StandingRisks {
   var findings: [Report.Finding] = []
 
   var isEmpty: Bool { tasks.isEmpty && findings.isEmpty }
+}
+
+extension Report.Finding {
+  /// True if the finding is of that rule and, if one is given, that variant.
+  func matches(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+    self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
+  }
+
+  /// True for a setting or limitation that holds all the time, as opposed to something that happened.
+  var isStandingRisk: Bool {
+    isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
+      || matches(.upgradeUnfinished) || matches(.switchChanged)
+  }
+
+  /// True if the finding reports that several instances of one host left together.
+  var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
+
+  /// True for a bad result of an operation that would be the same in a healthy cluster.
+  var hasOwnCause: Bool {
+    matches(.heartbeatAfterOffline) || matches(.deleteHadNoEffect)
+      || matches(.operationMissedTarget)
+  }
+
+  /// True if the finding reports that an operation failed, was late or was undone.
+  var isAboutOperation: Bool {
+    switch Rule(rawValue: rule) {
+    case .offlineForgotten, .offlineInherited, .offlineLostInBurst, .offlineRecordExpired,
+      .operationFailed, .reregisteredAfterOffline, .undoneByPeer, .writeNotForwarded, .syncDelay,
+      .syncMissing, .splitView:
+      true
+    default: hasOwnCause
+    }
+  }
+}
+
+extension Report.FailedCalls {
+  func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause.rawValue } }
+}
+
+extension Report.Subject {
+  /// The subject reduced to its service and address, which every source of a subject agrees on.
+  var instanceOnly: Report.Subject {
+    Report.Subject(namespace: namespace, group: group, service: service, ip: ip, port: port)
+  }
+}
+
+extension Sequence where Element: Hashable {
+  /// The elements without repetitions, in order of first appearance.
+  var distinct: [Element] { grouped { $0 }.map { $0[0] } }
 }

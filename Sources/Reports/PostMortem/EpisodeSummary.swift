@@ -1,3 +1,5 @@
+internal import Analysis
+
 /// The title of an episode, and one paragraph with its cause, its victims and the next step.
 struct EpisodeSummary {
   /// What happened, without a full stop.
@@ -12,11 +14,209 @@ struct EpisodeSummary {
   let evidence: [String]
 
   init(_ episode: Episode, _ sections: ReportSections) {
-    let main = episode.nodeProblems.first?.asFinding(of: sections.report) ?? episode.findings.first
-    title = sections.localized(main?.title ?? Report.Text())
-    account = sections.localized(main?.text ?? Report.Text())
-    nextStep = sections.localized(main?.advice.first ?? Report.Text())
+    let builder = EpisodeSummaryBuilder(episode: episode, sections: sections)
+    let draft = builder.draft()
+    title = draft.title
+    account = draft.sentences.map(sections.asSentence).joined(separator: sections.words.gap)
+    nextStep = builder.nextStep()
     text = [account, nextStep].joined(separator: sections.words.gap)
-    evidence = main?.evidence ?? []
+    evidence = draft.evidence.distinct
+  }
+}
+
+/// Chooses the sentences of an episode's summary.
+struct EpisodeSummaryBuilder {
+  struct Draft {
+    var title: RichText
+    /// Empty sentences are skipped, and full stops are added.
+    var sentences: [RichText]
+    var evidence: [String]
+  }
+
+  let episode: Episode
+  let sections: ReportSections
+  var report: Report { sections.report }
+  var words: Localizer { sections.words }
+
+  func draft() -> Draft {
+    if let draft = laggedOperation() { return draft }
+    let draft: Draft? =
+      switch episode.kind {
+      case .nodeProblem: episode.mainProblem.map(nodeProblem)
+      case .hostLeft: episode.departure.map(hostLeft)
+      case .operation: episode.operations.first.flatMap(failedOperation)
+      case .failedCalls: episode.mainFinding.map(failedCalls)
+      case .emptyService: emptyService()
+      case .loggedError, .other: nil
+      }
+    return draft ?? episode.mainFinding.map(finding) ?? episode.unresolvedIssues.first.map(issue)
+      ?? episode.findings.first.map(finding) ?? unknownOperation()
+  }
+
+  // MARK: kinds of episodes
+
+  private func hostLeft(_ departure: HostDeparture) -> Draft {
+    let services = departure.instances.grouped(by: \.subject.serviceOnly)
+    let places: [String: RichText] = ["host": .code(departure.host), "count": "\(services.count)"]
+    func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+      episode.findings.contains { $0.matches(rule, variant) }
+    }
+    let cause: WordingSummary =
+      shows(.serviceEmpty, .disconnected)
+      ? .hostDisconnected
+      : shows(.instanceExpired) || shows(.serviceEmpty, .silent) ? .hostSilent : .hostVanished
+    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
+    let back = returns.max().map {
+      say(.hostBack, ["count": "\(returns.count)", "time": duration($0 - departure.at)])
+    }
+    let empty =
+      episode.unresolvedIssues.filter { $0.kind == "empty" }.map(\.subject)
+      + episode.findings.filter(\.isStillEmpty).map(\.subject)
+    let stillEmpty = empty.isEmpty ? RichText() : say(.stillEmpty, serviceNames(empty))
+    return Draft(
+      title: say(.hostTitle, places),
+      sentences: [
+        say(cause, ["what": dated(say(.hostLeft, places), departure.at)]),
+        back ?? say(.hostNotBack), stillEmpty, failedCallCount,
+      ], evidence: departure.instances[0].evidence)
+  }
+
+  private func failedCalls(_ main: Report.Finding) -> Draft {
+    let longest = main.calls?.stages.max { $0.milliseconds < $1.milliseconds }
+    let stages = main.calls?.stages.filter { $0.cause != FailedCalls.Cause.balancerCache.rawValue }
+    let stage = stages?.max { $0.milliseconds < $1.milliseconds } ?? longest
+    let all = episode.findings.filter { $0.calls != nil }
+    var first = dated(failedCallCount, Report.Interval(around: all.map(\.interval)))
+    if let cause = stage.flatMap({ FailedCalls.Cause(rawValue: $0.cause) }) {
+      let clause = say(Self.wording(of: cause), ["consumer": "\(main.calls?.consumer ?? "")"])
+      let isOnly = all.allSatisfy { $0.calls?.has(cause) == true }
+      first = say(isOnly ? .because : .partlyBecause, ["what": first, "cause": clause])
+    }
+    return Draft(
+      title: failedCallCount, sentences: [first, sections.localized(main.text)],
+      evidence: main.evidence)
+  }
+
+  private static func wording(of cause: FailedCalls.Cause) -> WordingSummary {
+    switch cause {
+    case .notNoticed: .callsNotNoticed
+    case .nodeBehind: .callsNodeBehind
+    case .consumerDisconnected: .callsDisconnected
+    case .balancerCache: .callsCached
+    case .stillRegistered: .callsRegistered
+    case .noInstance: .callsNoInstance
+    }
+  }
+
+  private func emptyService() -> Draft? {
+    let issues = episode.unresolvedIssues.filter { $0.kind == "empty" }
+    guard let last = issues.last else { return nil }
+    var draft = issue(last)
+    draft.title = say(.emptyTitle, serviceNames(issues.map(\.subject)))
+    if episode.findings.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
+      draft.sentences.append(say(.stayedOffline))
+    }
+    return draft
+  }
+
+  private func issue(_ one: Report.UnresolvedIssue) -> Draft {
+    let others = episode.unresolvedIssues.filter { $0.reason == one.reason && !$0.isUnnamed }
+    let title =
+      one.isUnnamed
+      ? say(.clickTitle)
+      : say(one.isCertain ? .onlineTitle : .maybeOnlineTitle, ["what": name(one.subject)])
+    return Draft(
+      title: title,
+      sentences: [
+        time(one.since).map {
+          say(one.isUnnamed ? .atTime : .sinceTime, ["time": $0, "what": clause(one.text)])
+        } ?? sections.localized(one.text),
+        sameFor(others.map(\.subject), besides: one.subject),
+      ], evidence: one.evidence)
+  }
+
+  private func finding(_ main: Report.Finding) -> Draft {
+    let alike = episode.findings.filter { $0.kind == main.kind }
+    let title = sections.localized(main.title)
+    var first = dated(
+      title + sections.similarSuffix(main, in: alike),
+      Report.Interval(around: alike.map(\.interval)), isOver: !main.isOngoing)
+    if main.mayHaveReason, let reason = episode.findings.first(where: \.isReason) {
+      first = because(first, clause(reason.title), .likely)
+    }
+    let writers = alike.flatMap(\.nodes.affected).distinct
+    let isAmbiguous = main.isLoggedError && report.nodes.count > 1 && !writers.isEmpty
+    return Draft(
+      title: title,
+      sentences: [
+        first, sections.localized(main.text),
+        isAmbiguous ? say(.loggedBy, ["nodes": list(writers)]) : RichText(),
+        main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
+      ], evidence: main.evidence)
+  }
+
+  private func unknownOperation() -> Draft {
+    Draft(
+      title: say(.lateTitle), sentences: episode.operations.prefix(1).map(sections.describe),
+      evidence: episode.operations.first?.evidence ?? [])
+  }
+
+  // MARK: phrases
+
+  /// The total of the episode's failed calls; empty if there are none.
+  var failedCallCount: RichText {
+    let calls = episode.findings.compactMap(\.calls)
+    return calls.isEmpty ? RichText() : sections.localized(FailedCallsWording.title(of: calls))
+  }
+
+  func say(_ message: WordingSummary, _ places: [String: RichText] = [:]) -> RichText {
+    words(message, places)
+  }
+
+  /// Joins a statement and its cause, with a word of doubt unless the cause is proved.
+  func because(_ what: RichText, _ cause: RichText, _ verdict: Report.Verdict) -> RichText {
+    say(
+      verdict == .proved ? .because : verdict == .likely ? .probablyBecause : .possiblyBecause,
+      ["what": what, "cause": cause])
+  }
+
+  func clause(_ text: Report.Text) -> RichText { sections.clause(text) }
+  func name(_ subject: Report.Subject) -> RichText { sections.subject(subject.short) }
+  func list(_ names: [String]) -> RichText { sections.localized(Wording.list(names)) }
+
+  func duration(_ milliseconds: Int64) -> RichText {
+    RichText(own: Wording.roundedDuration(max(1_000, milliseconds)))
+  }
+
+  /// The formatted time, or nil if the lines had none.
+  func time(_ at: Int64?) -> RichText? {
+    at.flatMap { sections.clock.isKnown($0) ? sections.clock.second($0) : nil }
+  }
+
+  func dated(_ what: RichText, _ at: Int64?) -> RichText {
+    time(at).map { say(.at, ["what": what, "time": $0]) } ?? what
+  }
+
+  func dated(_ what: RichText, _ interval: Report.Interval, isOver: Bool = true) -> RichText {
+    guard let from = time(interval.from) else { return what }
+    let span = isOver ? sections.clock.span(interval, isOver: true) : from
+    return say(isOver ? .during : .since, ["what": what, "time": span])
+  }
+
+  /// A sentence that names the other subjects to which the same happened; empty if there are none.
+  func sameFor(_ all: [Report.Subject], besides main: Report.Subject) -> RichText {
+    let others = all.map(\.instanceOnly).distinct.filter { $0 != main.instanceOnly }
+    return others.isEmpty ? RichText() : words(WordingAnswer.alsoTrue, ["names": names(others)])
+  }
+
+  func names(_ subjects: [Report.Subject]) -> RichText {
+    sections.abbreviatedList(
+      subjects.map(name), ShortAnswerBuilder.maxNames, separator: words.listComma)
+  }
+
+  /// The placeholders `names` and `count` for the services of the subjects.
+  func serviceNames(_ subjects: [Report.Subject]) -> [String: RichText] {
+    let services = subjects.map(\.serviceOnly).distinct.sorted(on: { $0.service ?? "" }, by: <)
+    return ["names": names(services), "count": "\(services.count)"]
   }
 }

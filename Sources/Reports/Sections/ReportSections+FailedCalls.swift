@@ -59,51 +59,6 @@ extension ShortAnswerBuilder {
       rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
   }
 
-  /// How long before a client logs a lost connection, and after it reconnects, requests may time out, in ms.
-  private static let disconnectionMarginMs: Int64 = 15_000
-  private static let pushTimeout = "reasons-core-naming.push-timeout"
-
-  /// Ids of the findings that only repeat a disconnection which an entry on failed calls describes.
-  func disconnectionSymptoms() -> Set<String> {
-    let cause = FailedCalls.Cause.consumerDisconnected.rawValue
-    let calls = Dictionary(
-      grouping: standaloneFindings.compactMap(\.calls).filter { $0.causes.contains(cause) },
-      by: \.consumer)
-    // The described disconnections, by consumer name and by IP.
-    var periods: [String: [Report.Interval]] = [:]
-    for consumer in report.consumers {
-      let described = consumer.disconnections.filter { period in
-        calls[consumer.name, default: []].contains {
-          $0.first <= period.to ?? .max && $0.last >= period.from ?? .min
-        }
-      }
-      for key in [consumer.name, consumer.host].compactMap(\.self) {
-        periods[key, default: []] += described
-      }
-    }
-    func lies(_ one: Report.Finding, within periods: [Report.Interval]?) -> Bool {
-      guard let periods, let from = one.interval.from, let to = one.interval.to else {
-        return false
-      }
-      let (start, end) = (from + Self.disconnectionMarginMs, to - Self.disconnectionMarginMs)
-      return periods.contains { start >= $0.from ?? .min && end <= $0.to ?? .max }
-    }
-    let pushes = standaloneFindings.filter {
-      lies($0, within: $0.subscriber.flatMap { periods[$0] })
-    }
-    let pushPeriods = Dictionary(grouping: pushes, by: \.nodes.affected).mapValues {
-      $0.map(\.interval)
-    }
-    let errors = standaloneFindings.filter { one in
-      if [one.variant, one.reason].contains(Self.pushTimeout) {
-        return lies(one, within: pushPeriods[one.nodes.affected])
-      }
-      return one.isAboutNacos && one.lost != nil
-        && one.nodes.affected.allSatisfy { lies(one, within: periods[$0]) }
-    }
-    return Set((pushes + errors).map(\.id))
-  }
-
   /// A sentence that names the other called addresses; empty if there are none.
   private func otherInstances(in calls: [Report.FailedCalls], than main: Report.Finding) -> RichText
   {

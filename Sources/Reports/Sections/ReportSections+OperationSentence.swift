@@ -1,14 +1,7 @@
 internal import Analysis
 
 // The sentence about one operation: what was asked, and what each node did.
-extension ShortAnswerBuilder {
-  func entry(_ operation: Report.Operation, _ weight: Entry.Importance) -> Entry? {
-    guard let says = sentence(operation) else { return nil }
-    let at = operation.began
-    return Entry(
-      at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
-  }
-
+extension ReportSections {
   /// A sentence about an operation and its result, or nil if its kind has no message or its instance is unknown.
   ///
   /// Example: "`10.0.1.21:8080` (`orders`) was taken offline through node3; all nodes followed within 3 s."
@@ -23,15 +16,23 @@ extension ShortAnswerBuilder {
       guard services.count == 1, let service = services.first, service.service != nil else {
         return words(WordingAnswer.unnamedFailure, places)
       }
-      places["service"] = sections.subject(service)
+      places["service"] = subject(service)
       return words(WordingAnswer.unnamedFailureOf, places)
     }
+    return request(of: operation).map {
+      [$0, result(of: operation)].joined(separator: words.semicolon) + words.stop
+    }
+  }
+
+  /// A clause that says what was asked and through which node; nil if the kind or the instance is unknown.
+  func request(of operation: Report.Operation) -> RichText? {
+    let node = operation.requestedAt?.node ?? operation.executedAt?.node
     let isUnnamed = operation.kind == "write"
     guard
       let entry = isUnnamed && operation.hasLag
         ? .oneOffline
         : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
-      let what = sections.name(operation.subject.short)
+      let what = name(operation.subject.short)
     else { return nil }
     // A forwarded request shows neither its original sender nor the node that received it.
     let isCopy =
@@ -48,15 +49,15 @@ extension ShortAnswerBuilder {
         ["what": what, "node": "\(node)", "sender": "\(sender)"])
       says += words.gap + words(WordingAnswer.accountUnknown)
     }
-    return [says, result(of: operation)].joined(separator: words.semicolon) + words.stop
+    return says
   }
 
   /// A clause that says whether the operation succeeded, and on which nodes.
-  private func result(of operation: Report.Operation) -> RichText {
+  func result(of operation: Report.Operation) -> RichText {
     let done = operation.effects.filter { $0.state == "applied" }
     if let status = operation.status, status >= 400 {
       let places: [String: RichText] = [
-        "status": "\(status)", "nodes": sections.list(done.map(\.node)),
+        "status": "\(status)", "nodes": list(done.map(\.node)),
       ]
       return words(done.isEmpty ? WordingAnswer.failed : .failedAndDone, places)
     }
@@ -72,10 +73,20 @@ extension ShortAnswerBuilder {
     return words(WordingAnswer.followedWithin, ["seconds": "\(max(1, (longest + 999) / 1_000))"])
   }
 
+  /// The text for the middle of a sentence; a name at its start keeps its capital letter.
+  func clause(_ text: Report.Text) -> RichText {
+    var text = text
+    let word = text.en.prefix(while: \.isLetter)
+    // Names are not translated, so the Chinese text has them too.
+    let isName = text.zh.split { !$0.isASCII || !$0.isLetter }.contains(word)
+    if !isName { text.en = text.en.prefix(1).lowercased() + text.en.dropFirst() }
+    return localized(text)
+  }
+
   /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
   private func resultByNode(of operation: Report.Operation) -> RichText {
     func clause(_ wording: WordingAnswer, _ effects: [Report.NodeEffect]) -> RichText {
-      let nodes = sections.abbreviatedList(effects.map(\.node), ShortAnswerBuilder.maxNames)
+      let nodes = abbreviatedList(effects.map(\.node), ShortAnswerBuilder.maxNames)
       let longest = effects.compactMap(\.lag?.milliseconds).max() ?? 0
       let time = Wording.roundedDuration(longest)
       return effects.isEmpty ? RichText() : words(wording, ["nodes": nodes, "time": "\(time)"])
@@ -87,12 +98,7 @@ extension ShortAnswerBuilder {
       guard let cause = report.nodeProblems.first(where: { $0.id == alike[0].lag?.cause }) else {
         return listed
       }
-      var title = cause.title
-      // A node's name keeps its capital letter in the middle of a sentence.
-      if !report.nodes.contains(where: { title.en.hasPrefix($0.id) }) {
-        title.en = title.en.prefix(1).lowercased() + title.en.dropFirst()
-      }
-      return words(WordingAnswer.because, ["what": listed, "cause": sections.localized(title)])
+      return words(WordingAnswer.because, ["what": listed, "cause": self.clause(cause.title)])
     }
     let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
     let unknown = others.filter { $0.state == "not-evaluable" && servers.contains($0.node) }
@@ -106,6 +112,9 @@ extension ShortAnswerBuilder {
 extension Report.Operation {
   /// True for a failed write request whose instance no log line names.
   var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
+
+  /// True for an offline, including one that only its lag identifies.
+  var isOffline: Bool { kind == "offline" || kind == "write" && hasLag }
 
   /// True if a node kept listing the instance for longer than usual, or may have.
   var hasLag: Bool { effects.contains { $0.lag != nil } }

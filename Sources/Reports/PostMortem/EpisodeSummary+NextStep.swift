@@ -1,0 +1,87 @@
+internal import Analysis
+
+extension EpisodeSummaryBuilder {
+  /// One sentence with the first task and, after a node problem, the step against its cause.
+  func nextStep() -> RichText {
+    let task = episode.tasks.first
+    let steps: [RichText?]
+    if let problem = episode.mainProblem {
+      let certain = task?.isCertain == true ? task : nil
+      let own = step(for: problem)
+      // Requests cannot fix anything while the problem lasts.
+      steps = problem.isOver ? [(own == nil ? task : certain).flatMap(step), own] : [own]
+    } else if let host = episode.host {
+      steps = [say(episode.isOver ? .findOutHost : .checkHost, ["host": .code(host)])]
+    } else if episode.kind == .failedCalls {
+      steps = [episode.mainFinding.flatMap(step)]
+    } else {
+      steps = [task.flatMap(step) ?? episode.mainFinding.flatMap(step)]
+    }
+    var known = steps.compactMap(\.self)
+    if known.isEmpty, episode.nodeProblems.isEmpty || !episode.subjects.isEmpty {
+      let faults = episode.findings.filter { $0.isAboutInstance && !$0.isEmptyService }
+      known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
+    }
+    guard let first = known.first else { return RichText() }
+    return known.count == 1
+      ? say(.next, ["step": first]) : say(.nextTwo, ["step": first, "other": known[1]])
+  }
+
+  private func step(for task: Report.Task) -> RichText? {
+    switch task.source {
+    case .open(let issue): step(for: issue)
+    case .disturbance(let problem): step(for: problem)
+    case .finding(let finding): step(for: finding)
+    }
+  }
+
+  private func step(for problem: Report.NodeProblem) -> RichText? {
+    if let error = episode.findings.first(where: problem.isExplained) { return step(for: error) }
+    if problem.kind == "port-closed", !problem.isOver { return say(.openPort) }
+    let alike = episode.nodeProblems.filter { $0.groupTexts.title == problem.groupTexts.title }
+    let isShared = NodeProblemGroup.names(alike).count > 1
+    return firstSentence(of: isShared ? problem.groupTexts.advice : problem.advice.first)
+  }
+
+  private func step(for issue: Report.UnresolvedIssue) -> RichText? {
+    let places = ["what": name(issue.subject), "nodes": list(issue.nodes)]
+    if issue.isLag { return say(.keepRunning, places) }
+    let kind = episode.operations.first { $0.id == issue.operation }?.kind
+    switch (UnresolvedIssue.Reason(rawValue: issue.reason), kind) {
+    case (.registeredAgain, "delete"), (.withoutEffect, "delete"): return say(.offlineInstead)
+    case (.failed, "offline") where !episode.nodeProblems.isEmpty:
+      return say(.repeatOffline, places)
+    case (.registeredAgain, "offline"), (.undone, "offline"), (.updated, _):
+      return say(.offlineAgain, places)
+    case (.lost, _), (.vanished, _), (.deregistered, _): return say(.startService, places)
+    default: return firstSentence(of: issue.advice.first)
+    }
+  }
+
+  private func step(for finding: Report.Finding) -> RichText? {
+    switch Rule(rawValue: finding.rule) {
+    case .heartbeatAfterOffline: say(.offlineInstead)
+    case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
+      say(.checkNodes, ["nodes": list(finding.nodes.affected)])
+    case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
+    default: firstSentence(of: finding.advice.first)
+    }
+  }
+
+  /// The first sentence of the advice as a clause; the actions have all of it.
+  private func firstSentence(of advice: Report.Text?) -> RichText? {
+    guard let advice, advice != Report.Text() else { return nil }
+    var words: [Substring] = []
+    var depth = 0
+    for word in advice.en.split(separator: " ", omittingEmptySubsequences: false) {
+      if depth <= 0, words.last?.last == ".", word.first?.isLetter == true { break }
+      depth += word.count { $0 == "(" } - word.count { $0 == ")" }
+      words.append(word)
+    }
+    let english = words.joined(separator: " ")
+    return clause(
+      Report.Text(
+        en: String(english.dropLast(english.last == "." ? 1 : 0)),
+        zh: String(advice.zh.prefix { $0 != "。" })))
+  }
+}

@@ -1,0 +1,87 @@
+internal import Analysis
+
+// Summaries of node problems during which no node missed an offline or removal.
+extension EpisodeSummaryBuilder {
+  func nodeProblem(_ main: Report.NodeProblem) -> Draft {
+    let alike = episode.nodeProblems.filter {
+      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
+        && $0.groupTexts.title == main.groupTexts.title
+    }
+    let what = describe(alike)
+    let first = dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
+    let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
+    let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
+    if let error = episode.findings.first(where: main.isExplained) {
+      return Draft(
+        title: sections.localized(error.title),
+        sentences: [because(first, clause(error.title), error.verdict)] + effects + open,
+        evidence: error.evidence + main.evidence)
+    }
+    // The text of a cut only restates its title.
+    let hasDetail =
+      alike.count == 1 && (effects.isEmpty || !["cut-off", "link"].contains(main.kind))
+    let isHarmless = episode.isOver && episode.subjects.isEmpty && effects.isEmpty
+    return Draft(
+      title: what,
+      sentences: [first, hasDetail ? sections.localized(main.text) : RichText(), slowedLink]
+        + effects + open + (isHarmless ? [say(.noHarm)] : []), evidence: main.evidence)
+  }
+
+  /// The problem with its times, as the clause after "because".
+  func cause(_ problem: Report.NodeProblem) -> RichText {
+    let title = episode.findings.first(where: problem.isExplained)?.title ?? problem.title
+    let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
+    guard let main = episode.mainProblem, main.title != problem.title else { return cause }
+    let other = dated(clause(main.title), main.interval, isOver: main.isOver)
+    return say(.andAlso, ["what": cause, "other": other])
+  }
+
+  /// The sentence that distinguishes a slow link from a broken one; empty for other problems.
+  var slowedLink: RichText {
+    guard episode.mainProblem?.kind == "link" else { return RichText() }
+    return SyncDelay(sections).slowedLinks(in: episode).first ?? RichText()
+  }
+
+  /// One title for problems of the same kind.
+  private func describe(_ alike: [Report.NodeProblem]) -> RichText {
+    let (first, names) = (alike[0], NodeProblemGroup.names(alike))
+    let title = sections.localized(first.title)
+    guard alike.count > 1 else { return title }
+    guard names.count > 1, !first.groupTexts.title.en.isEmpty else {
+      return say(.repeated, ["what": title, "count": "\(alike.count)"])
+    }
+    let isRolling = zip(alike, alike.dropFirst()).allSatisfy {
+      $0.interval.to ?? .max <= $1.interval.from ?? .min
+    }
+    let all =
+      first.isRestart && isRolling
+      ? words(WordingAnswer.restarts) : words(first.groupTexts.title, ["count": "\(names.count)"])
+    return all + words.colon + list(names)
+  }
+
+  /// The worst consequence for instances that the analysis attributes to the problems.
+  private var harm: RichText {
+    let ids = Set(episode.nodeProblems.flatMap(\.findings))
+    let caused = episode.findings.filter {
+      ids.contains($0.id) && $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil
+    }
+    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }.map(\.subject.instanceOnly)
+    let emptied = caused.filter(\.isEmptyService).map(\.subject)
+    var clauses: [RichText] = []
+    if !dropped.isEmpty {
+      var places = serviceNames(dropped)
+      places["count"] = "\(Set(dropped).count)"
+      clauses.append(say(.droppedRunning, places))
+    }
+    if !emptied.isEmpty { clauses.append(say(.emptied, serviceNames(emptied))) }
+    if clauses.isEmpty, let worst = caused.first { clauses = [clause(worst.title)] }
+    return clauses.isEmpty
+      ? RichText() : say(.becauseOfThat, ["what": clauses.joined(separator: words.semicolon)])
+  }
+
+  /// The first instance that should be offline and is not.
+  private var leftOnline: RichText {
+    episode.unresolvedIssues.first { $0.operation != nil }.map { sections.localized($0.text) }
+      ?? RichText()
+  }
+}

@@ -1,0 +1,151 @@
+internal import Analysis
+
+// Summaries of an offline or removal that was late, failed or was undone.
+extension EpisodeSummaryBuilder {
+  /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
+  func laggedOperation() -> Draft? {
+    guard let operation = episode.operations.first, let request = sections.request(of: operation)
+    else { return nil }
+    let certain = operation.effects.filter { $0.lag?.isCertain == true }
+    let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
+    guard !lagging.isEmpty else { return nil }
+    let cause = episode.nodeProblems.first { one in lagging.contains { $0.lag?.cause == one.id } }
+    // A node problem that does not explain the lag is the larger event.
+    guard cause != nil || episode.nodeProblems.isEmpty else { return nil }
+    let listings = sections.wrongListings(after: operation).filter { listing in
+      lagging.contains { $0.node == listing.node }
+    }
+    let isOver =
+      lagging.allSatisfy { $0.lag?.isOver == true }
+      && !episode.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
+    let subject = name(operation.subject)
+    let places = [
+      "nodes": list(lagging.map(\.node)),
+      "what": operation.subject.ip == nil ? say(.instanceOf, ["what": subject]) : subject,
+      "done": say(operation.isOffline ? .wasTakenOffline : .wasRemoved),
+    ]
+    let missed = say(certain.isEmpty ? .mayHaveMissed : .missed, places)
+    let sentences = [
+      dated(request, operation.began), appliedInTime(operation),
+      explain(missed, on: lagging.map(\.node), by: cause), slowedLink,
+      certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
+      heartbeats(after: operation), failedCallCount,
+    ]
+    return Draft(
+      title: say(certain.isEmpty ? .mayShow : isOver ? .keptShowing : .stillShows, places),
+      sentences: sentences,
+      evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
+        + lagging.flatMap(\.evidence))
+  }
+
+  private func appliedInTime(_ operation: Report.Operation) -> RichText {
+    let others = operation.effects.filter { $0.lag == nil }
+    let applied = others.filter { $0.state == "applied" }
+    guard !applied.isEmpty else { return RichText() }
+    let delays = applied.compactMap(\.delayMs?.high)
+    let places: [String: RichText] = [
+      "nodes": list(applied.map(\.node)),
+      "seconds": "\(max(1, ((delays.max() ?? 0) + 999) / 1_000))",
+    ]
+    var text = say(delays.count == applied.count ? .appliedWithin : .applied, places)
+    let inferred = sections.inferredNodes(of: operation)
+    if !inferred.isEmpty { text += say(.alsoInferred, ["nodes": list(inferred)]) }
+    let unknown = others.filter { $0.state == "not-evaluable" && !inferred.contains($0.node) }
+    guard !unknown.isEmpty else { return text }
+    return text + words.semicolon
+      + words(WordingAnswer.notLogged, ["nodes": list(unknown.map(\.node))])
+  }
+
+  private func explain(_ missed: RichText, on nodes: [String], by problem: Report.NodeProblem?)
+    -> RichText
+  {
+    if let problem { return because(missed, cause(problem), max(problem.verdict, .likely)) }
+    let reason = episode.findings.first { one in
+      one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
+    }
+    return reason.map { because(missed, clause($0.title), .likely) }
+      ?? say(.noCause, ["what": missed])
+  }
+
+  /// Says for how long the lagging nodes listed the instance, and what ended that.
+  private func outcome(
+    of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [WrongListing],
+    isOver: Bool
+  ) -> RichText {
+    let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
+    let longest = listings.max { $0.milliseconds < $1.milliseconds }
+    var places = ["nodes": list(lagging.map(\.node)), "time": duration(lag)]
+    guard isOver else {
+      return say(lagging.contains { $0.lag?.isOver == false } ? .stillListed : .listedAgain, places)
+    }
+    // A listing that continues into a shutdown has no end in the chart.
+    let ended = longest?.isOver == true ? longest : nil
+    places["time"] = duration(ended?.milliseconds ?? lag)
+    let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
+    places["end"] = time(end) ?? "–"
+    if ended?.periods.count ?? 0 > 1 { return say(.listedInAll, places) }
+    return say(lagging.allSatisfy { $0.state == "applied" } ? .caughtUp : .listedUntil, places)
+  }
+
+  /// Clears the usual suspect, if the analysis has ruled it out.
+  private func heartbeats(after operation: Report.Operation) -> RichText {
+    let isRuledOut = operation.differential.contains {
+      $0.cause == Rule.heartbeatAfterOffline.rawValue && $0.verdict == .ruledOut
+    }
+    return isRuledOut && operation.isOffline && operation.status ?? 200 < 400
+      ? say(.notHeartbeats) : RichText()
+  }
+
+  /// Describes an operation that failed, had no effect or was undone.
+  func failedOperation(_ operation: Report.Operation) -> Draft? {
+    guard let main = episode.mainFinding, let request = sections.request(of: operation) else {
+      return nil
+    }
+    let open = episode.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }
+    let why = explanation(of: main)
+    let isBack = main.matches(.offlineForgotten) && (open != nil || main.verdict > .possible)
+    let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
+    let sentences = [
+      [dated(request, operation.began), sections.result(of: operation)]
+        .joined(separator: words.semicolon),
+      why ?? sections.localized(main.text),
+      mayBeHeartbeat ? heartbeats(after: operation) : RichText(),
+      open.map { say(.stillOnline, ["nodes": list($0.nodes)]) } ?? leftAgain(main),
+      sameFor(
+        episode.findings.filter { $0.kind == main.kind }.map(\.subject), besides: main.subject),
+      failedCallCount,
+    ]
+    return Draft(
+      title: isBack
+        ? say(.backTitle, ["what": name(main.subject)]) : sections.localized(main.title),
+      sentences: sentences, evidence: Array(operation.evidence.prefix(1)) + main.evidence)
+  }
+
+  private func leftAgain(_ finding: Report.Finding) -> RichText {
+    guard finding.healed == true, finding.measured["backAfterMs"] != nil,
+      let end = time(finding.interval.to)
+    else { return RichText() }
+    return say(.stayedUntil, ["time": end])
+  }
+
+  /// The result of an operation with its cause; nil if the finding's own text says it best.
+  private func explanation(of finding: Report.Finding) -> RichText? {
+    let back = finding.measured["backAfterMs"].map { say(.backAfter, ["time": duration($0)]) }
+    var result = back ?? say(.back)
+    let cause: WordingSummary
+    switch (Rule(rawValue: finding.rule), RuleVariant(rawValue: finding.variant)) {
+    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): cause = .byHeartbeat
+    case (.offlineForgotten, .record): cause = .byLongAbsence
+    case (.offlineForgotten, .v1): cause = .byForgetting
+    case (.reregisteredAfterOffline, .main): cause = .byRegistration
+    case (.undoneByPeer, .main): cause = .byOldCopy
+    case (.undoneByPeer, .raft): cause = .byMissingState
+    case (.offlineLostInBurst, _): cause = .byParallelChange
+    case (.deleteHadNoEffect, _): (result, cause) = (say(.notRemoved), .byGrpcClient)
+    case (.offlineInherited, .main):
+      (result, cause) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
+    default: return nil
+    }
+    return because(result, say(cause), finding.verdict)
+  }
+}
