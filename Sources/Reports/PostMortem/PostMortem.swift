@@ -108,7 +108,10 @@ struct PostMortem {
     let chart: [DocumentBlock] = withChart ? sections.chart(of: episode) : []
     let parts: [(WordingHeading, [DocumentBlock])] = [
       (.summary, [.paragraph(EpisodeSummary(episode, sections).text)]),
-      (.impact, chart),
+      (.impact, EpisodeImpact(episode, sections).blocks + chart),
+      (.cause, EpisodeCause(episode, sections).blocks),
+      (.timeline, EpisodeTimeline(episode, sections).blocks),
+      (.actions, EpisodeActions(episode, sections).blocks),
     ]
     return parts.flatMap { sections.section($0, level: level, $1) }
   }
@@ -159,8 +162,10 @@ struct PostMortem {
   private func appendingAppendix(to body: [DocumentBlock], charts: [DocumentBlock])
     -> [DocumentBlock]
   {
+    let actions = episodes.prefix(Self.maxParts).flatMap { EpisodeActions($0, sections).deferred }
     let overflow: [DocumentBlock] = [
-      .part(words(WordingHeading.picture), level: 3, charts)
+      .part(words(WordingHeading.moreActions), level: 3, actions),
+      .part(words(WordingHeading.picture), level: 3, charts),
     ]
     let parts = overflow + Appendix(sections).parts
     let numbering = CitationNumbering(body + parts)
