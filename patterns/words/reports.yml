@@ -171,6 +171,7 @@ WordingAnswer:
   offlineInConsole: {en: '{what} was taken offline by {sender} in the console of {node}', zh: '{what} 由 {sender} 在 {node} 的控制台下线'}
   accountUnknown: {en: '(account not logged)', zh: '（账号未记录）'}
   followedWithin: {en: 'all nodes applied it in {seconds} s', zh: '{seconds} 秒内所有节点生效'}
+  likelyFollowed: {en: 'very likely on {nodes} too', zh: '{nodes} 很可能也已生效'}
   someFollowed: {en: 'it took effect on {nodes}', zh: '已在 {nodes} 生效'}
   keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
   stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍显示它在线'}
@@ -837,8 +838,8 @@ WordingPage:
   copied: {en: 'Copied', zh: '已复制'}
   more: {en: '{count} more', zh: '其余 {count} 项'}
   logLines: {en: '{count} log {count|line|lines}', zh: '{count} 行日志'}
-  activity: {en: 'New problems and listed changes over time', zh: '新增问题与所列变更的时间分布'}
-  problems: {en: 'Problems', zh: '问题'}
+  activity: {en: 'Incidents and changes over time', zh: '故障与变更的时间分布'}
+  incidents: {en: 'Incidents', zh: '故障'}
   changes: {en: 'Changes', zh: '变更'}
   instances: {en: 'Instances that went offline or were removed', zh: '被下线或摘除的实例'}
   instance: {en: 'Instance', zh: '实例'}

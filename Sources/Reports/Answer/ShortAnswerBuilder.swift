@@ -140,8 +140,9 @@ struct ShortAnswerBuilder {
     return Entry(
       time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
       gist: first.mayBeOver ? says + words.gap + words(WordingAnswer.mayBeOver) : says,
-      proof: proof(of: first), isMinor: report.isApplicationHistory && first.isOld,
-      evidence: first.evidence)
+      proof: proof(of: first),
+      isMinor: report.isApplicationHistory && first.isOld,
+      commands: alike.compactMap(\.command), evidence: first.evidence)
   }
 
   /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.

@@ -1,6 +1,6 @@
 import Analysis
 
-/// The `curl` command that takes an instance offline and keeps its metadata.
+/// The `curl` command that takes an instance offline, or puts it online again, and keeps its metadata.
 ///
 /// `PATCH /v1/ns/instance` (1.2 to 2.x) and `PUT /v3/admin/ns/instance/partial` (3.x) keep the metadata, which a plain `PUT` drops.
 /// From 2.0 on they can still reset the weight to 1, so the command names it (docs/nacos.md, Offline).
@@ -23,6 +23,7 @@ struct OfflineRequest {
   var weight: String?
   /// True if a request whose parameters were not logged may have changed `weight`.
   var isWeightInDoubt = false
+  var putsOnline = false
 
   /// True if the command sets a weight although the instance may have another one.
   var mayChangeWeight: Bool { api != .v1KeepingWeight && (weight == nil || isWeightInDoubt) }
@@ -39,7 +40,7 @@ struct OfflineRequest {
       ("groupName", api == .v3 && group != "DEFAULT_GROUP" ? group : nil),
       ("serviceName", api == .v3 ? service : "\(group)@@\(service)"),
       ("clusterName", subject.cluster == "DEFAULT" ? nil : subject.cluster),
-      ("ip", ip), ("port", String(port)), ("enabled", "false"),
+      ("ip", ip), ("port", String(port)), ("enabled", String(putsOnline)),
       ("weight", api == .v1KeepingWeight ? nil : weight ?? "1"),
     ]
     let url = NacosURL(

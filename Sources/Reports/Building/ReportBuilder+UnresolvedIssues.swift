@@ -20,13 +20,17 @@ extension ReportBuilder {
       let lagging = one.reason == .neverArrived ? one.nodes : []
       // A repeated request cannot reach a blocked node either.
       let waiting = lagging.filter(blocked.contains)
-      let target = waiting.isEmpty ? target(for: one, avoiding: blocked + lagging) : nil
+      let target =
+        waiting.isEmpty
+        ? target(for: one.subject, preferring: one.nodes, avoiding: blocked + lagging) : nil
       if let target {
         places["through"] = Report.Text(node(target) ?? "–")
         if one.reason == .failed, one.status >= 500, blocked.contains(one.operated) {
           words.advice = [WordingTask.retryElsewhere.text]
         }
-        addCommand(to: &made, &words, for: one, through: target)
+        if one.asked == .offline || one.asked == .delete {
+          made.command = command(for: one.subject, through: target, advice: &words.advice)
+        }
       } else if !blocked.isEmpty {
         let toFix = waiting.isEmpty ? blocked : waiting
         let cause = problems.lastIndex {
@@ -76,13 +80,15 @@ extension ReportBuilder {
       || clusterState.connectivity.raftOutage(of: node, at: end, asOf: end) != nil
   }
 
-  /// A node that can execute a request for the instance, preferably one that lists it.
-  private func target(for one: UnresolvedIssue, avoiding blocked: [NodeID]) -> NodeID? {
-    let usable = (one.nodes + clusterState.servers).filter { node in
+  /// A node that can execute a request for the instance.
+  private func target(
+    for subject: Finding.Subject, preferring nodes: [NodeID], avoiding blocked: [NodeID]
+  ) -> NodeID? {
+    let usable = (nodes + clusterState.servers).filter { node in
       guard !blocked.contains(node) else { return false }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
       guard api(of: node) != .v3,
-        let owner = clusterState.owner(of: one.subject.instance, seenBy: node)
+        let owner = clusterState.owner(of: subject.instance, seenBy: node)
       else { return true }
       return !blocked.contains(owner)
     }
@@ -90,25 +96,39 @@ extension ReportBuilder {
       ?? usable.first
   }
 
-  private func addCommand(
-    to made: inout Report.UnresolvedIssue, _ words: inout Wording.ProblemTexts,
-    for one: UnresolvedIssue,
-    through target: NodeID
-  ) {
-    guard one.asked == .offline || one.asked == .delete else { return }
+  /// Adds the request to an ongoing finding whose advice is to take its instance offline or put it online.
+  func addCommand(to made: inout Report.Finding, for finding: Finding, _ problems: [NodeProblem]) {
+    let rules: [Rule] = [.offlineRecordExpired, .offlineInherited]
+    guard rules.contains(finding.rule), made.isOngoing, made.severity >= .warning,
+      made.verdict >= .likely
+    else { return }
+    let blocked = clusterState.servers.filter { isBlocked($0, problems) }
+    guard let target = target(for: finding.subject, preferring: finding.affected, avoiding: blocked)
+    else { return }
+    made.command = command(
+      for: finding.subject, through: target, putsOnline: finding.rule == .offlineInherited,
+      advice: &made.advice)
+  }
+
+  /// The command that changes the instance through a node; its limits are appended to the first `advice`.
+  private func command(
+    for instance: Finding.Subject, through target: NodeID, putsOnline: Bool = false,
+    advice: inout [Report.Text]
+  ) -> String? {
     let settings = clusterState.requestSettings
-    let weight = settings.weight(of: one.subject.instance)
+    let weight = settings.weight(of: instance.instance)
     let request = OfflineRequest(
-      subject: made.subject, addresses: addresses(of: target), api: api(of: target),
+      subject: subject(instance), addresses: addresses(of: target), api: api(of: target),
       contextPath: settings.contextPath, needsLogin: settings.needsLogin,
-      weight: weight?.value.text, isWeightInDoubt: weight?.isCertain == false)
-    made.command = request.command
-    guard made.command != nil, let advice = words.advice.first else { return }
+      weight: weight?.value.text, isWeightInDoubt: weight?.isCertain == false,
+      putsOnline: putsOnline)
+    guard let command = request.command, let first = advice.first else { return request.command }
     if request.mayChangeWeight {
-      words.advice[0] = advice.followed(by: WordingTask.weightUnknown.text)
+      advice[0] = first.followed(by: WordingTask.weightUnknown.text)
     } else if version(of: target)?.has(.patchForwarded) == false, !clusterState.isStandalone {
-      words.advice[0] = advice.followed(by: WordingTask.tryEachNode.text)
+      advice[0] = first.followed(by: WordingTask.tryEachNode.text)
     }
+    return command
   }
 
   var listCommand: InstanceListCommand {

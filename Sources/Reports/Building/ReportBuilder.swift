@@ -109,7 +109,7 @@ package struct ReportBuilder {
     report.evidence = evidence.assignNumbers(texts, nodeNames: nodeNames)
     for (place, example) in examples { report.unmatched[place].example = evidence.id(example.ref) }
     recordTruncation(maxListLength + evidence.leftOut, "evidence")
-    let reportFindings = numbered(findings)
+    let reportFindings = numbered(findings, disturbances)
     report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, disturbances)
     report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
@@ -258,12 +258,15 @@ package struct ReportBuilder {
     ]
   }
 
-  private mutating func numbered(_ findings: [Finding]) -> [Report.Finding] {
+  private mutating func numbered(_ findings: [Finding], _ problems: [NodeProblem]) -> [Report
+    .Finding]
+  {
     var seen: [String: Int] = [:]
     return findings.map { finding in
       var made = self.finding(finding)
       if finding.rule == .pushFailed { made.subscriber = finding.key }
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
+      addCommand(to: &made, for: finding, problems)
       // Two findings of one rule from one record about different nodes.
       let count = seen[made.id, default: 0]
       seen[made.id] = count + 1

@@ -7,12 +7,6 @@ extension ReportSections {
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
   private static let maxSeparateNodes = 5
 
-  /// The chart section; empty if there was no removal, offline or node problem.
-  func chart() -> [DocumentBlock] {
-    guard let picture = chart(of: report.timelines) else { return [] }
-    return section(.picture, [.picture(picture)])
-  }
-
   /// The short answer's chart: the instance of the first task, or else the first wrongly listed instance.
   ///
   /// Nil if no instance was wrongly listed, unless the report is narrowed to one subject.

@@ -6,10 +6,14 @@ enum SVGChartRenderer {
   private static let fullWidth: Int64 = 10_000
 
   /// Renders the visibility chart and its legend; each instance is one element, so that the filter can hide it.
-  static func page(_ picture: TimelineChart) -> String {
+  ///
+  /// `activity` is drawn on top, and must have the chart's time range.
+  static func page(_ picture: TimelineChart, below activity: HTMLPage.ActivityHistogram? = nil)
+    -> String
+  {
     let words = picture.words
     let time = picture.from...picture.to
-    let nodes = group("nodes", picture.nodes, picture, head: "")
+    let nodes = (activity.map(tracks) ?? "") + group("nodes", picture.nodes, picture, head: "")
     let rows = picture.rows.map { row in
       let service = Escaping.html(row.service) + (row.alike > 0 ? " (+\(row.alike))" : "")
       let note = row.note.isEmpty ? "" : " · " + html(row.note)
@@ -26,6 +30,10 @@ enum SVGChartRenderer {
 
   /// Renders the activity histogram, with one bar per time slot.
   static func page(_ activity: HTMLPage.ActivityHistogram) -> String {
+    frame(activity.ticks, activity.time, tracks(activity))
+  }
+
+  private static func tracks(_ activity: HTMLPage.ActivityHistogram) -> String {
     let width = fullWidth / Int64(HTMLPage.ActivityHistogram.slots)
     let strips = activity.series.map { series in
       let maxCount = series.bars.map(\.count).max() ?? 1
@@ -38,7 +46,7 @@ enum SVGChartRenderer {
       let floor = rect("hidden", 0, fullWidth, y: 34, height: 1, RichText())
       return track("\(series.name) (\(sum))", height: 36, floor + bars.joined())
     }
-    return frame(activity.ticks, activity.time, strips.joined())
+    return strips.joined()
   }
 
   private static func html(_ phrase: RichText) -> String { HTMLReport.html(phrase) }

@@ -56,7 +56,7 @@ package struct CitedLine: Sendable, Equatable {
   package var text: String
 }
 
-/// The content of an HTML page: the verdict, followed by collapsible sections.
+/// The content of an HTML page: a coloured band, followed by collapsible sections.
 ///
 /// Like a `DocumentBlock`, it has no markup and nothing in it is escaped.
 struct HTMLPage: Sendable {
@@ -70,7 +70,8 @@ struct HTMLPage: Sendable {
   enum SectionContent: Sendable {
     case blocks([DocumentBlock])
     case cards([TaskCard], SemanticColor)
-    case activity(ActivityHistogram)
+    /// A histogram, and the chart that shares its time axis.
+    case activity(ActivityHistogram, TimelineChart?)
   }
 
   /// A box on the page that shows one task, or the tasks of one cluster.
@@ -89,7 +90,7 @@ struct HTMLPage: Sendable {
     var command: String?
   }
 
-  /// A histogram of events over the time range of the logs.
+  /// A histogram of events over time.
   struct ActivityHistogram: Sendable {
     /// The number of equal time slots in the histogram.
     static let slots = 60
@@ -106,11 +107,13 @@ struct HTMLPage: Sendable {
     var series: [Series]
   }
 
+  /// The small line above the headline.
   var title: RichText
-  var verdict: RichText
-  /// The verdict's colour, or nil if it is neutral.
+  var headline: RichText
+  var summary = RichText()
+  /// The band's colour, or nil if it is neutral.
   var tone: SemanticColor?
-  /// The blocks shown below the verdict.
+  /// The blocks shown below the summary.
   var notes: [DocumentBlock]
   /// The placeholder text of the search field.
   var filter = WordingPicture.filter.text
@@ -122,7 +125,7 @@ extension HTMLPage {
   init(_ title: RichText, _ blocks: [DocumentBlock]) {
     let lead = blocks.prefix { $0.sectionTitle == nil }
     self.init(
-      title: title, verdict: lead.first?.phrases.first ?? RichText(),
+      title: title, headline: lead.first?.phrases.first ?? RichText(),
       notes: Array(lead.dropFirst()),
       sections: HTMLPage.sections(Array(blocks.dropFirst(lead.count))))
   }
@@ -139,7 +142,7 @@ extension HTMLPage {
 
   /// Every block of the page, in order; a card counts as a paragraph.
   var blocks: [DocumentBlock] {
-    notes
+    [.paragraph(summary)] + notes
       + sections.flatMap { section -> [DocumentBlock] in
         switch section.content {
         case .blocks(let blocks): blocks

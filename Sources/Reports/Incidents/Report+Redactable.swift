@@ -140,6 +140,7 @@ extension Report.Finding: Redactable {
     advice.mapTexts(change)
     alternatives.mapTexts(change)
     subscriber.mapTexts(change)
+    command.mapTexts(change)
     calls.mapTexts(change)
   }
 }

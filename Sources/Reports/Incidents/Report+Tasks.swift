@@ -206,7 +206,11 @@ extension Report {
 
     /// A shell command that fixes the problem, or nil if no single request does.
     package var command: String? {
-      if case .open(let one) = source { one.command } else { nil }
+      switch source {
+      case .open(let one): one.command
+      case .finding(let one): one.command
+      case .disturbance: nil
+      }
     }
 
     /// The task's text, subject, time and evidence as a finding.

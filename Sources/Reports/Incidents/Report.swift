@@ -332,6 +332,8 @@ package struct Report: Sendable {
     package var subscriber: String?
     /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
     package var calls: FailedCalls?
+    /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
+    package var command: String?
   }
 
   package struct NodeRoles: Sendable {

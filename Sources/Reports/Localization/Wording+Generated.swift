@@ -128,7 +128,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `operationCount`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `operationCount`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -183,6 +183,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`offlineInConsole`: return Report.Text(("{what} was taken offline by {sender} in the console of {node}", "{what} 由 {sender} 在 {node} 的控制台下线"))
     case .`accountUnknown`: return Report.Text(("(account not logged)", "（账号未记录）"))
     case .`followedWithin`: return Report.Text(("all nodes applied it in {seconds} s", "{seconds} 秒内所有节点生效"))
+    case .`likelyFollowed`: return Report.Text(("very likely on {nodes} too", "{nodes} 很可能也已生效"))
     case .`someFollowed`: return Report.Text(("it took effect on {nodes}", "已在 {nodes} 生效"))
     case .`keptListing`: return Report.Text(("{nodes} kept listing it for {time}", "{nodes} 继续显示它在线 {time}"))
     case .`stillListing`: return Report.Text(("{nodes} still listed it {time} later", "{time} 后 {nodes} 仍显示它在线"))
@@ -868,7 +869,7 @@ package enum WordingSync: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingPage: String, CaseIterable, LocalizedMessage {
-  case `toDo`, `toCheck`, `happened`, `about`, `contents`, `copy`, `copied`, `more`, `logLines`, `activity`, `problems`, `changes`, `instances`, `instance`, `service`, `atEnd`, `lastChange`, `lastRequest`, `by`, `stillOnline`, `allNodes`, `clusters`, `cluster`, `state`, `since`, `problem`, `needsAttention`, `logsMissing`, `healthy`, `filterClusters`
+  case `toDo`, `toCheck`, `happened`, `about`, `contents`, `copy`, `copied`, `more`, `logLines`, `activity`, `incidents`, `changes`, `instances`, `instance`, `service`, `atEnd`, `lastChange`, `lastRequest`, `by`, `stillOnline`, `allNodes`, `clusters`, `cluster`, `state`, `since`, `problem`, `needsAttention`, `logsMissing`, `healthy`, `filterClusters`
 
   package var text: Report.Text {
     switch self {
@@ -881,8 +882,8 @@ package enum WordingPage: String, CaseIterable, LocalizedMessage {
     case .`copied`: return Report.Text(("Copied", "已复制"))
     case .`more`: return Report.Text(("{count} more", "其余 {count} 项"))
     case .`logLines`: return Report.Text(("{count} log {count|line|lines}", "{count} 行日志"))
-    case .`activity`: return Report.Text(("New problems and listed changes over time", "新增问题与所列变更的时间分布"))
-    case .`problems`: return Report.Text(("Problems", "问题"))
+    case .`activity`: return Report.Text(("Incidents and changes over time", "故障与变更的时间分布"))
+    case .`incidents`: return Report.Text(("Incidents", "故障"))
     case .`changes`: return Report.Text(("Changes", "变更"))
     case .`instances`: return Report.Text(("Instances that went offline or were removed", "被下线或摘除的实例"))
     case .`instance`: return Report.Text(("Instance", "实例"))

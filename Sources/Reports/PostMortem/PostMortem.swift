@@ -74,7 +74,7 @@ struct PostMortem {
   }
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
-  private var caveats: [DocumentBlock] {
+  var caveats: [DocumentBlock] {
     let all = (answer.scope + answer.caveats + sections.limits()).filter { !$0.isEmpty }
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
@@ -133,7 +133,7 @@ struct PostMortem {
   // MARK: ending
 
   /// The first few events of logs without an incident, such as successful operations.
-  private var routineEvents: [DocumentBlock] {
+  var routineEvents: [DocumentBlock] {
     let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries)
     guard episodes.isEmpty, !entries.isEmpty else { return [] }
     return [.list(entries.prefix(Self.maxRoutineEvents).map(sections.render))]
@@ -151,7 +151,7 @@ struct PostMortem {
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
-  private var closing: [DocumentBlock] {
+  var closing: [DocumentBlock] {
     let report = sections.report
     let isNew = episodes.isEmpty || report.isExcerpt && report.nodeProblems.isEmpty
     return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []

@@ -85,9 +85,13 @@ extension ReportSections {
 
   /// Clauses naming the nodes that applied the operation, kept listing the instance, or logged nothing.
   private func resultByNode(of operation: Report.Operation) -> RichText {
+    let listings = operation.hasLag ? wrongListings(after: operation) : []
     func clause(_ wording: WordingAnswer, _ effects: [Report.NodeEffect]) -> RichText {
       let nodes = abbreviatedList(effects.map(\.node), ShortAnswerBuilder.maxNames)
-      let longest = effects.compactMap(\.lag?.milliseconds).max() ?? 0
+      let longest =
+        effects.compactMap { effect in
+          listings.first { $0.node == effect.node }?.milliseconds ?? effect.lag?.milliseconds
+        }.max() ?? 0
       let time = Wording.roundedDuration(longest)
       return effects.isEmpty ? RichText() : words(wording, ["nodes": nodes, "time": "\(time)"])
     }
@@ -102,9 +106,11 @@ extension ReportSections {
     }
     let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
     let unknown = others.filter { $0.state == "not-evaluable" && servers.contains($0.node) }
-    var clauses = [clause(.someFollowed, others.filter { $0.state == "applied" })] + lags
+    let inferred = inferredNodes(of: operation)
+    var clauses = [clause(.someFollowed, others.filter { $0.state == "applied" })]
+    clauses += [clause(.likelyFollowed, unknown.filter { inferred.contains($0.node) })] + lags
     clauses.append(clause(.notApplied, others.filter { $0.state == "not-applied" }))
-    clauses.append(clause(.notLogged, unknown))
+    clauses.append(clause(.notLogged, unknown.filter { !inferred.contains($0.node) }))
     return clauses.joined(separator: words.semicolon)
   }
 }

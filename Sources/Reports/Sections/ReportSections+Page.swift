@@ -1,6 +1,6 @@
 internal import Analysis
 
-/// The layout of the HTML report: verdict, tasks and charts are expanded, and details are collapsed.
+/// The layout of the HTML report: summary, tasks, chart and main incident are expanded, and details are collapsed.
 extension ReportSections {
   /// The maximum number of card items and of instance table rows; the JSON report has them all.
   private static let maxRows = 200
@@ -9,25 +9,23 @@ extension ReportSections {
     let answer = ShortAnswer(self)
     let toDo = cards(tasks.filter(\.isCertain))
     let toCheck = cards(tasks.filter { !$0.isCertain })
-    let happened = answer.parts.filter { $0.title == .happened }.flatMap(\.entries).map(render)
-    let pictures = HTMLPage.sections(chart())
-    // "It is over" would mislead next to open tasks, so it then goes after the past events.
-    let (early, late) =
-      tasks.isEmpty ? ([answer.closing] + answer.caveats, []) : ([], [answer.closing])
-    let notes = early + [answer.header + clockNote()] + answer.scope + limits()
+    let postMortem = PostMortem(self)
     var page = HTMLPage(
-      title: words(WordingHeading.report), verdict: answer.verdict.headline,
+      title: words(WordingHeading.report), headline: answer.verdict.headline,
       tone: answer.verdict.state == .unknown ? nil : answer.verdict.tone,
-      notes: paragraphs(notes), sections: [])
+      notes: postMortem.closing + [.paragraph(answer.header + clockNote())] + postMortem.caveats,
+      sections: [])
+    if let main = episodes.first {
+      let summary = EpisodeSummary(main, self)
+      (page.title, page.headline) = (.strong(answer.verdict.headline), postMortem.title)
+      page.summary = [summary.text, links(Array(summary.evidence.prefix(2)))].joined(separator: " ")
+    }
     for (title, cards, tone) in [
       (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
     ] where !cards.isEmpty {
       page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
-    page.sections += activity() + pictures
-    let story = (happened.isEmpty ? [] : [DocumentBlock.list(happened)]) + paragraphs(late)
-    page.sections.append(
-      HTMLPage.Section(title: words(WordingPage.happened), content: .blocks(story)))
+    page.sections += activity() + incidents(postMortem)
     page.sections += instances() + HTMLPage.sections(known(fullReport))
     for case .part(let title, _, let blocks) in Appendix(self).parts {
       page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
@@ -36,8 +34,24 @@ extension ReportSections {
     return page
   }
 
-  private func paragraphs(_ phrases: [RichText]) -> [DocumentBlock] {
-    phrases.filter { !$0.isEmpty }.map { .paragraph($0) }
+  /// The parts of a single incident as sections, or an overview and a section for each of several.
+  private func incidents(_ postMortem: PostMortem) -> [HTMLPage.Section] {
+    guard let main = episodes.first else {
+      return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
+    }
+    guard episodes.count > 1 else {
+      // The first part is the summary, which is in the band.
+      return Array(
+        HTMLPage.sections(postMortem.parts(of: main, level: 2, withChart: false)).dropFirst())
+    }
+    let parts = episodes.prefix(PostMortem.maxParts).enumerated().map { index, episode in
+      HTMLPage.Section(
+        title: "\(index + 1). \(EpisodeSummary(episode, self).title)",
+        content: .blocks(postMortem.parts(of: episode, level: 3, withChart: false)),
+        isOpen: index == 0)
+    }
+    return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
+      + parts
   }
 
   // MARK: cards
@@ -65,16 +79,20 @@ extension ReportSections {
 
   // MARK: over time
 
-  /// A histogram of problems and instance changes over time; empty if there are none.
+  /// The starts of incidents, the operations and the visibility chart, on one time axis.
   private func activity() -> [HTMLPage.Section] {
-    guard let from = report.span.from, let to = report.span.to, from < to, clock.isKnown(from)
+    let incidents = episodes.compactMap(\.interval.from)
+    let changes = report.operations.compactMap(\.began)
+    let chart = chart(of: report.timelines, covering: incidents + changes)
+    guard let from = chart?.from ?? report.span.from, let to = chart?.to ?? report.span.to,
+      from < to, chart != nil || clock.isKnown(from)
     else { return [] }
     let slots = Int64(HTMLPage.ActivityHistogram.slots)
     func series(_ name: WordingPage, _ tone: SemanticColor, _ moments: [Int64])
       -> HTMLPage.ActivityHistogram.Series
     {
-      let counts = Dictionary(grouping: moments.filter((from...to).contains)) {
-        min(slots - 1, ($0 - from) * slots / (to - from))
+      let counts = Dictionary(grouping: moments) {
+        min(slots - 1, max(0, $0 - from) * slots / (to - from))
       }
       let bars = counts.sorted { $0.key < $1.key }.map { slot, all in
         let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
@@ -84,15 +102,13 @@ extension ReportSections {
       }
       return HTMLPage.ActivityHistogram.Series(name: words(name), tone: tone, bars: bars)
     }
-    let problems = report.findings.filter { $0.severity >= .notice }.compactMap(\.interval.from)
-    let all = [
-      series(.problems, .trouble, problems),
-      series(.changes, .shown, report.operations.compactMap(\.began)),
-    ]
-    guard all.contains(where: { !$0.bars.isEmpty }) else { return [] }
+    let all = [series(.incidents, .trouble, incidents), series(.changes, .shown, changes)]
+      .filter { !$0.bars.isEmpty }
+    guard chart != nil || incidents.count + changes.count > 1 else { return [] }
     let activity = HTMLPage.ActivityHistogram(
       time: from...to, ticks: clock.ticks(from...to), series: all)
-    return [HTMLPage.Section(title: words(WordingPage.activity), content: .activity(activity))]
+    let title = chart == nil ? words(WordingPage.activity) : words(WordingHeading.picture)
+    return [HTMLPage.Section(title: title, content: .activity(activity, chart))]
   }
 
   // MARK: instances

@@ -20,7 +20,8 @@ extension HTMLReport {
     button{font:inherit;color:inherit;background:none;border:0;padding:0;cursor:pointer;text-align:left}
     header,.chip{background:var(--box);background:color-mix(in srgb,var(--tone) 13%,var(--page))}
     header{border-left:8px solid var(--tone);border-radius:8px;padding:12px 18px}header p{margin:.15em 0;font-size:14px}
-    h1{font-size:1.75em;line-height:1.25;margin:.1em 0 .3em;color:var(--tone)}
+    header ul{font-size:14px}header .lead{font-size:1.07em;margin-bottom:.6em}
+    h1{font-size:1.55em;line-height:1.25;margin:.1em 0 .3em;color:var(--tone)}
     header.critical h1::before{content:"● "}header.warning h1::before{content:"▲ "}header.shown h1::before{content:"✓ "}
     .chip{color:var(--tone);font-size:13px;font-weight:600;padding:1px 8px;border-radius:1em;display:inline-block}
     #filter{position:sticky;top:0;background:var(--page);padding:10px 0;z-index:2}#none{margin-left:.6em}
@@ -53,7 +54,7 @@ extension HTMLReport {
     .told{font-size:14px}nav{display:none}
     @media screen and (min-width:1100px){body{display:grid;grid-template-columns:minmax(0,1fr) 190px;gap:28px;align-items:start}
     nav{display:grid;gap:7px;position:sticky;top:16px;font-size:13px}nav a{color:var(--dim);text-decoration:none}nav a:hover{color:var(--link)}}
-    @media screen and (max-width:640px){body{padding:8px;font-size:14px;line-height:1.35}h2{font-size:1.05em}header{padding:8px 12px}h1{font-size:1.5em}article{padding:2px 10px}
+    @media screen and (max-width:640px){body{padding:8px;font-size:14px;line-height:1.35}h2{font-size:1.05em}header{padding:8px 12px}h1{font-size:1.3em}article{padding:2px 10px}
     pre{font-size:12px}.axis text:nth-of-type(even){display:none}table,thead,tbody{display:block}
     tr{display:flex;flex-wrap:wrap;gap:0 12px;padding:5px 0;border-bottom:1px solid var(--line)}
     th,td{border:0;padding:0;min-width:0}td:empty,th:not(:has(button)){display:none}
@@ -95,7 +96,7 @@ extension HTMLReport {
     link.line=Object.assign(document.createElement('div'),{className:'lines'});
     link.line.append(...target.cloneNode(true).childNodes);link.closest('li,td,p').append(link.line)}
     link.setAttribute('aria-expanded',!!link.line)});
-    const things=all('article,.row,.told>li,main>details>ul:not(.lines)>li,main>details>.scroll tbody tr,main>details>.part');
+    const things=all('article,.row,.told>li,main>details>ul:not(.lines)>li,main>details>.scroll tbody tr,main>details>.part,main>details>.command');
     const texts=things.map(one=>one.textContent.toLowerCase());
     function choose(){
     const word=field.value.trim().toLowerCase(),has=one=>one.textContent.toLowerCase().includes(word);
@@ -124,6 +125,6 @@ extension HTMLReport {
   /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
   /// A test checks that they are current.
-  static let styleHash = "3Tb01W3HqmdNBry/pQZaiuvTsdhzE+wIIGd0rDJIR0c="
-  static let scriptHash = "46X3sTAAV3/56bG3qRHPVLlG4ohmXyR0o3Y2zWgpJ20="
+  static let styleHash = "TufuC7dcJd7wF0U9QuI9BhrudU62lNLm0gBHK6hU0xk="
+  static let scriptHash = "HhFKKzurj3wO4P451CI2Q7DFw4W4xZgWYCLCAbbydUI="
 }

@@ -24,7 +24,8 @@ package enum HTMLReport {
     let reload =
       kept == nil ? "" : "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
     var body = BodyWriter(page, words)
-    let notes = body.text(page.notes)
+    let summary = page.summary.isEmpty ? "" : "<p class=\"lead\">\(html(page.summary))</p>\n"
+    let notes = summary + body.text(page.notes)
     let sections = page.sections.map { body.text($0) }.joined()
     let policy =
       "default-src 'none'; style-src 'sha256-\(styleHash)'; script-src 'sha256-\(scriptHash)'; "
@@ -35,9 +36,9 @@ package enum HTMLReport {
       <html lang="\(options.language == .zh ? "zh-CN" : "en")"><head><meta charset="utf-8">
       <meta http-equiv="Content-Security-Policy" content="\(policy)">
       <meta name="viewport" content="width=device-width,initial-scale=1"><meta name="referrer" content="no-referrer">\(reload)
-      <title>\(Escaping.html((page.title + words.colon + page.verdict).plainText))</title>
+      <title>\(Escaping.html((page.headline + " · " + page.title).plainText))</title>
       <style>\(style)</style></head><body data-copy="\(label(WordingPage.copy))" data-copied="\(label(WordingPage.copied))">
-      <main><header class="\(page.tone.map { "\($0)" } ?? "")"><p>\(html(page.title))</p><h1>\(html(page.verdict))</h1>
+      <main><header class="\(page.tone.map { "\($0)" } ?? "")"><p>\(html(page.title))</p><h1>\(html(page.headline))</h1>
       \(notes)\(kept ?? "")</header>
       <div id="filter" hidden><input id="about" type="search" autocomplete="off" placeholder="\(filter)" aria-label="\(filter)">
       <span id="none" role="status" hidden>\(label(WordingPicture.noMatch))</span></div>
@@ -98,7 +99,8 @@ package enum HTMLReport {
         switch section.content {
         case .blocks(let blocks): text(blocks)
         case .cards(let cards, let tone): cards.map { text($0, tone) }.joined()
-        case .activity(let activity): SVGChartRenderer.page(activity)
+        case .activity(let activity, let chart?): SVGChartRenderer.page(chart, below: activity)
+        case .activity(let activity, nil): SVGChartRenderer.page(activity)
         }
       // A section may be empty, or have only lines that were already shown.
       guard !inner.isEmpty else { return "" }
