@@ -122,6 +122,7 @@ WordingAnswer:
   leftToDo: {en: 'LEFT TO DO', zh: '待处理'}
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
+  stillOnline: {en: '{names} {count|is|are} still online.', zh: '{names}（共 {count} 个实例）仍在线。'}
   riskToFix: {en: 'Standing risk to fix: {risks}', zh: '待处理的长期隐患：{risks}'}
   riskToCheck: {en: 'Standing risk to check: {risks}', zh: '待确认的长期隐患：{risks}'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
@@ -164,7 +165,6 @@ WordingAnswer:
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}
   again: {en: ' ({count} times, last {time})', zh: '（共 {count} 次，最近一次 {time}）'}
   operations: {en: 'Successful operations: {counts}.', zh: '执行成功的操作：{counts}。'}
-  operationCount: {en: '{kind} {count}', zh: '{kind} {count} 次'}
   anotherNode: {en: 'another node', zh: '其他节点'}
   followed: {en: 'all nodes applied it', zh: '所有节点均已生效'}
   offlineBy: {en: '{what} was taken offline through {node} by {sender}', zh: '{what} 由 {sender} 经 {node} 下线'}

@@ -17,35 +17,65 @@ struct AnswerLead {
     self.episode = episode
     hasNextStep = episode.tasks.isEmpty && !summary.nextStep.isEmpty
     text = hasNextStep ? summary.text : summary.account
-    let findings = episode.findings.filter { Self.isDescribed($0, in: episode) }
+    // The summary cites the request of the operation that it describes.
+    let operation = episode.operations.prefix(1).first {
+      $0.evidence.prefix(1).allSatisfy(summary.evidence.contains)
+    }
     describedIDs = Set(
-      episode.nodeProblems.map(\.id) + episode.operations.prefix(1).map(\.id) + findings.map(\.id))
+      Self.describedProblems(of: episode, operation).map(\.id)
+        + Self.describedFindings(of: episode, operation).map(\.id)
+        + (operation.map { [$0.id] } ?? []))
   }
 
   private static func needsSummary(_ episode: Episode, in report: Report) -> Bool {
     switch episode.kind {
-    case .operation, .hostLeft: true
+    case .hostLeft: true
+    case .operation: episode.mainFinding != nil || episode.operations.contains(where: \.hasLag)
     case .failedCalls: episode.tasks.isEmpty
     // The operator of a single server already knows about its restarts.
     case .nodeProblem:
       report.nodes.count > 1 || episode.nodeProblems.contains { $0.kind != "down" }
-    // The task for a single error names its reason, so the summary would only repeat it.
+    // An entry for an error names its reason, so the summary would only repeat it.
     case .loggedError, .emptyService, .other:
       episode.tasks.isEmpty && !report.isExcerpt && !report.hasOnlyApplications
     }
   }
 
-  /// True if the finding is the subject of the summary, or a detail of it.
-  private static func isDescribed(_ finding: Report.Finding, in episode: Episode) -> Bool {
-    if finding.calls != nil, episode.kind != .failedCalls { return false }
-    switch episode.kind {
-    case .hostLeft, .emptyService: return true
-    case .loggedError, .failedCalls, .other: return finding.kind == episode.findings.first?.kind
-    case .nodeProblem, .operation:
-      if finding.isStillEmpty { return false }
-      if finding.severity < .warning { return true }
-      guard let main = episode.operations.first?.subject else { return false }
-      return finding.subject.ip == main.ip && finding.subject.service == main.service
+  /// The main problem, with the cause of the operation's lag or else with the problems like it.
+  private static func describedProblems(of episode: Episode, _ operation: Report.Operation?)
+    -> [Report.NodeProblem]
+  {
+    guard let main = episode.mainProblem else { return [] }
+    if let operation {
+      let causes = operation.effects.compactMap(\.lag?.cause)
+      return [main] + episode.nodeProblems.filter { causes.contains($0.id) }.prefix(1)
+    }
+    return episode.problemsLikeMain
+  }
+
+  /// The findings that are the subject of the summary, or details of it.
+  private static func describedFindings(of episode: Episode, _ operation: Report.Operation?)
+    -> [Report.Finding]
+  {
+    let mainKind = episode.mainFinding?.kind
+    return episode.findings.filter { one in
+      switch episode.kind {
+      case .hostLeft:
+        return one.isEmptyService || one.severity < .warning && one.calls == nil || one.isHostLoss
+      case .emptyService, .loggedError, .failedCalls, .other: return one.kind == mainKind
+      case .nodeProblem, .operation:
+        // The summary only counts failed calls, so their entry adds the causes.
+        if one.calls != nil || one.isStillEmpty { return false }
+        if one.severity < .warning { return true }
+        if episode.kind == .operation, one.kind == mainKind, operation?.hasLag == false {
+          return true
+        }
+        guard let main = operation?.subject else {
+          return episode.kind == .nodeProblem && one.matches(.expiredWhileBeating)
+        }
+        return one.subject.ip == main.ip && one.subject.service == main.service
+          && (one.subject.port == nil || one.subject.port == main.port)
+      }
     }
   }
 }
@@ -53,6 +83,17 @@ struct AnswerLead {
 extension ShortAnswerBuilder {
   /// True if the opening summary describes the node problem, finding or operation with this id.
   func isInLead(_ id: String) -> Bool { lead?.describedIDs.contains(id) ?? false }
+
+  /// True if the opening summary has this sentence word for word, apart from its first letter and full stop.
+  func repeatsLead(_ sentence: RichText) -> Bool {
+    lead?.text.plainText.contains(sentence.plainText.dropFirst().dropLast()) ?? false
+  }
+
+  /// True if the opening summary already says why the instance is still online.
+  func isExplainedByLead(_ issue: Report.UnresolvedIssue) -> Bool {
+    lead?.episode.kind == .operation && issue.isCertain && !issue.advice.isEmpty
+      && issue.operation.map(isInLead) == true
+  }
 
   /// Separates the standing risks that follow an incident in one line from the tasks that get an entry.
   ///

@@ -27,7 +27,8 @@ extension ShortAnswerBuilder {
       let advice = areOver ? RichText() : advice(sections.advice(group))
       var lines = [sections.asSentence(describe(group)) + advice]
       // Ongoing problems all report the same missing instances.
-      for line in group.all.flatMap({ sections.lacking($0) }) where !lines.contains(line) {
+      for line in group.all.flatMap({ sections.lacking($0) })
+      where !lines.contains(line) && !repeatsLead(line) {
         lines.append(line)
       }
       lines += consequences.prefix(ShortAnswerBuilder.maxNames).map { title($0.first, $0.count) }
@@ -51,8 +52,10 @@ extension ShortAnswerBuilder {
 
   /// Entries for the effects of the lead's past node problems on other instances than the main one.
   private func otherConsequences() -> [Entry] {
-    let problems = lead?.episode.nodeProblems.filter(\.isOver) ?? []
-    return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
+    let problems = lead?.episode.nodeProblems.filter { $0.isOver && isInLead($0.id) } ?? []
+    let kinds = consequences(of: problems).grouped(by: \.kind)
+    return kinds.filter { $0.count > 1 || !repeatsLead(title($0[0], 1)) }.prefix(Self.maxNames).map
+    { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
         lines: [title(alike[0], alike.count)], evidence: alike[0].evidence)
@@ -273,7 +276,7 @@ extension ShortAnswerBuilder {
     }
     let counts = asked.grouped { all[$0].kind }.map { alike in
       words(
-        WordingAnswer.operationCount,
+        WordingReport.operationCount,
         ["kind": sections.kind(all[alike[0]].kind), "count": "\(alike.count)"])
     }
     let says = words(WordingAnswer.operations, ["counts": counts.joined(separator: words.comma)])
@@ -286,12 +289,11 @@ extension ShortAnswerBuilder {
 
   /// True for a notice that would distract from the rest of the answer.
   ///
-  /// These are internals that affect no instance, and lasting harmless messages next to an incident of a cluster.
+  /// These are internals that affect no instance, and minor errors next to an incident of a cluster.
   private func isSideIssue(_ notice: Report.Finding) -> Bool {
     guard !report.isExcerpt else { return false }
-    return notice.rule == Rule.verifyLoop.rawValue
-      || lead != nil && report.nodes.count > 1 && notice.disposition == .harmless
-        && notice.isOngoing
+    return notice.matches(.verifyLoop)
+      || lead != nil && report.nodes.count > 1 && notice.isLoggedError
   }
 
   func entry(_ operation: Report.Operation, _ weight: Entry.Importance) -> Entry? {

@@ -96,7 +96,12 @@ extension ShortAnswerBuilder {
     let errors = standaloneFindings.filter {
       ($0.isLoggedError || $0.calls != nil) && $0.severity >= .warning
     }
-    guard let recovered = ends.compactMap(\.self).max() else { return RichText() }
+    // The summary and the chart show the end of the last wrong listing, which may be later.
+    let main = sections.episodes.first { $0.kind == .nodeProblem }?.operations.first
+    let listings = main.flatMap { $0.hasLag ? sections.wrongListings(after: $0) : nil } ?? []
+    guard let recovered = (ends + listings.map(\.periods.last?.to)).compactMap(\.self).max() else {
+      return RichText()
+    }
     let last = errors.compactMap(\.interval.to).reduce(recovered, max)
     // It also says nothing about ongoing or later problems.
     let isLater = standaloneFindings.contains {

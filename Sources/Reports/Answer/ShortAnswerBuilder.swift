@@ -127,6 +127,11 @@ struct ShortAnswerBuilder {
         others, ShortAnswerBuilder.maxNames, separator: words.listComma)
       says += words.gap + words(WordingAnswer.alsoTrue, ["names": names])
     }
+    if isExplainedByLead(first) {
+      let names = sections.abbreviatedList(
+        [sections.subject(first.subject)] + others, Self.maxNames, separator: words.listComma)
+      says = words(WordingAnswer.stillOnline, ["names": names, "count": "\(others.count + 1)"])
+    }
     return Entry(
       time: since(first.since), lines: [says + advice(first.advice)], gist: says,
       commands: alike.compactMap(\.command), evidence: first.evidence)

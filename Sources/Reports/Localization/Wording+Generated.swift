@@ -128,7 +128,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `operationCount`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -140,6 +140,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`leftToDo`: return Report.Text(("LEFT TO DO", "待处理"))
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
+    case .`stillOnline`: return Report.Text(("{names} {count|is|are} still online.", "{names}（共 {count} 个实例）仍在线。"))
     case .`riskToFix`: return Report.Text(("Standing risk to fix: {risks}", "待处理的长期隐患：{risks}"))
     case .`riskToCheck`: return Report.Text(("Standing risk to check: {risks}", "待确认的长期隐患：{risks}"))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
@@ -176,7 +177,6 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`restarts`: return Report.Text(("Nodes were restarted one by one", "各节点依次重启"))
     case .`again`: return Report.Text((" ({count} times, last {time})", "（共 {count} 次，最近一次 {time}）"))
     case .`operations`: return Report.Text(("Successful operations: {counts}.", "执行成功的操作：{counts}。"))
-    case .`operationCount`: return Report.Text(("{kind} {count}", "{kind} {count} 次"))
     case .`anotherNode`: return Report.Text(("another node", "其他节点"))
     case .`followed`: return Report.Text(("all nodes applied it", "所有节点均已生效"))
     case .`offlineBy`: return Report.Text(("{what} was taken offline through {node} by {sender}", "{what} 由 {sender} 经 {node} 下线"))

@@ -50,6 +50,15 @@ struct Episode {
     return nodeProblems.max { weight($0) < weight($1) }
   }
 
+  /// The main problem, and those in which the same happened to other nodes or at other times.
+  var problemsLikeMain: [Report.NodeProblem] {
+    guard let main = mainProblem else { return [] }
+    return nodeProblems.filter {
+      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
+        && $0.groupTexts.title == main.groupTexts.title
+    }
+  }
+
   /// The finding that best says what went wrong.
   /// - Complexity: O(findings)
   var mainFinding: Report.Finding? {

@@ -3,10 +3,7 @@ internal import Analysis
 // Summaries of node problems during which no node missed an offline or removal.
 extension EpisodeSummaryBuilder {
   func nodeProblem(_ main: Report.NodeProblem) -> Draft {
-    let alike = episode.nodeProblems.filter {
-      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
-        && $0.groupTexts.title == main.groupTexts.title
-    }
+    let alike = episode.problemsLikeMain
     let what = describe(alike)
     let first = dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
     let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }

@@ -44,8 +44,11 @@ extension ShortAnswerBuilder {
     guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
     let calls = alike.compactMap(\.calls)
     let title = sections.asSentence(sections.localized(FailedCallsWording.title(of: calls)))
-    let says = [title, sections.localized(main.text), otherInstances(in: calls, than: main)]
-      .joined(separator: words.gap)
+    let says = [
+      repeatsLead(title) && !main.isOngoing ? RichText() : title, sections.localized(main.text),
+      otherInstances(in: calls, than: main),
+    ]
+    .joined(separator: words.gap)
     let all = interval(of: alike)
     if main.isOngoing {
       return Entry(

@@ -1,0 +1,121 @@
+import Analysis
+import Foundation
+import Testing
+
+@testable import Reports
+
+@Suite("The short answer leads with the summary that the other outputs share")
+struct AnswerSummaryTests {
+  private static let cut = Fixture("offline-one-node-behind")
+
+  private func summary(of report: Report, _ options: RenderOptions = .init()) throws
+    -> EpisodeSummary
+  {
+    let sections = ReportSections(Redacted(report, options))
+    return EpisodeSummary(try #require(sections.episodes.first), sections)
+  }
+
+  /// The answer without its chart.
+  private func answer(_ report: Report, _ options: RenderOptions = .init()) -> String {
+    ShortAnswerText.text(ReportSections(Redacted(report, options)), options)
+  }
+
+  private func count(_ part: String, in text: String) -> Int {
+    text.filter { !$0.isWhitespace }.ranges(of: part.filter { !$0.isWhitespace }).count
+  }
+
+  @Test(
+    "the compact JSON and alerts have the same summary, masked alike", arguments: Language.allCases)
+  func shared(_ language: Language) throws {
+    var options = RenderOptions()
+    (options.language, options.mask) = (language, AddressMask())
+    let report = Self.cut.report
+    let summary = try summary(of: report, options)
+    let json = try JsonValue(reading: AnswerJSON.bytes(report, options))
+    #expect(json["title"]?.string == summary.title.plainText)
+    #expect(json["summary"]?.string == summary.text.plainText)
+    let alert = try #require(
+      AlertSummaries(report, options).summary(for: report.nodeProblems[0].id))
+    #expect(language.pick(alert.text) == summary.text.plainText)
+    #expect(alert.text.en.contains("cut-0") && !alert.text.en.contains("10.0.4.1"))
+  }
+
+  @Test("follow writes the summary with the changes of an incident")
+  func follow() throws {
+    let output = try ToolRunner.run([
+      "follow", Self.cut.directory.path, "--from-start", "--until-idle", "1", "--format", "jsonl",
+    ])
+    let changes = try output.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
+    let change = try #require(changes.last { $0["rule"]?.string == "cut-off" }, "\(output.err)")
+    #expect(change["summary"]?["en"]?.string?.contains("because node3 was cut off") == true)
+  }
+
+  @Test("the summary stays however many tasks there are", arguments: [80, 110], Language.allCases)
+  func crowded(_ width: Int, _ language: Language) throws {
+    var options = RenderOptions()
+    (options.language, options.width) = (language, width)
+    var report = Self.cut.report
+    let first = try #require(report.unresolvedIssues.first)
+    report.unresolvedIssues += (0..<20).map { number in
+      var issue = first
+      issue.reason = "reason \(number)"
+      return issue
+    }
+    let text = answer(report, options)
+    #expect(count(try summary(of: report, options).account.plainText, in: text) == 1, "\(text)")
+    #expect(text.count { $0 == "\n" } <= ShortAnswerText.maxLines)
+  }
+
+  @Test(
+    "no entry repeats the summary",
+    arguments: [
+      ("offline-one-node-behind", "node3 was cut off"),
+      ("offline-one-node-behind", "was taken offline"),
+      ("heartbeat-after-offline", "was deleted through"),
+      ("failed-calls", "could not reach Nacos for"),
+      ("clicked-node-behind", "calls from app-web"),
+    ])
+  func once(fixture: String, statement: String) {
+    let text = answer(Fixture(fixture).report)
+    #expect(count(statement, in: text) == 1, "\(text)")
+  }
+
+  @Test("a standing risk follows an incident in one line, and is still a task")
+  func standingRisk() throws {
+    let healthy = Fixture("healthy-3.1.0").report
+    #expect(answer(healthy).contains("LEFT TO DO"))
+    #expect(try JsonValue(reading: AnswerJSON.bytes(healthy, .init()))["summary"]?.string == nil)
+    var report = Self.cut.report
+    report.findings += healthy.findings.filter(\.isStandingRisk)
+    let text = answer(report)
+    #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && !text.contains("LEFT TO DO"))
+    #expect(
+      text.split(separator: "\n").last?.hasPrefix("Standing risk to fix: ") == true, "\(text)")
+    #expect(try JsonValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
+  }
+
+  @Test(
+    "notices about internals and minor errors do not appear next to an incident",
+    arguments: [Rule.verifyLoop, .loggedError])
+  func sideIssue(_ rule: Rule) {
+    var report = Self.cut.report
+    report.findings.append(
+      Report.Finding(
+        id: "f-side", rule: rule.rawValue, reason: "known", disposition: .harmless,
+        severity: .notice, healed: false,
+        title: Report.Text("A side issue")))
+    #expect(answer(report) == answer(Self.cut.report))
+  }
+
+  @Test(
+    "a minor error casts doubt on the nodes only if a node logged it", arguments: ["shop", "node1"])
+  func healthyNodes(writer: String) {
+    var report = Fixture("heartbeat-after-offline").report
+    report.applications = ["shop"]
+    report.findings.append(
+      Report.Finding(
+        id: "f-minor", rule: Rule.loggedError.rawValue, disposition: .harmless, severity: .notice,
+        nodes: Report.NodeRoles(affected: [writer])))
+    #expect(answer(report).contains("All nodes were healthy.") == (writer == "shop"))
+  }
+}
