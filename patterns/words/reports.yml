@@ -215,7 +215,7 @@ WordingSummary:
   possiblyBecause: {en: '{what}, possibly because {cause}', zh: '{what}，原因可能是：{cause}'}
   noCause: {en: '{what}; the logs do not show why', zh: '{what}，日志未显示原因'}
   andAlso: {en: '{what}; also, {other}', zh: '{what}；此外，{other}'}
-  loggedBy: {en: 'It was logged by {nodes}', zh: '该错误见于 {nodes} 的日志'}
+  loggedBy: {en: '{what}, logged by {nodes}', zh: '{what}，见于 {nodes} 的日志'}
   # A node missed an offline or removal.
   keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
   stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
@@ -223,6 +223,7 @@ WordingSummary:
   lateTitle: {en: 'A change did not reach all nodes in time', zh: '一次变更未及时到达所有节点'}
   instanceOf: {en: 'an instance of {what}', zh: '{what} 的一个实例'}
   wasTakenOffline: {en: 'was taken offline', zh: '下线'}
+  deregistered: {en: 'had deregistered', zh: '注销'}
   wasRemoved: {en: 'was removed', zh: '移除'}
   applied: {en: '{nodes} applied that', zh: '{nodes} 已生效'}
   appliedWithin: {en: '{nodes} applied that within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
@@ -233,6 +234,8 @@ WordingSummary:
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
   listedUntil: {en: 'That lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
+  listedUntilGone: {en: 'That lasted {time}, until the instance left its list at {end}', zh: '这一状态持续了 {time}，直到 {end} 实例离开该节点的列表'}
+  caughtUpInAll: {en: 'That lasted {time} in all, until {nodes} got the offline state at {end}', zh: '这一状态累计 {time}，直到 {end} {nodes} 收到下线状态'}
   listedInAll: {en: 'That lasted {time} in all and ended at {end}', zh: '这一状态累计 {time}，于 {end} 结束'}
   notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
   # An operation failed or was undone.
@@ -266,7 +269,8 @@ WordingSummary:
   becauseOfThat: {en: 'Because of that, {what}', zh: '受此影响，{what}'}
   droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
-  noHarm: {en: 'The logs show no effect on instances', zh: '日志未显示有实例受到影响'}
+  noHarm: {en: '{what}; the logs show no effect on instances', zh: '{what}，日志未显示有实例受到影响'}
+  meanwhile: {en: 'Meanwhile, {what}', zh: '其间，{what}'}
   # A host left, or a service is empty.
   hostTitle: {en: 'Host {host} left with its instances of {count} {count|service|services}', zh: '主机 {host} 上 {count} 个服务的实例同时消失'}
   hostLeft: {en: '{count} {count|service lost its|services lost their} instances on {host}', zh: '{count} 个服务失去了 {host} 上的实例'}
@@ -299,6 +303,8 @@ WordingSummary:
   offlineAgain: {en: 'take {what} offline again if it must not get traffic', zh: '若 {what} 不应接收流量，再次将其下线'}
   startService: {en: 'start {what} if it should run', zh: '若 {what} 应当运行，将其启动'}
   checkNodes: {en: 'check {nodes} for a network fault, a pause or overload at that time', zh: '检查 {nodes} 当时是否有网络故障、停顿或过载'}
+  checkIfOver: {en: 'check whether the error still occurs', zh: '确认该错误是否仍在出现'}
+  checkFailover: {en: 'before the next restart, check that every client can switch to another node', zh: '下次重启前，确认每个客户端都能切换到其他节点'}
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
 
 # What an operation did, by its kind.

@@ -220,7 +220,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -235,13 +235,14 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`possiblyBecause`: return Report.Text(("{what}, possibly because {cause}", "{what}，原因可能是：{cause}"))
     case .`noCause`: return Report.Text(("{what}; the logs do not show why", "{what}，日志未显示原因"))
     case .`andAlso`: return Report.Text(("{what}; also, {other}", "{what}；此外，{other}"))
-    case .`loggedBy`: return Report.Text(("It was logged by {nodes}", "该错误见于 {nodes} 的日志"))
+    case .`loggedBy`: return Report.Text(("{what}, logged by {nodes}", "{what}，见于 {nodes} 的日志"))
     case .`keptShowing`: return Report.Text(("{nodes} kept showing {what} online after it {done}", "{what} {done}后，{nodes} 一度仍显示其在线"))
     case .`stillShows`: return Report.Text(("{nodes} still {nodes|shows|show} {what} online although it {done}", "{what} 已{done}，但 {nodes} 仍显示其在线"))
     case .`mayShow`: return Report.Text(("{nodes} may have kept {what} online after it {done}", "{what} {done}后，{nodes} 可能仍显示其在线"))
     case .`lateTitle`: return Report.Text(("A change did not reach all nodes in time", "一次变更未及时到达所有节点"))
     case .`instanceOf`: return Report.Text(("an instance of {what}", "{what} 的一个实例"))
     case .`wasTakenOffline`: return Report.Text(("was taken offline", "下线"))
+    case .`deregistered`: return Report.Text(("had deregistered", "注销"))
     case .`wasRemoved`: return Report.Text(("was removed", "移除"))
     case .`applied`: return Report.Text(("{nodes} applied that", "{nodes} 已生效"))
     case .`appliedWithin`: return Report.Text(("{nodes} applied that within {seconds} s", "{nodes} 在 {seconds} 秒内生效"))
@@ -252,6 +253,8 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`listedAgain`: return Report.Text(("It is online again when the logs end", "日志结束时它又处于在线状态"))
     case .`caughtUp`: return Report.Text(("{nodes} caught up after {time}, at {end}", "{nodes} 滞后 {time}，于 {end} 生效"))
     case .`listedUntil`: return Report.Text(("That lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
+    case .`listedUntilGone`: return Report.Text(("That lasted {time}, until the instance left its list at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
+    case .`caughtUpInAll`: return Report.Text(("That lasted {time} in all, until {nodes} got the offline state at {end}", "这一状态累计 {time}，直到 {end} {nodes} 收到下线状态"))
     case .`listedInAll`: return Report.Text(("That lasted {time} in all and ended at {end}", "这一状态累计 {time}，于 {end} 结束"))
     case .`notHeartbeats`: return Report.Text(("Heartbeats were not the cause", "与心跳无关"))
     case .`backTitle`: return Report.Text(("{what} came back online after it was taken offline", "{what} 下线后又自行上线"))
@@ -277,7 +280,8 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`becauseOfThat`: return Report.Text(("Because of that, {what}", "受此影响，{what}"))
     case .`droppedRunning`: return Report.Text(("{count} running {count|instance|instances} of {names} {count|was|were} dropped", "{names} 的 {count} 个仍在运行的实例被移除"))
     case .`emptied`: return Report.Text(("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"))
-    case .`noHarm`: return Report.Text(("The logs show no effect on instances", "日志未显示有实例受到影响"))
+    case .`noHarm`: return Report.Text(("{what}; the logs show no effect on instances", "{what}，日志未显示有实例受到影响"))
+    case .`meanwhile`: return Report.Text(("Meanwhile, {what}", "其间，{what}"))
     case .`hostTitle`: return Report.Text(("Host {host} left with its instances of {count} {count|service|services}", "主机 {host} 上 {count} 个服务的实例同时消失"))
     case .`hostLeft`: return Report.Text(("{count} {count|service lost its|services lost their} instances on {host}", "{count} 个服务失去了 {host} 上的实例"))
     case .`hostDisconnected`: return Report.Text(("{what}, because the client on that host disconnected", "{what}，原因：该主机上的客户端断开了连接"))
@@ -305,6 +309,8 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`offlineAgain`: return Report.Text(("take {what} offline again if it must not get traffic", "若 {what} 不应接收流量，再次将其下线"))
     case .`startService`: return Report.Text(("start {what} if it should run", "若 {what} 应当运行，将其启动"))
     case .`checkNodes`: return Report.Text(("check {nodes} for a network fault, a pause or overload at that time", "检查 {nodes} 当时是否有网络故障、停顿或过载"))
+    case .`checkIfOver`: return Report.Text(("check whether the error still occurs", "确认该错误是否仍在出现"))
+    case .`checkFailover`: return Report.Text(("before the next restart, check that every client can switch to another node", "下次重启前，确认每个客户端都能切换到其他节点"))
     case .`checkRequest`: return Report.Text(("check the names, the login and the API version in the request", "核对请求中的名称、登录信息和 API 版本"))
     }
   }

@@ -37,7 +37,7 @@ struct EpisodeGrouping {
         alike.count == 1
         ? sets[alike[0]].episode : episode(of: alike.flatMap { sets[$0].members }, links)
       made.tasks = taskIndices(of: made).filter { assigned.insert($0).inserted }.map { tasks[$0] }
-      made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.tasks.allSatisfy(\.isAboutPast)
+      made.isOver = isOver(made)
       made.interval = interval(of: made)
       return made
     }.sorted(on: rank, by: <)
@@ -139,6 +139,18 @@ struct EpisodeGrouping {
     return Set(keys).flatMap { taskOrder[$0] ?? [] }.sorted()
   }
 
+  private func isOver(_ episode: Episode) -> Bool {
+    episode.nodeProblems.allSatisfy(\.isOver)
+      && episode.tasks.allSatisfy { task in
+        // Asking what a failed click was for, or checking a stray error, does not keep the episode open.
+        switch task.source {
+        case .open(let issue): issue.isUnnamed
+        case .finding(let one): one.isUnsettledError && episode.kind == .nodeProblem
+        case .disturbance: false
+        }
+      }
+  }
+
   private func interval(of episode: Episode) -> Report.Interval {
     var all = episode.nodeProblems.map(\.interval)
     all += (episode.departure?.instances ?? []).map {
@@ -180,12 +192,5 @@ struct EpisodeGrouping {
     let isAboutNacos = episode.kind != .loggedError || episode.findings[0].isAboutNacos
     let harm = wasNoticed ? 3 : hasVictim ? 2 : isAboutNacos ? 1 : 0
     return (isFault && isRecent ? 2 : 4, -harm, -severity.rank, -end)
-  }
-}
-
-extension Report.Task {
-  /// True if the task is only to find out what a failed request was meant for.
-  fileprivate var isAboutPast: Bool {
-    if case .open(let issue) = source { issue.isUnnamed } else { false }
   }
 }

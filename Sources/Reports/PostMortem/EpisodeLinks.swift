@@ -49,6 +49,7 @@ struct EpisodeLinks {
     linkEmptyServices()
     linkFailedCalls()
     linkSymptomsOfNodes()
+    linkAftereffects()
   }
 
   /// The sets of related members; an operation that went well and is related to nothing is left out.
@@ -153,7 +154,10 @@ struct EpisodeLinks {
         return isOfHost && one.interval.isNear(departure.at, within: Self.marginMs)
       }
       let members = open.map(Member.issue) + related.map(Member.finding)
-      guard !members.isEmpty, !members.contains(where: { root($0).isCause }) else { continue }
+      // Failed calls alone have a better explanation of their own.
+      guard !open.isEmpty || related.contains(where: { report.findings[$0].calls == nil }),
+        !members.contains(where: { root($0).isCause })
+      else { continue }
       for member in members { join(member, .departure(departures.count)) }
       departures.append(departure)
     }
@@ -227,11 +231,13 @@ struct EpisodeLinks {
     let symptoms = report.disconnectionSymptoms(among: findings.map { report.findings[$0] })
     var byService: [String: (member: Member, end: Int64)] = [:]
     var byConsumer: [String: [Int]] = [:]
+    var byStart: [Int64: Int] = [:]
     var disconnected: [Int] = []
     for index in findings {
       let one = report.findings[index]
       if let calls = one.calls {
         byConsumer[calls.consumer, default: []].append(index)
+        for second in -2...2 as ClosedRange<Int64> { byStart[calls.first / 1_000 + second] = index }
         if calls.has(.consumerDisconnected) { disconnected.append(index) }
       }
       guard let service = one.isEmptyService ? one.subject.service : one.calls?.service else {
@@ -249,7 +255,10 @@ struct EpisodeLinks {
       if symptoms.contains(one.id) {
         calls = disconnected.last { report.findings[$0].interval.from ?? 0 <= one.interval.to ?? 0 }
       } else if one.isLoggedError, !one.isOngoing, let name = one.nodes.affected.first {
-        calls = byConsumer[name]?.last { other in
+        // Another consumer's errors count only if they begin with the calls.
+        let simultaneous =
+          report.applications.contains(name) ? byStart[(one.interval.from ?? 0) / 1_000] : nil
+        calls = (byConsumer[name] ?? simultaneous.map { [$0] })?.last { other in
           [one.interval.from, one.interval.to].allSatisfy {
             report.findings[other].interval.isNear($0, within: Self.marginMs)
           }
@@ -276,6 +285,37 @@ struct EpisodeLinks {
     }
     for (index, first) in zip(symptoms, ties.groups()) {
       join(.finding(index), .finding(symptoms[first]))
+    }
+  }
+
+  /// Links faults of a node's links, and its stray errors, to a problem of the cluster whose consequences still last.
+  private mutating func linkAftereffects() {
+    guard report.nodes.count > 1 else { return }
+    let caused = Dictionary(firstOf: report.findings.map { ($0.id, $0) })
+    var periods: [String: [(interval: Report.Interval, group: Int)]] = [:]
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems where problem.isOver && problem.kind != "log-hole" {
+        let healed = problem.findings.compactMap { caused[$0] }.filter { $0.healed == true }
+        let interval = Report.Interval(around: [problem.interval] + healed.map(\.interval))
+        for node in problem.nodes { periods[node, default: []].append((interval, group)) }
+      }
+    }
+    for index in findings {
+      let one = report.findings[index]
+      guard one.isLoggedError ? one.isUnsettledError : one.isReason && !one.isOngoing else {
+        continue
+      }
+      // An error does not say which peer it is about.
+      let nodes =
+        one.isLoggedError
+        ? periods.keys.sorted() : one.nodes.affected + [one.nodes.to].compactMap(\.self)
+      guard !one.nodes.affected.contains(where: report.applications.contains) else { continue }
+      let period = nodes.flatMap { periods[$0] ?? [] }.last { period in
+        [one.interval.from, one.interval.to].allSatisfy {
+          period.interval.isNear($0, within: IncidentGrouping.maxGapMs)
+        }
+      }
+      join(.finding(index), period.map { .problems($0.group) })
     }
   }
 

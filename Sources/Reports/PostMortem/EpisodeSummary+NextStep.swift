@@ -6,20 +6,27 @@ extension EpisodeSummaryBuilder {
     let task = episode.tasks.first
     let steps: [RichText?]
     if let problem = episode.mainProblem {
-      let certain = task?.isCertain == true ? task : nil
+      let open = episode.tasks.first { $0.isCertain || $0.isAboutOperation }
       let own = step(for: problem)
       // Requests cannot fix anything while the problem lasts.
-      steps = problem.isOver ? [(own == nil ? task : certain).flatMap(step), own] : [own]
+      steps = problem.isOver ? [(own == nil ? task : open).flatMap(step), own] : [own]
     } else if let host = episode.host {
       steps = [say(episode.isOver ? .findOutHost : .checkHost, ["host": .code(host)])]
     } else if episode.kind == .failedCalls {
       steps = [episode.mainFinding.flatMap(step)]
+    } else if episode.kind == .operation {
+      let open = episode.tasks.first(where: \.isAboutOperation)
+      steps = [open.flatMap(step) ?? episode.mainFinding.flatMap(step) ?? task.flatMap(step)]
     } else {
       steps = [task.flatMap(step) ?? episode.mainFinding.flatMap(step)]
     }
     var known = steps.compactMap(\.self)
-    if known.isEmpty, episode.nodeProblems.isEmpty || !episode.subjects.isEmpty {
-      let faults = episode.findings.filter { $0.isAboutInstance && !$0.isEmptyService }
+    if known.isEmpty, episode.mainProblem?.isRestart == true, report.nodes.count > 1,
+      !episode.subjects.isEmpty
+    {
+      known = [say(.checkFailover)]
+    } else if known.isEmpty {
+      let faults = episode.findings.filter { $0.isAboutInstance && $0.severity >= .warning }
       known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
     }
     guard let first = known.first else { return RichText() }
@@ -60,6 +67,7 @@ extension EpisodeSummaryBuilder {
 
   private func step(for finding: Report.Finding) -> RichText? {
     switch Rule(rawValue: finding.rule) {
+    case .loggedError: remedy(for: finding)
     case .heartbeatAfterOffline: say(.offlineInstead)
     case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
       say(.checkNodes, ["nodes": list(finding.nodes.affected)])
@@ -70,18 +78,31 @@ extension EpisodeSummaryBuilder {
 
   /// The first sentence of the advice as a clause; the actions have all of it.
   private func firstSentence(of advice: Report.Text?) -> RichText? {
-    guard let advice, advice != Report.Text() else { return nil }
-    var words: [Substring] = []
-    var depth = 0
-    for word in advice.en.split(separator: " ", omittingEmptySubsequences: false) {
-      if depth <= 0, words.last?.last == ".", word.first?.isLetter == true { break }
-      depth += word.count { $0 == "(" } - word.count { $0 == ")" }
-      words.append(word)
+    advice.flatMap { clauses(of: $0).first }
+  }
+
+  /// The length in English characters up to which the advice for an error is given in full.
+  private static let maxAdviceLength = 240
+
+  /// The advice for an error, which often begins with a condition or a check rather than the remedy.
+  private func remedy(for error: Report.Finding) -> RichText? {
+    guard let advice = error.advice.first else { return nil }
+    if error.mayBeOver { return say(.checkIfOver) }
+    return advice.en.count <= Self.maxAdviceLength
+      ? clauses(of: advice).joined(separator: words.language == .zh ? "；" : "; ")
+      : firstSentence(of: advice)
+  }
+
+  private func clauses(of advice: Report.Text) -> [RichText] {
+    StatedSentences.split(words.language.pick(advice)).map(StatedSentences.withoutStop).map {
+      words.language == .zh ? RichText($0) : clause(Report.Text(en: $0, zh: advice.zh))
     }
-    let english = words.joined(separator: " ")
-    return clause(
-      Report.Text(
-        en: String(english.dropLast(english.last == "." ? 1 : 0)),
-        zh: String(advice.zh.prefix { $0 != "。" })))
+  }
+}
+
+extension Report.Task {
+  /// True if a known instance is not in the state that an operation asked for.
+  fileprivate var isAboutOperation: Bool {
+    if case .open(let issue) = source { issue.operation != nil && !issue.isUnnamed } else { false }
   }
 }

@@ -9,9 +9,10 @@ extension EpisodeSummaryBuilder {
     let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
     let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
     if let error = episode.findings.first(where: main.isExplained) {
+      let cause = clause(error.title) + sections.similarSuffix(error, in: episode.findings)
       return Draft(
         title: sections.localized(error.title),
-        sentences: [because(first, clause(error.title), error.verdict)] + effects + open,
+        sentences: [because(first, cause, error.verdict)] + effects + open,
         evidence: error.evidence + main.evidence)
     }
     // The text of a cut only restates its title.
@@ -20,15 +21,17 @@ extension EpisodeSummaryBuilder {
     let isHarmless = episode.isOver && episode.subjects.isEmpty && effects.isEmpty
     return Draft(
       title: what,
-      sentences: [first, hasDetail ? sections.localized(main.text) : RichText(), slowedLink]
-        + effects + open + (isHarmless ? [say(.noHarm)] : []), evidence: main.evidence)
+      sentences: [
+        isHarmless ? say(.noHarm, ["what": first]) : first,
+        hasDetail ? sections.localized(main.text) : RichText(), slowedLink,
+      ] + effects + open, evidence: main.evidence)
   }
 
   /// The problem with its times, as the clause after "because".
   func cause(_ problem: Report.NodeProblem) -> RichText {
     let title = episode.findings.first(where: problem.isExplained)?.title ?? problem.title
     let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
-    guard let main = episode.mainProblem, main.title != problem.title else { return cause }
+    guard let main = episode.mainProblem, main.kind != problem.kind else { return cause }
     let other = dated(clause(main.title), main.interval, isOver: main.isOver)
     return say(.andAlso, ["what": cause, "other": other])
   }
@@ -60,10 +63,10 @@ extension EpisodeSummaryBuilder {
   private var harm: RichText {
     let ids = Set(episode.nodeProblems.flatMap(\.findings))
     let caused = episode.findings.filter {
-      ids.contains($0.id) && $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil
+      ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
     }
     let dropped = caused.filter { $0.matches(.expiredWhileBeating) }.map(\.subject.instanceOnly)
-    let emptied = caused.filter(\.isEmptyService).map(\.subject)
+    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
     var clauses: [RichText] = []
     if !dropped.isEmpty {
       var places = serviceNames(dropped)
@@ -71,7 +74,12 @@ extension EpisodeSummaryBuilder {
       clauses.append(say(.droppedRunning, places))
     }
     if !emptied.isEmpty { clauses.append(say(.emptied, serviceNames(emptied))) }
-    if clauses.isEmpty, let worst = caused.first { clauses = [clause(worst.title)] }
+    if clauses.isEmpty, let worst = caused.first {
+      let what = clause(worst.title) + sections.similarSuffix(worst, in: caused)
+      // A notice may only coincide with the problem.
+      guard worst.severity >= .warning else { return say(.meanwhile, ["what": what]) }
+      clauses = [what]
+    }
     return clauses.isEmpty
       ? RichText() : say(.becauseOfThat, ["what": clauses.joined(separator: words.semicolon)])
   }

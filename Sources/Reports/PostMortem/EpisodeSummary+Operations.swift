@@ -22,12 +22,14 @@ extension EpisodeSummaryBuilder {
     let places = [
       "nodes": list(lagging.map(\.node)),
       "what": operation.subject.ip == nil ? say(.instanceOf, ["what": subject]) : subject,
-      "done": say(operation.isOffline ? .wasTakenOffline : .wasRemoved),
+      "done": say(
+        operation.isOffline
+          ? .wasTakenOffline : operation.kind == "deregister" ? .deregistered : .wasRemoved),
     ]
     let missed = say(certain.isEmpty ? .mayHaveMissed : .missed, places)
     let sentences = [
       dated(request, operation.began), appliedInTime(operation),
-      explain(missed, on: lagging.map(\.node), by: cause), slowedLink,
+      explain(missed, on: lagging, by: cause), slowedLink,
       certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
       heartbeats(after: operation), failedCallCount,
     ]
@@ -56,10 +58,16 @@ extension EpisodeSummaryBuilder {
       + words(WordingAnswer.notLogged, ["nodes": list(unknown.map(\.node))])
   }
 
-  private func explain(_ missed: RichText, on nodes: [String], by problem: Report.NodeProblem?)
+  private func explain(
+    _ missed: RichText, on lagging: [Report.NodeEffect], by problem: Report.NodeProblem?
+  )
     -> RichText
   {
-    if let problem { return because(missed, cause(problem), max(problem.verdict, .likely)) }
+    if let problem {
+      let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
+      return because(missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
+    }
+    let nodes = lagging.map(\.node)
     let reason = episode.findings.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
@@ -83,7 +91,13 @@ extension EpisodeSummaryBuilder {
     places["time"] = duration(ended?.milliseconds ?? lag)
     let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
     places["end"] = time(end) ?? "–"
-    if ended?.periods.count ?? 0 > 1 { return say(.listedInAll, places) }
+    let next = sections.instanceHistories(of: episode).first?.nodes.first {
+      $0.node == ended?.node
+    }?.periods.first { $0.from == end }
+    if ended?.periods.count ?? 0 > 1 {
+      return say(next?.state == .offline ? .caughtUpInAll : .listedInAll, places)
+    }
+    if operation.isOffline, next?.state == .gone { return say(.listedUntilGone, places) }
     return say(lagging.allSatisfy { $0.state == "applied" } ? .caughtUp : .listedUntil, places)
   }
 
@@ -101,7 +115,9 @@ extension EpisodeSummaryBuilder {
     guard let main = episode.mainFinding, let request = sections.request(of: operation) else {
       return nil
     }
-    let open = episode.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }
+    let open = episode.unresolvedIssues.first {
+      $0.operation == operation.id && $0.kind == "still-shown"
+    }
     let why = explanation(of: main)
     let isBack = main.matches(.offlineForgotten) && (open != nil || main.verdict > .possible)
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)

@@ -145,12 +145,20 @@ struct EpisodeSummaryBuilder {
       first = because(first, clause(reason.title), .likely)
     }
     let writers = alike.flatMap(\.nodes.affected).distinct
-    let isAmbiguous = main.isLoggedError && report.nodes.count > 1 && !writers.isEmpty
+    let titleWords = main.title.en.split(separator: " ")
+    let isAmbiguous =
+      main.isLoggedError && report.nodes.count > 1
+      && writers.first.map { titleWords.contains($0[...]) } == false
+    var explanation = sections.localized(main.text)
+    if main.isLoggedError {
+      let cause = LoggedError.explanation(in: words.language.pick(main.text))
+      explanation = StatedSentences.split(cause).prefix(2).map { RichText($0) }.joined(
+        separator: words.gap)
+    }
     return Draft(
       title: title,
       sentences: [
-        first, sections.localized(main.text),
-        isAmbiguous ? say(.loggedBy, ["nodes": list(writers)]) : RichText(),
+        isAmbiguous ? say(.loggedBy, ["what": first, "nodes": list(writers)]) : first, explanation,
         main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
       ], evidence: main.evidence)
   }

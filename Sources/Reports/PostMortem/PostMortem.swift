@@ -103,11 +103,20 @@ struct PostMortem {
 
   // MARK: incidents
 
+  /// The summary without the sentences that an earlier incident's summary has too.
+  private func summary(of episode: Episode) -> RichText {
+    var stated = StatedSentences()
+    for earlier in sections.episodes(before: episode) {
+      stated.record(EpisodeSummary(earlier, sections).text)
+    }
+    return stated.removingRepeats(from: EpisodeSummary(episode, sections).text, gap: words.gap)
+  }
+
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
   func parts(of episode: Episode, level: Int, withChart: Bool = true) -> [DocumentBlock] {
     let chart: [DocumentBlock] = withChart ? sections.chart(of: episode) : []
     let parts: [(WordingHeading, [DocumentBlock])] = [
-      (.summary, [.paragraph(EpisodeSummary(episode, sections).text)]),
+      (.summary, [.paragraph(summary(of: episode))]),
       (.impact, EpisodeImpact(episode, sections).blocks + chart),
       (.cause, EpisodeCause(episode, sections).blocks),
       (.timeline, EpisodeTimeline(episode, sections).blocks),

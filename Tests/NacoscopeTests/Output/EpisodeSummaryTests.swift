@@ -1,0 +1,60 @@
+import Analysis
+import Testing
+
+@testable import Reports
+
+@Suite("The summaries of the fixtures")
+struct EpisodeSummaryTests {
+  @Test("no task is lost, and every incident has a complete summary", arguments: Fixture.all)
+  func complete(fixture: Fixture) {
+    for language in [Language.en, .zh] {
+      var options = RenderOptions()
+      options.language = language
+      let sections = ReportSections(Redacted(fixture.report, options))
+      let grouped = sections.episodes.flatMap(\.tasks) + sections.standingRisks.tasks
+      #expect(grouped.map(\.group).sorted() == sections.tasks.map(\.group).sorted())
+      for episode in sections.episodes {
+        let summary = EpisodeSummary(episode, sections)
+        #expect(!summary.title.isEmpty && summary.account.isSentence)
+        #expect(!(summary.title + summary.text).plainText.contains("{"))
+        #expect(episode.tasks.isEmpty || !summary.nextStep.isEmpty)
+      }
+    }
+  }
+
+  @Test(
+    "the main summary has the victim, the cause and the next step",
+    arguments: [
+      (
+        "offline-one-node-behind",
+        [
+          "10.0.4.1:8080", "because node3 was cut off", "got the offline state at 07:14:36",
+          "network of node3",
+        ]
+      ),
+      (
+        "clicked-node-behind",
+        [
+          "offline through node3", "because port 7848", "Heartbeats were not the cause",
+          "between all nodes",
+        ]
+      ),
+      (
+        "heartbeat-after-offline",
+        [
+          "10.0.1.21:8080", "because its client kept sending heartbeats",
+          "offline instead of deleting",
+        ]
+      ),
+      (
+        "delete-had-no-effect",
+        ["10.77.0.102:8080", "because an HTTP DELETE cannot", "offline instead of deleting"]
+      ),
+      ("failed-calls", ["to orders failed", "because", "Next step"]),
+    ])
+  func mainSummary(name: String, phrases: [String]) throws {
+    let sections = ReportSections(Redacted(Fixture(name).report, RenderOptions()))
+    let text = EpisodeSummary(try #require(sections.episodes.first), sections).text.plainText
+    for phrase in phrases { #expect(text.contains(phrase)) }
+  }
+}
