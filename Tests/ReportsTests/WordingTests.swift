@@ -8,6 +8,8 @@ struct WordingTests {
   static let entries: [(name: String, text: Report.Text)] =
     entries(WordingTerm.self) + entries(CandidateCause.Name.self) + entries(WordingHeading.self)
     + entries(WordingNote.self) + entries(WordingAnswer.self) + entries(WordingDone.self)
+    + entries(WordingImpact.self) + entries(WordingRootCause.self)
+    + entries(WordingMilestone.self) + entries(WordingAction.self)
     + entries(WordingCoverage.self) + entries(Report.SkipReason.self) + entries(WordingScope.self)
     + entries(WordingPicture.self) + entries(WordingReview.self) + entries(WordingFleet.self)
     + entries(WordingNotice.self) + entries(WordingPage.self) + entries(WordingCalls.self)

@@ -102,8 +102,8 @@ dataPortClosed:
 portClosed:
   title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   text:
-    en: 'For {time} {nodes} followed no raft group, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.'
-    zh: '{time} 内 {nodes} 未跟随任何 raft 组，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
+    en: 'For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.'
+    zh: '{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
   advice:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: {en: 'Port {port} was closed between {count} nodes and the other nodes', zh: '{count} 个节点与其他节点之间的 {port} 端口不通'}

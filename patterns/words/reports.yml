@@ -921,12 +921,12 @@ WordingImpact:
   offline: {en: 'offline', zh: '已下线'}
   gone: {en: 'gone', zh: '已移除'}
   inAll: {en: '{duration} in all', zh: '{duration}（累计）'}
-  upTo: {en: 'up to {duration}', zh: '{duration}（最长）'}
+  upTo: {en: 'up to {duration}', zh: '最长 {duration}'}
   oneOf: {en: 'an instance of {service}', zh: '{service} 的一个实例'}
   subscribers: {en: 'the consumers there, such as {names}, got that list', zh: '从那里订阅的消费者（如 {names}）拿到了这份列表'}
   consumersUnknown: {en: 'the logs do not show which consumers got that list', zh: '日志未显示哪些消费者拿到了这份列表'}
-  consumersKept: {en: '{count|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.', zh: '消费者 {names} 错误地保留了 {instance}，持续 {duration}。'}
-  consumersKeep: {en: '{count|Consumer|Consumers} {names} still {count|lists|list} {instance}.', zh: '消费者 {names} 至今仍保留着 {instance}。'}
+  consumersKept: {en: '{names|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.', zh: '消费者 {names} 错误地保留了 {instance}，持续 {duration}。'}
+  consumersKeep: {en: '{names|Consumer|Consumers} {names} still {names|lists|list} {instance}.', zh: '消费者 {names} 至今仍保留着 {instance}。'}
   othersListed: {en: 'Also listed wrongly: {names}.', zh: '其他被错误列为在线的实例：{names}。'}
   otherListed: {en: '{instance} on {nodes} for {duration}', zh: '{instance} 在 {nodes} 上持续 {duration}'}
   calls: {en: '{count} {count|call|calls} to {services} failed ({time}): {shares}.', zh: '对 {services} 的调用失败 {count} 次（{time}）：{shares}。'}
@@ -935,17 +935,20 @@ WordingImpact:
   callsUnknown: {en: 'The logs do not show how many calls went to {instance} from {time} on.', zh: '日志未显示 {time} 之后有多少调用发往 {instance}。'}
   requests: {en: '{count} {count|request|requests} to change an instance failed on {nodes} ({time}).', zh: '{nodes} 上有 {count} 次实例变更请求失败（{time}）。'}
   wereEmpty: {en: '{names} had no instance online for {duration}.', zh: '{names} 没有在线实例，持续 {duration}。'}
-  areEmpty: {en: '{names} {count|has|have} had no instance online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
+  areEmpty: {en: 'No instance of {names} has been online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
   mayBeEmpty: {en: '{names} had no instance online at {time}; the logs do not show for how long.', zh: '{names} 在 {time} 没有在线实例，日志未显示持续了多久。'}
   removedAlive: {en: '{nodes} dropped instances that were still running: {names}.', zh: '{nodes} 移除了仍在运行的实例：{names}。'}
-  hostLeft: {en: 'Services that lost an instance on {host}: {names}.', zh: '在 {host} 上失去实例的服务：{names}。'}
+  hostLeft: {en: 'The instances of {names} on {host} did not come back.', zh: '{names} 在 {host} 上的实例没有恢复。'}
   noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
-  noLeader: {en: 'For {duration} some writes could not succeed, because the nodes had no leader for them.', zh: '各节点没有选出 Leader，部分写入无法成功，持续 {duration}。'}
+  noLeader: {en: 'For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.', zh: '{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。'}
   notPushed: {en: '{nodes} could not send new lists to the consumers at {names}.', zh: '{nodes} 无法向 {names} 上的消费者推送新列表。'}
-  unavailable: {en: '{nodes} served no clients for {duration}.', zh: '{nodes} 无法为客户端提供服务，持续 {duration}。'}
-  errors: {en: '{nodes} logged {count} {count|error|errors}', zh: '{nodes} 记录了 {count} 条错误'}
+  errors: {en: 'The logs do not show who was affected by the {count} {count|error|errors} of {nodes}', zh: '日志未显示 {nodes} 的 {count} 条错误影响了谁'}
   notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
   during: {en: '{what} ({time})', zh: '{what}（{time}）'}
+  wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}
+  isUnavailable: {en: '{nodes} {nodes|serves|serve} no clients', zh: '{nodes} 无法为客户端提供服务'}
+  lastTime: {en: '{duration}, and at times before that', zh: '{duration}，此前也曾出现'}
+  hostReturned: {en: 'The instances of {names} on {host} were missing for {duration}.', zh: '{names} 在 {host} 上的实例缺失了 {duration}。'}
 
 # The Cause part of an incident.
 WordingRootCause:
@@ -954,15 +957,12 @@ WordingRootCause:
   returned: {en: 'Why it came back ({certainty}):', zh: '为何重新上线（{certainty}）：'}
   callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用为何失败（{certainty}）：'}
   ruledOut: {en: 'Ruled out:', zh: '已排除：'}
-  asAbove: {en: 'as described above', zh: '如上所述'}
-  whyUnknown: {en: 'The logs do not say why.', zh: '日志没有说明其原因。'}
+  asAbove: {en: 'As described above, according to {line}.', zh: '如上所述，依据是 {line}。'}
   hostLeft: {en: 'The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.', zh: '{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。'}
   stateCameLater:
     en: 'Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.'
     zh: 'Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。'
-  stateNeedsLeader:
-    en: 'A node gets the offline state only from the Raft leader, even for a request that it received itself, and {nodes} did not hear from the leader for {duration}.'
-    zh: '即使请求由节点自己接收，下线状态也只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'
+  stateNeedsLeader: {en: 'A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
   ownCopy: {en: 'Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.', zh: '每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时到达 {nodes} 的副本。'}
   oldCopy: {en: 'A node that had missed the change sent its old copy of {instance} to {nodes}.', zh: '未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。'}
   heartbeat: {en: 'Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.', zh: '移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。'}
@@ -971,6 +971,16 @@ WordingRootCause:
   heartbeats: {en: 'heartbeats of {instance} ({reason})', zh: '{instance} 的心跳（{reason}）'}
   sync: {en: 'slow sync (every node showed the change of {instance} in the usual time)', zh: '同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）'}
   failedRequest: {en: 'a failed request ({node} accepted it)', zh: '请求失败（{node} 已接受该请求）'}
+  networkUnknown: {en: 'The logs do not say what broke the network of {nodes}.', zh: '日志没有说明 {nodes} 的网络为何中断。'}
+  stopUnknown: {en: 'The Nacos logs do not name who or what stopped {nodes}.', zh: 'Nacos 的日志没有指明是谁或什么终止了 {nodes}。'}
+  stallUnknown: {en: 'The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.', zh: 'Nacos 的日志没有说明拖住 {nodes} 的是 JVM、容器还是主机。'}
+  notNoticed: {en: 'An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.', zh: '{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。'}
+  nodeLagged: {en: '{consumer} gets its list from one node, and so lags whenever that node does.', zh: '{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。'}
+  consumerDisconnected: {en: 'Without a connection to Nacos, {consumer} keeps using its last list of {service}.', zh: '与 Nacos 断开期间，{consumer} 会继续使用最后一份 {service} 列表。'}
+  balancerCache: {en: 'The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.', zh: '{consumer} 的负载均衡器自有一份列表副本，要过一段时间才会跟上 Nacos 的变更。'}
+  stillRegistered: {en: 'Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.', zh: 'Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会使其被移除。'}
+  noInstance: {en: 'While its list of {service} is empty, {consumer} fails every call without sending it.', zh: '{service} 的列表为空时，{consumer} 的每次调用都会直接失败，请求不会发出。'}
+  receiverNeedsLeader: {en: 'Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
 
 # The rows of an incident's timeline.
 WordingMilestone:
@@ -1028,14 +1038,17 @@ WordingMilestone:
   consumerDrops: {en: 'the Nacos client of {consumer} drops {instance}', zh: '{consumer} 的 Nacos 客户端移除 {instance}'}
   consumerDisconnects: {en: '{consumer} loses its connection to Nacos', zh: '{consumer} 与 Nacos 的连接中断'}
   consumerReconnects: {en: '{consumer} is connected to Nacos again', zh: '{consumer} 重新连上 Nacos'}
-  hostLeaves: {en: 'the instances on {host} leave the lists', zh: '{host} 上的实例从列表中消失'}
+  hostLeaves: {en: '{count} instances on {host} leave the lists', zh: '{host} 上的 {count} 个实例从列表中消失'}
   emptied: {en: '{service} has no instance online any more', zh: '{service} 不再有在线实例'}
   refilled: {en: '{service} has an instance online again', zh: '{service} 重新有了在线实例'}
-  firstSign: {en: 'first sign: {what}', zh: '首次出现：{what}'}
+  firstSign: {en: 'the logs show: {what}', zh: '日志显示：{what}'}
   lastSign: {en: 'last sign of the problem that began at {time}', zh: '{time} 开始的问题最后一次出现'}
-  logsEnd: {en: 'the logs end without a full recovery from the problem of {time}', zh: '日志结束，{time} 开始的问题尚未完全恢复'}
+  logsEnd: {en: 'the logs end, and show no full recovery from the problem of {time}', zh: '日志结束，未见 {time} 开始的问题完全恢复'}
   moreUntil: {en: '{what} (and {count} more like this until {time})', zh: '{what}（到 {time} 为止另有 {count} 次类似情况）'}
   moreSince: {en: '{what} (and {count} more like this since {time})', zh: '{what}（自 {time} 起另有 {count} 次类似情况）'}
+  hostReturns: {en: '{count} {count|instance|instances} on {host} {count|is|are} back', zh: '{host} 上的 {count} 个实例已恢复'}
+  inferred: {en: 'very likely {nodes} too', zh: '{nodes} 很可能也是如此'}
+  dropsDeregistered: {en: '{nodes} {nodes|drops|drop} {instance}, because it has deregistered', zh: '{instance} 已注销，{nodes} 将其移除'}
 
 # The Actions part of an incident.
 WordingAction:

@@ -109,7 +109,7 @@ Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端�
   static var portClosed: Self {
     Self(
 title: Report.Text(("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通")),
-text: Report.Text(("For {time} {nodes} followed no raft group, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 未跟随任何 raft 组，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。")),
+text: Report.Text(("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。")),
 many: Report.Text(("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通")),
 manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。")),
 advice: [

@@ -967,7 +967,7 @@ extension EvidenceVerification.LineStatus: LocalizedMessage {
 }
 
 package enum WordingImpact: String, CaseIterable, LocalizedMessage {
-  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `unavailable`, `errors`, `notShown`, `during`
+  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `isUnavailable`, `lastTime`, `hostReturned`
 
   package var text: Report.Text {
     switch self {
@@ -977,12 +977,12 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`offline`: return Report.Text(("offline", "已下线"))
     case .`gone`: return Report.Text(("gone", "已移除"))
     case .`inAll`: return Report.Text(("{duration} in all", "{duration}（累计）"))
-    case .`upTo`: return Report.Text(("up to {duration}", "{duration}（最长）"))
+    case .`upTo`: return Report.Text(("up to {duration}", "最长 {duration}"))
     case .`oneOf`: return Report.Text(("an instance of {service}", "{service} 的一个实例"))
     case .`subscribers`: return Report.Text(("the consumers there, such as {names}, got that list", "从那里订阅的消费者（如 {names}）拿到了这份列表"))
     case .`consumersUnknown`: return Report.Text(("the logs do not show which consumers got that list", "日志未显示哪些消费者拿到了这份列表"))
-    case .`consumersKept`: return Report.Text(("{count|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.", "消费者 {names} 错误地保留了 {instance}，持续 {duration}。"))
-    case .`consumersKeep`: return Report.Text(("{count|Consumer|Consumers} {names} still {count|lists|list} {instance}.", "消费者 {names} 至今仍保留着 {instance}。"))
+    case .`consumersKept`: return Report.Text(("{names|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.", "消费者 {names} 错误地保留了 {instance}，持续 {duration}。"))
+    case .`consumersKeep`: return Report.Text(("{names|Consumer|Consumers} {names} still {names|lists|list} {instance}.", "消费者 {names} 至今仍保留着 {instance}。"))
     case .`othersListed`: return Report.Text(("Also listed wrongly: {names}.", "其他被错误列为在线的实例：{names}。"))
     case .`otherListed`: return Report.Text(("{instance} on {nodes} for {duration}", "{instance} 在 {nodes} 上持续 {duration}"))
     case .`calls`: return Report.Text(("{count} {count|call|calls} to {services} failed ({time}): {shares}.", "对 {services} 的调用失败 {count} 次（{time}）：{shares}。"))
@@ -991,23 +991,26 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`callsUnknown`: return Report.Text(("The logs do not show how many calls went to {instance} from {time} on.", "日志未显示 {time} 之后有多少调用发往 {instance}。"))
     case .`requests`: return Report.Text(("{count} {count|request|requests} to change an instance failed on {nodes} ({time}).", "{nodes} 上有 {count} 次实例变更请求失败（{time}）。"))
     case .`wereEmpty`: return Report.Text(("{names} had no instance online for {duration}.", "{names} 没有在线实例，持续 {duration}。"))
-    case .`areEmpty`: return Report.Text(("{names} {count|has|have} had no instance online since {time}.", "{names} 自 {time} 起没有在线实例。"))
+    case .`areEmpty`: return Report.Text(("No instance of {names} has been online since {time}.", "{names} 自 {time} 起没有在线实例。"))
     case .`mayBeEmpty`: return Report.Text(("{names} had no instance online at {time}; the logs do not show for how long.", "{names} 在 {time} 没有在线实例，日志未显示持续了多久。"))
     case .`removedAlive`: return Report.Text(("{nodes} dropped instances that were still running: {names}.", "{nodes} 移除了仍在运行的实例：{names}。"))
-    case .`hostLeft`: return Report.Text(("Services that lost an instance on {host}: {names}.", "在 {host} 上失去实例的服务：{names}。"))
+    case .`hostLeft`: return Report.Text(("The instances of {names} on {host} did not come back.", "{names} 在 {host} 上的实例没有恢复。"))
     case .`noTraffic`: return Report.Text(("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"))
-    case .`noLeader`: return Report.Text(("For {duration} some writes could not succeed, because the nodes had no leader for them.", "各节点没有选出 Leader，部分写入无法成功，持续 {duration}。"))
+    case .`noLeader`: return Report.Text(("For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.", "{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。"))
     case .`notPushed`: return Report.Text(("{nodes} could not send new lists to the consumers at {names}.", "{nodes} 无法向 {names} 上的消费者推送新列表。"))
-    case .`unavailable`: return Report.Text(("{nodes} served no clients for {duration}.", "{nodes} 无法为客户端提供服务，持续 {duration}。"))
-    case .`errors`: return Report.Text(("{nodes} logged {count} {count|error|errors}", "{nodes} 记录了 {count} 条错误"))
+    case .`errors`: return Report.Text(("The logs do not show who was affected by the {count} {count|error|errors} of {nodes}", "日志未显示 {nodes} 的 {count} 条错误影响了谁"))
     case .`notShown`: return Report.Text(("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))
     case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
+    case .`wasUnavailable`: return Report.Text(("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"))
+    case .`isUnavailable`: return Report.Text(("{nodes} {nodes|serves|serve} no clients", "{nodes} 无法为客户端提供服务"))
+    case .`lastTime`: return Report.Text(("{duration}, and at times before that", "{duration}，此前也曾出现"))
+    case .`hostReturned`: return Report.Text(("The instances of {names} on {host} were missing for {duration}.", "{names} 在 {host} 上的实例缺失了 {duration}。"))
     }
   }
 }
 
 package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
-  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `asAbove`, `whyUnknown`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`
+  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `asAbove`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`, `networkUnknown`, `stopUnknown`, `stallUnknown`, `notNoticed`, `nodeLagged`, `consumerDisconnected`, `balancerCache`, `stillRegistered`, `noInstance`, `receiverNeedsLeader`
 
   package var text: Report.Text {
     switch self {
@@ -1016,11 +1019,10 @@ package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
     case .`returned`: return Report.Text(("Why it came back ({certainty}):", "为何重新上线（{certainty}）："))
     case .`callsFailed`: return Report.Text(("Why calls failed ({certainty}):", "调用为何失败（{certainty}）："))
     case .`ruledOut`: return Report.Text(("Ruled out:", "已排除："))
-    case .`asAbove`: return Report.Text(("as described above", "如上所述"))
-    case .`whyUnknown`: return Report.Text(("The logs do not say why.", "日志没有说明其原因。"))
+    case .`asAbove`: return Report.Text(("As described above, according to {line}.", "如上所述，依据是 {line}。"))
     case .`hostLeft`: return Report.Text(("The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.", "{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。"))
     case .`stateCameLater`: return Report.Text(("Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.", "Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。"))
-    case .`stateNeedsLeader`: return Report.Text(("A node gets the offline state only from the Raft leader, even for a request that it received itself, and {nodes} did not hear from the leader for {duration}.", "即使请求由节点自己接收，下线状态也只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"))
+    case .`stateNeedsLeader`: return Report.Text(("A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.", "下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"))
     case .`ownCopy`: return Report.Text(("Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.", "每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时到达 {nodes} 的副本。"))
     case .`oldCopy`: return Report.Text(("A node that had missed the change sent its old copy of {instance} to {nodes}.", "未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。"))
     case .`heartbeat`: return Report.Text(("Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.", "移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。"))
@@ -1029,12 +1031,22 @@ package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
     case .`heartbeats`: return Report.Text(("heartbeats of {instance} ({reason})", "{instance} 的心跳（{reason}）"))
     case .`sync`: return Report.Text(("slow sync (every node showed the change of {instance} in the usual time)", "同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）"))
     case .`failedRequest`: return Report.Text(("a failed request ({node} accepted it)", "请求失败（{node} 已接受该请求）"))
+    case .`networkUnknown`: return Report.Text(("The logs do not say what broke the network of {nodes}.", "日志没有说明 {nodes} 的网络为何中断。"))
+    case .`stopUnknown`: return Report.Text(("The Nacos logs do not name who or what stopped {nodes}.", "Nacos 的日志没有指明是谁或什么终止了 {nodes}。"))
+    case .`stallUnknown`: return Report.Text(("The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.", "Nacos 的日志没有说明拖住 {nodes} 的是 JVM、容器还是主机。"))
+    case .`notNoticed`: return Report.Text(("An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.", "{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。"))
+    case .`nodeLagged`: return Report.Text(("{consumer} gets its list from one node, and so lags whenever that node does.", "{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。"))
+    case .`consumerDisconnected`: return Report.Text(("Without a connection to Nacos, {consumer} keeps using its last list of {service}.", "与 Nacos 断开期间，{consumer} 会继续使用最后一份 {service} 列表。"))
+    case .`balancerCache`: return Report.Text(("The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.", "{consumer} 的负载均衡器自有一份列表副本，要过一段时间才会跟上 Nacos 的变更。"))
+    case .`stillRegistered`: return Report.Text(("Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.", "Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会使其被移除。"))
+    case .`noInstance`: return Report.Text(("While its list of {service} is empty, {consumer} fails every call without sending it.", "{service} 的列表为空时，{consumer} 的每次调用都会直接失败，请求不会发出。"))
+    case .`receiverNeedsLeader`: return Report.Text(("Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.", "即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。"))
     }
   }
 }
 
 package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
-  case `cutOff`, `cutOffEnds`, `link`, `linkEnds`, `peerLost`, `portClosed`, `portClosedEnds`, `paused`, `pausedEnds`, `down`, `downEnds`, `slow`, `slowEnds`, `logHole`, `logHoleEnds`, `misconfigured`, `misconfiguredEnds`, `offline`, `online`, `delete`, `deregister`, `register`, `change`, `expire`, `beatStop`, `failedOffline`, `failedRemoval`, `failedChange`, `somebody`, `someInstance`, `inConsole`, `through`, `throughUnknown`, `stopsListing`, `applies`, `keepsListing`, `getsOffline`, `dropsWithoutBeats`, `listsAgain`, `backByHeartbeat`, `backByClient`, `backWithoutState`, `backByOldCopy`, `flaps`, `allAgree`, `drops`, `noEffect`, `providerStops`, `callsFail`, `callFails`, `lastCall`, `consumerDrops`, `consumerDisconnects`, `consumerReconnects`, `hostLeaves`, `emptied`, `refilled`, `firstSign`, `lastSign`, `logsEnd`, `moreUntil`, `moreSince`
+  case `cutOff`, `cutOffEnds`, `link`, `linkEnds`, `peerLost`, `portClosed`, `portClosedEnds`, `paused`, `pausedEnds`, `down`, `downEnds`, `slow`, `slowEnds`, `logHole`, `logHoleEnds`, `misconfigured`, `misconfiguredEnds`, `offline`, `online`, `delete`, `deregister`, `register`, `change`, `expire`, `beatStop`, `failedOffline`, `failedRemoval`, `failedChange`, `somebody`, `someInstance`, `inConsole`, `through`, `throughUnknown`, `stopsListing`, `applies`, `keepsListing`, `getsOffline`, `dropsWithoutBeats`, `listsAgain`, `backByHeartbeat`, `backByClient`, `backWithoutState`, `backByOldCopy`, `flaps`, `allAgree`, `drops`, `noEffect`, `providerStops`, `callsFail`, `callFails`, `lastCall`, `consumerDrops`, `consumerDisconnects`, `consumerReconnects`, `hostLeaves`, `emptied`, `refilled`, `firstSign`, `lastSign`, `logsEnd`, `moreUntil`, `moreSince`, `hostReturns`, `inferred`, `dropsDeregistered`
 
   package var text: Report.Text {
     switch self {
@@ -1092,14 +1104,17 @@ package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
     case .`consumerDrops`: return Report.Text(("the Nacos client of {consumer} drops {instance}", "{consumer} 的 Nacos 客户端移除 {instance}"))
     case .`consumerDisconnects`: return Report.Text(("{consumer} loses its connection to Nacos", "{consumer} 与 Nacos 的连接中断"))
     case .`consumerReconnects`: return Report.Text(("{consumer} is connected to Nacos again", "{consumer} 重新连上 Nacos"))
-    case .`hostLeaves`: return Report.Text(("the instances on {host} leave the lists", "{host} 上的实例从列表中消失"))
+    case .`hostLeaves`: return Report.Text(("{count} instances on {host} leave the lists", "{host} 上的 {count} 个实例从列表中消失"))
     case .`emptied`: return Report.Text(("{service} has no instance online any more", "{service} 不再有在线实例"))
     case .`refilled`: return Report.Text(("{service} has an instance online again", "{service} 重新有了在线实例"))
-    case .`firstSign`: return Report.Text(("first sign: {what}", "首次出现：{what}"))
+    case .`firstSign`: return Report.Text(("the logs show: {what}", "日志显示：{what}"))
     case .`lastSign`: return Report.Text(("last sign of the problem that began at {time}", "{time} 开始的问题最后一次出现"))
-    case .`logsEnd`: return Report.Text(("the logs end without a full recovery from the problem of {time}", "日志结束，{time} 开始的问题尚未完全恢复"))
+    case .`logsEnd`: return Report.Text(("the logs end, and show no full recovery from the problem of {time}", "日志结束，未见 {time} 开始的问题完全恢复"))
     case .`moreUntil`: return Report.Text(("{what} (and {count} more like this until {time})", "{what}（到 {time} 为止另有 {count} 次类似情况）"))
     case .`moreSince`: return Report.Text(("{what} (and {count} more like this since {time})", "{what}（自 {time} 起另有 {count} 次类似情况）"))
+    case .`hostReturns`: return Report.Text(("{count} {count|instance|instances} on {host} {count|is|are} back", "{host} 上的 {count} 个实例已恢复"))
+    case .`inferred`: return Report.Text(("very likely {nodes} too", "{nodes} 很可能也是如此"))
+    case .`dropsDeregistered`: return Report.Text(("{nodes} {nodes|drops|drop} {instance}, because it has deregistered", "{instance} 已注销，{nodes} 将其移除"))
     }
   }
 }

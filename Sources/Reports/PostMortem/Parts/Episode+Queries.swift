@@ -7,9 +7,21 @@ extension Episode {
     return findings.filter { $0.severity > .info && $0.verdict >= .likely && ids.contains($0.rule) }
   }
 
-  /// The findings on failed calls, those with the most calls first.
-  var callFindings: [Report.Finding] {
-    findings.filter { $0.calls != nil }.sorted(on: { $0.calls?.count ?? 0 }, by: >)
+  /// The finding on failed calls that the summary describes, or else the one with the most calls.
+  var mainCalls: Report.Finding? {
+    if kind == .failedCalls { return mainFinding }
+    return findings.filter { $0.calls != nil }.max { $0.calls?.count ?? 0 < $1.calls?.count ?? 0 }
+  }
+
+  /// The findings on empty services, except where a request removed a single instance and nothing came of it.
+  var emptyServices: [Report.Finding] {
+    let missed = Set(
+      unresolvedIssues.filter { $0.operation == nil }.map(\.subject.service)
+        + findings.map(\.calls?.service))
+    return faults(.serviceEmpty).filter {
+      kind == .emptyService || $0.nodes.operated == nil || $0.severity >= .warning
+        || missed.contains($0.subject.service)
+    }
   }
 
   /// The worst finding that says why this instance was listed again after its offline or removal.
@@ -75,11 +87,14 @@ extension ReportSections {
 
   /// Ends a clause with the time of the episode, if the logs have one, and a full stop.
   func sentence(_ clause: RichText, during episode: Episode) -> RichText {
-    guard let from = episode.interval.from, clock.isKnown(from) else { return asSentence(clause) }
+    sentence(clause, during: episode.interval, isOver: episode.isOver)
+  }
+
+  func sentence(_ clause: RichText, during interval: Report.Interval, isOver: Bool) -> RichText {
+    guard let from = interval.from, clock.isKnown(from) else { return asSentence(clause) }
     let time =
-      episode.isOver
-      ? clock.span(episode.interval, isOver: true)
-      : words(WordingNote.opened, ["time": clock.second(from)])
+      isOver
+      ? clock.span(interval, isOver: true) : words(WordingNote.opened, ["time": clock.second(from)])
     return words(WordingImpact.during, ["what": clause, "time": time]) + words.stop
   }
 }

@@ -22,7 +22,9 @@ struct EpisodeActions {
     let words = sections.words
     var stated = StatedSentences()
     for earlier in sections.episodes(before: episode) {
-      for step in FollowUpSteps(earlier, sections).prevention { stated.record(step) }
+      stated.record(EpisodeSummary(earlier, sections).account)
+      _ = Self.openTasks(earlier, sections, &stated)
+      for step in FollowUpSteps(earlier, sections).reusableAdvice { stated.record(step) }
     }
     stated.record(EpisodeSummary(episode, sections).account)
     var tasks = Self.openTasks(episode, sections, &stated)
@@ -67,17 +69,31 @@ struct EpisodeActions {
     return episode.tasks.grouped(by: \.isCertain).flatMap { tasks in
       let label = words(tasks[0].isCertain ? WordingAction.now : .check)
       return builder.entries(tasks).map { entry in
-        let text = entry.lines.first ?? RichText()
-        // The first sentence says what the advice refers to, so it stays.
-        let sentences = StatedSentences.split(text.plainText)
-        let facts = Set(StatedSentences.split(entry.gist?.plainText ?? "").dropFirst())
-        let kept = sentences.map { sentence in
-          let new = stated.removingRepeats(from: RichText(sentence), gap: words.gap)
-          return facts.contains(sentence) ? new : RichText(sentence)
-        }
-        return OpenTask(
-          text: ([label] + kept).joined(separator: words.gap), commands: entry.commands)
+        let text = text(of: entry, besides: &stated, words)
+        return OpenTask(text: label + words.gap + text, commands: entry.commands)
       }
     }
+  }
+
+  /// The task without details that were already stated.
+  ///
+  /// A task must be complete by itself, so its subject and advice stay: a known one is joined to its neighbour.
+  private static func text(
+    of entry: ShortAnswer.Entry, besides stated: inout StatedSentences, _ words: Localizer
+  ) -> RichText {
+    let details = Set(StatedSentences.split(entry.gist?.plainText ?? "").dropFirst())
+    var sentences: [String] = []
+    var hasNew = false
+    for sentence in StatedSentences.split(entry.lines.first?.plainText ?? "") {
+      let isNew = !stated.removingRepeats(from: RichText(sentence), gap: words.gap).isEmpty
+      guard isNew || !details.contains(sentence) else { continue }
+      if !isNew || !hasNew, let previous = sentences.popLast() {
+        sentences.append(StatedSentences.withoutStop(previous) + " – " + sentence)
+      } else {
+        sentences.append(sentence)
+      }
+      hasNew = hasNew || isNew
+    }
+    return sentences.map { RichText($0) }.joined(separator: words.gap)
   }
 }

@@ -33,7 +33,9 @@ struct EpisodeCause {
       var text = stated.removingRepeats(from: statement.text, gap: words.gap)
       if text.isEmpty {
         guard statement.label == .trigger else { return nil }
-        text = sections.sentence(words(WordingRootCause.asAbove), during: episode)
+        let line = sections.records(statement.evidence.prefix(1)).first
+        guard let line else { return nil }
+        text = words(WordingRootCause.asAbove, ["line": .code(line.location)])
       }
       let label = words(statement.label, ["certainty": words(statement.certainty)])
       return ([label + words.gap + text] + statement.evidence.prefix(2).map(sections.link))
@@ -43,8 +45,7 @@ struct EpisodeCause {
   }
 
   private var statements: [Statement] {
-    let calls = episode.callFindings.first.map { statement(.callsFailed, $0) }
-    let reasons = [lag(), reappearance(), calls].compactMap(\.self).suffix(2)
+    let reasons = [lag(), reappearance(), failedCalls()].compactMap(\.self).suffix(2)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
     if !all.isEmpty { all[0].label = .trigger }
     return all + [ruledOut()].compactMap(\.self)
@@ -56,15 +57,15 @@ struct EpisodeCause {
   private func trigger(isExplained: Bool) -> Statement? {
     let lagCause = episode.operations.first?.effects.compactMap(\.lag?.cause).first
     if let problem = episode.nodeProblems.first(where: { $0.id == lagCause })
-      ?? episode.nodeProblems.first
+      ?? episode.mainProblem
     {
       return trigger(problem)
     }
-    if let host = episode.host {
+    if let departure = episode.departure {
       return Statement(
         label: .trigger, certainty: .likely,
-        text: words(WordingRootCause.hostLeft, ["host": "\(host)"]),
-        evidence: episode.findings.first?.evidence ?? episode.operations.first?.evidence ?? [])
+        text: words(WordingRootCause.hostLeft, ["host": "\(departure.host)"]),
+        evidence: departure.instances.compactMap(\.evidence.first))
     }
     if let reason = episode.findings.first(where: { $0.isReason && $0.severity >= .warning }),
       episode.kind != .loggedError
@@ -72,7 +73,7 @@ struct EpisodeCause {
       return statement(.trigger, reason)
     }
     guard !isExplained || episode.kind == .loggedError else { return nil }
-    let finding = episode.findings.first { $0.severity > .info }
+    let finding = episode.mainFinding ?? episode.findings.first { $0.severity > .info }
     return (finding ?? episode.unresolvedIssues.first?.asFinding).map { statement(.trigger, $0) }
   }
 
@@ -84,7 +85,15 @@ struct EpisodeCause {
       return statement
     }
     var sentences = [sections.localized(problem.text)]
-    if problem.kind == "cut-off" { sentences.append(words(WordingRootCause.whyUnknown)) }
+    let places = ["nodes": sections.enumeration(problem.nodes)]
+    switch NodeProblem.Kind(rawValue: problem.kind) {
+    case .cutOff: sentences.append(words(WordingRootCause.networkUnknown, places))
+    case .down
+    where !episode.findings.contains(where: { $0.isLoggedError && $0.severity == .critical }):
+      sentences.append(words(WordingRootCause.stopUnknown, places))
+    case .paused, .slow: sentences.append(words(WordingRootCause.stallUnknown, places))
+    default: break
+    }
     sentences += SyncDelay(sections).slowedLinks(in: episode).prefix(1)
     return Statement(
       label: .trigger, certainty: problem.verdict, text: sentences.joined(separator: words.gap),
@@ -117,8 +126,10 @@ struct EpisodeCause {
         "nodes": sections.enumeration(outage.nodes.affected),
         "duration": RichText(own: Wording.roundedDuration(to - from)),
       ]
+      let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
       return Statement(
-        label: .lasted, certainty: .likely, text: words(WordingRootCause.stateNeedsLeader, places),
+        label: .lasted, certainty: .likely,
+        text: words(isReceiver ? WordingRootCause.receiverNeedsLeader : .stateNeedsLeader, places),
         evidence: outage.evidence)
     }
     let sync = cause(.sync, of: operation).flatMap { $0.verdict >= .possible ? $0 : nil }
@@ -159,12 +170,39 @@ struct EpisodeCause {
     return statement
   }
 
+  /// Why consumers called an instance that could not answer.
+  private func failedCalls() -> Statement? {
+    guard let finding = episode.mainCalls, let calls = finding.calls else { return nil }
+    var statement = statement(.callsFailed, finding)
+    // The summary of such an episode has the figures, but not how Nacos and its clients work.
+    guard episode.kind == .failedCalls else { return statement }
+    let places: [String: RichText] = [
+      "consumer": "\(calls.consumer)", "service": sections.targets(of: [calls]),
+    ]
+    let mechanisms = calls.causes.compactMap { FailedCalls.Cause(rawValue: $0) }.map {
+      words(Self.mechanism(of: $0), places)
+    }
+    statement.text = (mechanisms + [statement.text]).joined(separator: words.gap)
+    return statement
+  }
+
+  private static func mechanism(of cause: FailedCalls.Cause) -> WordingRootCause {
+    switch cause {
+    case .notNoticed: .notNoticed
+    case .nodeBehind: .nodeLagged
+    case .consumerDisconnected: .consumerDisconnected
+    case .balancerCache: .balancerCache
+    case .stillRegistered: .stillRegistered
+    case .noInstance: .noInstance
+    }
+  }
+
   /// The finding that one of these nodes could not get the state that an offline had set.
   private func raftOutage(of nodes: [String], after operation: Report.Operation) -> Report.Finding?
   {
     guard ["offline", "write"].contains(operation.guess.kind) else { return nil }
     return episode.faults(.raftGroupStuck).first {
-      $0.variant == "metadata" && $0.nodes.affected.contains(where: nodes.contains)
+      $0.matches(.raftGroupStuck, .metadata) && $0.nodes.affected.contains(where: nodes.contains)
         && $0.interval.to ?? .max >= operation.began ?? .min
     }
   }
@@ -173,12 +211,18 @@ struct EpisodeCause {
 
   private func ruledOut() -> Statement? {
     guard let operation = episode.operations.first, operation.isAsked, operation.kind != "online",
+      operation.differential.contains(where: { $0.verdict >= .possible }),
       episode.kind == .operation || operation.hasLag
     else { return nil }
     var places = ["instance": sections.instanceName(operation.subject)]
     var suspects: [WordingRootCause] = []
     var evidence = operation.evidence.prefix(1)
-    if let cause = cause(.heartbeatAfterOffline, of: operation), cause.verdict == .ruledOut {
+    // Once the offline state is lost, a heartbeat can be what registers the instance again.
+    let isStateLost =
+      episode.reappearance(of: operation.subject)?.matches(.offlineForgotten) == true
+    if let cause = cause(.heartbeatAfterOffline, of: operation), cause.verdict == .ruledOut,
+      !isStateLost
+    {
       let harmless = sections.report.findings.first {
         $0.rule == cause.cause && $0.severity == .info
           && $0.evidence.contains(where: operation.evidence.contains)

@@ -28,8 +28,11 @@ struct EpisodeImpact {
         + otherInstances(listed.dropFirst()),
       failedCalls(to: listed.first) + failedRequests(), emptyServices(), missingInstances(),
     ]
-    let items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
-    return [.list(items.isEmpty ? [unknownImpact()] : items)]
+    var items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
+    let extent = [outage(), items.isEmpty ? unknownImpact() : RichText()]
+      .joined(separator: words.gap)
+    if items.count < topics.count, !extent.isEmpty { items.append(extent) }
+    return [.list(items)]
   }
 
   // MARK: wrong lists
@@ -82,7 +85,7 @@ struct EpisodeImpact {
         ])
     }
     let clauses = [
-      clause(sorted[0].isOver ? .listed : .stillListed, worst),
+      clause(sorted[0].isOver || episode.isOver ? .listed : .stillListed, worst),
       clause(.alsoListed, sorted.dropFirst(worst.count)),
       withSubscribers ? subscribers(of: instance) : RichText(),
     ]
@@ -122,7 +125,7 @@ struct EpisodeImpact {
         return words(
           alike[0].periods.last?.to == nil ? WordingImpact.consumersKeep : .consumersKept,
           [
-            "count": "\(alike.count)", "names": sections.enumeration(alike.map(\.name)),
+            "names": sections.enumeration(alike.map(\.name)),
             "instance": sections.instanceName(timeline.subject), "duration": duration(totals),
           ])
       }
@@ -184,7 +187,10 @@ struct EpisodeImpact {
     }
     let leaderless = episode.faults(.raftNoLeader).compactMap { $0.measured["leaderlessMs"] }
     if leaderless.contains(where: { $0 > Report.Timeline.usualDelayMs }) {
-      sentences.append(words(WordingImpact.noLeader, ["duration": duration(leaderless)]))
+      sentences.append(
+        words(
+          WordingImpact.noLeader,
+          ["duration": duration(leaderless), "nodes": nodes(of: episode.faults(.raftNoLeader))]))
     }
     let pushes = episode.faults(.pushFailed).filter { $0.subscriber != nil }
     if !pushes.isEmpty {
@@ -198,15 +204,19 @@ struct EpisodeImpact {
   // MARK: missing instances
 
   private func emptyServices() -> [RichText] {
-    episode.faults(.serviceEmpty).grouped(by: \.healed).map { alike in
+    episode.emptyServices.grouped(by: \.healed).map { alike in
+      let starts = alike.compactMap(\.lastEmptiedAt).sorted()
+      var time = duration(alike.compactMap { $0.measured["emptyMs"] })
+      if alike.contains(where: { $0.measured["count"] ?? 1 > 1 }) {
+        time = words(WordingImpact.lastTime, ["duration": time])
+      }
       let message: WordingImpact =
         alike[0].healed.map { $0 ? .wereEmpty : .areEmpty } ?? .mayBeEmpty
       return words(
         message,
         [
-          "names": names(alike.map(\.subject.serviceOnly)), "count": "\(alike.count)",
-          "duration": duration(alike.compactMap { $0.measured["emptyMs"] }),
-          "time": span(alike.compactMap(\.lastEmptiedAt)),
+          "names": names(alike.map(\.subject.serviceOnly)),
+          "duration": time, "time": span(message == .areEmpty ? starts.suffix(1) : starts),
         ])
     }
   }
@@ -214,9 +224,9 @@ struct EpisodeImpact {
   private func missingInstances() -> [RichText] {
     let removed = episode.faults(.expiredWhileBeating, .lostInRestart)
     let hidden = episode.faults(.offlineInherited).filter(\.isOngoing)
-    let lost = episode.host == nil ? [] : episode.subjects.map(\.serviceOnly)
+
     let lists: [(message: WordingImpact, subjects: [Report.Subject])] = [
-      (.hostLeft, lost), (.removedAlive, removed.map(\.subject)),
+      (.removedAlive, removed.map(\.subject)),
       (.noTraffic, hidden.map(\.subject)),
     ]
     let sentences = lists.map { message, subjects in
@@ -224,32 +234,55 @@ struct EpisodeImpact {
       return names.isEmpty
         ? names
         : words(
-          message, ["names": names, "nodes": nodes(of: removed), "host": "\(episode.host ?? "")"])
+          message, ["names": names, "nodes": nodes(of: removed)])
     }
     // Ongoing problems all report the same missing instances.
     let blocking = episode.nodeProblems.first { !$0.missingInstances.isEmpty }
-    return sentences + (blocking.map(sections.lacking) ?? [])
+    return departedInstances() + sentences + (blocking.map(sections.lacking) ?? [])
   }
 
-  /// The extent of the problem itself; silent logs do not prove that nobody was harmed.
+  private func departedInstances() -> [RichText] {
+    guard let departure = episode.departure else { return [] }
+    return departure.instances.grouped { $0.returnedAt == nil }.map { alike in
+      words(
+        alike[0].returnedAt == nil ? WordingImpact.hostLeft : .hostReturned,
+        [
+          "host": "\(departure.host)", "names": names(alike.map(\.subject.serviceOnly)),
+          "duration": duration(alike.map { ($0.returnedAt ?? $0.leftAt) - $0.leftAt }),
+        ])
+    }
+  }
+
+  // MARK: the problem itself
+
+  private func outage() -> RichText {
+    func length(_ one: Report.NodeProblem) -> Int64 {
+      one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
+    }
+    let outages = episode.nodeProblems.filter {
+      ["down", "paused"].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
+    }
+    return outages.grouped(by: \.isOver).map { alike in
+      let places = [
+        "nodes": sections.enumeration(alike.flatMap(\.nodes)),
+        "duration": duration(alike.map(length)),
+      ]
+      let isOver = alike[0].isOver
+      return sections.sentence(
+        words(isOver ? WordingImpact.wasUnavailable : .isUnavailable, places),
+        during: Report.Interval(around: alike.map(\.interval)), isOver: isOver)
+    }.joined(separator: words.gap)
+  }
+
+  /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
   private func unknownImpact() -> RichText {
-    var sentences: [RichText] = []
-    let outages = episode.nodeProblems.filter { ["down", "paused"].contains($0.kind) }
-    let lengths = outages.compactMap { one in one.interval.from.map { (one.interval.to ?? $0) - $0 }
-    }
-    if lengths.contains(where: { $0 >= 1_000 }) {
-      let nodes = sections.enumeration(outages.flatMap(\.nodes))
-      sentences.append(
-        words(WordingImpact.unavailable, ["nodes": nodes, "duration": duration(lengths)]))
-    }
     let errors = episode.findings.filter(\.isLoggedError)
-    if episode.kind == .loggedError, !errors.isEmpty, !sections.report.isExcerpt {
-      let count = errors.map { $0.measured["count"] ?? 1 }.reduce(0, +)
-      let clause = words(WordingImpact.errors, ["nodes": nodes(of: errors), "count": "\(count)"])
-      sentences.append(sections.sentence(clause, during: episode))
+    guard episode.kind == .loggedError, !errors.isEmpty else {
+      return sections.sentence(words(WordingImpact.notShown), during: episode)
     }
-    sentences.append(sections.sentence(words(WordingImpact.notShown), during: episode))
-    return sentences.joined(separator: words.gap)
+    let count = errors.map { $0.measured["count"] ?? 1 }.reduce(0, +)
+    let clause = words(WordingImpact.errors, ["nodes": nodes(of: errors), "count": "\(count)"])
+    return sections.sentence(clause, during: episode)
   }
 
   // MARK: formatting

@@ -23,11 +23,8 @@ extension EpisodeTimeline {
     var rows: [Milestone] = []
     if let main { rows = milestone(at: main.began, .essential, describe(main)) }
     let changes = history.map { listChanges(of: $0, after: main) } ?? []
-    if let history, !changes.isEmpty {
-      rows += milestones(for: changes, of: history)
-    } else if let main {
-      rows += effects(of: main)
-    }
+    if let history { rows += milestones(for: changes, of: history) }
+    if let main, changes.first?.state ?? .shown == .shown { rows += effects(of: main) }
     for other in episode.operations.dropFirst() where other.kind != "expire" {
       let hasFailed = other.status ?? 200 >= 400
       rows += milestone(
@@ -75,7 +72,7 @@ extension EpisodeTimeline {
     }
   }
 
-  /// When the prompt and the late nodes applied an operation whose instance has no history.
+  /// When the prompt and the late nodes applied an operation whose effect no history shows.
   private func effects(of operation: Report.Operation) -> [Milestone] {
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
     let applied = operation.effects.filter { $0.state == "applied" }
@@ -111,9 +108,13 @@ extension EpisodeTimeline {
     let last = episode.isOver ? episode.interval.to.map { ends.reduce($0, max) + margin } : nil
     let end = last ?? sections.lastMoment ?? .max
     let single = history.nodes.flatMap { node in
-      let known = node.periods.filter { $0.state != .unknown }
+      // A node that was down begins with new lists, which are no change of the old ones.
+      let known = node.periods.filter {
+        $0.state != .unknown || $0.reason == WordingDoubt.wasDown.text
+      }
       return zip(known, known.dropFirst()).compactMap { before, period -> ListChange? in
         guard (before.state == .shown) != (period.state == .shown), !period.evidence.isEmpty,
+          before.state != .unknown, period.state != .unknown,
           let at = period.from, at >= start - (period.state == .shown ? 0 : margin), at <= end
         else { return nil }
         return ListChange(
@@ -128,7 +129,7 @@ extension EpisodeTimeline {
       all[all.count - 1].completedAt = next.completedAt
     }
     // The first registration is not a return.
-    return Array(merged.drop { $0.state == .shown })
+    return operation?.isAsked == true ? merged : Array(merged.drop { $0.state == .shown })
   }
 
   private func milestones(for changes: [ListChange], of history: Report.Timeline) -> [Milestone] {
@@ -143,7 +144,9 @@ extension EpisodeTimeline {
       var text = words(
         message(for: change, of: history.subject, isFirst: index == 0 || index == firstReturn),
         ["nodes": sections.enumeration(change.nodes), "instance": address(of: history)])
-      if index == 0 { text += stillListing(laggingNodes(history, after: change)) }
+      if index == 0, change.state != .shown {
+        text += inferredNodes() + stillListing(laggingNodes(history, after: change))
+      }
       if index == last, index > 0, change.nodes.count < history.nodes.count,
         isHiddenEverywhere(history, at: change.completedAt)
       {
@@ -174,7 +177,12 @@ extension EpisodeTimeline {
         $0.subject.isSame(as: subject) && $0.nodes.affected.contains(where: change.nodes.contains)
           && abs(($0.interval.to ?? 0) - change.at) <= Report.Timeline.usualDelayMs
       }
-      return hasExpired ? .dropsWithoutBeats : isFirst ? .stopsListing : .drops
+      if hasExpired || isFirst { return hasExpired ? .dropsWithoutBeats : .stopsListing }
+      let hasDeregistered = sections.report.operations.contains {
+        (0...Report.Timeline.usualDelayMs).contains(change.at - ($0.began ?? 0))
+          && $0.kind == "deregister" && $0.isAsked && $0.subject.isSame(as: subject)
+      }
+      return hasDeregistered ? .dropsDeregistered : .drops
     case .shown:
       guard isFirst, let finding = episode.reappearance(of: subject),
         finding.nodes.affected.contains(where: change.nodes.contains)
@@ -188,6 +196,12 @@ extension EpisodeTimeline {
     }
   }
 
+  private func inferredNodes() -> RichText {
+    let nodes = episode.operations.first.map(sections.inferredNodes) ?? []
+    guard !nodes.isEmpty else { return RichText() }
+    return words.comma + words(WordingMilestone.inferred, ["nodes": sections.enumeration(nodes)])
+  }
+
   private func address(of history: Report.Timeline) -> RichText {
     .code(history.subject.address ?? "?")
   }
@@ -197,7 +211,7 @@ extension EpisodeTimeline {
     history.nodes.filter { node in
       node.periods.contains {
         $0.state == .shown && $0.from ?? .min <= change.at
-          && $0.to ?? .max > change.at + Report.Timeline.usualDelayMs
+          && $0.to ?? sections.report.span.to ?? .max > change.at + Report.Timeline.usualDelayMs
       }
     }.map(\.node)
   }

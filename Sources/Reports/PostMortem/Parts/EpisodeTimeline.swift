@@ -33,8 +33,10 @@ struct EpisodeTimeline {
     var all = nodeProblems() + hostDeparture() + instanceMilestones() + failedCalls()
     all += emptyServices()
     all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(episode.kind))
-    all += endOfLogs(after: all)
-    let rows = select(all).map { [sections.clock.second($0.at), $0.text()] }
+    let end = endOfLogs(after: all)
+    let rows = (select(all, limit: Self.maxRows - end.count) + end).map {
+      [sections.clock.second($0.at), $0.text()]
+    }
     return sections.table([.time, .what], rows)
   }
 
@@ -52,17 +54,17 @@ struct EpisodeTimeline {
   // MARK: selection
 
   /// Folds series, the least important first, and then omits milestones until the rest fits.
-  private func select(_ all: [Milestone]) -> [Milestone] {
+  private func select(_ all: [Milestone], limit: Int) -> [Milestone] {
     var rows = all.filter { $0.series == nil }
     var count = all.count
     let allSeries = all.filter { $0.series != nil }.sorted { $0.at < $1.at }.grouped(by: \.series)
     for level in allSeries.sorted(on: { $0[0].priority }, by: <).grouped(by: { $0[0].priority }) {
       // Starts and their ends have one priority, and must be folded together.
-      let mustFold = count > Self.maxRows
+      let mustFold = count > limit
       rows += mustFold ? level.map(fold) : level.flatMap(\.self)
       if mustFold { count -= level.joined().count - level.count }
     }
-    return rows.sorted { $0.priority > $1.priority }.prefix(Self.maxRows).sorted { $0.at < $1.at }
+    return rows.sorted { $0.priority > $1.priority }.prefix(limit).sorted { $0.at < $1.at }
   }
 
   private func fold(_ series: [Milestone]) -> Milestone {
@@ -113,16 +115,22 @@ struct EpisodeTimeline {
   }
 
   private func hostDeparture() -> [Milestone] {
-    guard let host = episode.host else { return [] }
-    return milestone(
-      at: episode.interval.from, .essential, words(WordingMilestone.hostLeaves, ["host": "\(host)"])
-    )
+    guard let departure = episode.departure else { return [] }
+    let changes: [(WordingMilestone, [Int64])] = [
+      (.hostLeaves, departure.instances.map(\.leftAt)),
+      (.hostReturns, departure.instances.compactMap(\.returnedAt)),
+    ]
+    return changes.flatMap { message, times in
+      milestone(
+        at: message == .hostLeaves ? times.min() : times.max(), .essential,
+        words(message, ["host": "\(departure.host)", "count": "\(times.count)"]))
+    }
   }
 
   // MARK: consequences
 
   private func failedCalls() -> [Milestone] {
-    let findings = episode.callFindings
+    let findings = episode.findings.filter { $0.calls != nil }
     let all = findings.compactMap(\.calls)
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
     let places: [String: RichText] = [
@@ -141,7 +149,7 @@ struct EpisodeTimeline {
         at: alike[0].stoppedAt, .notable, series: "stop",
         words(WordingMilestone.providerStops, ["instance": .code(address)]))
     }
-    return rows + consumerMilestones(all[0])
+    return rows + consumerMilestones(episode.mainCalls?.calls ?? all[0])
   }
 
   /// When the consumer was without Nacos, and when it dropped the instance.
@@ -162,10 +170,7 @@ struct EpisodeTimeline {
   }
 
   private func emptyServices() -> [Milestone] {
-    // Beside an operation, an empty service is only that operation seen from the other side.
-    let isMain = episode.operations.isEmpty || ![.nodeProblem, .operation].contains(episode.kind)
-    return episode.faults(.serviceEmpty).filter { isMain || $0.severity >= .warning }.flatMap {
-      finding in
+    episode.emptyServices.flatMap { finding in
       let places = { ["service": sections.subject(finding.subject.serviceOnly)] }
       return milestone(
         at: finding.lastEmptiedAt, .notable, series: "emptied",
@@ -192,11 +197,12 @@ struct EpisodeTimeline {
     return chosen.grouped(by: \.kind).enumerated().flatMap { index, alike in
       let first = alike.min { $0.interval.from ?? .max < $1.interval.from ?? .max } ?? alike[0]
       let priority: Milestone.Priority = areMain && index == 0 ? .essential : .notable
-      // This finding begins with the offline, long before the state is deleted.
-      let from = first.interval.from.map { $0 + (first.measured["offlineForMs"] ?? 0) }
+      let from = first.interval.from
       let title = { sections.localized(first.title) + sections.similarSuffix(alike.count - 1) }
       var rows = milestone(at: from, priority, words(WordingMilestone.firstSign, ["what": title()]))
-      if !first.isAboutInstance, areMain || first.isReason, let from, !rows.isEmpty,
+      // The interval of any other ongoing finding ends with the logs.
+      let hasEnd = first.isLoggedError || !alike.contains(where: \.isOngoing)
+      if !first.isAboutInstance, hasEnd, areMain || first.isReason, let from, !rows.isEmpty,
         let to = alike.compactMap(\.interval.to).max(), to - from >= 1_000
       {
         rows += milestone(
@@ -212,7 +218,7 @@ struct EpisodeTimeline {
       let end = sections.report.span.to, end - first >= 1_000
     else { return [] }
     return milestone(
-      at: max(end, last) + 1, .essential,
+      at: max(end, last), .essential,
       words(WordingMilestone.logsEnd, ["time": sections.clock.second(first)]))
   }
 }

@@ -26,9 +26,16 @@ struct FollowUpSteps {
     )
     // Whoever searches the records of a network or host needs the time.
     let check = StatedSentences.withoutStop(checks.joined(separator: words.gap).plainText)
-    let timed = check.isEmpty ? [] : [sections.sentence(RichText(check), during: episode)]
+    let period =
+      episode.departure.map { Report.Interval(from: $0.at) }
+      ?? Report.Interval(around: episode.nodeProblems.filter(\.isOver).map(\.interval))
+    let timed =
+      check.isEmpty ? [] : [sections.sentence(RichText(check), during: period, isOver: true)]
     return [item(.next, timed + advice), item(.prevent, preventions)].filter { !$0.isEmpty }
   }
+
+  /// The advice that also holds for later episodes, which therefore omit it.
+  var reusableAdvice: [RichText] { findingAdvice + prevention }
 
   /// The checks that can find the reason for the trigger, which lies outside the logs.
   private var investigations: [RichText] {
@@ -42,20 +49,29 @@ struct FollowUpSteps {
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
   private var findingAdvice: [RichText] {
-    let reason = episode.findings.first { finding in
-      episode.nodeProblems.first?.isExplained(by: finding) ?? (episode.host == nil)
+    if let calls = episode.mainCalls, episode.nodeProblems.isEmpty {
+      return calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0).map(sections.localized)
     }
-    guard let main = reason, main.calls == nil, !main.isEmptyService,
+    let reason = episode.mainProblem.map { episode.findings.first(where: $0.isExplained) }
+    guard episode.host == nil, let main = reason ?? episode.mainFinding, main.calls == nil,
+      !main.isEmptyService,
       !main.isAboutInstance || episode.tasks.isEmpty && main.measured["backAfterMs"] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
     return main.advice.prefix(main.isOngoing ? .max : 1).map(sections.localized)
   }
 
+  /// Whether the first advice on failed calls looks for a fault instead of preventing one.
+  private static func beginsWithCheck(_ calls: Report.Finding) -> Bool {
+    [.fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .upgrade]
+      .contains(WordingCallAdvice(rawValue: calls.variant))
+  }
+
   /// The changes that would have avoided the harm, the most specific first.
-  var prevention: [RichText] {
+  private var prevention: [RichText] {
     let hasLag = episode.operations.contains(where: \.hasLag)
-    let lostState = episode.faults(.offlineForgotten, .offlineRecordExpired)
+    let lostState = episode.faults(
+      .offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
     let habits: [(step: WordingAction, applies: Bool)] = [
       (.confirmOffline, hasLag),
       (.offlineNotDelete, !episode.faults(.heartbeatAfterOffline, .deleteHadNoEffect).isEmpty),
@@ -64,9 +80,8 @@ struct FollowUpSteps {
       (.spreadInstances, episode.host != nil && !episode.faults(.serviceEmpty).isEmpty),
     ]
     var steps = habits.filter(\.applies).map { words($0.step) }
-    if let calls = episode.callFindings.first {
-      let isCovered = hasLag && calls.variant == WordingCallAdvice.fixNode.rawValue
-      steps += calls.advice.dropFirst(isCovered ? 1 : 0).map(sections.localized)
+    if let calls = episode.mainCalls {
+      steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0).map(sections.localized)
     }
     if steps.isEmpty, episode.nodeProblems.contains(where: { !$0.advice.isEmpty }) {
       steps = [words(WordingAction.alertOnNodes)]

@@ -1,0 +1,87 @@
+import Analysis
+import Foundation
+import Testing
+
+@testable import Reports
+
+@Suite("The impact, cause, timeline and actions of real incidents")
+struct IncidentPartsTests {
+  private func parts(of report: Report) throws -> String {
+    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let episode = try #require(sections.episodes.first)
+    let blocks = [
+      EpisodeImpact(episode, sections).blocks, EpisodeCause(episode, sections).blocks,
+      EpisodeTimeline(episode, sections).blocks, EpisodeActions(episode, sections).blocks,
+    ]
+    return blocks.joined().flatMap(\.phrases).map(\.plainText).joined(separator: " ")
+  }
+
+  @Test(
+    "The timeline has the start of the cause, the operation, its effect and the recovery",
+    arguments: Fixture.all)
+  func timeline(_ fixture: Fixture) {
+    let sections = ReportSections(Redacted(fixture.report, RenderOptions()))
+    for episode in sections.episodes.prefix(PostMortem.maxParts) {
+      guard case .table(let table)? = EpisodeTimeline(episode, sections).blocks.first else {
+        Issue.record("no timeline")
+        continue
+      }
+      let times = table.rows.map(\.[0].plainText)
+      #expect(times == times.sorted() && times.count <= EpisodeTimeline.maxRows)
+      // A row for several nodes has the time of the first.
+      func hasRow(at time: Int64?, orEarlierBy seconds: Int64 = 0) -> Bool {
+        guard let time else { return true }
+        return (0...seconds).contains {
+          times.contains(sections.clock.second(time - $0 * 1_000).plainText)
+        }
+      }
+      #expect(hasRow(at: episode.nodeProblems.first?.interval.from))
+      #expect(hasRow(at: episode.nodeProblems.filter(\.isOver).compactMap(\.interval.to).max()))
+      #expect(hasRow(at: episode.findings.compactMap(\.calls?.first).min()))
+      let end = sections.report.span.to.map { sections.clock.second($0).plainText }
+      #expect(times.allSatisfy { $0 <= end ?? "" })
+      guard let operation = episode.operations.first, episode.host == nil else { continue }
+      #expect(hasRow(at: operation.began))
+      let applied = operation.effects.filter { $0.state == "applied" }
+      #expect(hasRow(at: applied.compactMap(\.interval?.to).min(), orEarlierBy: 3))
+      let healed = sections.wrongListings(after: operation).compactMap(\.periods.last?.to).max()
+      #expect(hasRow(at: healed, orEarlierBy: 3))
+    }
+  }
+
+  private static let facts: [String: [String]] = [
+    "offline-one-node-behind": [
+      "node3 listed 10.0.4.1:8080 (cut-0) for 57 s in all", "such as 10.77.0.104",
+      "on node3 Raft recovered later", "Ruled out: the 23 heartbeats",
+      "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
+      "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
+      "Ask the user at 10.77.0.101", "network of node3 failed (07:12:47 – 07:13:50)",
+    ],
+    "clicked-node-behind": [
+      "Consumer app-web wrongly listed", "app-web logged 10 failed calls",
+      "Even the node that receives an offline", "in the console of node3",
+      "because it has deregistered",
+    ],
+    "heartbeat-after-offline-2.3.2": [
+      "still list 10.0.1.21:8080", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
+    ],
+    "failed-calls": [
+      "45 from app-web, 6 from app-gateway", "keeps using its last list",
+      "05:19:09 app-web loses its connection", "Next: Check the network",
+    ],
+    "offline-record-expired": ["bg-service-2 had no instance online for", "07:16:22 node3 stops"],
+  ]
+
+  @Test(
+    "The parts name the victims, the mechanism and the next step", arguments: facts.keys.sorted())
+  func content(_ name: String) throws {
+    let text = try parts(of: Fixture(name).report)
+    for fact in Self.facts[name] ?? [] { #expect(text.contains(fact), "\(fact)") }
+  }
+
+  @Test("The explanation of an error ends before the quoted exception")
+  func noLogText() {
+    #expect(LoggedError.explanation(in: "Full. The innermost exception is E: x.") == "Full. ")
+    #expect(LoggedError.explanation(in: "已满。最内层的异常是 E: x。") == "已满。")
+  }
+}

@@ -1,0 +1,134 @@
+import Analysis
+import Testing
+
+@testable import Reports
+
+@Suite("The impact, cause, timeline and actions of made incidents")
+struct EpisodePartsTests {
+  private static let instance = Report.Subject(service: "pay", ip: "10.9.0.4", port: 81)
+
+  /// The time so many seconds after 10:00:00 UTC.
+  private func at(_ second: Int) -> Int64 { 1_772_445_600_000 + Int64(second) * 1_000 }
+
+  private func sections(_ timelines: [Report.Timeline] = []) -> ReportSections {
+    var report = Report()
+    report.span = Report.Interval(from: at(0), to: at(600))
+    report.timelines = timelines
+    return ReportSections(Redacted(report, RenderOptions()))
+  }
+
+  private func texts(_ blocks: [DocumentBlock]) -> [String] {
+    blocks.flatMap(\.phrases).map(\.plainText)
+  }
+
+  private func rows(_ episode: Episode, _ sections: ReportSections) -> [String] {
+    guard case .table(let table)? = EpisodeTimeline(episode, sections).blocks.first else {
+      return []
+    }
+    return table.rows.map { $0.joined(separator: " ").plainText }
+  }
+
+  /// An offline through "east" at second 20.
+  private func offline(isOver: Bool = true) -> Episode {
+    let time = Report.Interval(from: at(20), to: at(20))
+    let operation = Report.Operation(
+      kind: "offline", subject: Self.instance, requestedAt: .init(node: "east", interval: time),
+      status: 200)
+    return Episode(
+      kind: .operation, interval: .init(from: at(20), to: at(300)), isOver: isOver,
+      operations: [operation])
+  }
+
+  /// "east" applies the offline at once; "west" alternates between offline and listed at these seconds.
+  private func history(west changes: [Int]) -> Report.Timeline {
+    let nodes = [("east", [21]), ("west", changes)].map { name, seconds in
+      let bounds: [Int64?] = [nil] + seconds.map { at($0) } + [nil]
+      let periods = (0...seconds.count).map { index in
+        Report.Timeline.VisibilityPeriod(
+          from: bounds[index], to: bounds[index + 1],
+          state: index.isMultiple(of: 2) ? .shown : .offline, evidence: ["e1"])
+      }
+      return Report.Timeline.NodeHistory(node: name, periods: periods)
+    }
+    return Report.Timeline(
+      subject: Self.instance, nodes: nodes, removalPeriods: [.init(from: at(20))])
+  }
+
+  @Test("The impact adds up the periods of a node, and says what the logs leave open")
+  func wrongListing() {
+    let impact = texts(EpisodeImpact(offline(), sections([history(west: [50, 70, 82])])).blocks)
+    #expect(
+      impact == [
+        "west listed 10.9.0.4:81 (pay) for 42 s in all while it should have been offline; the logs do not show which consumers got that list.",
+        "The logs do not show how many calls went to 10.9.0.4:81 (pay) from 10:00:20 on.",
+      ])
+  }
+
+  @Test("A listing that continues has no recovery")
+  func ongoing() {
+    let (episode, sections) = (offline(isOver: false), sections([history(west: [])]))
+    #expect(texts(EpisodeImpact(episode, sections).blocks)[0].hasPrefix("west still lists"))
+    let rows = rows(episode, sections)
+    #expect(rows.contains("10:00:21 east stops listing 10.9.0.4:81; west still lists it"))
+    #expect(rows.last?.hasPrefix("10:10:00 the logs end") == true)
+  }
+
+  @Test("An instance that flaps keeps its first return and its recovery")
+  func flapping() {
+    let rows = rows(offline(), sections([history(west: Array(stride(from: 40, to: 250, by: 10)))]))
+    #expect(rows.count == 6)
+    #expect(rows.contains("10:00:50 west lists 10.9.0.4:81 again"))
+    #expect(rows.last == "10:04:00 west gets the offline state of 10.9.0.4:81; all nodes agree")
+  }
+
+  @Test("Many pauses fold into the first start and the last recovery")
+  func manyProblems() {
+    let pauses = (1...40).map { number in
+      Report.NodeProblem(
+        kind: "paused", nodes: ["n\(number)"],
+        interval: .init(from: at(number * 10), to: at(number * 10 + 5)), isOver: true)
+    }
+    #expect(
+      rows(Episode(kind: .nodeProblem, nodeProblems: pauses), sections()) == [
+        "10:00:10 n1 stops responding (and 39 more like this until 10:06:40)",
+        "10:06:45 n40 responds again (and 39 more like this since 10:00:15)",
+      ])
+  }
+
+  @Test("Heartbeats are ruled out only with proof", arguments: [true, false])
+  func heartbeats(isProved: Bool) {
+    var episode = offline()
+    episode.operations[0].differential = [
+      .init(cause: "heartbeat-after-offline", verdict: isProved ? .ruledOut : .notEvaluable),
+      .init(cause: "sync", verdict: .possible),
+    ]
+    let cause = texts(EpisodeCause(episode, sections()).blocks)
+    #expect(cause.contains { $0.hasPrefix("Ruled out: heartbeats") } == isProved)
+  }
+
+  @Test("Tasks and commands that do not fit are deferred", arguments: [1, 2, 5, 30], [1, 2, 7])
+  func manyTasks(kinds: Int, instances: Int) {
+    let issues = (0..<kinds * instances).map { number in
+      Report.UnresolvedIssue(
+        reason: "r\(number % kinds)", isCertain: true, subject: Self.instance,
+        text: .init("Problem \(number % kinds)."), command: "fix \(number);")
+    }
+    var episode = offline(isOver: false)
+    episode.tasks = issues.map { Report.Task(isCertain: true, source: .open($0)) }
+    let actions = EpisodeActions(episode, sections())
+    let shown = MarkdownReport.render(actions.blocks)
+    #expect(shown.count { $0 == "\n" } - 1 <= EpisodeActions.maxLines)
+    #expect(shown.hasPrefix("- [ ] Now: Problem 0"))
+    #expect(shown.contains("appendix") == !actions.deferred.isEmpty)
+    let all = shown + MarkdownReport.render(actions.deferred)
+    #expect(issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command ?? "?") })
+  }
+
+  @Test("Repeated sentences are removed in both languages, and addresses stay whole")
+  func repeats() {
+    var stated = StatedSentences()
+    stated.record("Start 10.0.0.1. 请重试。")
+    let text: RichText = "Start 10.0.0.2. Start 10.0.0.1. 请重试。请确认。"
+    #expect(stated.removingRepeats(from: text, gap: " ").plainText == "Start 10.0.0.2. 请确认。")
+  }
+}
