@@ -101,7 +101,7 @@ struct ShortAnswerTests {
       return end
     }
     let page = HTMLReport.render(report)
-    let header = try #require(page.firstMatch(of: /<header class="critical">.*<h1>(.*)<\/h1>/))
+    let header = try #require(page.firstMatch(of: /<header class="critical"><p><strong>(.*?)</))
     #expect(header.1.hasPrefix("1 thing left to do"))
     let items = page.matches(of: /<div class="item">.*?10\.0\.3\.5:(\d)<.*port=(\d)&/)
     #expect(items.map { "\($0.1)=\($0.2)" } == (1...8).map { "\($0)=\($0)" })

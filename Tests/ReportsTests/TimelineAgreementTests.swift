@@ -41,6 +41,14 @@ struct TimelineAgreementTests {
     #expect(Array(timeline.nodes[..<2]) == Array(Self.timeline().nodes[..<2]))
   }
 
+  @Test("A node that was cut off does not prevent inferring the state of another")
+  func laggingPeer() {
+    var timeline = Self.timeline()
+    timeline.nodes[1].periods = [Self.stretch(nil, nil, .shown)]
+    timeline.inferFromOtherNodes(where: Self.silent) { node, _, _ in node != "b" }
+    #expect(timeline.nodes[2].periods == timeline.nodes[0].periods)
+  }
+
   @Test("A node that was cut off, and one that is silent for another reason, stay unknown")
   func cutOff() {
     var cut = Self.timeline()

@@ -82,8 +82,6 @@ struct TimelineChartTests {
     #expect(
       Self.lines(Self.report()) == [
         "                                  22:10:00          22:10:30           22:11:00          22:11:30",
-        "node1                 ..........................................................................",
-        "node2                 ..........................................................................",
         "node3                 .................................# cut off ###################............",
         "10.0.4.1:8080 cut-0",
         "  node1               ......===============================v....................................",
@@ -93,8 +91,8 @@ struct TimelineChartTests {
         "  node1               ......=========================...........................................",
         "  node2               ......=========================...........................................",
         "  node3               ......=========================...........................................",
-        "= shown as online   ! still online after offline or removal   . not shown   # node problem",
-        "v offline or removed, ^ put online again, x failed: marked on the node that got the request",
+        "= shown as online   ! still online after offline or removal   . not shown   # cut off",
+        "v offline or removed, x failed: marked on the node that got the request",
       ])
   }
 
@@ -109,8 +107,35 @@ struct TimelineChartTests {
     report.nodes[0].id = long
     let lines = Self.lines(report, language)
     // No operation matches the renamed services, so the marker legend is absent.
-    #expect(lines.count == 13)
+    #expect(lines.count == 11)
     #expect(lines.allSatisfy { TextColumns.width($0) <= 100 })
+  }
+
+  @Test("a Chinese label keeps the width of its bar")
+  func chineseLabel() {
+    let line = Self.lines(Self.report(), .zh)[1]
+    #expect(line.contains(/# \p{Han}+ #/) && TextColumns.width(line) == 96)
+  }
+
+  @Test("a second removal does not count the same wrong listing twice")
+  func overlappingRemovals() {
+    var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [60, 60, 100], away: 60)
+    timeline.removalPeriods.append(Report.Interval(from: Self.begin + 80_000))
+    let listings = ReportSections(Redacted(Self.report(), RenderOptions())).wrongListings(
+      of: timeline)
+    #expect(listings.map(\.node) == ["node3"] && listings.map(\.milliseconds) == [40_000])
+  }
+
+  @Test("an incident's chart counts the tracks that do not fit")
+  func fitted() {
+    var report = Self.report()
+    let gone: [Int64?] = (0..<12).map { (index: Int64) in 60 + 5 * index }
+    report.timelines = [Self.timeline("10.0.4.1", "cut-0", gone: gone, away: 60)]
+    var episode = Episode(kind: .nodeProblem)
+    (episode.nodeProblems, episode.subjects) = (report.nodeProblems, [report.timelines[0].subject])
+    let blocks = ReportSections(Redacted(report, RenderOptions())).chart(of: episode)
+    let text = MarkdownReport.render(blocks)
+    #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }
 
   @Test("similar instances share a row, and omitted ones are counted")
@@ -123,7 +148,7 @@ struct TimelineChartTests {
       Self.timeline("10.2.0.\($0)", "own-\($0)", gone: [71, 71, 71])
     }
     let lines = Self.lines(report)
-    #expect(lines[4] == "10.0.4.1:8080 cut-0")
+    #expect(lines[2] == "10.0.4.1:8080 cut-0")
     #expect(lines.contains("10.1.0.1:8080 deploy (+29)"))
     #expect(lines.count { $0.contains(":8080 ") } == 12)
     #expect(lines.contains("+6"))
@@ -206,7 +231,7 @@ struct TimelineChartTests {
       ])
   }
 
-  @Test("the page counts changes over the whole time of the logs")
+  @Test("the page counts changes on the chart's time axis")
   func activity() {
     let bars = HTMLReport.render(Self.report())
       .matches(of: /<rect class="shown" x="([\d.]+)%"[^>]*><title>[^<]*Changes: 1</)

@@ -27,9 +27,11 @@ struct GoldenTests {
     #expect(causes[0] < causes[1])
   }
 
-  @Test("the Chinese report matches")
-  func chinese() throws {
-    let fixture = Fixture("offline-one-node-behind")
+  /// The READMEs link to the golden files of `clicked-node-behind`.
+  @Test(
+    "the Chinese report matches", arguments: ["offline-one-node-behind", "clicked-node-behind"])
+  func chinese(name: String) throws {
+    let fixture = Fixture(name)
     var options = RenderOptions()
     options.language = .zh
     try Golden.expect(

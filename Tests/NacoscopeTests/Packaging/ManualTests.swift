@@ -139,7 +139,7 @@ struct ManualTests {
   @Test(
     "sample answers match the program's output",
     arguments: [
-      ("README", "offline-one-node-behind"), ("docs/answer", "heartbeat-after-offline"),
+      ("README", "clicked-node-behind"), ("docs/answer", "heartbeat-after-offline"),
       ("docs/failed-calls", "failed-calls"),
     ])
   func sample(page: String, fixture: String) throws {

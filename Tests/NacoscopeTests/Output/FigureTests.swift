@@ -1,0 +1,95 @@
+import Analysis
+import Foundation
+import Testing
+
+@testable import Reports
+
+@Suite("Charts, sync figures and the page agree with the text")
+struct FigureTests {
+  private func sections(_ report: Report, _ language: Language = .en) -> ReportSections {
+    var options = RenderOptions()
+    options.language = language
+    return ReportSections(Redacted(report, options))
+  }
+
+  @Test("what is said about an operation is what its chart shows", arguments: Fixture.all)
+  func agreement(_ fixture: Fixture) throws {
+    let sections = sections(fixture.report)
+    for operation in sections.report.operations
+    where operation.isAsked && operation.kind != "online" {
+      let timelines = sections.report.timelines.filter { $0.subject.isSame(as: operation.subject) }
+      guard let row = sections.chart(of: timelines)?.rows.first, let began = operation.began,
+        let text = sections.sentence(operation)?.plainText
+      else { continue }
+      for effect in operation.effects {
+        let bars = try #require(row.strips.first { $0.name.plainText == effect.node }).bars
+        func style(at time: Int64) -> TimelineChart.BarStyle? {
+          bars.last { $0.from <= time }?.shade
+        }
+        if effect.lag?.isCertain == true {
+          let drawn = bars.filter { $0.shade == .wrong }.reduce(0) { $0 + $1.to - $1.from }
+          #expect(text.contains(" " + Wording.roundedDuration(drawn)), "\(drawn) ms: \(text)")
+        } else if text.contains("logs of \(effect.node) do not show") {
+          #expect(style(at: began + 6_000) == .unknown, "\(text)")
+        } else if effect.state == "applied", let from = effect.interval?.from,
+          let to = effect.interval?.to
+        {
+          #expect(
+            bars.contains { $0.shade == .hidden && $0.from <= to && $0.to >= from }, "\(text)")
+        }
+      }
+    }
+  }
+
+  @Test("an incident's chart is short and has no empty row", arguments: Fixture.all)
+  func episodeCharts(_ fixture: Fixture) {
+    for language in Language.allCases {
+      let sections = sections(fixture.report, language)
+      for case .picture(let chart) in sections.episodes.flatMap({ sections.chart(of: $0) }) {
+        #expect(TextChartRenderer.lines(chart).count <= ReportSections.maxEpisodeChartLines)
+        #expect(chart.nodes.allSatisfy { !$0.bars.isEmpty })
+      }
+    }
+  }
+
+  @Test("the delay per node includes an offline that never arrived")
+  func visibilityDelays() {
+    let delays = Fixture("clicked-node-behind").report.visibilityDelays
+    #expect(delays.map(\.node) == ["node1", "node2", "node3"])
+    #expect(delays.map(\.notApplied) == [0, 0, 1] && delays.map(\.unknown) == [0, 1, 0])
+    #expect(delays.map { $0.percentile(99)?.milliseconds ?? 0 > 45_000 } == [false, false, true])
+  }
+
+  @Test("a slowed link is named, but not the links of a cut or of a healthy cluster")
+  func slowedLinks() {
+    func text(_ name: String) -> String {
+      MarkdownReport.render(SyncDelay(sections(Fixture(name).report)).blocks)
+    }
+    #expect(
+      text("undone-by-peer").contains(
+        /node1 to node3 slowed from \d+ ms to 0\.7 s, then failed 19 times/))
+    for name in ["offline-one-node-behind", "healthy-1.4.1"] {
+      #expect(text(name).contains("node1 → node2") && !text(name).contains("slowed"))
+    }
+  }
+
+  @Test("the page has the summary in its band, one time axis, and one incident for one cut")
+  func page() throws {
+    let sections = sections(Fixture("offline-one-node-behind").report)
+    let summary = EpisodeSummary(try #require(sections.episodes.first), sections)
+    let page = HTMLReport.render(sections.fullReport)
+    let band = page.components(separatedBy: "</header>")[0]
+    #expect(band.contains("<h1>\(HTMLReport.html(summary.title))</h1>"))
+    #expect(band.contains(HTMLReport.html(summary.text)))
+    #expect(page.components(separatedBy: "class=\"axis\"").count == 2)
+    #expect(page.contains("<span>Incidents (1)</span>"))
+  }
+
+  @Test("a card that asks to put an instance online has the command")
+  func onlineCommand() throws {
+    let report = Fixture("offline-inherited").report
+    let command = try #require(report.tasks.compactMap(\.command).first)
+    #expect(command.contains("ip=10.0.1.21&port=8080&enabled=true"))
+    #expect(HTMLReport.render(report).contains(Escaping.html(command)))
+  }
+}
