@@ -173,6 +173,7 @@ WordingAnswer:
   followedWithin: {en: 'all nodes applied it in {seconds} s', zh: '{seconds} 秒内所有节点生效'}
   likelyFollowed: {en: 'very likely on {nodes} too', zh: '{nodes} 很可能也已生效'}
   someFollowed: {en: 'it took effect on {nodes}', zh: '已在 {nodes} 生效'}
+  appliedLate: {en: '{nodes} applied it {time} late', zh: '{nodes} 延迟 {time} 才生效'}
   keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
   stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍显示它在线'}
   because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
@@ -217,6 +218,8 @@ WordingSummary:
   andAlso: {en: '{what}; also, {other}', zh: '{what}；此外，{other}'}
   loggedBy: {en: '{what}, logged by {nodes}', zh: '{what}，见于 {nodes} 的日志'}
   # A node missed an offline or removal.
+  learnedLate: {en: '{nodes} learned late that {what} {done}', zh: '{what} {done}后，{nodes} 延迟生效'}
+  gotItLate: {en: '{nodes} got the change late', zh: '{nodes} 未能及时收到变更'}
   keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
   stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
   mayShow: {en: '{nodes} may have kept {what} online after it {done}', zh: '{what} {done}后，{nodes} 可能仍显示其在线'}

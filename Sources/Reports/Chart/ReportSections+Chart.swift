@@ -7,7 +7,7 @@ extension ReportSections {
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
   private static let maxSeparateNodes = 5
 
-  /// The short answer's chart: the instance of the first task, or else the first wrongly listed instance.
+  /// The short answer's chart: the instance of the summary or of the first task, or else the first wrongly listed one.
   ///
   /// Nil if no instance was wrongly listed, unless the report is narrowed to one subject.
   func worstInstanceChart() -> TimelineChart? {
@@ -24,7 +24,9 @@ extension ReportSections {
       .first {
         $0.wrong > 0 || $0.hasFailedCalls || narrowedTo != nil
       }
-    guard let timeline = ofTask ?? worst?.timeline, var picture = chart(of: [timeline]) else {
+    let ofSummary = narrowedTo == nil ? episodes.first.flatMap(laggingTimeline) : nil
+    guard let timeline = ofSummary ?? ofTask ?? worst?.timeline, var picture = chart(of: [timeline])
+    else {
       return nil
     }
     // The answer above the chart already names these nodes.

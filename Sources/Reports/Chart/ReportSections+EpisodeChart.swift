@@ -9,7 +9,8 @@ extension ReportSections {
   func chart(of episode: Episode) -> [DocumentBlock] {
     let from = episode.interval.from ?? .min
     let window = from...max(from, episode.isOver ? episode.interval.to ?? .max : .max)
-    let timelines = mainTimeline(of: episode, in: window).map { [$0] } ?? []
+    let timelines =
+      (laggingTimeline(of: episode) ?? mainTimeline(of: episode, in: window)).map { [$0] } ?? []
     // A removal period begins at its request, which may precede the first symptom.
     let removal = timelines.first?.removalPeriods.last {
       $0.from ?? .min <= from && from < $0.to ?? .max
@@ -20,6 +21,12 @@ extension ReportSections {
     guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
     chart.leftOut = 0
     return chart.fitted(toLines: Self.maxEpisodeChartLines).map { [.picture($0)] } ?? []
+  }
+
+  /// The instance of the episode's main operation if a node lagged, since the summary is then about that instance.
+  func laggingTimeline(of episode: Episode) -> Report.Timeline? {
+    guard let main = episode.operations.first, main.hasLag else { return nil }
+    return report.timelines.first { $0.subject.isSame(as: main.subject) }
   }
 
   /// The first of the episode's instances that was listed wrongly or had failed calls, or else the first that changed.

@@ -88,6 +88,14 @@ extension ReportSections {
     report.wrongListings(after: operation)
   }
 
+  /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
+  func wasDelayedByPause(_ effect: Report.NodeEffect) -> Bool {
+    effect.state == "applied"
+      && report.nodeProblems.contains {
+        $0.id == effect.lag?.cause && $0.kind == NodeProblem.Kind.paused.rawValue
+      }
+  }
+
   /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
   func inferredNodes(of operation: Report.Operation) -> [String] {
     let silent = operation.effects.filter { $0.state == "not-evaluable" && $0.lag == nil }

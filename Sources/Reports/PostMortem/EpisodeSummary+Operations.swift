@@ -26,7 +26,8 @@ extension EpisodeSummaryBuilder {
         operation.isOffline
           ? .wasTakenOffline : operation.kind == "deregister" ? .deregistered : .wasRemoved),
     ]
-    let missed = say(certain.isEmpty ? .mayHaveMissed : .missed, places)
+    let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
+    let missed = say(certain.isEmpty ? .mayHaveMissed : wasPaused ? .gotItLate : .missed, places)
     let sentences = [
       dated(request, operation.began), appliedInTime(operation),
       explain(missed, on: lagging, by: cause), slowedLink,
@@ -34,7 +35,9 @@ extension EpisodeSummaryBuilder {
       heartbeats(after: operation), failedCallCount,
     ]
     return Draft(
-      title: say(certain.isEmpty ? .mayShow : isOver ? .keptShowing : .stillShows, places),
+      title: say(
+        certain.isEmpty
+          ? .mayShow : !isOver ? .stillShows : wasPaused ? .learnedLate : .keptShowing, places),
       sentences: sentences,
       evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
         + lagging.flatMap(\.evidence))

@@ -98,7 +98,9 @@ extension ReportSections {
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }
     let others = operation.effects.filter { $0.lag?.isCertain != true }
     let lags = lagging.grouped { "\($0.lag?.isOver == true) \($0.lag?.cause ?? "")" }.map { alike in
-      let listed = clause(alike[0].lag?.isOver == true ? .keptListing : .stillListing, alike)
+      let past: WordingAnswer =
+        listings.isEmpty && wasDelayedByPause(alike[0]) ? .appliedLate : .keptListing
+      let listed = clause(alike[0].lag?.isOver == true ? past : .stillListing, alike)
       guard let cause = report.nodeProblems.first(where: { $0.id == alike[0].lag?.cause }) else {
         return listed
       }

@@ -4,6 +4,8 @@ internal import Analysis
 extension ReportSections {
   /// The maximum number of card items and of instance table rows; the JSON report has them all.
   private static let maxRows = 200
+  /// The maximum number of instances in a chart that precedes the incidents; a taller one would push them off the screen.
+  private static let maxLeadingChartRows = 4
 
   func page() -> HTMLPage {
     let answer = ShortAnswer(self)
@@ -25,8 +27,14 @@ extension ReportSections {
     ] where !cards.isEmpty {
       page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
-    page.sections += activity() + incidents(postMortem)
+    let (chart, parts) = (activity(), incidents(postMortem))
+    page.sections +=
+      report.timelines.count > Self.maxLeadingChartRows ? parts + chart : chart + parts
     page.sections += instances() + HTMLPage.sections(known(fullReport))
+    let deferred = episodes.prefix(PostMortem.maxParts).flatMap {
+      EpisodeActions($0, self).deferred
+    }
+    page.sections += HTMLPage.sections(section(.moreActions, deferred), areOpen: false)
     for case .part(let title, _, let blocks) in Appendix(self).parts {
       page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
     }

@@ -28,14 +28,17 @@ struct FigureTests {
         }
         if effect.lag?.isCertain == true {
           let drawn = bars.filter { $0.shade == .wrong }.reduce(0) { $0 + $1.to - $1.from }
-          #expect(text.contains(" " + Wording.roundedDuration(drawn)), "\(drawn) ms: \(text)")
+          let expected = drawn > 0 ? " " + Wording.roundedDuration(drawn) : " late, because"
+          #expect(text.contains(expected), "\(drawn) ms: \(text)")
         } else if text.contains("logs of \(effect.node) do not show") {
           #expect(style(at: began + 6_000) == .unknown, "\(text)")
         } else if effect.state == "applied", let from = effect.interval?.from,
           let to = effect.interval?.to
         {
           #expect(
-            bars.contains { $0.shade == .hidden && $0.from <= to && $0.to >= from }, "\(text)")
+            bars.contains {
+              ![.shown, .wrong].contains($0.shade) && $0.from <= to && $0.to >= from
+            }, "\(text)")
         }
       }
     }
