@@ -13,70 +13,62 @@ struct MarkdownReportTests {
     return MarkdownReport.render(report, options)
   }
 
-  @Test("sections appear in the specified order")
-  func order() {
-    let headings = render().split(separator: "\n").filter { $0.hasPrefix("## ") }
+  @Test("the appendix has its parts in order, each folded")
+  func appendix() {
+    let lines = render().split(separator: "\n").drop { $0 != "## Appendix" }
+    let folded = zip(lines, lines.dropFirst()).filter { $1.hasPrefix("<details>") }.map(\.0)
     #expect(
-      headings == [
-        "## Answer", "## Incidents", "## Other findings", "## Operations", "## Timeline",
-        "## Sync between nodes", "## Coverage", "## Skipped files",
-        "## Late records", "## Clocks and zones",
-        "## What could not be judged",
-        "## Lines no pattern knows", "## Known and harmless", "## What could not be read",
-        "## How to reproduce", "## Evidence",
+      folded == [
+        "### Evidence", "### Findings in detail", "### Operations", "### Sync between nodes",
+        "### Logs and clocks", "### How to reproduce",
       ])
+    // Without the blank lines, renderers treat the content as HTML.
+    #expect(render().ranges(of: "</summary>\n\n").count == folded.count)
+    #expect(render().ranges(of: "\n\n</details>\n\n").count == folded.count)
   }
 
-  @Test("the answer says what happened, and which lines say so")
-  func answer() throws {
-    let text = render()
-    let start = try #require(text.firstRange(of: "## Answer\n\n")?.upperBound)
-    let end = try #require(text.firstRange(of: "\n\n## Incidents")?.lowerBound)
+  @Test("missing input is reported before the incident")
+  func caveats() {
+    let lines = render().split(separator: "\n")
+    #expect(lines[1].contains("**No tasks found, but the answer is not complete.**"))
     #expect(
-      String(text[start..<end]) == """
-        **No tasks found, but the answer is not complete.**
-
-        Not read in full: `node2/x.gz`: ends in the middle of a block.
-
-        **WHAT HAPPENED**
-
-        - **06:08:59** `10.0.3.5:8080` (`slow-1`) was taken offline through node2; all nodes applied it in 1 s.
-        - **06:09:39** `10.0.3.5:8080` (`slow-4`) deregistered through node1; it took effect on node1, node2; node3 did not apply it. \
-        10.0.3.5:8080 of slow-4 came back on node2 after its removal. [e2](#e2) [e4](#e4) +3
-        - **06:09:40 – 06:09:58** node1 could not sync to node3. [e3](#e3)
-
-        Checks that were not possible: 1, see “What could not be judged”.
-
-        Input that could not be read: 1, see “What could not be read”.
-        """)
+      lines[2...4] == [
+        "- Not read in full: `node2/x.gz`: ends in the middle of a block.",
+        "- Checks that were not possible: 1, see “What could not be judged”.",
+        "- Input that could not be read: 1, see “What could not be read”.",
+      ])
   }
 
   @Test(
     "tables say what each node showed, and why one differed",
     arguments: [
-      "- node1 (received, executed): took effect after 0.5 … 0.6 s [e2](#e2)",
-      "- node3: **not applied**: expired 22.1 s later without the removal [e3](#e3)",
-      "- proved: an older copy from another node undid it (`undone-by-peer`), node2 asked node3 for the client after a failed verify, and showed it again [e5](#e5) +2",
+      "- node1: took effect after 0.5 … 0.6 s [n]",
+      "- node3: **not applied**: expired 22.1 s later without the removal [n]",
+      "- proved: an older copy from another node undid it (`undone-by-peer`), node2 asked node3 for the client after a failed verify, and showed it again [n] +2",
       "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), no beat of 10.0.3.5:8080 after the removal in three complete access logs",
-      "| 06:09:40.775 | node1: `[DISTRO-END] DistroKey{resourceKey='10.0.3.5:8080#true', resourceT…r='10.77.0.3:8848'} result: false` [e3](#e3) |",
       "| node1 |  | 1.02 s / 1.40 s / 2.00 s, 212× | 1.02 s / 1.40 s / 2.00 s, 212×, **Failed 6** |",
       "| node2 | 06:08:39.767 – 06:10:39.767 | naming-server 812 (12 unknown) | naming-server 06:09:09.767 – 06:09:19.767 |",
       "| node3 | `10.77.0.3:8848` | 2.3.2 (user-agent Nacos-Server:v2.3.2) | +08:00 (access log) | −12 to +4 ms | 212 | +4 ms |",
-      "| naming-server | `Unknown thing <n> at <ip> \\| [x](y)` | 3 | [e7](#e7) |",
+      "| naming-server | `Unknown thing <n> at <ip> \\| [x](y)` | 3 | [n] |",
       "| `stale-read` | node2 | no access log | set server.tomcat.accesslog.enabled=true |",
       "| 06:08:59.767 | offline | `10.0.3.5:8080` (`slow-1`) | 200 | node1: took effect after 0.6 … 0.9 s, node2: took effect after 0.6 … 0.9 s, node3: took effect after 0.6 … 0.9 s |  |",
       "Counted, not listed: heartbeats stop 2, registration 7.",
       "The list “operations” was shortened: 3 not shown.",
       "nacoscope 'node1=/var/log/it'\\''s here/node1' node2 node3",
     ])
-  func lines(_ line: String) { #expect(render().split(separator: "\n").contains(Substring(line))) }
+  func lines(_ line: String) {
+    let text = render().replacing(/\[\[\d+\]\]\(#line-\d+\)/, with: "[n]")
+    #expect(text.split(separator: "\n").contains(Substring(line)))
+  }
 
-  @Test("every cited record is listed, in a code fence that it cannot close")
+  @Test("cited records are numbered in reading order, in code fences that they cannot close")
   func evidence() {
     let text = render()
-    for match in text.matches(of: /\(#(e[0-9]+)\)/) {
-      #expect(text.contains("\n#### \(match.1)\n"))
+    let cited = text.matches(of: /\(#line-(\d+)\)/).compactMap { Int($0.1) }.grouped { $0 }.map {
+      $0[0]
     }
+    #expect(cited.count > 3 && cited == cited.indices.map { $0 + 1 })
+    #expect(text.matches(of: /<a id="line-(\d+)">/).compactMap { Int($0.1) } == cited)
     #expect(text.contains("````text\n2026-11-23 06:09:50,230 INFO Client change"))
     #expect(text.contains("java.lang.Exception: ```two``` lines\n\\tat com.alibaba.X\n````\n"))
   }
@@ -115,7 +107,7 @@ struct MarkdownReportTests {
     #expect(text.contains("Nothing went wrong in these logs."))
     #expect(text.contains("was taken offline through node2; all nodes applied it in 1 s."))
     #expect(text.contains("Checks that were not possible: 1"))
-    #expect(!text.contains("## Incidents"))
+    #expect(!text.contains("## Summary"))
   }
 
   @Test(
@@ -128,7 +120,7 @@ struct MarkdownReportTests {
       return operation
     }
     let text = MarkdownReport.render(long)
-    #expect(text.matches(of: /\n### Deregistration/).count == 2)
+    #expect(text.matches(of: /\n#### Deregistration/).count == 2)
     #expect(text.contains(/\n\| deregistration \| [0-9]* ?\| 998 \|/))
   }
 }

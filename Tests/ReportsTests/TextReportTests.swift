@@ -9,22 +9,27 @@ struct TextReportTests {
 
   @Test("titles are underlined, and every section is there")
   func sections() {
-    #expect(lines.starts(with: ["Nacos cluster report", "====================", ""]))
+    #expect(
+      lines[0].contains("10.0.3.5:8080")
+        && lines[1] == String(repeating: "=", count: lines[0].count))
     let titles = zip(lines, lines.dropFirst()).filter { !$1.isEmpty && $1.allSatisfy { $0 == "-" } }
     let markdown = MarkdownReport.render(SampleReports.full()).split(separator: "\n")
-    #expect(titles.map { "## " + $0.0 } == markdown.filter { $0.hasPrefix("## ") }.map(String.init))
+    #expect(
+      titles.map { "## " + $0.0 }
+        == markdown.filter { $0.hasPrefix("## ") }.map { String($0.filter { $0 != "`" }) })
   }
 
   @Test(
     "the report contains the expected lines",
     arguments: [
-      "proved, critical, undone-by-peer, healed · executed node1, from node3, affected node2 · 06:09:39.767 – 06:10:06.767 · back after = 9.45 s, count = 2 · [e2] [e4] [e5] +2",
-      "1. Look at the link between node1 and node3: its delay was above the 3 s limit of cluster requests",
-      "- node3: not applied: expired 22.1 s later without the removal [e3]",
+      "- critical · 06:09:39.767 – 06:10:06.767, healed · Nodes: node2 · Certainty: proved · Rule: undone-by-peer · back after = 9.45 s, count = 2 · [n] [n] [n] +2",
+      "- node3: not applied: expired 22.1 s later without the removal [n]",
       "    nacoscope 'node1=/var/log/it'\\''s here/node1' node2 node3",
-      "[e7] node2 node2/logs/naming-server.log:95",
+      "[n] node2 node2/logs/naming-server.log:95",
     ])
-  func line(_ line: String) { #expect(lines.contains(Substring(line))) }
+  func line(_ line: String) {
+    #expect(lines.contains { $0.replacing(/\[\d+\]/, with: "[n]") == line })
+  }
 
   @Test("tables that fit the width have aligned columns")
   func columns() {

@@ -26,7 +26,7 @@ struct PostMortem {
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     var body = [.heading(title, level: 1), .paragraph(header)] + caveats + overview
-    let ending = routineEvents + standingRisks + closing
+    let ending = standingRisks + routineEvents + closing
     let described = episodes.prefix(Self.maxParts)
     var freeLines = Self.maxLines * described.count - MarkdownReport.lineCount(body + ending)
     var movedCharts: [DocumentBlock] = []
@@ -141,11 +141,13 @@ struct PostMortem {
 
   // MARK: ending
 
-  /// The first few events of logs without an incident, such as successful operations.
+  /// The most important events of logs without an incident, such as successful operations.
   var routineEvents: [DocumentBlock] {
     let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries)
     guard episodes.isEmpty, !entries.isEmpty else { return [] }
-    return [.list(entries.prefix(Self.maxRoutineEvents).map(sections.render))]
+    let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
+      Self.maxRoutineEvents)
+    return [.list(shown.sorted().map { sections.render(entries[$0]) })]
       + sections.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
