@@ -34,8 +34,8 @@ struct MarkdownReportTests {
     #expect(
       lines[2...4] == [
         "- Not read in full: `node2/x.gz`: ends in the middle of a block.",
-        "- Checks that were not possible: 1, see “What could not be judged”.",
-        "- Input that could not be read: 1, see “What could not be read”.",
+        "- Checks that were not possible: 1, see “Logs and clocks”.",
+        "- Input that could not be read: 1, see “Logs and clocks”.",
       ])
   }
 
@@ -46,7 +46,7 @@ struct MarkdownReportTests {
       "- node3: **not applied**: expired 22.1 s later without the removal [n]",
       "- proved: an older copy from another node undid it (`undone-by-peer`), node2 asked node3 for the client after a failed verify, and showed it again [n] +2",
       "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), no beat of 10.0.3.5:8080 after the removal in three complete access logs",
-      "| node1 |  | 1.02 s / 1.40 s / 2.00 s, 212× | 1.02 s / 1.40 s / 2.00 s, 212×, **Failed 6** |",
+      "| node1 → node3 | 212 | 1.0 s | 1.9 s | 2.0 s | 6 | 0 |",
       "| node2 | 06:08:39.767 – 06:10:39.767 | naming-server 812 (12 unknown) | naming-server 06:09:09.767 – 06:09:19.767 |",
       "| node3 | `10.77.0.3:8848` | 2.3.2 (user-agent Nacos-Server:v2.3.2) | +08:00 (access log) | −12 to +4 ms | 212 | +4 ms |",
       "| naming-server | `Unknown thing <n> at <ip> \\| [x](y)` | 3 | [n] |",

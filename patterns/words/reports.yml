@@ -21,12 +21,9 @@ WordingHeading:
   certainty: {en: 'Certainty', zh: '可信度'}
   picture: {en: 'What each node showed', zh: '各节点显示的状态'}
   known: {en: 'Known issues', zh: '已知问题'}
-  disturbances: {en: 'What happened to the nodes', zh: '节点与网络'}
-  consequence: {en: 'Consequences', zh: '由此引起'}
   failedCalls: {en: 'Failed calls', zh: '调用失败'}
   calls: {en: 'Calls', zh: '调用'}
   delays: {en: 'Where the time went', zh: '时间花在哪里'}
-  incidents: {en: 'Incidents', zh: '事件'}
   otherFindings: {en: 'Other findings', zh: '其他发现'}
   operations: {en: 'Operations', zh: '操作'}
   otherOperations: {en: 'Other operations', zh: '其他操作'}
@@ -40,7 +37,6 @@ WordingHeading:
   troubles: {en: 'What could not be read', zh: '无法读取的输入'}
   reproduce: {en: 'How to reproduce', zh: '如何复现'}
   evidence: {en: 'Evidence', zh: '证据'}
-  verdict: {en: 'Verdict', zh: '结论'}
   when: {en: 'When', zh: '时间'}
   nodes: {en: 'Nodes', zh: '节点'}
   advice: {en: 'What to do', zh: '建议'}
@@ -518,7 +514,7 @@ WordingNote:
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}
   nothingWrongLately: {en: 'Nothing went wrong in the newest logs.', zh: '就最新的日志而言，未发现异常。'}
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
-  limits: {en: 'Checks that were not possible: {count}, see “What could not be judged”.', zh: '有 {count} 项检查无法进行，见“无法判断的规则”。'}
+  limits: {en: 'Checks that were not possible: {count}, see “Logs and clocks”.', zh: '有 {count} 项检查无法进行，见“日志与时钟”。'}
   alike: {en: '(and {count} similar)', zh: '（另有 {count} 个同类事件）'}
   alikeOn: {en: '(and {count} similar, also on {names})', zh: '（另有 {count} 个同类事件，也涉及 {names}）'}
   alsoOf: {en: '(also {names})', zh: '（{names} 同样如此）'}
@@ -534,7 +530,7 @@ WordingNote:
   within: {en: 'within {seconds} s', zh: '{seconds} 秒内'}
   after: {en: 'after {seconds} s', zh: '{seconds} 秒后'}
   someInstance: {en: 'an unknown instance', zh: '未知实例'}
-  troublesNote: {en: 'Input that could not be read: {count}, see “What could not be read”.', zh: '有 {count} 项输入无法读取，见“无法读取的输入”。'}
+  troublesNote: {en: 'Input that could not be read: {count}, see “Logs and clocks”.', zh: '有 {count} 项输入无法读取，见“日志与时钟”。'}
   statusWas: {en: 'status {status}', zh: '状态码 {status}'}
   capped: {en: '{count} more not shown.', zh: '此处省略 {count} 项。'}
   seeRest: {en: 'Full list: `--format json`. To see one of them on every node: {command}.', zh: '完整列表：`--format json`；查看其中一个在各节点上的情况：{command}。'}
@@ -662,19 +658,12 @@ Report.SkipReason:
     en: 'outside the node directories, so their node is not known; use `NODE=FILE` to read one ({files} files, {bytes} bytes)'
     zh: '位于各节点目录之外，无法得知属于哪个节点；可用 `节点=文件` 指定（{files} 个文件，{bytes} 字节）'
 
-# Who did what, and what came of it.
+# The outcome of an operation or finding.
 WordingTerm:
-  applied: {en: 'shown', zh: '已显示'}
   notApplied: {en: 'not applied', zh: '未生效'}
   unchanged: {en: 'no change', zh: '本来如此'}
   healed: {en: 'healed', zh: '已恢复'}
   notHealed: {en: 'not healed at the end of the logs', zh: '到日志结束未见恢复'}
-  asked: {en: 'received', zh: '接收请求'}
-  executed: {en: 'executed', zh: '执行'}
-  owner: {en: 'responsible', zh: '责任节点'}
-  from: {en: 'from', zh: '发送方'}
-  to: {en: 'to', zh: '接收方'}
-  affected: {en: 'affected', zh: '受影响'}
 
 # How sure it is.
 Report.Verdict:

@@ -53,8 +53,9 @@ extension ReportSections {
   private func details(_ alike: [Report.Finding]) -> DocumentBlock {
     let first = alike[0]
     let nodes = alike.flatMap(\.nodes.affected).grouped { $0 }.map { $0[0] }
+    let hasTime = first.interval.from.map(clock.isKnown) ?? false
     let facts = [
-      chip(first.severity), interval(first.interval) + healed(first),
+      chip(first.severity), hasTime ? interval(first.interval) + healed(first) : RichText(),
       labelled(.nodes, abbreviatedList(nodes, NodeProblemGroup.manyNodes)),
       labelled(.certainty, words(first.verdict)), labelled(.rule, .code(first.rule)),
       measured(first.measured), links(first.evidence, limit: 3),

@@ -62,7 +62,7 @@ extension ReportSections {
     }
     parts.append(links(operation.evidence, limit: 4))
     var blocks: [DocumentBlock] = [.paragraph(parts.joined(separator: " · "))]
-    // The effect on each node, such as "node1 (received, executed): took effect within 0.6 s [e4]".
+    // The effect on each node, such as "node1: took effect within 0.6 s [e4]".
     let effects = groups(of: operation).map { group in
       [group.says, links(group.lines, limit: 2)].joined(separator: " ")
     }

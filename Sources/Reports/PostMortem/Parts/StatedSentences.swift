@@ -17,12 +17,14 @@ struct StatedSentences {
   static func split(_ text: String) -> [String] {
     var sentences: [String] = []
     var current = ""
-    for character in text {
-      if current.last == "。" || current.last == "." && character == " " {
+    // Scalars, because a combining mark after the space would hide it.
+    for character in text.unicodeScalars {
+      let last = current.unicodeScalars.last
+      if last == "。" || last == "." && character == " " {
         sentences.append(current)
         current = ""
       }
-      if character != " " || !current.isEmpty { current.append(character) }
+      if character != " " || !current.isEmpty { current.unicodeScalars.append(character) }
     }
     return current.isEmpty ? sentences : sentences + [current]
   }
