@@ -43,7 +43,7 @@ struct AnswerSummaryTests {
   @Test("follow writes the summary with the changes of an incident")
   func follow() throws {
     let output = try ToolRunner.run([
-      "follow", Self.cut.directory.path, "--from-start", "--until-idle", "1", "--format", "jsonl",
+      "follow", Self.cut.directory.path, "--until-idle", "0", "--format", "jsonl",
     ])
     let changes = try output.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
     let change = try #require(changes.last { $0["rule"]?.string == "cut-off" }, "\(output.err)")
