@@ -153,7 +153,8 @@ struct FailedCallsReportTests {
     var report = report([finding([.nodeBehind: 40])])
     report.findings[0].healed = isOver
     report.nodeProblems = [Report.NodeProblem(kind: "cut-off", isOver: true, findings: ["f-shop"])]
-    #expect(answer(report).ranges(of: "12 calls from shop").count == 1)
+    // Calls that still fail are in the summary and in their task.
+    #expect(answer(report).ranges(of: "12 calls from shop").count == (isOver ? 1 : 2))
     #expect(answer(report).contains("node2, which lagged by 40 s"))
     #expect(report.tasks.count == (isOver ? 0 : 1))
     #expect(MarkdownReport.render(report).contains("## Failed calls"))

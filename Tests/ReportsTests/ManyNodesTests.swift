@@ -45,11 +45,10 @@ struct ManyNodesTests {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) }
     #expect(
-      Self.lines(report).dropFirst().dropLast() == [
-        "WHAT HAPPENED",
-        "  06:09:39 – 06:10:09  45 nodes did not write all their logs: node6, node7, node8 +42.",
-        "Over since 06:10:09. Check their disks.",
-      ])
+      Self.lines(report).dropFirst().dropLast().joined(separator: " ") == """
+        45 nodes did not write all their logs: node6, node7, node8 and 42 others (06:09:39 – 06:10:09); \
+        the logs show no effect on instances. Next step: check their disks. Over since 06:10:09.
+        """)
   }
 
   @Test("problems of a few nodes are listed individually")
@@ -58,7 +57,8 @@ struct ManyNodesTests {
     report.nodeProblems = (1...4).map { Self.hole($0) }
     let lines = Self.lines(report)
     #expect(lines.count { $0.contains("did not write all its logs") } == 4)
-    #expect(lines.dropLast().last == "Over since 06:10:09. Check the disk of node1.")
+    #expect(lines.joined(separator: " ").contains("Next step: check the disk of node1."))
+    #expect(lines.dropLast().last == "Over since 06:10:09. Check the disk of node2.")
   }
 
   @Test("a few episodes get an entry each, and many are counted")
@@ -69,13 +69,13 @@ struct ManyNodesTests {
       (1...9).map { Self.hole($0, after: after) }
     }
     let apart = Self.lines(report).filter { $0.contains("9 nodes did not") }
-    #expect(apart.map { $0.prefix(10) } == ["  06:09:39", "  07:09:39"])
+    #expect(apart.count == 2 && apart[0].contains("(07:09:39") && apart[1].hasPrefix("  06:09:39"))
     report.nodeProblems = hours.flatMap { after in (1...9).map { Self.hole($0, after: after) } }
     let text = Self.lines(report).joined(separator: " ").split(separator: " ")
       .joined(separator: " ")
     #expect(
       text.contains(
-        "9 nodes did not write all their logs (5 times, last 10:09:39 – 10:10:09): node1, node2, node3 +6."
+        "9 nodes did not write all their logs, 5 times: node1, node2, node3 and 6 others (06:09:39 – 10:10:09)"
       ))
   }
 
@@ -92,7 +92,7 @@ struct ManyNodesTests {
       return one
     }
     let lines = Self.lines(report)
-    #expect(lines.count { $0.contains("7 nodes did not write") } == 1)
+    #expect(lines.drop { $0 != "LEFT TO DO" }.count { $0.contains("7 nodes did not write") } == 1)
     #expect(lines.contains { $0.contains("Check their disks.") })
     #expect(lines.count { $0.contains("missing on node1") } == 1)
   }

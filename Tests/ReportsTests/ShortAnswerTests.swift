@@ -23,6 +23,7 @@ struct ShortAnswerTests {
     one.isOver = true
     one.isRestart = true
     one.title = Report.Text(en: "node\(node) was restarted", zh: "node\(node) 重启")
+    one.groupTexts.title = Report.Text(en: "{count} nodes were restarted", zh: "{count} 个节点重启")
     return one
   }
 
@@ -61,7 +62,7 @@ struct ShortAnswerTests {
     #expect(report.tasks.map(\.isCertain) == [false, false])
   }
 
-  @Test("nodes that were restarted in turn are one entry, with the time of each")
+  @Test("nodes that were restarted in turn are one incident")
   func restarts() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0), Self.restart(2, after: 60_000)]
@@ -69,8 +70,7 @@ struct ShortAnswerTests {
       ShortAnswerText.render(report) == """
         ✓ Nothing to do now.  3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
 
-        WHAT HAPPENED
-          06:09:39 – 06:10:59  Nodes were restarted one by one: node1 06:09:39 – 06:09:59, node2 06:10:39 – 06:10:59.
+        Nodes were restarted one by one: node1 and node2 (06:09:39 – 06:10:59); the logs show no effect on instances.
         Over since 06:10:59.
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
 
@@ -196,7 +196,7 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open()]
     report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1 + number % 3, after: Int64(number) * 20_000)
-      one.isRestart = false
+      (one.isRestart, one.groupTexts.title) = (false, Report.Text())
       one.title = Report.Text(en: "something else \(number)", zh: "其他 \(number)")
       return one
     }

@@ -73,7 +73,7 @@ extension ShortAnswerBuilder {
       isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
     return Entry(
       at: all.from ?? 0, time: clock.span(all, isOver: true),
-      lines: [title(of: alike) + pauses(in: errors)]
+      lines: [title(of: alike) + sections.pauses(in: errors)]
         + advice.map { sections.asSentence(sections.localized($0)) },
       weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,
       // Rank Nacos errors above other errors of the same day.

@@ -119,7 +119,7 @@ extension ShortAnswerBuilder {
           hasAdviceLine && isResolvedByRestart(alike) || advised.contains(first.advice.first?.en)
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let adviceLines = advice.prefix(1).map { sections.asSentence(sections.localized($0)) }
-        let said = title(of: alike) + (hasAdviceLine ? pauses(in: alike) : RichText())
+        let said = title(of: alike) + (hasAdviceLine ? sections.pauses(in: alike) : RichText())
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
           lines: hasAdviceLine ? [said] + adviceLines : [said + self.advice(advice)] + why(first),
@@ -138,16 +138,6 @@ extension ShortAnswerBuilder {
       return Entry(at: at ?? 0, time: time, lines: lines, evidence: first.evidence)
     }
     return (entries, operations)
-  }
-
-  /// A note that the errors were intermittent within their time range; empty if they were continuous.
-  func pauses(in errors: [Report.Finding]) -> RichText {
-    let all = interval(of: errors)
-    guard let from = all.from, let to = all.to, to - from > 60_000,
-      errors.contains(where: { $0.measured["episodes"] != nil })
-    else { return RichText() }
-    let count = errors.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
-    return words.gap + words(WordingAnswer.cameAndWent, ["count": "\(count)"])
   }
 
   /// An entry for services that are still empty but are not tasks, the most recently emptied first.
@@ -256,7 +246,8 @@ extension ShortAnswerBuilder {
         at: first.interval.from ?? 0,
         time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
         lines: [
-          title(of: alike) + outcome(alike) + (isSeen ? pauses(in: alike) : RichText()) + advice
+          title(of: alike) + outcome(alike) + (isSeen ? sections.pauses(in: alike) : RichText())
+            + advice
         ] + why(first),
         weight: isWeighty ? .fault : weight, evidence: first.evidence)
     }

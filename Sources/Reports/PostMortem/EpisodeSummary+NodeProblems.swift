@@ -56,7 +56,9 @@ extension EpisodeSummaryBuilder {
     let all =
       first.isRestart && isRolling
       ? words(WordingAnswer.restarts) : words(first.groupTexts.title, ["count": "\(names.count)"])
-    return all + words.colon + list(names)
+    let times = alike.grouped(by: \.nodes).map(\.count).min() ?? 1
+    let counted = times > 1 ? say(.repeated, ["what": all, "count": "\(times)"]) : all
+    return counted + words.colon + list(names)
   }
 
   /// The worst consequence for instances that the analysis attributes to the problems.

@@ -92,8 +92,9 @@ struct EpisodeSummaryBuilder {
       let isOnly = all.allSatisfy { $0.calls?.has(cause) == true }
       first = say(isOnly ? .because : .partlyBecause, ["what": first, "cause": clause])
     }
+    let others = sections.otherInstances(in: all.compactMap(\.calls), than: main)
     return Draft(
-      title: failedCallCount, sentences: [first, sections.localized(main.text)],
+      title: failedCallCount, sentences: [first, sections.localized(main.text), others],
       evidence: main.evidence)
   }
 
@@ -152,8 +153,10 @@ struct EpisodeSummaryBuilder {
     var explanation = sections.localized(main.text)
     if main.isLoggedError {
       let cause = LoggedError.explanation(in: words.language.pick(main.text))
-      explanation = StatedSentences.split(cause).prefix(2).map { RichText($0) }.joined(
-        separator: words.gap)
+      // Without this note, the time range would read as one long outage.
+      let pauses = sections.pauses(in: alike)
+      let sentences = StatedSentences.split(cause).prefix(pauses.isEmpty ? 2 : 1)
+      explanation = sentences.map { RichText($0) }.joined(separator: words.gap) + pauses
     }
     return Draft(
       title: title,

@@ -46,7 +46,7 @@ extension ShortAnswerBuilder {
     let title = sections.asSentence(sections.localized(FailedCallsWording.title(of: calls)))
     let says = [
       repeatsLead(title) && !main.isOngoing ? RichText() : title, sections.localized(main.text),
-      otherInstances(in: calls, than: main),
+      sections.otherInstances(in: calls, than: main),
     ]
     .joined(separator: words.gap)
     let all = interval(of: alike)
@@ -60,16 +60,5 @@ extension ShortAnswerBuilder {
       lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
       weight: isRecent(all) ? .fault : .context,
       rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
-  }
-
-  /// A sentence that names the other called addresses; empty if there are none.
-  private func otherInstances(in calls: [Report.FailedCalls], than main: Report.Finding) -> RichText
-  {
-    let names = calls.filter { $0.instance != main.calls?.instance }.grouped(by: \.instance)
-      .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
-    guard !names.isEmpty else { return RichText() }
-    let list = sections.abbreviatedList(
-      names.map(sections.localized), Self.maxNames, separator: words.listComma)
-    return words(WordingCalls.otherInstances, ["names": list])
   }
 }

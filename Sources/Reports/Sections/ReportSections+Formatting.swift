@@ -139,3 +139,26 @@ extension ReportSections {
     return words(WordingNote.after, ["seconds": RichText(own: seconds)])
   }
 }
+
+// Sentences that the short answer and the summary share.
+extension ReportSections {
+  /// A sentence that names the other called addresses; empty if there are none.
+  func otherInstances(in calls: [Report.FailedCalls], than main: Report.Finding) -> RichText {
+    let names = calls.filter { $0.instance != main.calls?.instance }.grouped(by: \.instance)
+      .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
+    guard !names.isEmpty else { return RichText() }
+    let list = abbreviatedList(
+      names.map(localized), ShortAnswerBuilder.maxNames, separator: words.listComma)
+    return words(WordingCalls.otherInstances, ["names": list])
+  }
+
+  /// A note that the errors were intermittent within their time range; empty if they were continuous.
+  func pauses(in errors: [Report.Finding]) -> RichText {
+    let all = Report.Interval(around: errors.map(\.interval))
+    guard let from = all.from, let to = all.to, to - from > 60_000,
+      errors.contains(where: { $0.measured["episodes"] != nil })
+    else { return RichText() }
+    let count = errors.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
+    return words.gap + words(WordingAnswer.cameAndWent, ["count": "\(count)"])
+  }
+}

@@ -12,10 +12,12 @@ struct LaggingNodeTests {
   @Test("The answer says which node kept the instance, for how long, and why")
   func afterDeregistration() {
     let text = answer(Fixture("clicked-node-behind").report)
-    #expect(
-      text.contains(
-        "it took effect on node1; node3 kept listing it for 48 s, because port 7848 is closed between node3 and the other nodes; "
-          + "the logs of node2 do not show the result."), "\(text)")
+    for part in [
+      "node1 applied that", "very likely node2", "node3 kept listing it", "because port 7848",
+      "48 s",
+    ] {
+      #expect(text.contains(part), "\(text)")
+    }
   }
 
   @Test(
