@@ -71,10 +71,11 @@ struct EpisodeTests {
     ]
     #expect(sections.episodes.map(\.operations.count) == [1, 0])
     let (title, text) = try mainSummary()
-    #expect(title == "node2 kept showing 172.20.0.9:9000 (cart) online after it was taken offline")
+    #expect(title == "node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
     #expect(
       text.contains(
-        "node1 and node3 applied that within 2 s. node2 kept listing it, because node2 was paused"))
+        "node1 and node3 applied that within 2 s. node2 got the change late, because node2 was paused"
+      ))
     #expect(text.contains("caught up after 31 s"))
     #expect(text.hasSuffix("Next step: check node2."))
     #expect(!text.contains("Heartbeats"))
