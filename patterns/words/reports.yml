@@ -934,7 +934,7 @@ WordingImpact:
   noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
   noLeader: {en: 'For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.', zh: '{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。'}
   notPushed: {en: '{nodes} could not send new lists to the consumers at {names}.', zh: '{nodes} 无法向 {names} 上的消费者推送新列表。'}
-  errors: {en: 'The logs do not show who was affected by the {count} {count|error|errors} of {nodes}', zh: '日志未显示 {nodes} 的 {count} 条错误影响了谁'}
+  errors: {en: '{nodes} logged {count} {count|error|errors}, but not who was affected', zh: '{nodes} 记录了 {count} 条错误，但未记录谁受到影响'}
   notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
   during: {en: '{what} ({time})', zh: '{what}（{time}）'}
   wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}

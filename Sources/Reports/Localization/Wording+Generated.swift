@@ -4,7 +4,7 @@
 package import Analysis
 
 package enum WordingHeading: String, CaseIterable, LocalizedMessage {
-  case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `moreActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `disturbances`, `consequence`, `failedCalls`, `calls`, `delays`, `incidents`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `verdict`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
+  case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `moreActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`
 
   package var text: Report.Text {
     switch self {
@@ -24,12 +24,9 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
     case .`certainty`: return Report.Text(("Certainty", "可信度"))
     case .`picture`: return Report.Text(("What each node showed", "各节点显示的状态"))
     case .`known`: return Report.Text(("Known issues", "已知问题"))
-    case .`disturbances`: return Report.Text(("What happened to the nodes", "节点与网络"))
-    case .`consequence`: return Report.Text(("Consequences", "由此引起"))
     case .`failedCalls`: return Report.Text(("Failed calls", "调用失败"))
     case .`calls`: return Report.Text(("Calls", "调用"))
     case .`delays`: return Report.Text(("Where the time went", "时间花在哪里"))
-    case .`incidents`: return Report.Text(("Incidents", "事件"))
     case .`otherFindings`: return Report.Text(("Other findings", "其他发现"))
     case .`operations`: return Report.Text(("Operations", "操作"))
     case .`otherOperations`: return Report.Text(("Other operations", "其他操作"))
@@ -43,7 +40,6 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
     case .`troubles`: return Report.Text(("What could not be read", "无法读取的输入"))
     case .`reproduce`: return Report.Text(("How to reproduce", "如何复现"))
     case .`evidence`: return Report.Text(("Evidence", "证据"))
-    case .`verdict`: return Report.Text(("Verdict", "结论"))
     case .`when`: return Report.Text(("When", "时间"))
     case .`nodes`: return Report.Text(("Nodes", "节点"))
     case .`advice`: return Report.Text(("What to do", "建议"))
@@ -128,7 +124,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -185,6 +181,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`followedWithin`: return Report.Text(("all nodes applied it in {seconds} s", "{seconds} 秒内所有节点生效"))
     case .`likelyFollowed`: return Report.Text(("very likely on {nodes} too", "{nodes} 很可能也已生效"))
     case .`someFollowed`: return Report.Text(("it took effect on {nodes}", "已在 {nodes} 生效"))
+    case .`appliedLate`: return Report.Text(("{nodes} applied it {time} late", "{nodes} 延迟 {time} 才生效"))
     case .`keptListing`: return Report.Text(("{nodes} kept listing it for {time}", "{nodes} 继续显示它在线 {time}"))
     case .`stillListing`: return Report.Text(("{nodes} still listed it {time} later", "{time} 后 {nodes} 仍显示它在线"))
     case .`because`: return Report.Text(("{what}, because {cause}", "{what}，原因：{cause}"))
@@ -220,7 +217,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -236,6 +233,8 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`noCause`: return Report.Text(("{what}; the logs do not show why", "{what}，日志未显示原因"))
     case .`andAlso`: return Report.Text(("{what}; also, {other}", "{what}；此外，{other}"))
     case .`loggedBy`: return Report.Text(("{what}, logged by {nodes}", "{what}，见于 {nodes} 的日志"))
+    case .`learnedLate`: return Report.Text(("{nodes} learned late that {what} {done}", "{what} {done}后，{nodes} 延迟生效"))
+    case .`gotItLate`: return Report.Text(("{nodes} got the change late", "{nodes} 未能及时收到变更"))
     case .`keptShowing`: return Report.Text(("{nodes} kept showing {what} online after it {done}", "{what} {done}后，{nodes} 一度仍显示其在线"))
     case .`stillShows`: return Report.Text(("{nodes} still {nodes|shows|show} {what} online although it {done}", "{what} 已{done}，但 {nodes} 仍显示其在线"))
     case .`mayShow`: return Report.Text(("{nodes} may have kept {what} online after it {done}", "{what} {done}后，{nodes} 可能仍显示其在线"))
@@ -481,7 +480,7 @@ package enum WordingNote: String, CaseIterable, LocalizedMessage {
     case .`nothingWrong`: return Report.Text(("Nothing went wrong in these logs.", "就现有日志而言，未发现异常。"))
     case .`nothingWrongLately`: return Report.Text(("Nothing went wrong in the newest logs.", "就最新的日志而言，未发现异常。"))
     case .`nothingRead`: return Report.Text(("No Nacos server log was recognised in the input.", "输入中没有识别到 Nacos 服务端日志。"))
-    case .`limits`: return Report.Text(("Checks that were not possible: {count}, see “What could not be judged”.", "有 {count} 项检查无法进行，见“无法判断的规则”。"))
+    case .`limits`: return Report.Text(("Checks that were not possible: {count}, see “Logs and clocks”.", "有 {count} 项检查无法进行，见“日志与时钟”。"))
     case .`alike`: return Report.Text(("(and {count} similar)", "（另有 {count} 个同类事件）"))
     case .`alikeOn`: return Report.Text(("(and {count} similar, also on {names})", "（另有 {count} 个同类事件，也涉及 {names}）"))
     case .`alsoOf`: return Report.Text(("(also {names})", "（{names} 同样如此）"))
@@ -497,7 +496,7 @@ package enum WordingNote: String, CaseIterable, LocalizedMessage {
     case .`within`: return Report.Text(("within {seconds} s", "{seconds} 秒内"))
     case .`after`: return Report.Text(("after {seconds} s", "{seconds} 秒后"))
     case .`someInstance`: return Report.Text(("an unknown instance", "未知实例"))
-    case .`troublesNote`: return Report.Text(("Input that could not be read: {count}, see “What could not be read”.", "有 {count} 项输入无法读取，见“无法读取的输入”。"))
+    case .`troublesNote`: return Report.Text(("Input that could not be read: {count}, see “Logs and clocks”.", "有 {count} 项输入无法读取，见“日志与时钟”。"))
     case .`statusWas`: return Report.Text(("status {status}", "状态码 {status}"))
     case .`capped`: return Report.Text(("{count} more not shown.", "此处省略 {count} 项。"))
     case .`seeRest`: return Report.Text(("Full list: `--format json`. To see one of them on every node: {command}.", "完整列表：`--format json`；查看其中一个在各节点上的情况：{command}。"))
@@ -637,21 +636,14 @@ extension Report.SkipReason: LocalizedMessage {
 }
 
 package enum WordingTerm: String, CaseIterable, LocalizedMessage {
-  case `applied`, `notApplied`, `unchanged`, `healed`, `notHealed`, `asked`, `executed`, `owner`, `from`, `to`, `affected`
+  case `notApplied`, `unchanged`, `healed`, `notHealed`
 
   package var text: Report.Text {
     switch self {
-    case .`applied`: return Report.Text(("shown", "已显示"))
     case .`notApplied`: return Report.Text(("not applied", "未生效"))
     case .`unchanged`: return Report.Text(("no change", "本来如此"))
     case .`healed`: return Report.Text(("healed", "已恢复"))
     case .`notHealed`: return Report.Text(("not healed at the end of the logs", "到日志结束未见恢复"))
-    case .`asked`: return Report.Text(("received", "接收请求"))
-    case .`executed`: return Report.Text(("executed", "执行"))
-    case .`owner`: return Report.Text(("responsible", "责任节点"))
-    case .`from`: return Report.Text(("from", "发送方"))
-    case .`to`: return Report.Text(("to", "接收方"))
-    case .`affected`: return Report.Text(("affected", "受影响"))
     }
   }
 }
@@ -998,7 +990,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`noTraffic`: return Report.Text(("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"))
     case .`noLeader`: return Report.Text(("For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.", "{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。"))
     case .`notPushed`: return Report.Text(("{nodes} could not send new lists to the consumers at {names}.", "{nodes} 无法向 {names} 上的消费者推送新列表。"))
-    case .`errors`: return Report.Text(("The logs do not show who was affected by the {count} {count|error|errors} of {nodes}", "日志未显示 {nodes} 的 {count} 条错误影响了谁"))
+    case .`errors`: return Report.Text(("{nodes} logged {count} {count|error|errors}, but not who was affected", "{nodes} 记录了 {count} 条错误，但未记录谁受到影响"))
     case .`notShown`: return Report.Text(("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))
     case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
     case .`wasUnavailable`: return Report.Text(("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"))

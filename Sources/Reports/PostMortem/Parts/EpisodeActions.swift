@@ -16,6 +16,7 @@ struct EpisodeActions {
   static let maxLines = 9
   /// The lines that commands need besides their own: a blank one and two fences.
   private static let fenceLines = 3
+  /// The number of commands shown for each of several tasks.
   private static let maxCommands = 2
 
   init(_ episode: Episode, _ sections: ReportSections) {
@@ -34,7 +35,8 @@ struct EpisodeActions {
     var lines = followUp.count
     var shown = 0
     for (index, task) in tasks.enumerated() {
-      let fits = task.commands.count <= Self.maxCommands
+      let spare = tasks.count == 1 ? Self.maxLines - lines - 1 - Self.fenceLines : 0
+      let fits = task.commands.count <= max(spare, Self.maxCommands)
       let own = fits ? task.commands : []
       lines += 1 + own.count + (commands.isEmpty && !own.isEmpty ? Self.fenceLines : 0)
       // Unless this is the last task, the note on the others may need a line.

@@ -31,14 +31,16 @@ struct EpisodeCause {
     stated.record(EpisodeSummary(episode, sections).text)
     let items = statements.compactMap { statement -> RichText? in
       var text = stated.removingRepeats(from: statement.text, gap: words.gap)
-      if text.isEmpty {
-        guard statement.label == .trigger else { return nil }
-        let line = sections.records(statement.evidence.prefix(1)).first
-        guard let line else { return nil }
-        text = words(WordingRootCause.asAbove, ["line": .code(line.location)])
+      // Without its first sentence, the rest of a trigger would read as the cause itself.
+      let opening = StatedSentences.split(statement.text.plainText).first ?? ""
+      if statement.label == .trigger, !text.plainText.hasPrefix(opening) {
+        guard let line = sections.records(statement.evidence.prefix(1)).first else { return nil }
+        text = [words(WordingRootCause.asAbove, ["line": .code(line.location)]), text]
+          .joined(separator: words.gap)
       }
+      guard !text.isEmpty else { return nil }
       let label = words(statement.label, ["certainty": words(statement.certainty)])
-      return ([label + words.gap + text] + statement.evidence.prefix(2).map(sections.link))
+      return ([label + words.gap + text] + statement.evidence.distinct.prefix(2).map(sections.link))
         .joined(separator: " ")
     }
     return items.isEmpty ? [] : [.list(items)]
@@ -71,6 +73,11 @@ struct EpisodeCause {
       episode.kind != .loggedError
     {
       return statement(.trigger, reason)
+    }
+    if let calls = episode.mainCalls?.calls, calls.has(.noInstance),
+      let emptied = episode.emptyServices.first(where: { $0.subject.service == calls.service })
+    {
+      return statement(.trigger, emptied)
     }
     guard !isExplained || episode.kind == .loggedError else { return nil }
     let finding = episode.mainFinding ?? episode.findings.first { $0.severity > .info }

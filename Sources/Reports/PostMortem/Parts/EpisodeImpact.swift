@@ -29,8 +29,8 @@ struct EpisodeImpact {
       failedCalls(to: listed.first) + failedRequests(), emptyServices(), missingInstances(),
     ]
     var items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
-    let extent = [outage(), items.isEmpty ? unknownImpact() : RichText()]
-      .joined(separator: words.gap)
+    let outage = outage()
+    let extent = items.isEmpty && outage.isEmpty ? unknownImpact() : outage
     if items.count < topics.count, !extent.isEmpty { items.append(extent) }
     return [.list(items)]
   }

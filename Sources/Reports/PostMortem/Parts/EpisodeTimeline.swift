@@ -117,7 +117,7 @@ struct EpisodeTimeline {
   private func hostDeparture() -> [Milestone] {
     guard let departure = episode.departure else { return [] }
     let changes: [(WordingMilestone, [Int64])] = [
-      (.hostLeaves, departure.instances.map(\.leftAt)),
+      (.hostLeaves, departure.instances.map { min($0.leftAt, episode.interval.from ?? .max) }),
       (.hostReturns, departure.instances.compactMap(\.returnedAt)),
     ]
     return changes.flatMap { message, times in
