@@ -118,7 +118,7 @@ WordingAnswer:
   leftToDo: {en: 'LEFT TO DO', zh: '待处理'}
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
-  stillOnline: {en: '{names} {count|is|are} still online.', zh: '{names}（共 {count} 个实例）仍在线。'}
+  stillOnline: {en: 'Still online: {names}.', zh: '{names} 仍在线。'}
   riskToFix: {en: 'Standing risk to fix: {risks}', zh: '待处理的长期隐患：{risks}'}
   riskToCheck: {en: 'Standing risk to check: {risks}', zh: '待确认的长期隐患：{risks}'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}

@@ -220,7 +220,7 @@ extension ShortAnswerBuilder {
       && !standaloneFindings.contains { $0.severity > .notice }
     let notices = standaloneFindings.filter {
       $0.severity == .notice && $0.calls == nil && !isOwnError($0) && !$0.isStillEmpty
-        && !$0.isAboutLogs && !isInLead($0.id) && (isQuiet || !isSideIssue($0))
+        && !$0.isAboutLogs && !isInLead($0.id) && (isQuiet && lead == nil || !isSideIssue($0))
         && !$0.isUnsettledError
         && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isApplicationHistory
           || $0.isOngoing && !$0.reason.isEmpty)

@@ -130,7 +130,7 @@ struct ShortAnswerBuilder {
     if isExplainedByLead(first) {
       let names = sections.abbreviatedList(
         [sections.subject(first.subject)] + others, Self.maxNames, separator: words.listComma)
-      says = words(WordingAnswer.stillOnline, ["names": names, "count": "\(others.count + 1)"])
+      says = words(WordingAnswer.stillOnline, ["names": names])
     }
     return Entry(
       time: since(first.since), lines: [says + advice(first.advice)], gist: says,
