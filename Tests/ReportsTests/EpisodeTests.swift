@@ -125,6 +125,21 @@ struct EpisodeTests {
     #expect(sections.standingRisks.tasks.count == 1)
   }
 
+  @Test("raft errors belong to the outage that begins with them, and later errors do not")
+  mutating func beginningOutage() {
+    var stuck = Self.finding(.raftGroupStuck, .init(), at: 100)
+    stuck.nodes.affected = ["node1"]
+    report.findings =
+      [stuck]
+      + [95, 110, 900].map { (second: Int64) in
+        var error = Self.finding(.loggedError, .init(), at: second)
+        (error.variant, error.disposition) = ("alipay-jraft.rpc-failed", .toCheck)
+        error.nodes.affected = ["node2"]
+        return error
+      }
+    #expect(sections.episodes.map(\.findings.count).sorted() == [1, 3])
+  }
+
   @Test("the same fault on many instances is one incident")
   mutating func manyInstances() {
     report.findings = (0..<500).map {

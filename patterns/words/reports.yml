@@ -302,6 +302,9 @@ WordingSummary:
   offlineAgain: {en: 'take {what} offline again if it must not get traffic', zh: '若 {what} 不应接收流量，再次将其下线'}
   startService: {en: 'start {what} if it should run', zh: '若 {what} 应当运行，将其启动'}
   checkNodes: {en: 'check {nodes} for a network fault, a pause or overload at that time', zh: '检查 {nodes} 当时是否有网络故障、停顿或过载'}
+  checkRaftPort:
+    en: 'keep {what} running, and check the raft port of {nodes} (7848 by default)'
+    zh: '先不要停止 {what}，并检查 {nodes} 的 raft 端口（默认 7848）'
   checkIfOver: {en: 'check whether the error still occurs', zh: '确认该错误是否仍在出现'}
   checkFailover: {en: 'before the next restart, check that every client can switch to another node', zh: '下次重启前，确认每个客户端都能切换到其他节点'}
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}

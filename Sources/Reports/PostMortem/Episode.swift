@@ -112,6 +112,8 @@ extension Report.Finding {
   /// True if the finding reports that several instances of one host left together.
   var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
 
+  var isRaftOutage: Bool { matches(.raftGroupStuck) || matches(.raftNoLeader) }
+
   /// True for a bad result of an operation that would be the same in a healthy cluster.
   var hasOwnCause: Bool {
     matches(.heartbeatAfterOffline) || matches(.deleteHadNoEffect)

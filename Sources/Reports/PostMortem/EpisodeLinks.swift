@@ -68,14 +68,17 @@ struct EpisodeLinks {
 
   // MARK: causes
 
-  /// Groups a rolling restart, a recurring problem, nodes that stay down, and adjoining problems of one node.
+  /// Groups a rolling restart, a recurring problem, nodes down or misconfigured together, and adjoining problems of one node.
   private static func groups(of problems: [Report.NodeProblem]) -> [[Report.NodeProblem]] {
     let alike = NodeProblemGroup.of(problems).flatMap { $0.isFolded ? [$0.all] : $0.times }
     var groups: [[Report.NodeProblem]] = []
     for group in NodeProblemGroup.inOrder(alike, by: { $0[0] }) {
       let next = group[0]
       let continues = groups.last?.contains { one in
-        if one.kind == "down", next.kind == "down", !one.isOver, !next.isOver { return true }
+        if one.kind == next.kind, ["down", "misconfigured"].contains(one.kind) {
+          return !one.isOver && !next.isOver
+            || one.interval.isNear(next.interval.from, within: IncidentGrouping.maxGapMs)
+        }
         return one.nodes.contains(where: next.nodes.contains)
           && one.interval.isNear(next.interval.from, within: marginMs)
       }
@@ -285,6 +288,28 @@ struct EpisodeLinks {
     }
     for (index, first) in zip(symptoms, ties.groups()) {
       join(.finding(index), .finding(symptoms[first]))
+    }
+    linkErrors(to: symptoms.filter { report.findings[$0].isReason })
+  }
+
+  /// Links the errors that begin together with a fault: those of its node, and any node's raft errors to a raft fault.
+  private mutating func linkErrors(to faults: [Int]) {
+    let gap = IncidentGrouping.maxGapMs
+    let byStart = Dictionary(grouping: faults) { (report.findings[$0].interval.from ?? 0) / gap }
+    for index in findings {
+      let error = report.findings[index]
+      guard error.disposition?.isTask == true, error.severity < .critical,
+        let start = error.interval.from
+      else { continue }
+      let isOfRaft =
+        error.variant.hasPrefix("alipay-jraft.") || error.variant.hasPrefix("protocol-raft.")
+      let nearby = (start / gap - 1...start / gap + 1).flatMap { byStart[$0] ?? [] }
+      let fault = nearby.first { other in
+        let fault = report.findings[other]
+        return abs((fault.interval.from ?? 0) - start) <= gap
+          && (isOfRaft && fault.isRaftOutage || fault.nodes.affected == error.nodes.affected)
+      }
+      join(.finding(index), fault.map(Member.finding))
     }
   }
 

@@ -52,7 +52,10 @@ extension EpisodeSummaryBuilder {
 
   private func step(for issue: Report.UnresolvedIssue) -> RichText? {
     let places = ["what": name(issue.subject), "nodes": list(issue.nodes)]
-    if issue.isLag { return say(.keepRunning, places) }
+    if issue.isLag {
+      return say(
+        episode.findings.contains(where: \.isRaftOutage) ? .checkRaftPort : .keepRunning, places)
+    }
     let kind = episode.operations.first { $0.id == issue.operation }?.kind
     switch (UnresolvedIssue.Reason(rawValue: issue.reason), kind) {
     case (.registeredAgain, "delete"), (.withoutEffect, "delete"): return say(.offlineInstead)
@@ -68,7 +71,7 @@ extension EpisodeSummaryBuilder {
   private func step(for finding: Report.Finding) -> RichText? {
     switch Rule(rawValue: finding.rule) {
     case .loggedError: remedy(for: finding)
-    case .heartbeatAfterOffline: say(.offlineInstead)
+    case .heartbeatAfterOffline, .deleteHadNoEffect: say(.offlineInstead)
     case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
       say(.checkNodes, ["nodes": list(finding.nodes.affected)])
     case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
@@ -83,14 +86,17 @@ extension EpisodeSummaryBuilder {
 
   /// The length in English characters up to which the advice for an error is given in full.
   private static let maxAdviceLength = 240
+  /// The length below which the first sentence of longer advice is not enough.
+  private static let minAdviceLength = 60
 
   /// The advice for an error, which often begins with a condition or a check rather than the remedy.
   private func remedy(for error: Report.Finding) -> RichText? {
     guard let advice = error.advice.first else { return nil }
     if error.mayBeOver { return say(.checkIfOver) }
-    return advice.en.count <= Self.maxAdviceLength
-      ? clauses(of: advice).joined(separator: words.language == .zh ? "；" : "; ")
-      : firstSentence(of: advice)
+    let opening = StatedSentences.split(advice.en).first?.count ?? 0
+    let count =
+      advice.en.count <= Self.maxAdviceLength ? Int.max : opening < Self.minAdviceLength ? 2 : 1
+    return clauses(of: advice).prefix(count).joined(separator: words.language == .zh ? "；" : "; ")
   }
 
   private func clauses(of advice: Report.Text) -> [RichText] {

@@ -9,10 +9,18 @@ extension EpisodeSummaryBuilder {
     let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
     let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
     if let error = episode.findings.first(where: main.isExplained) {
-      let cause = clause(error.title) + sections.similarSuffix(error, in: episode.findings)
+      let others = sections.similarSuffix(error, in: episode.findings)
+      // A misconfiguration's title is only a vaguer form of its finding.
+      let opening =
+        error.isLoggedError
+        ? [because(first, clause(error.title) + others, error.verdict)]
+        : [
+          dated(sections.localized(error.title) + others, main.interval, isOver: false),
+          sections.localized(main.text),
+        ]
       return Draft(
         title: sections.localized(error.title),
-        sentences: [because(first, cause, error.verdict)] + effects + open,
+        sentences: opening + effects + open,
         evidence: error.evidence + main.evidence)
     }
     // The text of a cut only restates its title.
