@@ -136,7 +136,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`leftToDo`: return Report.Text(("LEFT TO DO", "待处理"))
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
-    case .`stillOnline`: return Report.Text(("{names} {count|is|are} still online.", "{names}（共 {count} 个实例）仍在线。"))
+    case .`stillOnline`: return Report.Text(("Still online: {names}.", "{names} 仍在线。"))
     case .`riskToFix`: return Report.Text(("Standing risk to fix: {risks}", "待处理的长期隐患：{risks}"))
     case .`riskToCheck`: return Report.Text(("Standing risk to check: {risks}", "待确认的长期隐患：{risks}"))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
@@ -217,7 +217,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -308,6 +308,7 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`offlineAgain`: return Report.Text(("take {what} offline again if it must not get traffic", "若 {what} 不应接收流量，再次将其下线"))
     case .`startService`: return Report.Text(("start {what} if it should run", "若 {what} 应当运行，将其启动"))
     case .`checkNodes`: return Report.Text(("check {nodes} for a network fault, a pause or overload at that time", "检查 {nodes} 当时是否有网络故障、停顿或过载"))
+    case .`checkRaftPort`: return Report.Text(("keep {what} running, and check the raft port of {nodes} (7848 by default)", "先不要停止 {what}，并检查 {nodes} 的 raft 端口（默认 7848）"))
     case .`checkIfOver`: return Report.Text(("check whether the error still occurs", "确认该错误是否仍在出现"))
     case .`checkFailover`: return Report.Text(("before the next restart, check that every client can switch to another node", "下次重启前，确认每个客户端都能切换到其他节点"))
     case .`checkRequest`: return Report.Text(("check the names, the login and the API version in the request", "核对请求中的名称、登录信息和 API 版本"))

@@ -82,8 +82,10 @@ struct Episode {
     case .emptyService: return findings.first(where: \.isEmptyService)
     case .nodeProblem, .hostLeft: return findings.first
     case .loggedError, .other:
-      if case .finding(let open)? = tasks.first?.source { return open }
-      return findings.first
+      // Errors that accompany another fault are its symptoms.
+      func canLead(_ one: Report.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
+      if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }
+      return findings.first(where: canLead)
     }
   }
 }

@@ -106,7 +106,9 @@ struct EpisodeGrouping {
       episode.unresolvedIssues.contains { $0.kind == "empty" }
       || episode.findings.contains(where: \.isEmptyService)
     if isEmpty, faults.isEmpty { return .emptyService }
-    return episode.findings.first?.isLoggedError == true ? .loggedError : .other
+    let isError =
+      episode.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
+    return isError ? .loggedError : .other
   }
 
   private func isIncident(_ episode: Episode) -> Bool {
