@@ -34,7 +34,7 @@ struct MarkdownReportTests {
     #expect(
       lines[2...4] == [
         "- Not read in full: `node2/x.gz`: ends in the middle of a block.",
-        "- Checks that were not possible: 1, see “Logs and clocks”.",
+        "- Logs of node2 are missing or incomplete, so some checks were not possible: see “Logs and clocks”.",
         "- Input that could not be read: 1, see “Logs and clocks”.",
       ])
   }
@@ -96,7 +96,7 @@ struct MarkdownReportTests {
     #expect(JSONReport.bytes(report) == JSONReport.bytes(report))
   }
 
-  @Test("a report without findings says so and counts the checks that were not possible")
+  @Test("a report without findings says so and names the nodes whose logs are missing")
   func quiet() {
     var quiet = Report()
     #expect(MarkdownReport.render(quiet).contains("No Nacos server log was recognised"))
@@ -106,7 +106,7 @@ struct MarkdownReportTests {
     let text = MarkdownReport.render(quiet)
     #expect(text.contains("Nothing went wrong in these logs."))
     #expect(text.contains("was taken offline through node2; all nodes applied it in 1 s."))
-    #expect(text.contains("Checks that were not possible: 1"))
+    #expect(text.contains("Logs of node2 are missing or incomplete"))
     #expect(!text.contains("## Summary"))
   }
 

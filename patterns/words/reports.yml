@@ -498,7 +498,7 @@ ListingState:
 WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
   portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
-  openPort: {en: 'Open it between all nodes.', zh: '请在所有节点之间放通该端口。'}
+  openPort: {en: 'Open the port between all nodes.', zh: '请在所有节点之间放通该端口。'}
   isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
   isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   awaitNode:
@@ -509,6 +509,7 @@ WordingTask:
     zh: '请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
+  onlineOne: {en: 'The command does that for {instance}, which was taken offline last.', zh: '该命令上线的是最后被下线的 {instance}。'}
   weightUnknown: {en: 'The command also sets its weight: edit that if it has another.', zh: '该命令也会设置权重：若实际权重不同，请先修改。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
 
@@ -517,7 +518,7 @@ WordingNote:
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}
   nothingWrongLately: {en: 'Nothing went wrong in the newest logs.', zh: '就最新的日志而言，未发现异常。'}
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
-  limits: {en: 'Checks that were not possible: {count}, see “Logs and clocks”.', zh: '有 {count} 项检查无法进行，见“日志与时钟”。'}
+  limits: {en: 'Logs of {nodes} are missing or incomplete, so some checks were not possible: see “Logs and clocks”.', zh: '{nodes} 的日志缺失或不完整，部分检查无法进行，见“日志与时钟”。'}
   alike: {en: '(and {count} similar)', zh: '（另有 {count} 个同类事件）'}
   alikeOn: {en: '(and {count} similar, also on {names})', zh: '（另有 {count} 个同类事件，也涉及 {names}）'}
   alsoOf: {en: '(also {names})', zh: '（{names} 同样如此）'}
@@ -952,7 +953,14 @@ WordingRootCause:
   returned: {en: 'Why it came back ({certainty}):', zh: '为何重新上线（{certainty}）：'}
   callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用为何失败（{certainty}）：'}
   ruledOut: {en: 'Ruled out:', zh: '已排除：'}
-  asAbove: {en: 'As described above, according to {line}.', zh: '如上所述，依据是 {line}。'}
+  evidence: {en: 'Evidence ({certainty}):', zh: '依据（{certainty}）：'}
+  restsOn: {en: 'The cause named in the summary rests on {lines}.', zh: '摘要所述的原因依据 {lines}。'}
+  restart: {en: '{nodes|A restart|Restarts} of {nodes}', zh: '{nodes} 的重启'}
+  outage: {en: 'An outage of {nodes}', zh: '{nodes} 停机'}
+  pause: {en: 'A pause of the Nacos process on {nodes}', zh: '{nodes} 上的 Nacos 进程停顿'}
+  slowdown: {en: 'A slowdown of {nodes}', zh: '{nodes} 运行变慢'}
+  lostContact: {en: 'A loss of contact in the cluster, affecting {nodes}', zh: '集群内通信中断，涉及 {nodes}'}
+  blockedPort: {en: 'A blocked port of {nodes}', zh: '{nodes} 的端口不通'}
   hostLeft: {en: 'The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.', zh: '{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。'}
   stateCameLater:
     en: 'Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.'
@@ -1049,9 +1057,13 @@ WordingMilestone:
 WordingAction:
   now: {en: 'Now:', zh: '立即：'}
   check: {en: 'Check now:', zh: '立即确认：'}
+  nowFor: {en: 'Now, for {names}:', zh: '立即处理 {names}：'}
+  checkFor: {en: 'Check {names} now:', zh: '立即确认 {names}：'}
+  reason: {en: 'Reason: {text}', zh: '原因：{text}'}
+  allAddresses: {en: 'Give every client the addresses of all nodes, and restart the next node only when the previous one lists all instances again.', zh: '为每个客户端配置所有节点的地址，并等上一个节点重新列出全部实例后再重启下一个。'}
   next: {en: 'Next:', zh: '随后：'}
   prevent: {en: 'Prevent:', zh: '预防：'}
-  deferred: {en: 'The appendix has {count} more {count|task|tasks} for this incident', zh: '本次故障另有 {count} 项待办，见附录'}
+  deferred: {en: 'See the appendix for {count} more {count|task|tasks} of this incident', zh: '请处理附录中本次故障的另外 {count} 项待办'}
   commandsDeferred: {en: 'The {count} commands are in the appendix.', zh: '{count} 条命令见附录。'}
   checkHost: {en: 'Find out what happened on {host}.', zh: '请查明 {host} 上发生了什么。'}
   checkPort: {en: 'Find out which firewall rule or network change blocked the port of {nodes}.', zh: '请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。'}

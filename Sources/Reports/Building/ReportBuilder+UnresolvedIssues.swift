@@ -45,9 +45,35 @@ extension ReportBuilder {
         }
       }
     }
+    if one.reason == .takenOffline, let instance = lastOffline(of: one.subject.service),
+      let target = target(
+        for: instance, preferring: one.nodes,
+        avoiding: clusterState.servers.filter { isBlocked($0, problems) })
+    {
+      var advice = words.advice.map { $0.followed(by: WordingTask.onlineOne.text) }
+      made.command = command(for: instance, through: target, putsOnline: true, advice: &advice)
+      if made.command != nil { words.advice = advice }
+      places["instance"] = Report.Text(subject(instance).address ?? "?")
+    }
     made.text = Wording.fill(words.text, places)
     made.advice = words.advice.map { AdviceFormatter.fill($0, places) }
     return made
+  }
+
+  /// The instance of the service that was taken offline last and has not left or been put online since.
+  private func lastOffline(of service: ServiceID) -> Finding.Subject? {
+    var changed: Set<Report.Subject> = []
+    for operation in clusterState.operations.of(service).reversed() where operation.status < 400 {
+      let instance = subject(Finding.Subject(operation))
+      if operation.kind == .offline {
+        if instance.port != nil, !changed.contains(where: instance.isSame) {
+          return Finding.Subject(operation)
+        }
+      } else if operation.kind.hides || operation.kind == .online {
+        changed.insert(instance.instanceOnly)
+      }
+    }
+    return nil
   }
 
   private func placeholders(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> [String:

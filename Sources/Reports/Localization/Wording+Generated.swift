@@ -454,19 +454,20 @@ extension ListingState: LocalizedMessage {
 }
 
 package enum WordingTask: String, CaseIterable, LocalizedMessage {
-  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `weightUnknown`, `tryEachNode`
+  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `onlineOne`, `weightUnknown`, `tryEachNode`
 
   package var text: Report.Text {
     switch self {
     case .`allNodes`: return Report.Text(("all nodes", "所有节点"))
     case .`portIsClosed`: return Report.Text(("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"))
-    case .`openPort`: return Report.Text(("Open it between all nodes.", "请在所有节点之间放通该端口。"))
+    case .`openPort`: return Report.Text(("Open the port between all nodes.", "请在所有节点之间放通该端口。"))
     case .`isCutOff`: return Report.Text(("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"))
     case .`isUnreachable`: return Report.Text(("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"))
     case .`awaitNode`: return Report.Text(("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，变更随后会自动到达。"))
     case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。"))
     case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
     case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
+    case .`onlineOne`: return Report.Text(("The command does that for {instance}, which was taken offline last.", "该命令上线的是最后被下线的 {instance}。"))
     case .`weightUnknown`: return Report.Text(("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))
     case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
     }
@@ -481,7 +482,7 @@ package enum WordingNote: String, CaseIterable, LocalizedMessage {
     case .`nothingWrong`: return Report.Text(("Nothing went wrong in these logs.", "就现有日志而言，未发现异常。"))
     case .`nothingWrongLately`: return Report.Text(("Nothing went wrong in the newest logs.", "就最新的日志而言，未发现异常。"))
     case .`nothingRead`: return Report.Text(("No Nacos server log was recognised in the input.", "输入中没有识别到 Nacos 服务端日志。"))
-    case .`limits`: return Report.Text(("Checks that were not possible: {count}, see “Logs and clocks”.", "有 {count} 项检查无法进行，见“日志与时钟”。"))
+    case .`limits`: return Report.Text(("Logs of {nodes} are missing or incomplete, so some checks were not possible: see “Logs and clocks”.", "{nodes} 的日志缺失或不完整，部分检查无法进行，见“日志与时钟”。"))
     case .`alike`: return Report.Text(("(and {count} similar)", "（另有 {count} 个同类事件）"))
     case .`alikeOn`: return Report.Text(("(and {count} similar, also on {names})", "（另有 {count} 个同类事件，也涉及 {names}）"))
     case .`alsoOf`: return Report.Text(("(also {names})", "（{names} 同样如此）"))
@@ -1003,7 +1004,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
-  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `asAbove`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`, `networkUnknown`, `stopUnknown`, `stallUnknown`, `notNoticed`, `nodeLagged`, `consumerDisconnected`, `balancerCache`, `stillRegistered`, `noInstance`, `receiverNeedsLeader`
+  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `evidence`, `restsOn`, `restart`, `outage`, `pause`, `slowdown`, `lostContact`, `blockedPort`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`, `networkUnknown`, `stopUnknown`, `stallUnknown`, `notNoticed`, `nodeLagged`, `consumerDisconnected`, `balancerCache`, `stillRegistered`, `noInstance`, `receiverNeedsLeader`
 
   package var text: Report.Text {
     switch self {
@@ -1012,7 +1013,14 @@ package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
     case .`returned`: return Report.Text(("Why it came back ({certainty}):", "为何重新上线（{certainty}）："))
     case .`callsFailed`: return Report.Text(("Why calls failed ({certainty}):", "调用为何失败（{certainty}）："))
     case .`ruledOut`: return Report.Text(("Ruled out:", "已排除："))
-    case .`asAbove`: return Report.Text(("As described above, according to {line}.", "如上所述，依据是 {line}。"))
+    case .`evidence`: return Report.Text(("Evidence ({certainty}):", "依据（{certainty}）："))
+    case .`restsOn`: return Report.Text(("The cause named in the summary rests on {lines}.", "摘要所述的原因依据 {lines}。"))
+    case .`restart`: return Report.Text(("{nodes|A restart|Restarts} of {nodes}", "{nodes} 的重启"))
+    case .`outage`: return Report.Text(("An outage of {nodes}", "{nodes} 停机"))
+    case .`pause`: return Report.Text(("A pause of the Nacos process on {nodes}", "{nodes} 上的 Nacos 进程停顿"))
+    case .`slowdown`: return Report.Text(("A slowdown of {nodes}", "{nodes} 运行变慢"))
+    case .`lostContact`: return Report.Text(("A loss of contact in the cluster, affecting {nodes}", "集群内通信中断，涉及 {nodes}"))
+    case .`blockedPort`: return Report.Text(("A blocked port of {nodes}", "{nodes} 的端口不通"))
     case .`hostLeft`: return Report.Text(("The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.", "{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。"))
     case .`stateCameLater`: return Report.Text(("Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.", "Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。"))
     case .`stateNeedsLeader`: return Report.Text(("A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.", "下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"))
@@ -1113,15 +1121,19 @@ package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAction: String, CaseIterable, LocalizedMessage {
-  case `now`, `check`, `next`, `prevent`, `deferred`, `commandsDeferred`, `checkHost`, `checkPort`, `confirmOffline`, `offlineNotDelete`, `recheckOffline`, `onlineAfterStart`, `spreadInstances`, `alertOnNodes`
+  case `now`, `check`, `nowFor`, `checkFor`, `reason`, `allAddresses`, `next`, `prevent`, `deferred`, `commandsDeferred`, `checkHost`, `checkPort`, `confirmOffline`, `offlineNotDelete`, `recheckOffline`, `onlineAfterStart`, `spreadInstances`, `alertOnNodes`
 
   package var text: Report.Text {
     switch self {
     case .`now`: return Report.Text(("Now:", "立即："))
     case .`check`: return Report.Text(("Check now:", "立即确认："))
+    case .`nowFor`: return Report.Text(("Now, for {names}:", "立即处理 {names}："))
+    case .`checkFor`: return Report.Text(("Check {names} now:", "立即确认 {names}："))
+    case .`reason`: return Report.Text(("Reason: {text}", "原因：{text}"))
+    case .`allAddresses`: return Report.Text(("Give every client the addresses of all nodes, and restart the next node only when the previous one lists all instances again.", "为每个客户端配置所有节点的地址，并等上一个节点重新列出全部实例后再重启下一个。"))
     case .`next`: return Report.Text(("Next:", "随后："))
     case .`prevent`: return Report.Text(("Prevent:", "预防："))
-    case .`deferred`: return Report.Text(("The appendix has {count} more {count|task|tasks} for this incident", "本次故障另有 {count} 项待办，见附录"))
+    case .`deferred`: return Report.Text(("See the appendix for {count} more {count|task|tasks} of this incident", "请处理附录中本次故障的另外 {count} 项待办"))
     case .`commandsDeferred`: return Report.Text(("The {count} commands are in the appendix.", "{count} 条命令见附录。"))
     case .`checkHost`: return Report.Text(("Find out what happened on {host}.", "请查明 {host} 上发生了什么。"))
     case .`checkPort`: return Report.Text(("Find out which firewall rule or network change blocked the port of {nodes}.", "请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。"))

@@ -51,12 +51,17 @@ struct ReportSections {
     return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
   }
 
-  /// How many checks could not be made, and how much input could not be read.
+  /// Notes on the logs that are missing for a check, and on input that could not be read.
   func limits() -> [RichText] {
-    let notes: [(WordingNote, Int)] = [
-      (.limits, report.notEvaluable.count), (.troublesNote, report.inputProblems.count),
-    ]
-    return notes.filter { $0.1 > 0 }.map { words($0.0, ["count": "\($0.1)"]) }
+    // A node without subscribers has a push log without pushes; no input is missing there.
+    let withPushLog = Set(
+      report.nodes.filter { $0.logs.contains { $0.log == LogKind.namingPush.name } }.map(\.id))
+    let nodes = report.notEvaluable.filter {
+      $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
+    }.compactMap(\.node)
+    let unread = report.inputProblems.count
+    return (nodes.isEmpty ? [] : [words(WordingNote.limits, ["nodes": enumeration(nodes)])])
+      + (unread == 0 ? [] : [words(WordingNote.troublesNote, ["count": "\(unread)"])])
   }
 
   /// The findings caused by a node problem, worst first.

@@ -24,6 +24,12 @@ extension Episode {
     }
   }
 
+  /// The services that are empty at the end of the logs and have no finding that says so.
+  var otherEmptyServices: [Report.UnresolvedIssue] {
+    let known = Set(emptyServices.map(\.subject.serviceOnly))
+    return unresolvedIssues.filter { $0.kind == "empty" && !known.contains($0.subject.serviceOnly) }
+  }
+
   /// The worst finding that says why this instance was listed again after its offline or removal.
   func reappearance(of subject: Report.Subject) -> Report.Finding? {
     faults(
@@ -62,8 +68,13 @@ extension ReportSections {
     let subjects = episode.operations.map(\.guess.subject) + episode.subjects
     return (subjects + episode.findings.map(\.subject)).compactMap { subject in
       let key = [subject.service, subject.ip]
-      return remaining[key]?.firstIndex { $0.subject.isSame(as: subject) }
-        .flatMap { remaining[key]?.remove(at: $0) }
+      let matches = remaining[key]?.filter { $0.subject.isSame(as: subject) } ?? []
+      // A history without a port is a second view of the same instance.
+      guard let best = matches.first(where: { $0.subject.port != nil }) ?? matches.first else {
+        return nil
+      }
+      remaining[key]?.removeAll { $0.subject.isSame(as: best.subject) }
+      return best
     }
   }
 

@@ -28,6 +28,7 @@ struct EpisodeActions {
       for step in FollowUpSteps(earlier, sections).reusableAdvice { stated.record(step) }
     }
     stated.record(EpisodeSummary(episode, sections).account)
+    for text in EpisodeCause(episode, sections).blocks.flatMap(\.phrases) { stated.record(text) }
     var tasks = Self.openTasks(episode, sections, &stated)
     let followUp = FollowUpSteps(episode, sections).items(besides: &stated)
 
@@ -67,35 +68,66 @@ struct EpisodeActions {
     _ episode: Episode, _ sections: ReportSections, _ stated: inout StatedSentences
   ) -> [OpenTask] {
     guard !episode.tasks.isEmpty else { return [] }
-    let (builder, words) = (ShortAnswerBuilder(sections), sections.words)
-    return episode.tasks.grouped(by: \.isCertain).flatMap { tasks in
-      let label = words(tasks[0].isCertain ? WordingAction.now : .check)
-      return builder.entries(tasks).map { entry in
-        let text = text(of: entry, besides: &stated, words)
-        return OpenTask(text: label + words.gap + text, commands: entry.commands)
+    let builder = ShortAnswerBuilder(sections)
+    return episode.tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
+      alike in
+      builder.entries(alike).map { entry in
+        let text = text(
+          of: entry, isSummarised: episode.summarises(alike[0]), &stated, sections.words)
+        return OpenTask(
+          text: label(of: alike, sections) + sections.words.gap + text, commands: entry.commands)
       }
     }
   }
 
-  /// The task without details that were already stated.
-  ///
-  /// A task must be complete by itself, so its subject and advice stay: a known one is joined to its neighbour.
-  private static func text(
-    of entry: ShortAnswer.Entry, besides stated: inout StatedSentences, _ words: Localizer
-  ) -> RichText {
-    let details = Set(StatedSentences.split(entry.gist?.plainText ?? "").dropFirst())
-    var sentences: [String] = []
-    var hasNew = false
-    for sentence in StatedSentences.split(entry.lines.first?.plainText ?? "") {
-      let isNew = !stated.removingRepeats(from: RichText(sentence), gap: words.gap).isEmpty
-      guard isNew || !details.contains(sentence) else { continue }
-      if !isNew || !hasNew, let previous = sentences.popLast() {
-        sentences.append(StatedSentences.withoutStop(previous) + " – " + sentence)
-      } else {
-        sentences.append(sentence)
+  /// The urgency of the tasks, with the instances or services to which their advice refers.
+  private static func label(of alike: [Report.Task], _ sections: ReportSections) -> RichText {
+    let subjects = alike.compactMap { task -> Report.Subject? in
+      switch task.source {
+      case .open(let issue): issue.subject.short
+      case .finding(let finding): finding.calls == nil ? finding.subject.short : nil
+      case .disturbance: nil
       }
-      hasNew = hasNew || isNew
+    }.filter { $0.service != nil || $0.ip != nil }.distinct
+    let (words, isCertain) = (sections.words, alike[0].isCertain)
+    guard !subjects.isEmpty else { return words(isCertain ? WordingAction.now : .check) }
+    let names = sections.abbreviatedList(
+      subjects.map { sections.subject($0) }, ShortAnswerBuilder.maxNames + 1,
+      separator: words.listComma)
+    return words(isCertain ? WordingAction.nowFor : .checkFor, ["names": names])
+  }
+
+  /// The advice, followed by the problem unless the report has already described it.
+  private static func text(
+    of entry: ShortAnswer.Entry, isSummarised: Bool, _ stated: inout StatedSentences,
+    _ words: Localizer
+  ) -> RichText {
+    let problem = StatedSentences.split(entry.gist?.plainText ?? "")
+    let notes = [WordingTask.weightUnknown, .tryEachNode].map { words.language.pick($0.text) }
+    // Only notes on commands are omitted when known: a step or its warning must stay with each task.
+    let advice = StatedSentences.split(entry.lines.first?.plainText ?? "")
+      .filter { !problem.contains($0) && !(notes.contains($0) && stated.contains($0)) }
+      .map { RichText($0) }
+      .joined(separator: words.gap)
+    guard !advice.isEmpty else { return entry.gist ?? RichText() }
+    stated.record(advice)
+    guard !isSummarised, let opening = problem.first, !stated.contains(opening) else {
+      return advice
     }
-    return sentences.map { RichText($0) }.joined(separator: words.gap)
+    let reason = stated.removingRepeats(from: entry.gist ?? RichText(), gap: words.gap)
+    return advice + words.gap + words(WordingAction.reason, ["text": reason])
+  }
+}
+
+extension Episode {
+  /// Whether the task is about the main event, which the summary describes in its own words.
+  fileprivate func summarises(_ task: Report.Task) -> Bool {
+    switch task.source {
+    case .open(let issue):
+      issue.operation == nil
+        ? host != nil : kind == .operation && issue.operation == operations.first?.id
+    case .finding(let finding): kind != .nodeProblem && finding.id == mainFinding?.id
+    case .disturbance: false
+    }
   }
 }

@@ -11,6 +11,8 @@ struct EpisodeCause {
     var certainty: Report.Verdict
     var text: RichText
     var evidence: [String]
+    /// Names a trigger in a few words, for use if the summary has its first sentence.
+    var name: RichText?
   }
 
   /// The number of sentences quoted from a finding; later ones are details.
@@ -30,20 +32,31 @@ struct EpisodeCause {
     }
     stated.record(EpisodeSummary(episode, sections).text)
     let items = statements.compactMap { statement -> RichText? in
+      let opening = StatedSentences.split(statement.text.plainText).first ?? ""
+      let isKnownTrigger = statement.label == .trigger && stated.contains(opening)
       var text = stated.removingRepeats(from: statement.text, gap: words.gap)
       // Without its first sentence, the rest of a trigger would read as the cause itself.
-      let opening = StatedSentences.split(statement.text.plainText).first ?? ""
-      if statement.label == .trigger, !text.plainText.hasPrefix(opening) {
-        guard let line = sections.records(statement.evidence.prefix(1)).first else { return nil }
-        text = [words(WordingRootCause.asAbove, ["line": .code(line.location)]), text]
-          .joined(separator: words.gap)
+      if isKnownTrigger {
+        guard let start = statement.name ?? basis(of: statement) else { return nil }
+        text = [start, text].joined(separator: words.gap)
       }
       guard !text.isEmpty else { return nil }
-      let label = words(statement.label, ["certainty": words(statement.certainty)])
+      let label = words(
+        isKnownTrigger && statement.name == nil ? WordingRootCause.evidence : statement.label,
+        ["certainty": words(statement.certainty)])
       return ([label + words.gap + text] + statement.evidence.distinct.prefix(2).map(sections.link))
         .joined(separator: " ")
     }
     return items.isEmpty ? [] : [.list(items)]
+  }
+
+  /// A sentence with the locations of the statement's first lines; nil if it cites none.
+  private func basis(of statement: Statement) -> RichText? {
+    let lines = sections.records(statement.evidence.distinct.prefix(2)).map {
+      RichText.code($0.location)
+    }
+    guard !lines.isEmpty else { return nil }
+    return words(WordingRootCause.restsOn, ["lines": lines.joined(separator: words.listComma)])
   }
 
   private var statements: [Statement] {
@@ -91,8 +104,15 @@ struct EpisodeCause {
         sections.asSentence(sections.localized(reason.title)) + words.gap + statement.text
       return statement
     }
-    var sentences = [sections.localized(problem.text)]
-    let places = ["nodes": sections.enumeration(problem.nodes)]
+    // The text of one restart would hide the others.
+    let alike = problem.isRestart ? episode.nodeProblems.filter(\.isRestart) : [problem]
+    let places = ["nodes": sections.enumeration(alike.flatMap(\.nodes))]
+    let name = Self.name(of: problem).map {
+      sections.sentence(
+        words($0, places), during: Report.Interval(around: alike.map(\.interval)),
+        isOver: problem.isOver)
+    }
+    var sentences = [(alike.count > 1 ? name : nil) ?? sections.localized(problem.text)]
     switch NodeProblem.Kind(rawValue: problem.kind) {
     case .cutOff: sentences.append(words(WordingRootCause.networkUnknown, places))
     case .down
@@ -104,7 +124,18 @@ struct EpisodeCause {
     sentences += SyncDelay(sections).slowedLinks(in: episode).prefix(1)
     return Statement(
       label: .trigger, certainty: problem.verdict, text: sentences.joined(separator: words.gap),
-      evidence: problem.evidence)
+      evidence: problem.evidence, name: name)
+  }
+
+  private static func name(of problem: Report.NodeProblem) -> WordingRootCause? {
+    switch NodeProblem.Kind(rawValue: problem.kind) {
+    case .down: problem.isRestart ? .restart : .outage
+    case .paused: .pause
+    case .slow: .slowdown
+    case .cutOff, .link: .lostContact
+    case .portClosed: .blockedPort
+    case .logHole, .misconfigured, nil: nil
+    }
   }
 
   private func statement(_ label: WordingRootCause, _ finding: Report.Finding) -> Statement {

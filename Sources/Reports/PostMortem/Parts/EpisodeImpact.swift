@@ -26,7 +26,8 @@ struct EpisodeImpact {
     let topics: [[RichText]] = [
       listed.prefix(1).map { describe($0, withSubscribers: kept.isEmpty) } + kept
         + otherInstances(listed.dropFirst()),
-      failedCalls(to: listed.first) + failedRequests(), emptyServices(), missingInstances(),
+      failedCalls(to: listed.first) + failedRequests(), emptyServices() + otherEmptyServices(),
+      missingInstances(),
     ]
     var items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
     let outage = outage()
@@ -219,6 +220,13 @@ struct EpisodeImpact {
           "duration": time, "time": span(message == .areEmpty ? starts.suffix(1) : starts),
         ])
     }
+  }
+
+  private func otherEmptyServices() -> [RichText] {
+    let issues = episode.otherEmptyServices
+    guard let since = issues.compactMap(\.since).max() else { return [] }
+    let places = ["names": names(issues.map(\.subject.serviceOnly)), "time": span([since])]
+    return [words(WordingImpact.areEmpty, places)]
   }
 
   private func missingInstances() -> [RichText] {

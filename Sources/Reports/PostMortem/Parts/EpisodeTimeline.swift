@@ -31,7 +31,7 @@ struct EpisodeTimeline {
   /// One table; empty if the lines have no times.
   var blocks: [DocumentBlock] {
     var all = nodeProblems() + hostDeparture() + instanceMilestones() + failedCalls()
-    all += emptyServices()
+    all += emptyServices() + otherEmptyServices()
     all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(episode.kind))
     let end = endOfLogs(after: all)
     let rows = (select(all, limit: Self.maxRows - end.count) + end).map {
@@ -178,6 +178,14 @@ struct EpisodeTimeline {
         + milestone(
           at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
           isRecovery: true, words(WordingMilestone.refilled, places()))
+    }
+  }
+
+  private func otherEmptyServices() -> [Milestone] {
+    episode.otherEmptyServices.flatMap { issue in
+      milestone(
+        at: issue.since, .notable, series: "emptied",
+        words(WordingMilestone.emptied, ["service": sections.subject(issue.subject.serviceOnly)]))
     }
   }
 

@@ -83,6 +83,11 @@ struct FollowUpSteps {
     if let calls = episode.mainCalls {
       steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0).map(sections.localized)
     }
+    if episode.mainProblem?.isRestart == true, sections.report.nodes.count > 1,
+      !episode.subjects.isEmpty
+    {
+      steps.append(words(WordingAction.allAddresses))
+    }
     if steps.isEmpty, episode.nodeProblems.contains(where: { !$0.advice.isEmpty }) {
       steps = [words(WordingAction.alertOnNodes)]
     }
