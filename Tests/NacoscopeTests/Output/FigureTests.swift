@@ -37,7 +37,7 @@ struct FigureTests {
         {
           #expect(
             bars.contains {
-              ![.shown, .wrong].contains($0.shade) && $0.from <= to && $0.to >= from
+              $0.shade == .hidden && $0.from <= to && $0.to >= from
             }, "\(text)")
         }
       }

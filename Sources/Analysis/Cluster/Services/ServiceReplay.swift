@@ -15,6 +15,8 @@ package struct ServiceReplay: Sendable {
   /// Earlier ones are done or were closed long ago.
   var firstOpen = 0
   package private(set) var transitions: [VisibilityTransition] = []
+  /// Additions without a transition, because no list showed whether an earlier offline still applied.
+  private(set) var unconfirmedAdditions: [ClientChange] = []
   /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [UnexplainedListChange] = []
   /// Ids of offlines whose list came together with a registration, so that its size does not show which instance it left out.
@@ -278,12 +280,13 @@ package struct ServiceReplay: Sendable {
     if one.added {
       if let rebuilt {
         record(.appeared, one.client, rebuilt, pending, names)
+      } else if pending.shown == .unknown {
+        if recordsHistory { unconfirmedAdditions.append(one) }
       } else {
         var transition = VisibilityTransition(
-          kind: pending.shown == .unknown ? .bornHidden : .appeared, client: one.client,
+          kind: .appeared, client: one.client,
           instance: .none, from: pending.at + 400, to: pending.at + 750, basis: .clientLine,
           cause: pending.event, changedAt: pending.at)
-        if pending.shown == .unknown { return }
         transition.wasShown = false
         recordTransition(transition)
       }

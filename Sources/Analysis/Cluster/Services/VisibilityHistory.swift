@@ -315,10 +315,11 @@ package struct VisibilityHistory: Sendable {
     let chosen = ofService[service] ?? []
     guard !chosen.isEmpty else { return }
     let known = clusterState.operations.foldLimit(service, at: clusterState.now)
+    let closing = clusterState.closing
     for replay in replays {
       var members = VisibilityHistoryBuilder(
         chosen.map { all[$0].subject }, replay, from: clusterState.held(service, on: replay.node),
-        named: clusterState.named[service] ?? [], clusterState.names)
+        named: clusterState.named[service] ?? [], closing: closing, clusterState.names)
       for (index, position) in chosen.enumerated() {
         let observed = members.steps(of: index)
         let before = all[position].steps[replay.node]

@@ -50,12 +50,12 @@ struct VisibilityHistoryBuilder {
 
   /// Collects the changes from a replay whose initial clients are `held`.
   ///
-  /// `named` lists the service's instances whose address was logged.
+  /// `named` lists the service's instances whose address was logged, and `closing` is the end of the logs.
   /// - Complexity: O(transitions + clients of the service)
   init(
     _ subjects: [VisibilityHistory.TrackedInstance], _ replay: ServiceReplay,
     from held: ClientVisibilityMap,
-    named: [InstanceID], _ names: SymbolTable
+    named: [InstanceID], closing: Instant, _ names: SymbolTable
   ) {
     self.subjects = subjects
     histories = Array(repeating: InstanceVisibilityEvidence(), count: subjects.count)
@@ -66,12 +66,13 @@ struct VisibilityHistoryBuilder {
       ofHost[subject.host, default: []].append(index)
       histories[index].rivals = max(1, namedAt[subject.host] ?? 1)
     }
-    for one in replay.transitions { record(one, names) }
+    for one in replay.transitions { record(one, closing: closing, names) }
     // Unambiguous changes already have transitions.
     for one in replay.unexplained
     where one.hasUnloggedClients || one.clients.count != abs(one.change) {
       for client in one.clients { doubt(client, one, names) }
     }
+    for one in replay.unconfirmedAdditions { recordArrival(one, names) }
     let last = replay.lists.last
     for (instance, shown) in replay.state.instances {
       let address = names.address(instance)
@@ -98,7 +99,8 @@ struct VisibilityHistoryBuilder {
     }
   }
 
-  private mutating func record(_ one: VisibilityTransition, _ names: SymbolTable) {
+  private mutating func record(_ one: VisibilityTransition, closing: Instant, _ names: SymbolTable)
+  {
     let isInstance = !one.instance.isNone
     let address = isInstance ? names.address(one.instance) : names.address(one.client)
     let host = isInstance ? names.ip(address) : names.ip(one.client)
@@ -112,10 +114,24 @@ struct VisibilityHistoryBuilder {
       case .gone: (one.wasShown ? .shown : .hidden, nil)
       }
     if !isInstance, names.isConnection(one.client) { connections.insert(one.client) }
+    // A change in the last lines counts, although its push would follow the end of the logs.
+    let at = one.changedAt <= closing ? min(one.from, closing) : one.from
     for index in numbers(address, host) {
       histories[index].changes.append(
         ServiceMemberChange(
-          at: one.from, member: member, state: state, before: before, evidence: one.evidence))
+          at: at, member: member, state: state, before: before, evidence: one.evidence))
+    }
+  }
+
+  /// Dates the arrival of a client whose first change would otherwise imply that it was there from the beginning.
+  private mutating func recordArrival(_ one: ServiceReplay.ClientChange, _ names: SymbolTable) {
+    let member = ServiceMember.client(one.client)
+    for index in numbers(names.address(one.client), names.ip(one.client)) {
+      let first = histories[index].changes.filter { $0.member == member }.min { $0.at < $1.at }
+      guard let first, first.at > one.pending.at, let state = first.before else { continue }
+      histories[index].changes.append(
+        ServiceMemberChange(
+          at: one.pending.at, member: member, state: state, evidence: [one.pending.event]))
     }
   }
 
