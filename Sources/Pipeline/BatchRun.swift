@@ -81,7 +81,7 @@ package struct BatchRun {
       ])
     }
     analyzer.eventLog = eventLog
-    if plan.status != nil, let until = plan.until, !until.isRelative {
+    if plan.stopsAtUntil, let until = plan.until, !until.isRelative {
       analyzer.cutoff = (until, plan.machineZone)
     }
     for (index, node) in discovery.nodes.enumerated() {
@@ -221,7 +221,7 @@ package struct BatchRun {
 
   /// Returns a pass that stops at `--until`, if the status is wanted for a time relative to the end of the logs.
   private func passUpToRelativeEnd() -> BatchRun? {
-    guard plan.status != nil, plan.until?.isRelative == true, onDisk > 0,
+    guard plan.stopsAtUntil, plan.until?.isRelative == true, onDisk > 0,
       sources.allSatisfy(\.run.isOver), let end = analyzer.lastAt?.milliseconds
     else { return nil }
     var settled = plan

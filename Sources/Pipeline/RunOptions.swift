@@ -21,6 +21,8 @@ package struct RunOptions: Sendable {
   package var until: TimeBound?
   /// The instances whose present state the report includes; nil for none.
   package var status: StatusQuery?
+  /// Whether the analysis stops at `until`, so that the status is the one at that time.
+  package var stopsAtUntil = false
   /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
   package var leavesOutOlder = false
   /// How long before the newest line `follow` begins to read, in ms; nil reads all.

@@ -33,8 +33,8 @@ struct PipelineEngine: AnalysisEngine {
     let patterns = try loadValidated(options, processEnvironment)
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
-    // A healthy instance has no finding or operation. With `--until`, a status would cut the analysis short.
-    if plan.status == nil, options.until == nil {
+    // A healthy instance has no finding or operation.
+    if plan.status == nil {
       plan.status = options.about.map { StatusQuery(what: $0) }
     }
     var run = BatchRun(plan, patterns.plan)
@@ -271,6 +271,7 @@ struct PipelineEngine: AnalysisEngine {
     }
     plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
     plan.status = options.status?.query
+    plan.stopsAtUntil = options.status != nil
     plan.version = Nacoscope.version
     plan.patternsHash = patterns.hash
     plan.sources = options.sources.map { source in
