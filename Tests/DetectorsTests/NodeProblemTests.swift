@@ -233,6 +233,20 @@ struct NodeProblemTests {
     #expect(one.port == 7848 && one.verdict == .likely)
   }
 
+  @Test("A port may be open again once one group has recovered for good", arguments: [false, true])
+  func partlyRecovered(relapses: Bool) throws {
+    var scene = Scenario()
+    scene.add(2, .alive, .nacosCluster, at: 1)
+    for second in stride(from: 50.0, to: 300, by: 5) {
+      scene.raft(2, .raftPreVote, "naming_instance_metadata", at: second)
+      if second < 150 || relapses && second > 200 {
+        scene.raft(2, .raftPreVote, "naming_service_metadata", at: second)
+      }
+    }
+    let one = try #require(problems(scene.judged(to: 300)).first)
+    #expect(one.kind == .portClosed && !one.isOver && one.isPartlyRecovered == !relapses)
+  }
+
   @Test("Elections that lie far apart are not one closed port")
   func shortElections() {
     var scene = Scenario()

@@ -108,6 +108,15 @@ portClosed:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: {en: 'Port {port} was closed between {count} nodes and the other nodes', zh: '{count} 个节点与其他节点之间的 {port} 端口不通'}
   manyAdvice: {en: 'Keep that port open between all nodes.', zh: '请保持该端口在所有节点之间畅通。'}
+portPartlyRecovered:
+  title: {en: 'Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered', zh: '{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
+  text:
+    en: 'For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.'
+    zh: '{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。'
+  advice:
+    - {en: 'Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.', zh: '请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。'}
+  many: {en: 'Raft port {port} of {count} nodes was closed, and they have only partly recovered', zh: '{count} 个节点的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
+  manyAdvice: {en: 'Check that the port is open between all nodes, and restart those that still do not catch up, one at a time.', zh: '请确认该端口在所有节点之间已放通，并逐个重启仍未恢复的节点。'}
 paused:
   title: {en: '{nodes} was paused', zh: '{nodes} 暂时无响应'}
   text:

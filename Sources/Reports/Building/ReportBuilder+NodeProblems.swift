@@ -30,7 +30,8 @@ extension ReportBuilder {
           nodes: nodes($0.nodes),
           subject: subject($0.service, $0.instance, $0.client, persistent: nil))
       }
-    let advice = one.kind == .portClosed && !one.isOver ? [WordingTask.openPort.text] : words.advice
+    let isPortStillClosed = one.kind == .portClosed && !one.isOver && !one.isPartlyRecovered
+    let advice = isPortStillClosed ? [WordingTask.openPort.text] : words.advice
     return Report.NodeProblem(
       id: id("d-", identity(first)), kind: one.kind.rawValue, nodes: names,
       interval: Report.Interval(one.began, one.ended), isOver: one.isOver, verdict: one.verdict,
@@ -39,6 +40,7 @@ extension ReportBuilder {
       advice: advice.map { AdviceFormatter.fill($0, places) },
       groupTexts: (Wording.fill(words.many, places), words.manyAdvice),
       isRestart: one.kind == .down && one.isOver && one.isOrderly,
+      isPortStillClosed: isPortStillClosed,
       evidence: evidence.ids(one.evidence), missingInstances: lacking,
       findings: one.findings.map { reportedFindings[$0].id })
   }

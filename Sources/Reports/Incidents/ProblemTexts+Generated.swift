@@ -115,6 +115,15 @@ manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该
 advice: [
 Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。")),])
   }
+  static var portPartlyRecovered: Self {
+    Self(
+title: Report.Text(("Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered", "{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复")),
+text: Report.Text(("For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.", "{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。")),
+many: Report.Text(("Raft port {port} of {count} nodes was closed, and they have only partly recovered", "{count} 个节点的 Raft 端口 {port} 曾经不通，目前仅部分恢复")),
+manyAdvice: Report.Text(("Check that the port is open between all nodes, and restart those that still do not catch up, one at a time.", "请确认该端口在所有节点之间已放通，并逐个重启仍未恢复的节点。")),
+advice: [
+Report.Text(("Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.", "请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。")),])
+  }
   static var paused: Self {
     Self(
 title: Report.Text(("{nodes} was paused", "{nodes} 暂时无响应")),

@@ -19,6 +19,8 @@ extension Report {
     package var groupTexts = (title: Text(), advice: Text())
     /// True if the node was shut down cleanly and started again; not part of the JSON report.
     package var isRestart = false
+    /// True for a closed port without any sign of recovery; not part of the JSON report.
+    package var isPortStillClosed = false
     package var evidence: [String] = []
     /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
     package var missingInstances: [MissingInstance] = []

@@ -117,6 +117,7 @@ extension Wording {
     case .logHole: .logHole
     case .misconfigured: one.isIdentityMismatch ? .identity : .misconfigured
     case .portClosed where !one.reporter.isNone: .portUnanswered
+    case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
     case .paused: .paused
     case .down where !one.isOver: .stillDown
@@ -129,7 +130,7 @@ extension Wording {
   /// The title in the present tense, for a network problem that continues when the logs end.
   static func ongoingTitle(_ one: NodeProblem) -> Report.Text? {
     switch one.kind {
-    case _ where one.isOver || !one.reporter.isNone: nil
+    case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
     case .portClosed: WordingTask.portIsClosed.text
     case .cutOff: (one.isInboundOnly ? WordingTask.isUnreachable : .isCutOff).text
     default: nil

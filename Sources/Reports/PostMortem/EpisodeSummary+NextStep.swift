@@ -44,7 +44,7 @@ extension EpisodeSummaryBuilder {
 
   private func step(for problem: Report.NodeProblem) -> RichText? {
     if let error = episode.findings.first(where: problem.isExplained) { return step(for: error) }
-    if problem.kind == "port-closed", !problem.isOver { return say(.openPort) }
+    if problem.isPortStillClosed { return say(.openPort) }
     let alike = episode.nodeProblems.filter { $0.groupTexts.title == problem.groupTexts.title }
     let isShared = NodeProblemGroup.names(alike).count > 1
     return firstSentence(of: isShared ? problem.groupTexts.advice : problem.advice.first)

@@ -41,6 +41,8 @@ package struct NodeProblem: Sendable {
   package var port = 0
   /// True if the closed port carries instance synchronisation, false if it carries raft.
   package var isDataPort = false
+  /// True if one raft group has a leader again while others stay stuck, so the port may be open by now.
+  package var isPartlyRecovered = false
   /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
   package var isInboundOnly = false
   /// True if the misconfigured nodes reject each other's server identity.

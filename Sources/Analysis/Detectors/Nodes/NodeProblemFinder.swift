@@ -429,6 +429,7 @@ package struct NodeProblemFinder {
       for time in times where time.count > 1 {
         var closed = NodeProblem(.portClosed, [node], .likely, over: time)
         closed.port = Int(time[0].measured["port"] ?? 0)
+        closed.isPartlyRecovered = !closed.isOver && Self.hasRecoveredGroup(time)
         // A node that also loses a member has a wider problem than one port.
         let isAlone = findings.contains {
           $0.rule == .memberFlapping && $0.from == node && closed.overlaps($0)
@@ -439,6 +440,14 @@ package struct NodeProblemFinder {
         else { continue }
         found.append(closed)
       }
+    }
+  }
+
+  /// True if a group recovered for good after all the groups that are still stuck had lost their leader.
+  private static func hasRecoveredGroup(_ findings: [Finding]) -> Bool {
+    let open = findings.filter { $0.healed != true }
+    return findings.contains { one in
+      one.healed == true && open.allSatisfy { $0.key != one.key && $0.began < one.ended }
     }
   }
 
