@@ -91,7 +91,7 @@ extension ReportSections {
   /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
   func wasDelayedByPause(_ effect: Report.NodeEffect) -> Bool {
     effect.state == "applied"
-      && report.nodeProblems.contains {
+      && fullReport.nodeProblems.contains {
         $0.id == effect.lag?.cause && $0.kind == NodeProblem.Kind.paused.rawValue
       }
   }

@@ -81,6 +81,8 @@ extension Report {
       findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map { target($0.subject) })
     var copy = without(ids)
     copy.unresolvedIssues.removeAll { targets.contains(target($0.subject)) }
+    // Otherwise the answer would say that all nodes were healthy.
+    if copy.nodeProblems.count < nodeProblems.count { copy.includesNodeProblems = false }
     return copy
   }
 

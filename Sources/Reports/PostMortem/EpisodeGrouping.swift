@@ -9,6 +9,8 @@ struct EpisodeGrouping {
   private(set) var episodes: [Episode] = []
   private(set) var standingRisks = StandingRisks()
   private let report: Report
+  /// The problems acknowledged in `--known`, whose past consequences are no incident.
+  private let knownIDs: Set<String>
   /// The index of each task in `Report.tasks`.
   private let taskOrder: [TaskKey: [Int]]
 
@@ -27,6 +29,7 @@ struct EpisodeGrouping {
 
   init(_ report: Report, tasks: [Report.Task]) {
     self.report = report
+    knownIDs = Set(report.known.flatMap(\.matches))
     taskOrder = Dictionary(grouping: tasks.indices) { TaskKey(tasks[$0].source) }
     var links = EpisodeLinks(report)
     let sets = links.sets().map { (members: $0, episode: episode(of: $0, links)) }
@@ -116,7 +119,10 @@ struct EpisodeGrouping {
     let hasProblem = episode.nodeProblems.contains {
       report.nodes.count > 1 || $0.kind != "down" || !$0.isOver || !$0.advice.isEmpty
     }
-    return hasProblem || episode.departure != nil || episode.operations.contains(where: \.hasLag)
+    let hasLag = episode.operations.lazy.flatMap(\.effects).compactMap(\.lag).contains {
+      !$0.isOver || !knownIDs.contains($0.cause ?? "")
+    }
+    return hasProblem || episode.departure != nil || hasLag
       || episode.findings.contains { $0.severity >= .warning || $0.isHostLoss }
       || !taskIndices(of: episode).isEmpty
   }
@@ -162,6 +168,9 @@ struct EpisodeGrouping {
     all += episode.operations.map { one in
       let lag = one.effects.compactMap(\.lag?.milliseconds).max() ?? 0
       return Report.Interval(from: one.began, to: one.began.map { $0 + lag })
+    }
+    if episode.kind == .operation, let main = episode.operations.first {
+      all += report.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
     }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
     all += episode.findings.filter {

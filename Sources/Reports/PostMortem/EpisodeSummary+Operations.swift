@@ -9,7 +9,10 @@ extension EpisodeSummaryBuilder {
     let certain = operation.effects.filter { $0.lag?.isCertain == true }
     let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
     guard !lagging.isEmpty else { return nil }
-    let cause = episode.nodeProblems.first { one in lagging.contains { $0.lag?.cause == one.id } }
+    // A cause that is acknowledged in `--known` belongs to no episode.
+    let problems =
+      episode.nodeProblems.isEmpty ? sections.fullReport.nodeProblems : episode.nodeProblems
+    let cause = problems.first { one in lagging.contains { $0.lag?.cause == one.id } }
     // A node problem that does not explain the lag is the larger event.
     guard cause != nil || episode.nodeProblems.isEmpty else { return nil }
     let listings = sections.wrongListings(after: operation).filter { listing in
@@ -74,8 +77,9 @@ extension EpisodeSummaryBuilder {
     let reason = episode.findings.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
-    return reason.map { because(missed, clause($0.title), .likely) }
-      ?? say(.noCause, ["what": missed])
+    if let reason { return because(missed, clause(reason.title), .likely) }
+    // A filter may have removed the reason.
+    return report.filters.isEmpty ? say(.noCause, ["what": missed]) : missed
   }
 
   /// Says for how long the lagging nodes listed the instance, and what ended that.
@@ -129,7 +133,8 @@ extension EpisodeSummaryBuilder {
         .joined(separator: words.semicolon),
       why ?? sections.localized(main.text),
       mayBeHeartbeat ? heartbeats(after: operation) : RichText(),
-      open.map { say(.stillOnline, ["nodes": list($0.nodes)]) } ?? leftAgain(main),
+      open.map { say(.stillOnline, ["nodes": list($0.nodes)]) }
+        ?? leftAgain(main, after: operation),
       sameFor(
         episode.findings.filter { $0.kind == main.kind }.map(\.subject), besides: main.subject),
       failedCallCount,
@@ -140,7 +145,12 @@ extension EpisodeSummaryBuilder {
       sentences: sentences, evidence: Array(operation.evidence.prefix(1)) + main.evidence)
   }
 
-  private func leftAgain(_ finding: Report.Finding) -> RichText {
+  private func leftAgain(_ finding: Report.Finding, after operation: Report.Operation) -> RichText {
+    let listings = sections.wrongListings(after: operation)
+    if listings.allSatisfy(\.isOver), let end = time(listings.compactMap(\.periods.last?.to).max())
+    {
+      return say(.stayedUntil, ["time": end])
+    }
     guard finding.healed == true, finding.measured["backAfterMs"] != nil,
       let end = time(finding.interval.to)
     else { return RichText() }

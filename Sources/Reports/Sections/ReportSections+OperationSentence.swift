@@ -101,7 +101,8 @@ extension ReportSections {
       let past: WordingAnswer =
         listings.isEmpty && wasDelayedByPause(alike[0]) ? .appliedLate : .keptListing
       let listed = clause(alike[0].lag?.isOver == true ? past : .stillListing, alike)
-      guard let cause = report.nodeProblems.first(where: { $0.id == alike[0].lag?.cause }) else {
+      guard let cause = fullReport.nodeProblems.first(where: { $0.id == alike[0].lag?.cause })
+      else {
         return listed
       }
       return words(WordingAnswer.because, ["what": listed, "cause": self.clause(cause.title)])
