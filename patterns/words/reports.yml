@@ -87,6 +87,7 @@ WordingReport:
   severalTitle: {en: '{title}, and {count} more {count|incident|incidents}', zh: '{title}，另有 {count} 起故障'}
   risksTitle: {en: 'A standing risk needs attention', zh: '存在需要关注的隐患'}
   uncertainTitle: {en: 'This input gives no certain answer', zh: '现有输入不足以得出确定结论'}
+  filteredTitle: {en: 'No incident is left after filtering', zh: '筛选后没有剩余的故障'}
   # ToolOutputKind recognises a saved report by these words.
   source: {en: 'Read by nacoscope: {logs}', zh: 'nacoscope 已读取：{logs}'}
   over: {en: 'over', zh: '已结束'}

@@ -89,13 +89,14 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingReport: String, CaseIterable, LocalizedMessage {
-  case `severalTitle`, `risksTitle`, `uncertainTitle`, `source`, `over`, `ongoing`, `endUnknown`, `risks`, `show`, `operationCount`, `unknownClick`, `unknownRequest`, `whyHarmless`
+  case `severalTitle`, `risksTitle`, `uncertainTitle`, `filteredTitle`, `source`, `over`, `ongoing`, `endUnknown`, `risks`, `show`, `operationCount`, `unknownClick`, `unknownRequest`, `whyHarmless`
 
   package var text: Report.Text {
     switch self {
     case .`severalTitle`: return Report.Text(("{title}, and {count} more {count|incident|incidents}", "{title}，另有 {count} 起故障"))
     case .`risksTitle`: return Report.Text(("A standing risk needs attention", "存在需要关注的隐患"))
     case .`uncertainTitle`: return Report.Text(("This input gives no certain answer", "现有输入不足以得出确定结论"))
+    case .`filteredTitle`: return Report.Text(("No incident is left after filtering", "筛选后没有剩余的故障"))
     case .`source`: return Report.Text(("Read by nacoscope: {logs}", "nacoscope 已读取：{logs}"))
     case .`over`: return Report.Text(("over", "已结束"))
     case .`ongoing`: return Report.Text(("not over", "尚未结束"))

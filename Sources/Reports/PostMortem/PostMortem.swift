@@ -51,6 +51,11 @@ struct PostMortem {
   /// The title of the main incident, or the state of a cluster that had none.
   var title: RichText {
     guard let main = episodes.first else {
+      if sections.tasks.isEmpty, !sections.otherFilters.isEmpty,
+        sections.report.inputProblems.isEmpty
+      {
+        return words(WordingReport.filteredTitle)
+      }
       if isVerdictTitle { return answer.verdict.headline }
       return words(sections.tasks.isEmpty ? WordingReport.uncertainTitle : .risksTitle)
     }

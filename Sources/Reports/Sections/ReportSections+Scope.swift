@@ -4,7 +4,7 @@ internal import Analysis
 extension ReportSections {
   /// The service, instance or node that the report is narrowed to.
   var narrowedTo: String? { report.filters.first { $0.option == "--about" }?.value }
-  private var otherFilters: [Report.Filter] { report.filters.filter { $0.option != "--about" } }
+  var otherFilters: [Report.Filter] { report.filters.filter { $0.option != "--about" } }
 
   /// Sentences about unreadable nodes and files and about active filters; empty for a complete report.
   func scope() -> [RichText] {

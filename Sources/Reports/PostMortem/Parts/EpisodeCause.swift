@@ -71,7 +71,7 @@ struct EpisodeCause {
   /// The first cause; nil if the other statements already begin with it.
   private func trigger(isExplained: Bool) -> Statement? {
     let lagCause = episode.operations.first?.effects.compactMap(\.lag?.cause).first
-    if let problem = episode.nodeProblems.first(where: { $0.id == lagCause })
+    if let problem = sections.fullReport.nodeProblems.first(where: { $0.id == lagCause })
       ?? episode.mainProblem
     {
       return trigger(problem)

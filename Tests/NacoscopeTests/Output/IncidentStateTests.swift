@@ -1,0 +1,78 @@
+import Analysis
+import Foundation
+import Testing
+
+@testable import Reports
+
+@Suite("Title, summary and state stay true under filters and at the end of the logs")
+struct IncidentStateTests {
+  private static let lagging = Fixture("clicked-node-behind")
+
+  /// The Markdown report up to the impact of its first incident.
+  private func opening(_ markdown: String) -> String {
+    String(
+      markdown.prefix(
+        upTo: markdown.firstRange(of: /## (Impact|Appendix)/)?.lowerBound ?? markdown.endIndex))
+  }
+
+  private func analyze(_ arguments: String...) throws -> String {
+    let result = try ToolRunner.run([Self.lagging.directory.path] + arguments)
+    #expect(result.err.isEmpty)
+    return opening(result.out)
+  }
+
+  @Test("a removal in the last lines ends the wrong listing, and with it the incident")
+  func lastLines() throws {
+    let sections = ReportSections(Redacted(Fixture("delete-had-no-effect").report, RenderOptions()))
+    let episode = try #require(sections.episodes.first)
+    let listings = sections.wrongListings(after: try #require(episode.operations.first))
+    #expect(listings.map(\.isOver) == [true, true, true] && episode.isOver)
+    #expect(episode.interval.to == listings.compactMap(\.periods.last?.to).max())
+    #expect(EpisodeSummary(episode, sections).text.plainText.contains("until 06:54:09"))
+  }
+
+  @Test(
+    "a lag with a known cause is an incident only while it lasts, and keeps its cause",
+    arguments: [true, false])
+  func knownCause(isOver: Bool) {
+    var report = Fixture("offline-one-node-behind").report
+    for operation in report.operations.indices {
+      for effect in report.operations[operation].effects.indices {
+        report.operations[operation].effects[effect].lag?.isOver = isOver
+      }
+    }
+    report.match([.init(rule: "cut-off", because: "maintenance")])
+    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let summaries = sections.episodes.filter { $0.operations.contains(where: \.hasLag) }
+      .map { EpisodeSummary($0, sections).text.plainText }
+    #expect(summaries.isEmpty == isOver)
+    #expect(summaries.allSatisfy { $0.contains("node3 was cut off") }, "\(summaries)")
+  }
+
+  @Test("a healthy instance is found with --until, and the title gives no all-clear")
+  func healthyInstance() throws {
+    let text = try analyze("10.77.0.111", "--until", "05:04:00")
+    #expect(text.hasPrefix("# No incident is left after filtering"), "\(text)")
+    #expect(text.contains("online on all nodes"), "\(text)")
+  }
+
+  @Test("filters and a mask keep the cause and the real end of a lag")
+  func filters() throws {
+    let text = try analyze(
+      "orders", "--until", "05:04:50", "--skip", "raft-group-stuck", "--mask", "addresses")
+    #expect(text.hasPrefix("# node3 kept showing `ip-") && !text.contains("10.77."), "\(text)")
+    #expect(["not over", "7848", "05:05:11"].allSatisfy { text.contains($0) }, "\(text)")
+  }
+
+  @Test("the final report of follow opens like that of analyze")
+  func follow() throws {
+    try ScratchDirectory.with { folder in
+      let file = folder.appendingPathComponent("report.md")
+      _ = try ToolRunner.run([
+        "follow", Self.lagging.directory.path, "--until-idle", "0", "-o", file.path,
+      ])
+      let (live, batch) = (try String(contentsOf: file, encoding: .utf8), try analyze())
+      #expect(opening(live) == batch)
+    }
+  }
+}
