@@ -11,6 +11,7 @@ struct EpisodeGrouping {
   private let report: Report
   /// The problems acknowledged in `--known`, whose past consequences are no incident.
   private let knownIDs: Set<String>
+  private let isApplicationHistory: Bool
   /// The index of each task in `Report.tasks`.
   private let taskOrder: [TaskKey: [Int]]
 
@@ -30,6 +31,7 @@ struct EpisodeGrouping {
   init(_ report: Report, tasks: [Report.Task]) {
     self.report = report
     knownIDs = Set(report.known.flatMap(\.matches))
+    isApplicationHistory = report.isApplicationHistory
     taskOrder = Dictionary(grouping: tasks.indices) { TaskKey(tasks[$0].source) }
     var links = EpisodeLinks(report)
     let sets = links.sets().map { (members: $0, episode: episode(of: $0, links)) }
@@ -193,7 +195,7 @@ struct EpisodeGrouping {
       severity >= .warning || hasVictim || episode.nodeProblems.contains { !$0.isRestart }
     if let task = taskIndices(of: episode).first {
       if episode.tasks.contains(where: \.isCertain) { return (0, task, 0, 0) }
-      if report.isApplicationHistory || !episode.isOver && severity >= .warning {
+      if isApplicationHistory || !episode.isOver && severity >= .warning {
         return (1, task, 0, 0)
       }
       if !isFault || !isRecent { return (3, task, 0, 0) }

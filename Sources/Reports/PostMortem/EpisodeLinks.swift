@@ -27,7 +27,11 @@ struct EpisodeLinks {
   /// Indices of the findings that can be part of an episode, in order of start time.
   private let findings: [Int]
   private var parents: [Member: Member] = [:]
-  private var problemsByNode: [String: [(interval: Report.Interval, group: Int)]] = [:]
+  private var problemsByNode: [String: IntervalIndex<Period>] = [:]
+  private let applications: Set<String>
+
+  /// A period of the node problems with this index in `problemGroups`.
+  private typealias Period = (interval: Report.Interval, group: Int)
 
   /// The maximum gap between events that count as simultaneous, in ms.
   private static let marginMs: Int64 = 10_000
@@ -38,6 +42,7 @@ struct EpisodeLinks {
 
   init(_ report: Report) {
     self.report = report
+    applications = Set(report.applications)
     problemGroups = Self.groups(of: report.nodeProblems)
     findings = report.findings.indices.filter {
       report.findings[$0].severity >= .notice && !report.findings[$0].isStandingRisk
@@ -90,19 +95,22 @@ struct EpisodeLinks {
   private mutating func linkNodeProblems() {
     let indices = Dictionary(firstOf: report.findings.enumerated().map { ($1.id, $0) })
     var causes: [String?: Member] = [:]
+    var periods: [String: [Period]] = [:]
+    let byNodes = Dictionary(grouping: findings) { report.findings[$0].nodes.affected }
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems {
         causes[problem.id] = .problems(group)
         for node in problem.nodes {
-          problemsByNode[node, default: []].append((problem.interval, group))
+          periods[node, default: []].append((problem.interval, group))
         }
-        let reasons =
-          problem.isOver ? [] : findings.filter { problem.isExplained(by: report.findings[$0]) }
+        let candidates = problem.isOver ? [] : byNodes[problem.nodes] ?? []
+        let reasons = candidates.filter { problem.isExplained(by: report.findings[$0]) }
         for index in problem.findings.compactMap({ indices[$0] }) + reasons {
           join(.finding(index), .problems(group))
         }
       }
     }
+    problemsByNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
     for (index, issue) in report.unresolvedIssues.enumerated() {
       join(.issue(index), causes[issue.cause])
     }
@@ -125,7 +133,7 @@ struct EpisodeLinks {
   /// The group of the problem that one of the nodes had at that time.
   private func problem(of nodes: [String], at time: Int64?) -> Member? {
     nodes.lazy.compactMap { node in
-      problemsByNode[node]?.last { $0.interval.isNear(time, within: Self.marginMs) }
+      problemsByNode[node]?.last(at: time, within: Self.marginMs)
     }.first.map { .problems($0.group) }
   }
 
@@ -138,8 +146,11 @@ struct EpisodeLinks {
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
     let issues = report.unresolvedIssues
     let issuesByService = Dictionary(grouping: issues.indices) { issues[$0].subject }
-    let byService = Dictionary(grouping: findings) { report.findings[$0].subject.serviceOnly }
-    let hostLosses = findings.filter { report.findings[$0].isHostLoss }
+    let emptied = Dictionary(grouping: findings.filter { report.findings[$0].isEmptyService }) {
+      report.findings[$0].subject.serviceOnly
+    }.mapValues(indexedByStart)
+    let byHost = Dictionary(grouping: findings) { report.findings[$0].subject.ip }
+    let hostLosses = indexed(findings.filter { report.findings[$0].isHostLoss })
     for departure in all {
       let moment = Report.Interval(from: departure.at, to: departure.instances.last?.leftAt)
       let services = departure.instances.map(\.subject.serviceOnly).distinct
@@ -147,7 +158,14 @@ struct EpisodeLinks {
         moment.isNear(issues[$0].since, within: Self.marginMs)
       }
       guard !open.isEmpty || latest[departure.host] == departure.at else { continue }
-      let related = (services.flatMap { byService[$0] ?? [] } + hostLosses).filter { index in
+      var candidates = services.flatMap {
+        emptied[$0]?.values(at: departure.at, within: HostDeparture.windowMs + Self.marginMs) ?? []
+      }
+      candidates += byHost[departure.host, default: []].filter {
+        services.contains(report.findings[$0].subject.serviceOnly)
+      }
+      candidates += hostLosses.values(at: departure.at, within: Self.marginMs)
+      let related = candidates.filter { index in
         let one = report.findings[index]
         if one.isEmptyService { return moment.isNear(one.interval.from, within: Self.marginMs) }
         let isOfHost =
@@ -252,20 +270,21 @@ struct EpisodeLinks {
       let end = max(one.interval.to ?? 0, byService[service]?.end ?? .min)
       byService[service] = (.finding(index), end)
     }
+    let callsByConsumer = byConsumer.mapValues(indexed)
+    let sinceDisconnected = IntervalIndex(disconnected) {
+      Report.Interval(from: report.findings[$0].interval.from, to: nil)
+    }
     for index in findings {
       let one = report.findings[index]
       var calls: Int?
       if symptoms.contains(one.id) {
-        calls = disconnected.last { report.findings[$0].interval.from ?? 0 <= one.interval.to ?? 0 }
+        calls = sinceDisconnected.last(at: one.interval.to, within: 0)
       } else if one.isLoggedError, !one.isOngoing, let name = one.nodes.affected.first {
         // Another consumer's errors count only if they begin with the calls.
         let simultaneous =
-          report.applications.contains(name) ? byStart[(one.interval.from ?? 0) / 1_000] : nil
-        calls = (byConsumer[name] ?? simultaneous.map { [$0] })?.last { other in
-          [one.interval.from, one.interval.to].allSatisfy {
-            report.findings[other].interval.isNear($0, within: Self.marginMs)
-          }
-        }
+          applications.contains(name) ? byStart[(one.interval.from ?? 0) / 1_000] : nil
+        let candidates = callsByConsumer[name] ?? simultaneous.map { indexed([$0]) }
+        calls = candidates?.last(covering: one.interval, within: Self.marginMs)
       }
       join(.finding(index), calls.map(Member.finding))
     }
@@ -295,7 +314,9 @@ struct EpisodeLinks {
   /// Links the errors that begin together with a fault: those of its node, and any node's raft errors to a raft fault.
   private mutating func linkErrors(to faults: [Int]) {
     let gap = IncidentGrouping.maxGapMs
-    let byStart = Dictionary(grouping: faults) { (report.findings[$0].interval.from ?? 0) / gap }
+    let byNodes = Dictionary(grouping: faults) { report.findings[$0].nodes.affected }
+      .mapValues(indexedByStart)
+    let outages = indexedByStart(faults.filter { report.findings[$0].isRaftOutage })
     for index in findings {
       let error = report.findings[index]
       guard error.disposition?.isTask == true, error.severity < .critical,
@@ -303,12 +324,8 @@ struct EpisodeLinks {
       else { continue }
       let isOfRaft =
         error.variant.hasPrefix("alipay-jraft.") || error.variant.hasPrefix("protocol-raft.")
-      let nearby = (start / gap - 1...start / gap + 1).flatMap { byStart[$0] ?? [] }
-      let fault = nearby.first { other in
-        let fault = report.findings[other]
-        return abs((fault.interval.from ?? 0) - start) <= gap
-          && (isOfRaft && fault.isRaftOutage || fault.nodes.affected == error.nodes.affected)
-      }
+      let outage = isOfRaft ? outages.last(at: start, within: gap) : nil
+      let fault = outage ?? byNodes[error.nodes.affected]?.last(at: start, within: gap)
       join(.finding(index), fault.map(Member.finding))
     }
   }
@@ -317,7 +334,7 @@ struct EpisodeLinks {
   private mutating func linkAftereffects() {
     guard report.nodes.count > 1 else { return }
     let caused = Dictionary(firstOf: report.findings.map { ($0.id, $0) })
-    var periods: [String: [(interval: Report.Interval, group: Int)]] = [:]
+    var periods: [String: [Period]] = [:]
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems where problem.isOver && problem.kind != "log-hole" {
         let healed = problem.findings.compactMap { caused[$0] }.filter { $0.healed == true }
@@ -325,22 +342,35 @@ struct EpisodeLinks {
         for node in problem.nodes { periods[node, default: []].append((interval, group)) }
       }
     }
+    let byNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
+    let ofAnyNode = IntervalIndex(
+      periods.sorted { $0.key < $1.key }.flatMap(\.value), interval: \.interval)
     for index in findings {
       let one = report.findings[index]
       guard one.isLoggedError ? one.isUnsettledError : one.isReason && !one.isOngoing else {
         continue
       }
+      guard !one.nodes.affected.contains(where: applications.contains) else { continue }
+      let nodes = one.nodes.affected + [one.nodes.to].compactMap(\.self)
       // An error does not say which peer it is about.
-      let nodes =
-        one.isLoggedError
-        ? periods.keys.sorted() : one.nodes.affected + [one.nodes.to].compactMap(\.self)
-      guard !one.nodes.affected.contains(where: report.applications.contains) else { continue }
-      let period = nodes.flatMap { periods[$0] ?? [] }.last { period in
-        [one.interval.from, one.interval.to].allSatisfy {
-          period.interval.isNear($0, within: IncidentGrouping.maxGapMs)
-        }
-      }
+      let candidates = one.isLoggedError ? [ofAnyNode] : nodes.compactMap { byNode[$0] }
+      let period = candidates.compactMap {
+        $0.last(covering: one.interval, within: IncidentGrouping.maxGapMs)
+      }.last
       join(.finding(index), period.map { .problems($0.group) })
+    }
+  }
+
+  // MARK: findings by time
+
+  private func indexed(_ findings: [Int]) -> IntervalIndex<Int> {
+    IntervalIndex(findings) { report.findings[$0].interval }
+  }
+
+  private func indexedByStart(_ findings: [Int]) -> IntervalIndex<Int> {
+    IntervalIndex(findings) { index in
+      let start = report.findings[index].interval.from ?? 0
+      return Report.Interval(from: start, to: start)
     }
   }
 
