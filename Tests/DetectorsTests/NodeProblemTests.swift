@@ -45,6 +45,21 @@ struct NodeProblemTests {
     #expect(problems(scene.judged(to: 165)).map(\.kind) == [isNew ? .down : .paused])
   }
 
+  @Test(
+    "Peers that lose one node right after each other show a pause, not two broken links",
+    arguments: [1.0, 10])
+  func adjoiningLosses(gap: Double) {
+    var scene = Scenario()
+    for (node, from) in [(1, 50), (3, 56 + gap)] {
+      scene.list(node, [1, 2, 3], from: [1, 2, 3], at: 1)
+      scene.peer(node, .memberReportFailed, 2, at: from)
+      scene.peer(node, .memberUnhealthy, 2, at: from + 2)
+      scene.list(node, [1, 3], from: [1, 2, 3], at: from + 3)
+      scene.list(node, [1, 2, 3], from: [1, 3], at: from + 6)
+    }
+    #expect(problems(scene.judged(to: 200)).map(\.kind) == (gap < 2 ? [.paused] : [.link, .link]))
+  }
+
   /// Makes node 2 unreachable for its peers, while it logs no failures itself.
   private func miss(_ scene: inout Scenario, from: Double, to: Double) {
     for second in stride(from: from, through: to, by: 4) {

@@ -101,6 +101,76 @@ struct EpisodeTests {
     #expect(sections.episodes.map(\.nodeProblems.count) == [1, 3])
   }
 
+  @Test("dropped instances count as back only once the node that dropped them has them again")
+  mutating func droppedInstances() throws {
+    report.findings = [("cart", 10), ("mail", 11)].map { (service: String, second: Int64) in
+      var drop = Self.finding(.expiredWhileBeating, Self.instance(service), at: second)
+      drop.nodes.affected = ["node2"]
+      return drop
+    }
+    report.nodeProblems = [Self.problem("cut-off", of: "node2", at: 0)]
+    report.nodeProblems[0].findings = report.findings.map(\.id)
+    #expect(try mainSummary().text.contains("were dropped."))
+    report.timelines = report.findings.map {
+      Report.Timeline(
+        subject: $0.subject,
+        nodes: [.init(node: "node2", periods: [.init(from: $0.interval.to, state: .gone)])])
+    }
+    #expect(try mainSummary().text.contains("no sign of a return"))
+    for (index, phrase) in ["at least 1 came back", "and came back by"].enumerated() {
+      report.timelines[index].nodes[0].periods[0].to = Self.at(45)
+      report.timelines[index].nodes[0].periods.append(.init(from: Self.at(45), state: .shown))
+      #expect(try mainSummary().text.contains(phrase))
+    }
+  }
+
+  @Test("the summary of an error adds who logged it, how often, and its usual cause")
+  mutating func loggedError() throws {
+    report.nodes[0].logs[0].records = 100_000
+    var error = Self.finding(.loggedError, .init(), at: 20)
+    (error.nodes.affected, error.measured) = (["node2"], ["count": 7])
+    error.title = Report.Text("MySQL is slow")
+    error.text = Report.Text("Usual cause: A lock. " + LoggedError.repetitionNote(count: 7).en)
+    report.findings = [error]
+    let text = try mainSummary().text
+    #expect(text.hasPrefix("node2 logged 7 errors ("))
+    #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock."))
+  }
+
+  @Test("without an incident, the title names the standing risk")
+  mutating func riskTitle() {
+    report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]
+    report.findings[0].healed = nil
+    report.findings[0].title = Report.Text("A write went to the wrong node")
+    #expect(
+      PostMortem(sections).title.plainText
+        == "A risk needs attention: a write went to the wrong node")
+  }
+
+  @Test("nodes that are misconfigured together are one incident")
+  mutating func sharedMisconfiguration() {
+    report.nodeProblems = [("node1", 0), ("node3", 20)].map {
+      Self.problem("misconfigured", of: $0, at: $1)
+    }
+    #expect(sections.episodes.map(\.nodeProblems.count) == [2])
+  }
+
+  @Test("the interval index finds what a scan finds")
+  func intervalIndex() {
+    let all = (0..<60).map { (step: Int64) in
+      Self.during(step / 2 * 5, step / 2 * 5 + step * step % 37)
+    }
+    let index = IntervalIndex(Array(all.indices)) { all[$0] }
+    for time in (-5..<200).map(Self.at) {
+      let expected = all.indices.filter {
+        (all[$0].from!...all[$0].to!).overlaps(time - 2_000...time + 2_000)
+      }
+      #expect(index.values(at: time, within: 2_000) == expected.reversed())
+      #expect(index.last(at: time, within: 2_000) == expected.last)
+    }
+    #expect(index.last(covering: Self.during(10, 100), within: 0) == nil)
+  }
+
   @Test("the orderly restart of a single server and a notice are no incident")
   mutating func routine() {
     report.nodes.removeLast(2)

@@ -47,7 +47,7 @@ struct FailedCallsReportTests {
     }
     #expect(
       one.headline.en == """
-        12 calls from shop to stock failed. 10.4.0.7:9000 (inferred) stopped at 06:09:39 and Nacos dropped it \
+        12 calls from shop to stock failed. 10.4.0.7:9000 (the likely target) stopped at 06:09:39 and Nacos dropped it \
         within 3 s. shop could not reach Nacos for 20 s more, and its load balancer kept the address for another 31 s.
         """)
     #expect(one.advice[0].en.contains("loadbalancer.cache.ttl"))

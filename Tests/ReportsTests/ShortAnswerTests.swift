@@ -70,7 +70,8 @@ struct ShortAnswerTests {
       ShortAnswerText.render(report) == """
         ✓ Nothing to do now.  3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
 
-        Nodes were restarted one by one: node1 and node2 (06:09:39 – 06:10:59); the logs show no effect on instances.
+        Nodes were restarted one by one: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
+        effect on instances.
         Over since 06:10:59.
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
 

@@ -40,9 +40,9 @@ struct TimeFormatterTests {
   @Test(
     "durations",
     arguments: [
-      (0, "0 ms"), (999, "999 ms"), (1_000, "1.00 s"), (1_425, "1.43 s"), (9_999, "10.00 s"),
-      (12_345, "12.3 s"),
-      (119_999, "120.0 s"), (120_000, "2 min 00 s"), (7_200_000, "2 h 00 min"), (-500, "−500 ms"),
+      (0, "0 ms"), (999, "999 ms"), (1_000, "1.00 s"), (1_425, "1.43 s"), (9_999, "10 s"),
+      (12_345, "12 s"), (83_500, "84 s"),
+      (119_999, "120 s"), (120_000, "2 min 00 s"), (7_200_000, "2 h 00 min"), (-500, "−500 ms"),
     ] as [(Int64, String)])
   func durations(_ milliseconds: Int64, _ expected: String) {
     #expect(Wording.duration(milliseconds) == expected)

@@ -126,6 +126,15 @@ paused:
     - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
   many: {en: '{count} nodes were paused', zh: '{count} 个节点暂时无响应'}
   manyAdvice: {en: 'Check their GC logs, CPU limits and hosts.', zh: '请检查这些节点的 GC 日志、CPU 限制和主机。'}
+pausedRepeatedly:
+  title: {en: '{nodes} was paused several times', zh: '{nodes} 多次暂时无响应'}
+  text:
+    en: 'Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.'
+    zh: '{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。'
+  advice:
+    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
+  many: paused
+  manyAdvice: paused
 stillDown:
   title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
   text: {en: '{nodes} was shut down and had not started again at the end of its logs.', zh: '{nodes} 被关闭，到日志结束时仍未恢复。'}
@@ -164,6 +173,12 @@ apiGone:
 failed:
   text:
     en: '{subject} is still online on {nodes}: the request to {node} to take it offline or remove it failed ({status}).'
+    zh: '{subject} 在{nodes}上仍在线：经 {node} 的操作失败（{status}）。'
+  advice:
+    - {en: 'Try again.', zh: '请重新执行该操作。'}
+offlineFailed:
+  text:
+    en: '{subject} is still online on {nodes}: the request to {node} to take it offline failed ({status}).'
     zh: '{subject} 在{nodes}上仍在线：经 {node} 的操作失败（{status}）。'
   advice:
     - {en: 'Try again.', zh: '请重新执行该操作。'}

@@ -85,7 +85,8 @@ WordingHeading:
 # The frame of the incident report.
 WordingReport:
   severalTitle: {en: '{title}, and {count} more {count|incident|incidents}', zh: '{title}，另有 {count} 起故障'}
-  risksTitle: {en: 'A standing risk needs attention', zh: '存在需要关注的隐患'}
+  riskTitle: {en: 'A risk needs attention: {risk}', zh: '存在需要关注的隐患：{risk}'}
+  risksTitle: {en: '{count} risks need attention, first of all: {risk}', zh: '有 {count} 项隐患需要关注，首先是：{risk}'}
   uncertainTitle: {en: 'This input gives no certain answer', zh: '现有输入不足以得出确定结论'}
   filteredTitle: {en: 'No incident is left after filtering', zh: '筛选后没有剩余的故障'}
   # ToolOutputKind recognises a saved report by these words.
@@ -209,11 +210,14 @@ WordingSummary:
   sinceTime: {en: 'Since {time}, {what}', zh: '自 {time} 起，{what}'}
   because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
   partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
+  twoCauses: {en: '{what}: some because {cause}, others because {other}', zh: '{what}：部分是因为 {cause}，部分是因为 {other}'}
+  andMore: {en: '{names} and {count} more', zh: '{names} 及另外 {count} 个'}
   probablyBecause: {en: '{what}, probably because {cause}', zh: '{what}，原因很可能是：{cause}'}
   possiblyBecause: {en: '{what}, possibly because {cause}', zh: '{what}，原因可能是：{cause}'}
   noCause: {en: '{what}; the logs do not show why', zh: '{what}，日志未显示原因'}
   andAlso: {en: '{what}; also, {other}', zh: '{what}；此外，{other}'}
-  loggedBy: {en: '{what}, logged by {nodes}', zh: '{what}，见于 {nodes} 的日志'}
+  logged: {en: '{nodes} logged an error', zh: '{nodes} 报错'}
+  loggedOften: {en: '{nodes} logged {count} errors', zh: '{nodes} 报错 {count} 次'}
   # A node missed an offline or removal.
   learnedLate: {en: '{nodes} learned late that {what} {done}', zh: '{what} {done}后，{nodes} 延迟生效'}
   gotItLate: {en: '{nodes} got the change late', zh: '{nodes} 未能及时收到变更'}
@@ -235,11 +239,18 @@ WordingSummary:
   caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
   listedUntil: {en: 'That lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
   listedUntilGone: {en: 'That lasted {time}, until the instance left its list at {end}', zh: '这一状态持续了 {time}，直到 {end} 实例离开该节点的列表'}
-  caughtUpInAll: {en: 'That lasted {time} in all, until {nodes} got the offline state at {end}', zh: '这一状态累计 {time}，直到 {end} {nodes} 收到下线状态'}
-  listedInAll: {en: 'That lasted {time} in all and ended at {end}', zh: '这一状态累计 {time}，于 {end} 结束'}
+  caughtUpInAll:
+    en: 'It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}'
+    zh: '它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态'
+  listedInAll: {en: 'It was listed there on and off until {end}, for {time} in all', zh: '它断断续续被列出，累计 {time}，于 {end} 结束'}
+  afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
+  raftPort: {en: 'Offline states use that raft port', zh: '下线状态经该 raft 端口同步'}
+  otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
   notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
   # An operation failed or was undone.
   backTitle: {en: '{what} came back online after it was taken offline', zh: '{what} 下线后又自行上线'}
+  removedBackTitle: {en: '{what} came back after it was removed, probably by a heartbeat', zh: '{what} 被删除后又重新出现，很可能由心跳导致'}
+  keptOfflineTitle: {en: '{what} stayed offline after a restart', zh: '{what} 重启后仍处于下线状态'}
   clickTitle: {en: 'A click in the console failed', zh: '一次控制台操作失败'}
   onlineTitle: {en: '{what} is online although it should not be', zh: '{what} 本不应在线，却仍然在线'}
   maybeOnlineTitle: {en: '{what} may still be online', zh: '{what} 可能仍然在线'}
@@ -269,6 +280,9 @@ WordingSummary:
   becauseOfThat: {en: 'Because of that, {what}', zh: '受此影响，{what}'}
   droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
+  allReturned: {en: '{what}, and came back by {time}', zh: '{what}，到 {time} 已恢复'}
+  someReturned: {en: '{what}, of which at least {count} came back', zh: '{what}，其中至少 {count} 个已恢复'}
+  noneReturned: {en: '{what}, with no sign of a return', zh: '{what}，未见恢复的迹象'}
   noHarm: {en: '{what}; the logs show no effect on instances', zh: '{what}，日志未显示有实例受到影响'}
   meanwhile: {en: 'Meanwhile, {what}', zh: '其间，{what}'}
   # A host left, or a service is empty.
@@ -289,7 +303,7 @@ WordingSummary:
   callsNodeBehind: {en: '{consumer} got an old list from its node', zh: '{consumer} 从所连节点拿到的是旧列表'}
   callsDisconnected: {en: '{consumer} had lost its connection to Nacos and kept an old list', zh: '{consumer} 与 Nacos 断开，一直使用旧列表'}
   callsCached: {en: 'a load balancer used an outdated list', zh: '负载均衡器使用了过期的列表'}
-  callsRegistered: {en: '{consumer} could not use a listed instance', zh: '{consumer} 无法调通列表中的某个实例'}
+  callsRegistered: {en: 'Nacos kept listing an instance that {consumer} could not call', zh: 'Nacos 仍列出一个 {consumer} 无法调通的实例'}
   callsNoInstance: {en: 'the service had no usable instance', zh: '该服务没有可用实例'}
   # The next step.
   next: {en: 'Next step: {step}.', zh: '下一步：{step}。'}
@@ -1149,7 +1163,7 @@ WordingCalls:
   someInstance: {en: 'An instance', zh: '某个实例'}
   eachInstance: {en: 'each instance', zh: '各实例'}
   someNode: {en: 'a lagging node', zh: '滞后的节点'}
-  inferred: {en: '{instance} (inferred)', zh: '{instance} (推断)'}
+  inferred: {en: '{instance} (the likely target)', zh: '{instance} (推断的调用目标)'}
   nacos: {en: 'Nacos', zh: 'Nacos 服务端'}
   firstNode: {en: 'the first node', zh: '最早的节点'}
   stopped: {en: '{instance} stopped at {time}', zh: '{instance} 于 {time} 停止'}

@@ -133,6 +133,15 @@ manyAdvice: Report.Text(("Check their GC logs, CPU limits and hosts.", "请检�
 advice: [
 Report.Text(("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。")),])
   }
+  static var pausedRepeatedly: Self {
+    Self(
+title: Report.Text(("{nodes} was paused several times", "{nodes} 多次暂时无响应")),
+text: Report.Text(("Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。")),
+many: Report.Text(("{count} nodes were paused", "{count} 个节点暂时无响应")),
+manyAdvice: Report.Text(("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。")),
+advice: [
+Report.Text(("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。")),])
+  }
   static var stillDown: Self {
     Self(
 title: Report.Text(("{nodes} is down", "{nodes} 已停止")),
@@ -181,6 +190,12 @@ Report.Text(("Try again with the v3 API.", "请使用 v3 接口重新执行。")
   static var failed: Self {
     Self(
 text: Report.Text(("{subject} is still online on {nodes}: the request to {node} to take it offline or remove it failed ({status}).", "{subject} 在{nodes}上仍在线：经 {node} 的操作失败（{status}）。")),
+advice: [
+Report.Text(("Try again.", "请重新执行该操作。")),])
+  }
+  static var offlineFailed: Self {
+    Self(
+text: Report.Text(("{subject} is still online on {nodes}: the request to {node} to take it offline failed ({status}).", "{subject} 在{nodes}上仍在线：经 {node} 的操作失败（{status}）。")),
 advice: [
 Report.Text(("Try again.", "请重新执行该操作。")),])
   }

@@ -59,15 +59,15 @@ package enum Wording {
 
 // Duration formatting.
 extension Wording {
-  /// Formats a duration as `340 ms`, `1.42 s`, `12.3 s`, `4 min 07 s` or `2 h 05 min`.
+  /// Formats a duration as `340 ms`, `1.42 s`, `12 s`, `4 min 07 s` or `2 h 05 min`.
   ///
   /// Logs are not precise enough for more than three significant digits.
   package static func duration(_ milliseconds: Int64) -> String {
     let sign = milliseconds < 0 ? "−" : ""
     let size = milliseconds.magnitude
     if size < 1_000 { return "\(sign)\(size) ms" }
-    if size < 10_000 { return "\(sign)\(decimal(size, digits: 2)) s" }
-    if size < 120_000 { return "\(sign)\(decimal(size, digits: 1)) s" }
+    if size < 9_995 { return "\(sign)\(decimal(size, digits: 2)) s" }
+    if size < 120_000 { return "\(sign)\((size + 500) / 1_000) s" }
     let seconds = size / 1_000
     if seconds < 7_200 { return "\(sign)\(seconds / 60) min \(String(seconds % 60, width: 2)) s" }
     let minutes = seconds % 3_600 / 60
@@ -119,7 +119,7 @@ extension Wording {
     case .portClosed where !one.reporter.isNone: .portUnanswered
     case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
-    case .paused: .paused
+    case .paused: one.isIntermittent ? .pausedRepeatedly : .paused
     case .down where !one.isOver: .stillDown
     case .down where one.isOrderly: .restarted
     case .down where one.ended > one.began: .down
@@ -140,6 +140,7 @@ extension Wording {
   /// The message templates for an unresolved issue.
   static func words(_ one: UnresolvedIssue) -> ProblemTexts {
     switch one.reason {
+    case .failed where one.asked == .offline && !VersionFact.isGone(one.status): .offlineFailed
     case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
     case .withoutEffect: one.asked == .offline ? .offlineWithoutEffect : .removalWithoutEffect
     case .neverArrived where one.asked == .write: one.isCertain ? .clickNotApplied : .clickNotSeen

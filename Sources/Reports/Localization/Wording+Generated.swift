@@ -89,12 +89,13 @@ package enum WordingHeading: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingReport: String, CaseIterable, LocalizedMessage {
-  case `severalTitle`, `risksTitle`, `uncertainTitle`, `filteredTitle`, `source`, `over`, `ongoing`, `endUnknown`, `risks`, `show`, `operationCount`, `unknownClick`, `unknownRequest`, `whyHarmless`
+  case `severalTitle`, `riskTitle`, `risksTitle`, `uncertainTitle`, `filteredTitle`, `source`, `over`, `ongoing`, `endUnknown`, `risks`, `show`, `operationCount`, `unknownClick`, `unknownRequest`, `whyHarmless`
 
   package var text: Report.Text {
     switch self {
     case .`severalTitle`: return Report.Text(("{title}, and {count} more {count|incident|incidents}", "{title}，另有 {count} 起故障"))
-    case .`risksTitle`: return Report.Text(("A standing risk needs attention", "存在需要关注的隐患"))
+    case .`riskTitle`: return Report.Text(("A risk needs attention: {risk}", "存在需要关注的隐患：{risk}"))
+    case .`risksTitle`: return Report.Text(("{count} risks need attention, first of all: {risk}", "有 {count} 项隐患需要关注，首先是：{risk}"))
     case .`uncertainTitle`: return Report.Text(("This input gives no certain answer", "现有输入不足以得出确定结论"))
     case .`filteredTitle`: return Report.Text(("No incident is left after filtering", "筛选后没有剩余的故障"))
     case .`source`: return Report.Text(("Read by nacoscope: {logs}", "nacoscope 已读取：{logs}"))
@@ -218,7 +219,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `loggedBy`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `notHeartbeats`, `backTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -229,11 +230,14 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`sinceTime`: return Report.Text(("Since {time}, {what}", "自 {time} 起，{what}"))
     case .`because`: return Report.Text(("{what}, because {cause}", "{what}，原因：{cause}"))
     case .`partlyBecause`: return Report.Text(("{what}, in part because {cause}", "{what}，原因之一：{cause}"))
+    case .`twoCauses`: return Report.Text(("{what}: some because {cause}, others because {other}", "{what}：部分是因为 {cause}，部分是因为 {other}"))
+    case .`andMore`: return Report.Text(("{names} and {count} more", "{names} 及另外 {count} 个"))
     case .`probablyBecause`: return Report.Text(("{what}, probably because {cause}", "{what}，原因很可能是：{cause}"))
     case .`possiblyBecause`: return Report.Text(("{what}, possibly because {cause}", "{what}，原因可能是：{cause}"))
     case .`noCause`: return Report.Text(("{what}; the logs do not show why", "{what}，日志未显示原因"))
     case .`andAlso`: return Report.Text(("{what}; also, {other}", "{what}；此外，{other}"))
-    case .`loggedBy`: return Report.Text(("{what}, logged by {nodes}", "{what}，见于 {nodes} 的日志"))
+    case .`logged`: return Report.Text(("{nodes} logged an error", "{nodes} 报错"))
+    case .`loggedOften`: return Report.Text(("{nodes} logged {count} errors", "{nodes} 报错 {count} 次"))
     case .`learnedLate`: return Report.Text(("{nodes} learned late that {what} {done}", "{what} {done}后，{nodes} 延迟生效"))
     case .`gotItLate`: return Report.Text(("{nodes} got the change late", "{nodes} 未能及时收到变更"))
     case .`keptShowing`: return Report.Text(("{nodes} kept showing {what} online after it {done}", "{what} {done}后，{nodes} 一度仍显示其在线"))
@@ -254,10 +258,15 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`caughtUp`: return Report.Text(("{nodes} caught up after {time}, at {end}", "{nodes} 滞后 {time}，于 {end} 生效"))
     case .`listedUntil`: return Report.Text(("That lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
     case .`listedUntilGone`: return Report.Text(("That lasted {time}, until the instance left its list at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
-    case .`caughtUpInAll`: return Report.Text(("That lasted {time} in all, until {nodes} got the offline state at {end}", "这一状态累计 {time}，直到 {end} {nodes} 收到下线状态"))
-    case .`listedInAll`: return Report.Text(("That lasted {time} in all and ended at {end}", "这一状态累计 {time}，于 {end} 结束"))
+    case .`caughtUpInAll`: return Report.Text(("It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}", "它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态"))
+    case .`listedInAll`: return Report.Text(("It was listed there on and off until {end}, for {time} in all", "它断断续续被列出，累计 {time}，于 {end} 结束"))
+    case .`afterRecovery`: return Report.Text(("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"))
+    case .`raftPort`: return Report.Text(("Offline states use that raft port", "下线状态经该 raft 端口同步"))
+    case .`otherFailed`: return Report.Text(("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"))
     case .`notHeartbeats`: return Report.Text(("Heartbeats were not the cause", "与心跳无关"))
     case .`backTitle`: return Report.Text(("{what} came back online after it was taken offline", "{what} 下线后又自行上线"))
+    case .`removedBackTitle`: return Report.Text(("{what} came back after it was removed, probably by a heartbeat", "{what} 被删除后又重新出现，很可能由心跳导致"))
+    case .`keptOfflineTitle`: return Report.Text(("{what} stayed offline after a restart", "{what} 重启后仍处于下线状态"))
     case .`clickTitle`: return Report.Text(("A click in the console failed", "一次控制台操作失败"))
     case .`onlineTitle`: return Report.Text(("{what} is online although it should not be", "{what} 本不应在线，却仍然在线"))
     case .`maybeOnlineTitle`: return Report.Text(("{what} may still be online", "{what} 可能仍然在线"))
@@ -280,6 +289,9 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`becauseOfThat`: return Report.Text(("Because of that, {what}", "受此影响，{what}"))
     case .`droppedRunning`: return Report.Text(("{count} running {count|instance|instances} of {names} {count|was|were} dropped", "{names} 的 {count} 个仍在运行的实例被移除"))
     case .`emptied`: return Report.Text(("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"))
+    case .`allReturned`: return Report.Text(("{what}, and came back by {time}", "{what}，到 {time} 已恢复"))
+    case .`someReturned`: return Report.Text(("{what}, of which at least {count} came back", "{what}，其中至少 {count} 个已恢复"))
+    case .`noneReturned`: return Report.Text(("{what}, with no sign of a return", "{what}，未见恢复的迹象"))
     case .`noHarm`: return Report.Text(("{what}; the logs show no effect on instances", "{what}，日志未显示有实例受到影响"))
     case .`meanwhile`: return Report.Text(("Meanwhile, {what}", "其间，{what}"))
     case .`hostTitle`: return Report.Text(("Host {host} left with its instances of {count} {count|service|services}", "主机 {host} 上 {count} 个服务的实例同时消失"))
@@ -296,7 +308,7 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`callsNodeBehind`: return Report.Text(("{consumer} got an old list from its node", "{consumer} 从所连节点拿到的是旧列表"))
     case .`callsDisconnected`: return Report.Text(("{consumer} had lost its connection to Nacos and kept an old list", "{consumer} 与 Nacos 断开，一直使用旧列表"))
     case .`callsCached`: return Report.Text(("a load balancer used an outdated list", "负载均衡器使用了过期的列表"))
-    case .`callsRegistered`: return Report.Text(("{consumer} could not use a listed instance", "{consumer} 无法调通列表中的某个实例"))
+    case .`callsRegistered`: return Report.Text(("Nacos kept listing an instance that {consumer} could not call", "Nacos 仍列出一个 {consumer} 无法调通的实例"))
     case .`callsNoInstance`: return Report.Text(("the service had no usable instance", "该服务没有可用实例"))
     case .`next`: return Report.Text(("Next step: {step}.", "下一步：{step}。"))
     case .`nextTwo`: return Report.Text(("Next steps: {step}; then {other}.", "下一步：{step}；然后，{other}。"))
@@ -1243,7 +1255,7 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`someInstance`: return Report.Text(("An instance", "某个实例"))
     case .`eachInstance`: return Report.Text(("each instance", "各实例"))
     case .`someNode`: return Report.Text(("a lagging node", "滞后的节点"))
-    case .`inferred`: return Report.Text(("{instance} (inferred)", "{instance} (推断)"))
+    case .`inferred`: return Report.Text(("{instance} (the likely target)", "{instance} (推断的调用目标)"))
     case .`nacos`: return Report.Text(("Nacos", "Nacos 服务端"))
     case .`firstNode`: return Report.Text(("the first node", "最早的节点"))
     case .`stopped`: return Report.Text(("{instance} stopped at {time}", "{instance} 于 {time} 停止"))

@@ -97,6 +97,15 @@ struct StandingRisks {
   var findings: [Report.Finding] = []
 
   var isEmpty: Bool { tasks.isEmpty && findings.isEmpty }
+
+  /// The title of a report without an incident, which names the first open risk; nil if none is open.
+  func title(_ sections: ReportSections) -> RichText? {
+    guard let first = tasks.first else { return nil }
+    let count = Set(tasks.map(\.group)).count
+    return sections.words(
+      count == 1 ? WordingReport.riskTitle : .risksTitle,
+      ["risk": sections.clause(first.asFinding(of: sections.report).title), "count": "\(count)"])
+  }
 }
 
 extension Report.Finding {

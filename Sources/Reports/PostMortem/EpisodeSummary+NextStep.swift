@@ -1,15 +1,17 @@
 internal import Analysis
 
 extension EpisodeSummaryBuilder {
+  /// The task that comes before the step against a node problem's cause.
+  var urgentTask: Report.Task? { episode.tasks.first { $0.isCertain || $0.isAboutOperation } }
+
   /// One sentence with the first task and, after a node problem, the step against its cause.
   func nextStep() -> RichText {
     let task = episode.tasks.first
     let steps: [RichText?]
     if let problem = episode.mainProblem {
-      let open = episode.tasks.first { $0.isCertain || $0.isAboutOperation }
       let own = step(for: problem)
       // Requests cannot fix anything while the problem lasts.
-      steps = problem.isOver ? [(own == nil ? task : open).flatMap(step), own] : [own]
+      steps = problem.isOver ? [(own == nil ? task : urgentTask).flatMap(step), own] : [own]
     } else if let host = episode.host {
       steps = [say(episode.isOver ? .findOutHost : .checkHost, ["host": .code(host)])]
     } else if episode.kind == .failedCalls {

@@ -5,7 +5,9 @@ extension EpisodeSummaryBuilder {
   func nodeProblem(_ main: Report.NodeProblem) -> Draft {
     let alike = episode.problemsLikeMain
     let what = describe(alike)
-    let first = dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
+    let first =
+      restartTimes(alike)
+      ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
     let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
     let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
     if let error = episode.findings.first(where: main.isExplained) {
@@ -13,7 +15,10 @@ extension EpisodeSummaryBuilder {
       // A misconfiguration's title is only a vaguer form of its finding.
       let opening =
         error.isLoggedError
-        ? [because(first, clause(error.title) + others, error.verdict)]
+        ? [
+          because(first, clause(error.title) + others, error.verdict),
+          effects.isEmpty ? usualCause(of: error, maxSentences: 1) : RichText(),
+        ]
         : [
           dated(sections.localized(error.title) + others, main.interval, isOver: false),
           sections.localized(main.text),
@@ -50,6 +55,20 @@ extension EpisodeSummaryBuilder {
     return SyncDelay(sections).slowedLinks(in: episode).first ?? RichText()
   }
 
+  private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {
+    alike[0].isRestart && NodeProblemGroup.names(alike).count > 1
+      && zip(alike, alike.dropFirst()).allSatisfy {
+        $0.interval.to ?? .max <= $1.interval.from ?? .min
+      }
+  }
+
+  /// A rolling restart with the downtime of each node; nil for other problems, and for too many to list.
+  private func restartTimes(_ alike: [Report.NodeProblem]) -> RichText? {
+    guard alike.count < NodeProblemGroup.manyNodes, isRollingRestart(alike) else { return nil }
+    return words(WordingAnswer.restarts) + words.colon
+      + alike.map { dated(list($0.nodes), $0.interval) }.joined(separator: words.listComma)
+  }
+
   /// One title for problems of the same kind.
   private func describe(_ alike: [Report.NodeProblem]) -> RichText {
     let (first, names) = (alike[0], NodeProblemGroup.names(alike))
@@ -58,11 +77,8 @@ extension EpisodeSummaryBuilder {
     guard names.count > 1, !first.groupTexts.title.en.isEmpty else {
       return say(.repeated, ["what": title, "count": "\(alike.count)"])
     }
-    let isRolling = zip(alike, alike.dropFirst()).allSatisfy {
-      $0.interval.to ?? .max <= $1.interval.from ?? .min
-    }
     let all =
-      first.isRestart && isRolling
+      isRollingRestart(alike)
       ? words(WordingAnswer.restarts) : words(first.groupTexts.title, ["count": "\(names.count)"])
     let times = alike.grouped(by: \.nodes).map(\.count).min() ?? 1
     let counted = times > 1 ? say(.repeated, ["what": all, "count": "\(times)"]) : all
@@ -75,14 +91,10 @@ extension EpisodeSummaryBuilder {
     let caused = episode.findings.filter {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
     }
-    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }.map(\.subject.instanceOnly)
+    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
     let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
     var clauses: [RichText] = []
-    if !dropped.isEmpty {
-      var places = serviceNames(dropped)
-      places["count"] = "\(Set(dropped).count)"
-      clauses.append(say(.droppedRunning, places))
-    }
+    if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
     if !emptied.isEmpty { clauses.append(say(.emptied, serviceNames(emptied))) }
     if clauses.isEmpty, let worst = caused.first {
       let what = clause(worst.title) + sections.similarSuffix(worst, in: caused)
@@ -92,6 +104,34 @@ extension EpisodeSummaryBuilder {
     }
     return clauses.isEmpty
       ? RichText() : say(.becauseOfThat, ["what": clauses.joined(separator: words.semicolon)])
+  }
+
+  /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
+  private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
+    let timelines = Dictionary(firstOf: report.timelines.map { ($0.subject.instanceOnly, $0) })
+    func returnTime(_ drop: Report.Finding) -> Int64? {
+      let history = timelines[drop.subject.instanceOnly]?.nodes.first {
+        drop.nodes.affected.contains($0.node)
+      }
+      return history?.periods.first {
+        [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
+      }?.from
+    }
+    let instances = drops.grouped(by: \.subject.instanceOnly)
+    let returns = instances.compactMap { ofInstance -> Int64? in
+      let times = ofInstance.compactMap(returnTime)
+      return times.count == ofInstance.count ? times.max() : nil
+    }
+    var places = serviceNames(drops.map(\.subject))
+    places["count"] = "\(instances.count)"
+    let what = say(.droppedRunning, places)
+    guard let end = time(returns.max()) else {
+      let isTracked = drops.allSatisfy { timelines[$0.subject.instanceOnly] != nil }
+      return isTracked && returns.isEmpty ? say(.noneReturned, ["what": what]) : what
+    }
+    return say(
+      returns.count == instances.count ? .allReturned : .someReturned,
+      ["what": what, "time": end, "count": "\(returns.count)"])
   }
 
   /// The first instance that should be offline and is not.

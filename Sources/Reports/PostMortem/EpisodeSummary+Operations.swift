@@ -31,11 +31,14 @@ extension EpisodeSummaryBuilder {
     ]
     let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
     let missed = say(certain.isEmpty ? .mayHaveMissed : wasPaused ? .gotItLate : .missed, places)
+    let isRaftPort =
+      cause?.kind == "port-closed" && operation.isOffline
+      && episode.findings.contains(where: \.isRaftOutage)
     let sentences = [
       dated(request, operation.began), appliedInTime(operation),
-      explain(missed, on: lagging, by: cause), slowedLink,
+      explain(missed, on: lagging, by: cause), isRaftPort ? say(.raftPort) : slowedLink,
       certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
-      heartbeats(after: operation), failedCallCount,
+      heartbeats(after: operation), failedCallCount, otherOpenInstance(than: operation),
     ]
     return Draft(
       title: say(
@@ -44,6 +47,15 @@ extension EpisodeSummaryBuilder {
       sentences: sentences,
       evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
         + lagging.flatMap(\.evidence))
+  }
+
+  /// Introduces the instance that the next step is about, unless it is that of the operation.
+  private func otherOpenInstance(than operation: Report.Operation) -> RichText {
+    guard episode.mainProblem?.isOver != false, case .open(let issue)? = urgentTask?.source,
+      !issue.subject.isSame(as: operation.subject)
+    else { return RichText() }
+    return issue.isCertain && issue.reason == UnresolvedIssue.Reason.failed.rawValue
+      ? say(.otherFailed, ["what": name(issue.subject)]) : sections.localized(issue.text)
   }
 
   private func appliedInTime(_ operation: Report.Operation) -> RichText {
@@ -101,12 +113,22 @@ extension EpisodeSummaryBuilder {
     let next = sections.instanceHistories(of: episode).first?.nodes.first {
       $0.node == ended?.node
     }?.periods.first { $0.from == end }
+    let wording: WordingSummary
     if ended?.periods.count ?? 0 > 1 {
-      return say(next?.state == .offline ? .caughtUpInAll : .listedInAll, places)
+      wording = next?.state == .offline ? .caughtUpInAll : .listedInAll
+    } else if operation.isOffline, next?.state == .gone {
+      wording = .listedUntilGone
+    } else {
+      wording = lagging.allSatisfy { $0.state == "applied" } ? .caughtUp : .listedUntil
     }
-    if operation.isOffline, next?.state == .gone { return say(.listedUntilGone, places) }
-    return say(lagging.allSatisfy { $0.state == "applied" } ? .caughtUp : .listedUntil, places)
+    guard episode.nodeProblems.allSatisfy(\.isOver), let end,
+      let recovery = episode.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
+    else { return say(wording, places) }
+    return say(.afterRecovery, ["what": say(wording, places), "time": duration(end - recovery)])
   }
+
+  /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
+  private static let lateRecoveryMs: Int64 = 10_000
 
   /// Clears the usual suspect, if the analysis has ruled it out.
   private func heartbeats(after operation: Report.Operation) -> RichText {
@@ -126,7 +148,6 @@ extension EpisodeSummaryBuilder {
       $0.operation == operation.id && $0.kind == "still-shown"
     }
     let why = explanation(of: main)
-    let isBack = main.matches(.offlineForgotten) && (open != nil || main.verdict > .possible)
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
     let sentences = [
       [dated(request, operation.began), sections.result(of: operation)]
@@ -140,9 +161,21 @@ extension EpisodeSummaryBuilder {
       failedCallCount,
     ]
     return Draft(
-      title: isBack
-        ? say(.backTitle, ["what": name(main.subject)]) : sections.localized(main.title),
+      title: title(of: main, isStillOnline: open != nil),
       sentences: sentences, evidence: Array(operation.evidence.prefix(1)) + main.evidence)
+  }
+
+  /// The result of an operation as a title, which is no more certain than the summary.
+  private func title(of finding: Report.Finding, isStillOnline: Bool) -> RichText {
+    let places = ["what": name(finding.subject)]
+    if finding.matches(.offlineForgotten), isStillOnline || finding.verdict > .possible {
+      return say(.backTitle, places)
+    }
+    if finding.matches(.heartbeatAfterOffline, .main), finding.verdict == .likely {
+      return say(.removedBackTitle, places)
+    }
+    if finding.matches(.offlineInherited, .main) { return say(.keptOfflineTitle, places) }
+    return sections.localized(finding.title)
   }
 
   private func leftAgain(_ finding: Report.Finding, after operation: Report.Operation) -> RichText {

@@ -82,20 +82,36 @@ struct EpisodeSummaryBuilder {
   }
 
   private func failedCalls(_ main: Report.Finding) -> Draft {
-    let longest = main.calls?.stages.max { $0.milliseconds < $1.milliseconds }
-    let stages = main.calls?.stages.filter { $0.cause != FailedCalls.Cause.balancerCache.rawValue }
-    let stage = stages?.max { $0.milliseconds < $1.milliseconds } ?? longest
     let all = episode.findings.filter { $0.calls != nil }
     var first = dated(failedCallCount, Report.Interval(around: all.map(\.interval)))
-    if let cause = stage.flatMap({ FailedCalls.Cause(rawValue: $0.cause) }) {
-      let clause = say(Self.wording(of: cause), ["consumer": "\(main.calls?.consumer ?? "")"])
-      let isOnly = all.allSatisfy { $0.calls?.has(cause) == true }
-      first = say(isOnly ? .because : .partlyBecause, ["what": first, "cause": clause])
+    if let calls = main.calls, let (cause, clause) = mainCause(of: calls) {
+      let rest = all.compactMap(\.calls).filter { !$0.has(cause) }
+      let other = rest.max { $0.count < $1.count }.flatMap(mainCause)?.clause
+      first = say(
+        rest.isEmpty ? .because : other == nil ? .partlyBecause : .twoCauses,
+        ["what": first, "cause": clause, "other": other ?? RichText()])
     }
     let others = sections.otherInstances(in: all.compactMap(\.calls), than: main)
+    let emptied = episode.emptyServices.first {
+      main.calls?.has(.noInstance) == true && $0.subject.service == main.calls?.service
+    }
+    let loss = emptied.map { dated(say(.emptied, serviceNames([$0.subject])), $0.interval.from) }
     return Draft(
-      title: failedCallCount, sentences: [first, sections.localized(main.text), others],
+      title: failedCallCount,
+      sentences: [first, loss ?? RichText(), sections.localized(main.text), others],
       evidence: main.evidence)
+  }
+
+  /// The cause that lasted longest; a stale cache counts only if there is no other.
+  private func mainCause(of calls: Report.FailedCalls) -> (
+    cause: FailedCalls.Cause, clause: RichText
+  )? {
+    let specific = calls.stages.filter { $0.cause != FailedCalls.Cause.balancerCache.rawValue }
+    let stage = (specific.isEmpty ? calls.stages : specific).max {
+      $0.milliseconds < $1.milliseconds
+    }
+    guard let cause = stage.flatMap({ FailedCalls.Cause(rawValue: $0.cause) }) else { return nil }
+    return (cause, say(Self.wording(of: cause), ["consumer": "\(calls.consumer)"]))
   }
 
   private static func wording(of cause: FailedCalls.Cause) -> WordingSummary {
@@ -138,6 +154,7 @@ struct EpisodeSummaryBuilder {
 
   private func finding(_ main: Report.Finding) -> Draft {
     let alike = episode.findings.filter { $0.kind == main.kind }
+    if main.isLoggedError { return loggedError(main, alike: alike) }
     let title = sections.localized(main.title)
     var first = dated(
       title + sections.similarSuffix(main, in: alike),
@@ -145,23 +162,39 @@ struct EpisodeSummaryBuilder {
     if main.mayHaveReason, let reason = episode.findings.first(where: \.isReason) {
       first = because(first, clause(reason.title), .likely)
     }
-    let writers = alike.flatMap(\.nodes.affected).distinct
-    let titleWords = main.title.en.split(separator: " ")
-    let isAmbiguous =
-      main.isLoggedError && report.nodes.count > 1
-      && writers.first.map { titleWords.contains($0[...]) } == false
-    var explanation = sections.localized(main.text)
-    if main.isLoggedError {
-      let cause = LoggedError.explanation(in: words.language.pick(main.text))
-      // Without this note, the time range would read as one long outage.
-      let pauses = sections.pauses(in: alike)
-      let sentences = StatedSentences.split(cause).prefix(pauses.isEmpty ? 2 : 1)
-      explanation = sentences.map { RichText($0) }.joined(separator: words.gap) + pauses
-    }
     return Draft(
       title: title,
       sentences: [
-        isAmbiguous ? say(.loggedBy, ["what": first, "nodes": list(writers)]) : first, explanation,
+        first, sections.localized(main.text),
+        main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
+      ],
+      evidence: main.evidence)
+  }
+
+  /// Says who logged the error, how often and when, and gives its usual cause.
+  private func loggedError(_ main: Report.Finding, alike: [Report.Finding]) -> Draft {
+    let title = sections.localized(main.title)
+    let others = sections.similarSuffix(main, in: alike)
+    let interval = Report.Interval(around: alike.map(\.interval))
+    let writers = alike.flatMap(\.nodes.affected).distinct
+    var first = dated(title + others, interval, isOver: !main.isOngoing)
+    // An excerpt shows neither who wrote the error nor how often.
+    if !report.isExcerpt, !writers.isEmpty {
+      let count = alike.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
+      let who = say(
+        count > 1 ? .loggedOften : .logged,
+        [
+          "nodes": sections.abbreviatedList(writers, ShortAnswerBuilder.maxNames),
+          "count": "\(count)",
+        ])
+      first = dated(who, interval, isOver: !main.isOngoing) + words.colon + title + others
+    }
+    // Without this note, the time range would read as one long outage.
+    let pauses = sections.pauses(in: alike)
+    return Draft(
+      title: title,
+      sentences: [
+        first, usualCause(of: main, maxSentences: pauses.isEmpty ? 2 : 1) + pauses,
         main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
       ], evidence: main.evidence)
   }
@@ -173,6 +206,14 @@ struct EpisodeSummaryBuilder {
   }
 
   // MARK: phrases
+
+  /// The opening of an error's explanation, without its closing count of repetitions.
+  func usualCause(of error: Report.Finding, maxSentences: Int) -> RichText {
+    let text = LoggedError.explanation(in: words.language.pick(error.text))
+    let repeats = LoggedError.repetitionNote(count: error.measured["count"] ?? 1)
+    return StatedSentences.split(text).filter { $0 != repeats.en && $0 != repeats.zh }
+      .prefix(maxSentences).map { RichText($0) }.joined(separator: words.gap)
+  }
 
   /// The total of the episode's failed calls; empty if there are none.
   var failedCallCount: RichText {
@@ -221,8 +262,10 @@ struct EpisodeSummaryBuilder {
   }
 
   func names(_ subjects: [Report.Subject]) -> RichText {
-    sections.abbreviatedList(
-      subjects.map(name), ShortAnswerBuilder.maxNames, separator: words.listComma)
+    let shown = subjects.prefix(ShortAnswerBuilder.maxNames).map(name).joined(
+      separator: words.listComma)
+    let rest = subjects.count - ShortAnswerBuilder.maxNames
+    return rest > 0 ? say(.andMore, ["names": shown, "count": "\(rest)"]) : shown
   }
 
   /// The placeholders `names` and `count` for the services of the subjects.

@@ -57,7 +57,8 @@ struct PostMortem {
         return words(WordingReport.filteredTitle)
       }
       if isVerdictTitle { return answer.verdict.headline }
-      return words(sections.tasks.isEmpty ? WordingReport.uncertainTitle : .risksTitle)
+      return sections.standingRisks.title(sections)?.clipped(to: Self.maxTitleLength)
+        ?? words(WordingReport.uncertainTitle)
     }
     let title = EpisodeSummary(main, sections).title.clipped(to: Self.maxTitleLength)
     guard episodes.count > 1 else { return title }

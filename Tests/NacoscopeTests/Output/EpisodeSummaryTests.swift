@@ -29,14 +29,15 @@ struct EpisodeSummaryTests {
         "offline-one-node-behind",
         [
           "10.0.4.1:8080", "because node3 was cut off", "got the offline state at 07:14:36",
-          "network of node3",
+          "network of node3", "on and off", "after the fault had ended",
+          "A request for 10.0.4.2:8080",
         ]
       ),
       (
         "clicked-node-behind",
         [
           "offline through node3", "because port 7848", "Heartbeats were not the cause",
-          "between all nodes",
+          "between all nodes", "raft port",
         ]
       ),
       (
@@ -50,7 +51,7 @@ struct EpisodeSummaryTests {
         "delete-had-no-effect",
         ["10.77.0.102:8080", "because an HTTP DELETE cannot", "offline instead of deleting"]
       ),
-      ("failed-calls", ["to orders failed", "because", "Next step"]),
+      ("failed-calls", ["to orders failed", "some because", "others because", "Next step"]),
     ])
   func mainSummary(name: String, phrases: [String]) throws {
     let sections = ReportSections(Redacted(Fixture(name).report, RenderOptions()))

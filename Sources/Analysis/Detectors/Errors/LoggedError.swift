@@ -275,6 +275,11 @@ package struct LoggedError: Sendable {
     return String(text[..<(starts.min() ?? text.endIndex)])
   }
 
+  /// The sentence that ends the text of a repeated error.
+  package static func repetitionNote(count: Int64) -> Bilingual {
+    ErrorWords.repeated(count: "\(count)")
+  }
+
   private var text: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause.both]

@@ -45,6 +45,8 @@ package struct NodeProblem: Sendable {
   package var isPartlyRecovered = false
   /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
   package var isInboundOnly = false
+  /// True if a paused node answered a peer between its pauses.
+  package var isIntermittent = false
   /// True if the misconfigured nodes reject each other's server identity.
   package var isIdentityMismatch = false
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.

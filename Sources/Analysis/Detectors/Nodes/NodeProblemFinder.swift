@@ -22,6 +22,8 @@ package struct NodeProblemFinder {
   private static let together: Int64 = 25_000
   /// Longest gap between the stops of nodes in one cluster shutdown, in ms.
   private static let stopping: Int64 = 10_000
+  /// The interval at which a node reports to one of its peers (`ServerMemberManager`).
+  private static let reportIntervalMs: Int64 = 2_000
   /// Offset from a node's main port to the port for instance synchronisation (`GrpcClusterServer`).
   private static let syncPortOffset = 1001
 
@@ -228,11 +230,11 @@ package struct NodeProblemFinder {
       .sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
     while let first = losses.first {
       if addCommonFault(&losses, clusterState) { continue }
-      // Group the losses that overlap in time.
+      // Group the losses that overlap in time. One peer may notice a short pause only after another saw it end.
       var group = [first]
       var ended = first.ended
       for loss in losses.dropFirst()
-      where loss.began <= ended
+      where loss.began <= ended + (loss.to == first.to ? NodeProblemFinder.reportIntervalMs : 0)
         && (loss.began - first.began <= NodeProblemFinder.together
           || group.contains { $0.pair == loss.pair })
       {
@@ -338,6 +340,7 @@ package struct NodeProblemFinder {
       {
         (one.kind, one.isInboundOnly) = (.cutOff, true)
       }
+      one.isIntermittent = one.kind == .paused && group.count > pairs.count
       // Unless raft failed too, one closed port would look the same.
       if isCut, hasDataPort(node, clusterState), !hasRaftFailed(node, during: one) {
         one.verdict = min(one.verdict, .likely)
