@@ -118,10 +118,49 @@ struct EpisodePartsTests {
     let actions = EpisodeActions(episode, sections())
     let shown = MarkdownReport.render(actions.blocks)
     #expect(shown.count { $0 == "\n" } - 1 <= EpisodeActions.maxLines)
-    #expect(shown.hasPrefix("- [ ] Now: Problem 0"))
+    #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
     #expect(shown.contains("appendix") == !actions.deferred.isEmpty)
     let all = shown + MarkdownReport.render(actions.deferred)
     #expect(issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command ?? "?") })
+  }
+
+  @Test("An action names its instances, begins with the step, and gives only a new reason")
+  func imperative() {
+    var episode = Episode(kind: .other, isOver: false)
+    let steps: [(Int, String)] = [(81, "Stop it."), (82, "Stop it."), (83, "Try again.")]
+    episode.unresolvedIssues = steps.map { (port: Int, step: String) in
+      Report.UnresolvedIssue(
+        reason: step, isCertain: true, subject: .init(service: "pay", ip: "10.9.0.4", port: port),
+        since: at(20), text: .init("Port \(port) is still online on all nodes."),
+        advice: [.init(step)])
+    }
+    episode.tasks = episode.unresolvedIssues.map { Report.Task(isCertain: true, source: .open($0)) }
+    #expect(
+      texts(EpisodeActions(episode, sections()).blocks) == [
+        "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Stop it.",
+        "Now, for 10.9.0.4:83 (pay): Try again. Reason: Port 83 is still online on all nodes.",
+      ])
+  }
+
+  @Test("A trigger that the summary describes is still named")
+  func knownTrigger() {
+    var pause = Report.NodeProblem(
+      kind: "paused", nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
+    pause.text = .init("west wrote no logs for 5 s.")
+    let cause = texts(
+      EpisodeCause(Episode(kind: .nodeProblem, nodeProblems: [pause]), sections()).blocks)
+    #expect(
+      cause.first?.contains("): A pause of the Nacos process on west (10:00:10 – 10:00:15).")
+        == true)
+  }
+
+  @Test("An instance with a second history without its port is listed once")
+  func historyWithoutPort() {
+    var (episode, withoutPort) = (offline(), history(west: [50]))
+    withoutPort.subject.port = nil
+    episode.operations += episode.operations
+    let impact = texts(EpisodeImpact(episode, sections([withoutPort, history(west: [50])])).blocks)
+    #expect(impact[0].hasPrefix("west listed 10.9.0.4:81 (pay)") && !impact[0].contains("Also"))
   }
 
   @Test("Repeated sentences are removed in both languages, and addresses stay whole")

@@ -79,6 +79,43 @@ struct IncidentPartsTests {
     for fact in Self.facts[name] ?? [] { #expect(text.contains(fact), "\(fact)") }
   }
 
+  @Test("A service with only offline instances has an impact, a row and a command")
+  func allOffline() throws {
+    let service =
+      "Service{namespace='public', group='DEFAULT_GROUP', name='pay', ephemeral=true, revision=0}"
+    let files: [String: [String]] = [
+      "access_log.2026-03-02.log": [4, 5].map {
+        "10.9.0.9 - - [02/Mar/2026:10:0\($0):00 +0800] \"PUT /nacos/v1/ns/instance?serviceName=pay&ip=10.9.0.\($0)&port=81&enabled=false HTTP/1.1\" 200 2 3 curl/8.0.0 -"
+      },
+      "alipay-jraft.log": [
+        "2026-03-02 09:58:00,000 INFO Node <naming_service_metadata/10.9.0.1:7848> term 1 start preVote."
+      ],
+      "naming-server.log": [4, 5].map {
+        "2026-03-02 10:00:0\($0),100 INFO Client change for service \(service), 10.9.0.\($0):81#true"
+      } + ["2026-03-02 10:07:00,000 INFO Client connection 10.9.0.7:81#true connect"],
+      "naming-push.log": [("00:05", 2), ("04:00", 1), ("05:00", 0)].map {
+        "2026-03-02 10:\($0),700 INFO [PUSH-SUCC] 3ms, all delay time 600ms, SLA 600ms, \(service), originalSize=2, DataSize=\($1), target=10.9.0.8"
+      },
+    ]
+    let report = try ScratchDirectory.with { folder in
+      for (name, lines) in files {
+        try Data((lines.joined(separator: "\n") + "\n").utf8).write(
+          to: folder.appendingPathComponent(name))
+      }
+      return Analysis().report(words: [folder.path])
+    }
+    let command = try #require(report.unresolvedIssues.first?.command)
+    #expect(command.contains("ip=10.9.0.5&port=81&enabled=true"))
+    #expect(HTMLReport.render(report).contains(Escaping.html(command)))
+    let text = try parts(of: report)
+    for fact in [
+      "No instance of pay has been online", "pay has no instance online any more",
+      "does that for 10.9.0.5:81",
+    ] {
+      #expect(text.contains(fact))
+    }
+  }
+
   @Test("The explanation of an error ends before the quoted exception")
   func noLogText() {
     #expect(LoggedError.explanation(in: "Full. The innermost exception is E: x.") == "Full. ")

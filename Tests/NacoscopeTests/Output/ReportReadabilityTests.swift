@@ -40,18 +40,53 @@ struct ReportReadabilityTests {
       String($0.text.prefix { !$0.isNewline }.suffix(60))
     }
     #expect(rawEnds.filter { $0.count == 60 && text.range(of: $0, options: .literal) != nil } == [])
-    var seen: Set<String> = []
-    #expect(sentences(in: text).filter { !seen.insert($0).inserted } == [])
+    #expect(repeats(in: text) == [])
+    #expect(!text.contains(/\): Other causes|）：其他原因/))
   }
 
-  /// The sentences outside headings, tables and code blocks, without their citations.
-  private func sentences(in markdown: String) -> [String] {
+  @Test(
+    "a repeat is found despite a label, a dash, a time or code spans",
+    arguments: [
+      "- [ ] Now: pay is still online on all nodes – Take it offline.",
+      "- Trigger (likely): `pay` is still online on all nodes. [[1]](#line-1)",
+      "- [ ] Check now: Try again. Reason: pay is still online on all nodes.",
+      "- pay is still online on all nodes (since 10:00:00).",
+    ])
+  func disguisedRepeat(_ line: String) {
+    #expect(repeats(in: "# Title\npay is still online on all nodes.\n\(line)").count == 1)
+  }
+
+  /// The sentences outside headings, tables and code blocks that an earlier sentence equals or contains.
+  ///
+  /// A summary's "Next step" is exempt, because it announces the first action.
+  private func repeats(in markdown: String) -> [String] {
     let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
-    return prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
+    let labels = /^- (\[ \] |Trigger|Evidence|Why|起因|依据|为何|调用为何).*?(: |：)|^- |Reason: |原因：/
+    let decorations = /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |下一步：).*/
+    let sentences = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
       .filter { !$0.hasPrefix("#") && !$0.hasPrefix("|") }
-      .map { $0.replacing(/^- (\[ \] )?|\[\[\d+\]\]\(#line-\d+\)/, with: "") + " " }
-      .flatMap { $0.replacing("。", with: ". ").components(separatedBy: ". ").dropLast() }
-      .map { $0.trimmingCharacters(in: .whitespaces) }
+      .map { $0.replacing(labels, with: "").replacing(decorations, with: "") + " " }
+      .flatMap {
+        $0.replacing(/。| – (?!\d\d:)/, with: ". ").components(separatedBy: ". ").dropLast()
+      }
+      .map { $0.trimmingCharacters(in: .whitespaces).lowercased() }
+    return sentences.enumerated().filter { index, sentence in
+      sentences[..<index].contains {
+        sentence.utf8.count < 30 ? $0 == sentence : $0.contains(sentence)
+      }
+    }.map(\.element)
+  }
+
+  @Test("checks that were not possible precede the incident only if a log is missing")
+  func missingLogs() throws {
+    var report = Fixture("clicked-node-behind").report
+    try #require(report.notEvaluable.map(\.node) == ["node2"])
+    let note = "Logs of node2 are missing or incomplete"
+    report.nodes[1].logs = report.nodes[0].logs
+    let text = MarkdownReport.render(report)
+    #expect(!text.contains(note) && text.contains("no push lines"))
+    report.nodes[1].logs.removeAll { $0.log == LogKind.namingPush.name }
+    #expect(MarkdownReport.render(report).contains(note))
   }
 
   @Test("a message that a node problem explains is not called harmless, and requests are named")
