@@ -142,6 +142,19 @@ struct EpisodePartsTests {
       ])
   }
 
+  @Test("Services that emptied on different nodes are one action")
+  func emptyServices() {
+    var episode = offline(isOver: false)
+    episode.tasks = [("pay", "east"), ("cart", "west")].map { (service: String, node: String) in
+      let issue = Report.UnresolvedIssue(
+        kind: "empty", subject: .init(service: service), nodes: [node],
+        text: .init("\(service) is empty."), advice: [.init("Start it.")])
+      return Report.Task(isCertain: false, source: .open(issue))
+    }
+    let actions = texts(EpisodeActions(episode, sections()).blocks)
+    #expect(actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: Start it."))
+  }
+
   @Test("A trigger that the summary describes is still named")
   func knownTrigger() {
     var pause = Report.NodeProblem(

@@ -524,7 +524,7 @@ WordingTask:
     zh: '请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
-  onlineOne: {en: 'The command does that for {instance}, which was taken offline last.', zh: '该命令上线的是最后被下线的 {instance}。'}
+  onlineOne: {en: 'The command does that for {instance}.', zh: '该命令上线的是 {instance}。'}
   weightUnknown: {en: 'The command also sets its weight: edit that if it has another.', zh: '该命令也会设置权重：若实际权重不同，请先修改。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
 
@@ -959,6 +959,7 @@ WordingImpact:
   wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}
   isUnavailable: {en: '{nodes} {nodes|serves|serve} no clients', zh: '{nodes} 无法为客户端提供服务'}
   lastTime: {en: '{duration}, and at times before that', zh: '{duration}，此前也曾出现'}
+  incompleteLists: {en: 'Consumers that ask {nodes} get incomplete lists.', zh: '向 {nodes} 查询的消费者得到的列表不完整。'}
   hostReturned: {en: 'The instances of {names} on {host} were missing for {duration}.', zh: '{names} 在 {host} 上的实例缺失了 {duration}。'}
 
 # The Cause part of an incident.

@@ -63,7 +63,8 @@ extension ReportBuilder {
   /// The instance of the service that was taken offline last and has not left or been put online since.
   private func lastOffline(of service: ServiceID) -> Finding.Subject? {
     var changed: Set<Report.Subject> = []
-    for operation in clusterState.operations.of(service).reversed() where operation.status < 400 {
+    let accepted = clusterState.operations.of(service).filter { $0.status < 400 }
+    for operation in accepted.sorted(on: { $0.span?.from ?? .distantPast }, by: <).reversed() {
       let instance = subject(Finding.Subject(operation))
       if operation.kind == .offline {
         if instance.port != nil, !changed.contains(where: instance.isSame) {

@@ -63,13 +63,19 @@ struct EpisodeActions {
       + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
   }
 
-  /// The tasks as the short answer merges and words them, so that both count the same.
+  /// One item for each group of similar tasks, with the advice of the short answer.
   private static func openTasks(
     _ episode: Episode, _ sections: ReportSections, _ stated: inout StatedSentences
   ) -> [OpenTask] {
     guard !episode.tasks.isEmpty else { return [] }
     let builder = ShortAnswerBuilder(sections)
-    return episode.tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
+    // The step for an empty service does not depend on the nodes that noticed it.
+    let tasks = episode.tasks.map { task -> Report.Task in
+      guard case .open(var issue) = task.source, issue.kind == "empty" else { return task }
+      issue.nodes = []
+      return Report.Task(isCertain: task.isCertain, source: .open(issue))
+    }
+    return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
       alike in
       builder.entries(alike).map { entry in
         let text = text(

@@ -246,7 +246,13 @@ struct EpisodeImpact {
     }
     // Ongoing problems all report the same missing instances.
     let blocking = episode.nodeProblems.first { !$0.missingInstances.isEmpty }
-    return departedInstances() + sentences + (blocking.map(sections.lacking) ?? [])
+    var stated = StatedSentences()
+    stated.record(EpisodeSummary(episode, sections).account)
+    let lacking = blocking.map(sections.lacking) ?? []
+    let incomplete = blocking?.missingInstances.flatMap(\.nodes) ?? []
+    let new = lacking.filter { !stated.contains($0.plainText) }
+    let effect = words(WordingImpact.incompleteLists, ["nodes": sections.enumeration(incomplete)])
+    return departedInstances() + sentences + (lacking.isEmpty ? [] : [effect] + new)
   }
 
   private func departedInstances() -> [RichText] {
