@@ -122,6 +122,15 @@ struct StatusEvaluatorTests {
     #expect(shop.cells(at: 101) == everywhere("online"))
   }
 
+  @Test("An instance that is either offline or gone is listed without a filter")
+  func offlineOrGone() throws {
+    var shop = Shop()
+    shop.offline(pushedBy: [1, 2, 3])
+    var status = try #require(shop.status(at: 70))
+    for index in status.nodes.indices { status.nodes[index].state = .hidden }
+    #expect(status.needsAttention)
+  }
+
   @Test("An offline is not trusted after anything that may have undone it")
   func undone() {
     var shop = Shop(subscribersOn: [])

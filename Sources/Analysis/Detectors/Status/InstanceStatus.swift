@@ -13,6 +13,8 @@ package struct InstanceStatus: Sendable {
 
   /// True if the instance is or may be offline, is unhealthy or has weight 0, or if nodes or consumers disagree.
   package var needsAttention: Bool {
+    // On a node, unlike in a consumer's list, this state always follows an offline.
+    if nodes.contains(where: { $0.state == .hidden }) { return true }
     let all = nodes + consumers
     if all.contains(where: {
       $0.state == .offline || $0.state == .unhealthy || $0.reason?.suggestsChange == true
