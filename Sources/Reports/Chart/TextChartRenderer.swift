@@ -113,6 +113,10 @@ struct TextChartRenderer {
       let to = max(from + 1, picture.from + whole * Int64(cell + 1) / Int64(cells))
       return TextChartRenderer.shade(from, to, strip.bars).rawValue
     }
+    // A wrong listing that ends within the last column must not look as if it continued.
+    if strip.bars.suffix(2).map(\.shade) == [.wrong, .hidden] {
+      signs[cells - 1] = TimelineChart.BarStyle.hidden.rawValue
+    }
     for bar in strip.bars where bar.shade == .disturbed {
       // A Chinese character fills its own column and the next.
       let label = " \(bar.label.plainText) ".map(String.init).flatMap {

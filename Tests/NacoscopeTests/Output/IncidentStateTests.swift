@@ -29,6 +29,8 @@ struct IncidentStateTests {
     #expect(listings.map(\.isOver) == [true, true, true] && episode.isOver)
     #expect(episode.interval.to == listings.compactMap(\.periods.last?.to).max())
     #expect(EpisodeSummary(episode, sections).text.plainText.contains("until 06:54:09"))
+    let rows = MarkdownReport.render(sections.chart(of: episode)).split(separator: "\n")
+    #expect(rows.filter { $0.hasPrefix("  node") }.map(\.last) == [".", ".", "."])
   }
 
   @Test(

@@ -115,7 +115,7 @@ struct VisibilityHistoryBuilder {
       }
     if !isInstance, names.isConnection(one.client) { connections.insert(one.client) }
     // A change in the last lines counts, although its push would follow the end of the logs.
-    let at = one.changedAt <= closing ? min(one.from, closing) : one.from
+    let at = one.changedAt <= closing ? min(one.from, closing - 1) : one.from
     for index in numbers(address, host) {
       histories[index].changes.append(
         ServiceMemberChange(
