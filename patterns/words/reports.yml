@@ -243,8 +243,9 @@ WordingSummary:
     en: 'It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}'
     zh: '它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态'
   listedInAll: {en: 'It was listed there on and off until {end}, for {time} in all', zh: '它断断续续被列出，累计 {time}，于 {end} 结束'}
+  listedAtLeast: {en: 'That lasted at least {time}', zh: '这一状态至少持续了 {time}'}
   afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
-  raftPort: {en: 'Offline states use that raft port', zh: '下线状态经该 raft 端口同步'}
+  raftPort: {en: 'Offline states need that Raft port', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
   notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
   # An operation failed or was undone.

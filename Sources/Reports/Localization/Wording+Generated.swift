@@ -219,7 +219,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `listedAtLeast`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -260,8 +260,9 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`listedUntilGone`: return Report.Text(("That lasted {time}, until the instance left its list at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
     case .`caughtUpInAll`: return Report.Text(("It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}", "它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态"))
     case .`listedInAll`: return Report.Text(("It was listed there on and off until {end}, for {time} in all", "它断断续续被列出，累计 {time}，于 {end} 结束"))
+    case .`listedAtLeast`: return Report.Text(("That lasted at least {time}", "这一状态至少持续了 {time}"))
     case .`afterRecovery`: return Report.Text(("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"))
-    case .`raftPort`: return Report.Text(("Offline states use that raft port", "下线状态经该 raft 端口同步"))
+    case .`raftPort`: return Report.Text(("Offline states need that Raft port", "下线状态经该 Raft 端口同步"))
     case .`otherFailed`: return Report.Text(("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"))
     case .`notHeartbeats`: return Report.Text(("Heartbeats were not the cause", "与心跳无关"))
     case .`backTitle`: return Report.Text(("{what} came back online after it was taken offline", "{what} 下线后又自行上线"))
@@ -480,7 +481,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。"))
     case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
     case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
-    case .`onlineOne`: return Report.Text(("The command does that for {instance}, which was taken offline last.", "该命令上线的是最后被下线的 {instance}。"))
+    case .`onlineOne`: return Report.Text(("The command does that for {instance}.", "该命令上线的是 {instance}。"))
     case .`weightUnknown`: return Report.Text(("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))
     case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
     }
@@ -974,7 +975,7 @@ extension EvidenceVerification.LineStatus: LocalizedMessage {
 }
 
 package enum WordingImpact: String, CaseIterable, LocalizedMessage {
-  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `isUnavailable`, `lastTime`, `hostReturned`
+  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `isUnavailable`, `lastTime`, `incompleteLists`, `hostReturned`
 
   package var text: Report.Text {
     switch self {
@@ -1011,6 +1012,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`wasUnavailable`: return Report.Text(("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"))
     case .`isUnavailable`: return Report.Text(("{nodes} {nodes|serves|serve} no clients", "{nodes} 无法为客户端提供服务"))
     case .`lastTime`: return Report.Text(("{duration}, and at times before that", "{duration}，此前也曾出现"))
+    case .`incompleteLists`: return Report.Text(("Consumers that ask {nodes} get incomplete lists.", "向 {nodes} 查询的消费者得到的列表不完整。"))
     case .`hostReturned`: return Report.Text(("The instances of {names} on {host} were missing for {duration}.", "{names} 在 {host} 上的实例缺失了 {duration}。"))
     }
   }

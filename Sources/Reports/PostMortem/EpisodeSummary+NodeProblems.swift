@@ -109,11 +109,11 @@ extension EpisodeSummaryBuilder {
   /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
   private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
     let timelines = Dictionary(firstOf: report.timelines.map { ($0.subject.instanceOnly, $0) })
+    func history(_ drop: Report.Finding) -> Report.Timeline.NodeHistory? {
+      timelines[drop.subject.instanceOnly]?.nodes.first { drop.nodes.affected.contains($0.node) }
+    }
     func returnTime(_ drop: Report.Finding) -> Int64? {
-      let history = timelines[drop.subject.instanceOnly]?.nodes.first {
-        drop.nodes.affected.contains($0.node)
-      }
-      return history?.periods.first {
+      history(drop)?.periods.first {
         [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
       }?.from
     }
@@ -126,8 +126,8 @@ extension EpisodeSummaryBuilder {
     places["count"] = "\(instances.count)"
     let what = say(.droppedRunning, places)
     guard let end = time(returns.max()) else {
-      let isTracked = drops.allSatisfy { timelines[$0.subject.instanceOnly] != nil }
-      return isTracked && returns.isEmpty ? say(.noneReturned, ["what": what]) : what
+      let areGone = drops.allSatisfy { history($0)?.periods.last?.state == .gone }
+      return areGone && returns.isEmpty ? say(.noneReturned, ["what": what]) : what
     }
     return say(
       returns.count == instances.count ? .allReturned : .someReturned,

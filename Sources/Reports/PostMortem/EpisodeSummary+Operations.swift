@@ -36,8 +36,9 @@ extension EpisodeSummaryBuilder {
       && episode.findings.contains(where: \.isRaftOutage)
     let sentences = [
       dated(request, operation.began), appliedInTime(operation),
-      explain(missed, on: lagging, by: cause), isRaftPort ? say(.raftPort) : slowedLink,
+      explain(missed, on: lagging, by: cause), slowedLink,
       certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
+      isRaftPort ? say(.raftPort) : RichText(),
       heartbeats(after: operation), failedCallCount, otherOpenInstance(than: operation),
     ]
     return Draft(
@@ -113,6 +114,8 @@ extension EpisodeSummaryBuilder {
     let next = sections.instanceHistories(of: episode).first?.nodes.first {
       $0.node == ended?.node
     }?.periods.first { $0.from == end }
+    // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
+    if next?.state == .unknown { return say(.listedAtLeast, places) }
     let wording: WordingSummary
     if ended?.periods.count ?? 0 > 1 {
       wording = next?.state == .offline ? .caughtUpInAll : .listedInAll
@@ -124,7 +127,9 @@ extension EpisodeSummaryBuilder {
     guard episode.nodeProblems.allSatisfy(\.isOver), let end,
       let recovery = episode.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
     else { return say(wording, places) }
-    return say(.afterRecovery, ["what": say(wording, places), "time": duration(end - recovery)])
+    // The difference of the two times as they are printed.
+    let delay = (end / 1_000 - recovery / 1_000) * 1_000
+    return say(.afterRecovery, ["what": say(wording, places), "time": duration(delay)])
   }
 
   /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.

@@ -37,7 +37,7 @@ struct EpisodeSummaryTests {
         "clicked-node-behind",
         [
           "offline through node3", "because port 7848", "Heartbeats were not the cause",
-          "between all nodes", "raft port",
+          "between all nodes", "Raft port",
         ]
       ),
       (
