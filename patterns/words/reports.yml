@@ -525,7 +525,7 @@ WordingTask:
     zh: '请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
-  onlineOne: {en: 'The command does that for {instance}.', zh: '该命令上线的是 {instance}。'}
+  onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
   weightUnknown: {en: 'The command also sets its weight: edit that if it has another.', zh: '该命令也会设置权重：若实际权重不同，请先修改。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
 

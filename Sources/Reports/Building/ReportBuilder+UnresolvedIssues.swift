@@ -45,7 +45,7 @@ extension ReportBuilder {
         }
       }
     }
-    if one.reason == .takenOffline, let instance = lastOffline(of: one.subject.service),
+    if one.reason == .takenOffline, let instance = offlineInstance(of: one.subject.service),
       let target = target(
         for: instance, preferring: one.nodes,
         avoiding: clusterState.servers.filter { isBlocked($0, problems) })
@@ -60,21 +60,29 @@ extension ReportBuilder {
     return made
   }
 
-  /// The instance of the service that was taken offline last and has not left or been put online since.
-  private func lastOffline(of service: ServiceID) -> Finding.Subject? {
+  /// An instance of the service that was taken offline and has not left or been put online since.
+  ///
+  /// Nacos 2.x accepts an offline for an unregistered address, so the one most recently in use is preferred.
+  private func offlineInstance(of service: ServiceID) -> Finding.Subject? {
     var changed: Set<Report.Subject> = []
+    var offline: [Finding.Subject] = []
     let accepted = clusterState.operations.of(service).filter { $0.status < 400 }
     for operation in accepted.sorted(on: { $0.span?.from ?? .distantPast }, by: <).reversed() {
       let instance = subject(Finding.Subject(operation))
+      if [.online, .register].contains(operation.kind),
+        let used = offline.first(where: { $0.instance == operation.instance })
+      {
+        return used
+      }
       if operation.kind == .offline {
         if instance.port != nil, !changed.contains(where: instance.isSame) {
-          return Finding.Subject(operation)
+          offline.append(Finding.Subject(operation))
         }
       } else if operation.kind.hides || operation.kind == .online {
         changed.insert(instance.instanceOnly)
       }
     }
-    return nil
+    return offline.first
   }
 
   private func placeholders(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> [String:
