@@ -83,6 +83,11 @@ struct EpisodeTests {
       .init(cause: "heartbeat-after-offline", verdict: .ruledOut)
     ]
     #expect(try mainSummary().text.contains("Heartbeats were not the cause."))
+    var failed = Report.UnresolvedIssue(
+      kind: "still-shown", reason: "failed", subject: Self.instance("mail"), since: Self.at(20))
+    (failed.cause, failed.isCertain) = ("d-0", true)
+    report.unresolvedIssues = [failed]
+    #expect(try mainSummary().text.contains("A request for 172.20.0.9:9000 (mail) failed"))
   }
 
   @Test("an uncertain lag without a cause is reported as such")
@@ -141,7 +146,7 @@ struct EpisodeTests {
   mutating func riskTitle() {
     report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]
     report.findings[0].healed = nil
-    report.findings[0].title = Report.Text("A write went to the wrong node")
+    report.findings[0].title = Report.Text(en: "A write went to the wrong node", zh: "写请求发错了节点")
     #expect(
       PostMortem(sections).title.plainText
         == "A risk needs attention: a write went to the wrong node")

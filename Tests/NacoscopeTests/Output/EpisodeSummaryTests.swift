@@ -30,7 +30,6 @@ struct EpisodeSummaryTests {
         [
           "10.0.4.1:8080", "because node3 was cut off", "got the offline state at 07:14:36",
           "network of node3", "on and off", "after the fault had ended",
-          "A request for 10.0.4.2:8080",
         ]
       ),
       (
