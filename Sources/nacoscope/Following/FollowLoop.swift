@@ -1,6 +1,5 @@
 import Analysis
 import Arguments
-import Glibc
 import Pipeline
 import Reports
 
@@ -11,10 +10,7 @@ import Reports
 struct FollowLoop: ~Copyable {
   private let options: Options
   private let session: FollowSession
-  private var plan: RunOptions
-  private var run: LiveRun
-  private var watch = DirectoryWatcher()
-  private var change = DirectoryWatcher.WaitResult.other
+  private let live: LiveSession
   private var reportedFindings: ReportedFindings
   private var known: KnownIssueFilter
   private var state: StateDirectory?
@@ -27,10 +23,6 @@ struct FollowLoop: ~Copyable {
   private var hasLegacyState = false
 
   private var notice: SystemdNotifier
-  /// Schedules the full rescans that run even without a file change notification.
-  private var rescans = AdaptiveThrottle(
-    minIntervalMs: 60_000, share: 3_000, maxIntervalMs: 600_000)
-  private var lastGrowth = MonotonicClock.milliseconds
   private var lastSave = MonotonicClock.milliseconds
   /// The time at which freed memory was last returned to the system.
   private var lastTrim = Int64.min / 2
@@ -58,12 +50,6 @@ struct FollowLoop: ~Copyable {
   private static let position = "told-position/1"
   /// The state section with the time from which a restart reads each node's logs.
   private static let resumed = "read-from/1"
-  /// How much log history before the newest line is read at startup, in ms; no rule looks back further.
-  private static let lookback: Int64 = 6 * 3_600_000
-  /// How long writes are gathered before they are read, in ms.
-  private static let debounceMs: Int64 = 50
-  /// The sleep interval when idle, in ms.
-  private static let rest: Int64 = 1_000
   /// How often to check for findings when no new events arrive, in ms.
   private static let idleCheckMs: Int64 = 5_000
   /// How often the log time reached so far is saved to the state file when there is nothing to report, in ms.
@@ -74,7 +60,7 @@ struct FollowLoop: ~Copyable {
   ) throws(UsageError) {
     self.options = options
     self.session = session
-    self.plan = plan
+    var plan = plan
     notice = SystemdNotifier(session.processEnvironment.environment)
     state = try options.stateDirectory.map { directory throws(UsageError) in
       try StateDirectory(directory, session.processEnvironment)
@@ -89,15 +75,15 @@ struct FollowLoop: ~Copyable {
     isFirst = sections.isEmpty
     hasLegacyState = position == nil && !sections.isEmpty
     if options.since == nil {
-      self.plan.resumed =
+      plan.resumed =
         sections[FollowLoop.resumed].flatMap { LogStartTimes(decoding: $0) }?.begins
       let pause = position.map { max(0, WallClock.milliseconds - $0) } ?? 0
-      self.plan.lookback = FollowLoop.lookback + pause
+      plan.lookback = LiveSession.lookbackMs + pause
     }
-    run = LiveRun(self.plan, patterns, mark: position)
-    IneffectiveOptionWarnings.warn(options, nodes: run.nodeNames, session.processEnvironment)
+    live = try LiveSession(plan, patterns, options, session.processEnvironment, mark: position)
+    IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
     if session.processEnvironment.errIsTerminal, options.verbosity != .quiet {
-      let count = run.nodeCount
+      let count = live.run.nodeCount
       session.processEnvironment.printMessage(
         count == 0
           ? RunWords.waiting : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count))
@@ -112,13 +98,7 @@ struct FollowLoop: ~Copyable {
 
   /// Rereads all logs if the patterns have changed.
   mutating func restart(with patterns: ExtractionPlan, hash: String) {
-    guard hash != plan.patternsHash else { return }
-    plan.patternsHash = hash
-    let marked = run.checkpointReport
-    run = LiveRun(plan, patterns, begins: run.begins)
-    run.checkpointReport = marked
-    change = .other
-    reported = nil
+    if live.restart(with: patterns, hash: hash) { reported = nil }
   }
 
   /// Runs one iteration: polls the logs, reports changes and waits for more input.
@@ -128,13 +108,13 @@ struct FollowLoop: ~Copyable {
     pollLogs(now)
     if hasSettled(now) { reportChanges(now) }
     session.alarm?.poll()
-    if let idle = options.untilIdleMilliseconds, !run.hasMore, now - lastGrowth >= idle {
+    if let idle = options.untilIdleMilliseconds, !live.run.hasMore, now - live.lastGrowth >= idle {
       isOver = true
     }
-    if run.isOver || session.shouldStop() { isOver = true }
-    guard !isOver, !run.hasMore else { return }
+    if live.run.isOver || session.shouldStop() { isOver = true }
+    guard !isOver, !live.run.hasMore else { return }
     trim(now)
-    waitForChanges(now)
+    waitForChanges()
   }
 
   /// Returns the memory freed after a report to the system; with many findings it is a third of the process's memory.
@@ -148,35 +128,15 @@ struct FollowLoop: ~Copyable {
   ///
   /// An earlier report would soon be outdated.
   private mutating func hasSettled(_ now: Int64) -> Bool {
-    guard run.hasCaughtUp else { return false }
+    guard live.run.hasCaughtUp else { return false }
     let since = caughtUp ?? now
     caughtUp = since
     return now - since > LiveRun.quietMs
   }
 
   private mutating func pollLogs(_ now: Int64) {
-    var written: Set<Path>?
-    if watch.isComplete, !rescans.isDue(now), !run.hasOtherSources {
-      switch change {
-      case .nothing: written = []
-      case .written(let files): written = files
-      case .other: break
-      }
-    }
-    if written == nil { rescans.begin(now) }
-    let session = session
-    let hasGrown = run.poll(
-      now: now, wall: WallClock.milliseconds, written: written,
-      isPressed: { MonotonicClock.milliseconds - now > 500 || session.shouldStop() })
-    if hasGrown {
-      lastGrowth = now
-      isDirty = true
-    }
-    if written == nil {
-      watch.watch(run.directories)
-      if !hasGrown { rescans.end() }
-    }
-    if let wait = run.raisedWait, wait != announcedWaitMs {
+    if live.poll(now: now, shouldStop: session.shouldStop) { isDirty = true }
+    if let wait = live.run.raisedWait, wait != announcedWaitMs {
       announcedWaitMs = wait
       let seconds = wait / 1_000
       session.processEnvironment.printMessage(RunWords.waitsLonger(seconds: seconds))
@@ -184,24 +144,24 @@ struct FollowLoop: ~Copyable {
   }
 
   private mutating func reportChanges(_ now: Int64) {
-    let isQuiet = run.judgedCount == analyzedEventCount && !(isDirty && showsAll)
+    let isQuiet = live.run.judgedCount == analyzedEventCount && !(isDirty && showsAll)
     let pause = isQuiet ? FollowLoop.idleCheckMs : 0
     guard outline.isDue(now, after: pause) || hasPendingChanges else { return }
-    analyzedEventCount = run.judgedCount
-    let present = outline.time { run.findingsHash }
+    analyzedEventCount = live.run.judgedCount
+    let present = outline.time { live.run.findingsHash }
     let isNews = present != reported || hasPendingChanges
     guard isNews || isDirty && showsAll else { return save(now, isNews: false) }
     guard reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
     defer { reports.end() }
-    let (whole, report) = known.partition(run.report())
-    isDirty = now - lastGrowth < FollowLoop.rest
+    let (whole, report) = known.partition(live.report())
+    isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = present
     warnOfRejectedInput(in: whole)
     adoptPast(beside: report)
     summarizePast(report)
     // The findings that the previous run reported are known only after its logs have been reread.
-    if run.isPastCheckpoint {
+    if live.run.isPastCheckpoint {
       hasPendingChanges = reportedFindings.reportChanges(report, known: known.present, session)
     }
     begins = LogStartTimes(report)
@@ -221,12 +181,12 @@ struct FollowLoop: ~Copyable {
 
   /// Saves the reported findings and the position, after a change or when the save interval has passed.
   private mutating func save(_ now: Int64, isNews: Bool) {
-    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs, run.isPastCheckpoint
+    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs, live.run.isPastCheckpoint
     else {
       return
     }
     lastSave = now
-    if !hasPendingChanges { position = run.reached }
+    if !hasPendingChanges { position = live.run.reached }
     write()
   }
 
@@ -239,7 +199,7 @@ struct FollowLoop: ~Copyable {
     sections[LogStartTimes.section] = begins?.encoded
     if let position {
       sections[FollowLoop.position] = Array(String(position).utf8)
-      let begins = run.begins(before: position, atMost: FollowLoop.lookback)
+      let begins = live.run.begins(before: position, atMost: LiveSession.lookbackMs)
       sections[FollowLoop.resumed] = LogStartTimes(begins: begins).encoded
     }
     state?.file.write(sections)
@@ -264,30 +224,17 @@ struct FollowLoop: ~Copyable {
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
   private mutating func adoptPast(beside report: Report) {
-    if let report = run.checkpointReport {
+    if let report = live.run.checkpointReport {
       reportedFindings.adopt(known.previouslyReported(of: report))
     }
-    run.checkpointReport = nil
+    live.run.checkpointReport = nil
     if hasLegacyState { reportedFindings.adoptNodeProblems(of: report) }
     hasLegacyState = false
   }
 
-  private mutating func waitForChanges(_ now: Int64) {
-    let isBusy = now - lastGrowth < LiveRun.quietMs + FollowLoop.rest
-    var longest =
-      isBusy ? FollowLoop.debounceMs : hasPendingChanges ? LiveRun.quietMs : FollowLoop.rest
-    if let alarm = session.alarm { longest = alarm.sleepMs(atMost: longest) }
-    change = watch.wait(milliseconds: Int32(longest), or: run.descriptor)
-    guard case .written(var files) = change else { return }
-    // Writes often come in bursts.
-    Sleep.milliseconds(FollowLoop.debounceMs)
-    switch watch.wait(milliseconds: 0, or: run.descriptor) {
-    case .nothing: break
-    case .written(let more):
-      files.formUnion(more)
-      change = .written(files)
-    case .other: change = .other
-    }
+  private func waitForChanges() {
+    let longest = hasPendingChanges ? LiveRun.quietMs : LiveSession.idleMs
+    live.wait(atMostMs: session.alarm?.sleepMs(atMost: longest) ?? longest)
   }
 
   /// Completes the analysis as `analyze` would and returns the final report.
@@ -297,11 +244,11 @@ struct FollowLoop: ~Copyable {
   consuming func finish() -> Report? {
     let isStopped = session.processEnvironment.signal() != 0
     notice.notifyStopping()
-    guard run.hasCaughtUp || !session.shouldStop() else {
+    guard live.run.hasCaughtUp || !session.shouldStop() else {
       withExtendedLifetime(state) { session.alarm?.finish() }
       return nil
     }
-    let (whole, report) = known.partition(run.finish(now: MonotonicClock.milliseconds))
+    let (whole, report) = known.partition(live.finish())
     adoptPast(beside: report)
     if !(isStopped && state != nil) {
       hasPendingChanges = reportedFindings.reportChanges(
@@ -312,51 +259,5 @@ struct FollowLoop: ~Copyable {
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }
     return whole
-  }
-}
-
-/// Limits how often a task of growing cost runs, so that it takes only a small fraction of the elapsed time.
-struct AdaptiveThrottle {
-  /// The minimum interval between runs, in ms.
-  let minIntervalMs: Int64
-  /// The ratio of the interval to the task's duration: 100 allows the task 1 % of the time.
-  let share: Int64
-  /// The maximum interval between runs, in ms.
-  var maxIntervalMs: Int64 = 30_000
-  /// The maximum interval between urgent runs, in ms.
-  private static let maxUrgentIntervalMs: Int64 = 5_000
-  /// The factor by which the pause between runs, as computed from their duration, is shortened for urgent runs.
-  private static let urgency: Int64 = 20
-
-  private(set) var last = Int64.min / 2
-  private(set) var cost: Int64 = 0
-
-  /// Whether the task should run now; `urgent` shortens the interval.
-  func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
-    let rest = cost * share
-    return now - last
-      >= (urgent
-        ? min(rest / AdaptiveThrottle.urgency, AdaptiveThrottle.maxUrgentIntervalMs)
-        : min(max(minIntervalMs, rest), maxIntervalMs))
-  }
-
-  /// Whether the task is due and at least `pause` ms have passed since its last run.
-  func isDue(_ now: Int64, after pause: Int64) -> Bool { now - last >= pause && isDue(now) }
-
-  mutating func begin(_ now: Int64) { last = now }
-
-  mutating func end() { cost = MonotonicClock.milliseconds - last }
-
-  mutating func time<Value>(_ body: () -> Value) -> Value {
-    begin(MonotonicClock.milliseconds)
-    defer { end() }
-    return body()
-  }
-}
-
-enum Sleep {
-  /// Sleeps for `count` ms or until a signal arrives.
-  static func milliseconds(_ count: Int64) {
-    _ = poll(nil, 0, Int32(count))
   }
 }
