@@ -181,7 +181,8 @@ struct FollowLoop: ~Copyable {
 
   /// Saves the reported findings and the position, after a change or when the save interval has passed.
   private mutating func save(_ now: Int64, isNews: Bool) {
-    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs, live.run.isPastCheckpoint
+    guard state != nil, isNews || now - lastSave >= FollowLoop.saveIntervalMs,
+      live.run.isPastCheckpoint
     else {
       return
     }
