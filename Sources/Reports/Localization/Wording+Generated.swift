@@ -481,7 +481,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。"))
     case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
     case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
-    case .`onlineOne`: return Report.Text(("The command does that for {instance}.", "该命令上线的是 {instance}。"))
+    case .`onlineOne`: return Report.Text(("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是它仍处于注册状态）。"))
     case .`weightUnknown`: return Report.Text(("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))
     case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
     }
