@@ -752,6 +752,13 @@ FindingChangeText.Change:
   healed: {en: 'healed', zh: '恢复'}
   takenBack: {en: 'taken back', zh: '撤回'}
 
+# The messages of `follow`.
+WordingFollow:
+  zeroWeight: {en: 'weight 0', zh: '权重置 0'}
+  failed: {en: 'failed ({status})', zh: '失败（{status}）'}
+  appliedLate: {en: '✓ after {time}', zh: '✓（{time} 后）'}
+  waiting: {en: 'waiting', zh: '等待中'}
+
 # What a node showed, in a trace.
 Report.Timeline.State:
   shown: {en: 'online', zh: '上线'}

@@ -759,6 +759,19 @@ extension FindingChangeText.Change: LocalizedMessage {
   }
 }
 
+package enum WordingFollow: String, CaseIterable, LocalizedMessage {
+  case `zeroWeight`, `failed`, `appliedLate`, `waiting`
+
+  package var text: Report.Text {
+    switch self {
+    case .`zeroWeight`: return Report.Text(("weight 0", "权重置 0"))
+    case .`failed`: return Report.Text(("failed ({status})", "失败（{status}）"))
+    case .`appliedLate`: return Report.Text(("✓ after {time}", "✓（{time} 后）"))
+    case .`waiting`: return Report.Text(("waiting", "等待中"))
+    }
+  }
+}
+
 extension Report.Timeline.State: LocalizedMessage {
   package var text: Report.Text {
     switch self {
