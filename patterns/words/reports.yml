@@ -237,15 +237,15 @@ WordingSummary:
   stillListed: {en: 'It was still listed there {time} later, when the logs end', zh: '{time} 后日志结束时依然如此'}
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
-  listedUntil: {en: 'That lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
-  listedUntilGone: {en: 'That lasted {time}, until the instance left its list at {end}', zh: '这一状态持续了 {time}，直到 {end} 实例离开该节点的列表'}
+  listedUntil: {en: 'The wrong listing lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
+  listedUntilGone: {en: '{nodes} listed the instance for {time}, until it was gone at {end}', zh: '这一状态持续了 {time}，直到 {end} 实例离开该节点的列表'}
   caughtUpInAll:
     en: 'It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}'
     zh: '它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态'
   listedInAll: {en: 'It was listed there on and off until {end}, for {time} in all', zh: '它断断续续被列出，累计 {time}，于 {end} 结束'}
-  listedAtLeast: {en: 'That lasted at least {time}', zh: '这一状态至少持续了 {time}'}
+  listedAtLeast: {en: 'The wrong listing lasted at least {time}', zh: '这一状态至少持续了 {time}'}
   afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
-  raftPort: {en: 'Offline states need that Raft port', zh: '下线状态经该 Raft 端口同步'}
+  raftPort: {en: 'Nacos sends offline states through that port (Raft)', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
   notHeartbeats: {en: 'Heartbeats were not the cause', zh: '与心跳无关'}
   # An operation failed or was undone.
@@ -514,7 +514,7 @@ ListingState:
 WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
   portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
-  openPort: {en: 'Open the port between all nodes.', zh: '请在所有节点之间放通该端口。'}
+  openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
   isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
   isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   awaitNode:
@@ -965,6 +965,7 @@ WordingImpact:
   notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
   during: {en: '{what} ({time})', zh: '{what}（{time}）'}
   wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}
+  wasUnavailableAtTimes: {en: '{nodes} stopped serving clients several times', zh: '{nodes} 多次无法为客户端提供服务'}
   isUnavailable: {en: '{nodes} {nodes|serves|serve} no clients', zh: '{nodes} 无法为客户端提供服务'}
   lastTime: {en: '{duration}, and at times before that', zh: '{duration}，此前也曾出现'}
   incompleteLists: {en: 'Consumers that ask {nodes} get incomplete lists.', zh: '向 {nodes} 查询的消费者得到的列表不完整。'}

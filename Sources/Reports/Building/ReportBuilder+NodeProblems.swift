@@ -40,7 +40,7 @@ extension ReportBuilder {
       advice: advice.map { AdviceFormatter.fill($0, places) },
       groupTexts: (Wording.fill(words.many, places), words.manyAdvice),
       isRestart: one.kind == .down && one.isOver && one.isOrderly,
-      isPortStillClosed: isPortStillClosed,
+      isPortStillClosed: isPortStillClosed, isIntermittent: one.isIntermittent,
       evidence: evidence.ids(one.evidence), missingInstances: lacking,
       findings: one.findings.map { reportedFindings[$0].id })
   }

@@ -21,6 +21,8 @@ extension Report {
     package var isRestart = false
     /// True for a closed port without any sign of recovery; not part of the JSON report.
     package var isPortStillClosed = false
+    /// True if the interval spans several pauses; not part of the JSON report.
+    package var isIntermittent = false
     package var evidence: [String] = []
     /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
     package var missingInstances: [MissingInstance] = []

@@ -90,6 +90,7 @@ extension EpisodeSummaryBuilder {
     let ids = Set(episode.nodeProblems.flatMap(\.findings))
     let caused = episode.findings.filter {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
+        && !$0.matches(.offlineRecordExpired)
     }
     let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
     let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
@@ -134,9 +135,14 @@ extension EpisodeSummaryBuilder {
       ["what": what, "time": end, "count": "\(returns.count)"])
   }
 
-  /// The first instance that should be offline and is not.
+  /// The first instance that should be offline and is not, or that has lost its offline state.
   private var leftOnline: RichText {
-    episode.unresolvedIssues.first { $0.operation != nil }.map { sections.localized($0.text) }
-      ?? RichText()
+    if let issue = episode.unresolvedIssues.first(where: { $0.operation != nil }) {
+      return sections.localized(issue.text)
+    }
+    guard let lost = episode.findings.first(where: { $0.matches(.offlineRecordExpired) }) else {
+      return RichText()
+    }
+    return dated(sections.localized(lost.title), lost.interval, isOver: false)
   }
 }

@@ -36,9 +36,8 @@ extension EpisodeSummaryBuilder {
       && episode.findings.contains(where: \.isRaftOutage)
     let sentences = [
       dated(request, operation.began), appliedInTime(operation),
-      explain(missed, on: lagging, by: cause), slowedLink,
+      explain(missed, on: lagging, by: cause), isRaftPort ? say(.raftPort) : slowedLink,
       certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
-      isRaftPort ? say(.raftPort) : RichText(),
       heartbeats(after: operation), failedCallCount, otherOpenInstance(than: operation),
     ]
     return Draft(

@@ -21,6 +21,22 @@ struct IncidentStateTests {
     return opening(result.out)
   }
 
+  @Test("several pauses are not presented as one outage")
+  func repeatedPauses() throws {
+    let sections = ReportSections(Redacted(Fixture("stalled-node").report, RenderOptions()))
+    let impact = EpisodeImpact(try #require(sections.episodes.first), sections)
+    #expect(
+      MarkdownReport.render(impact.blocks).contains("node3 stopped serving clients several times"))
+  }
+
+  @Test("the summary of a crash names the instance that lost its offline state")
+  func lostOfflineState() throws {
+    let report = Fixture("offline-record-expired").report
+    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let summary = EpisodeSummary(try #require(sections.episodes.first), sections)
+    #expect(summary.text.plainText.contains("The offline state of 10.77.0.102:9090"))
+  }
+
   @Test("a removal in the last lines ends the wrong listing, and with it the incident")
   func lastLines() throws {
     let sections = ReportSections(Redacted(Fixture("delete-had-no-effect").report, RenderOptions()))

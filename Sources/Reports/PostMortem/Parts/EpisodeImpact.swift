@@ -282,8 +282,12 @@ struct EpisodeImpact {
         "duration": duration(alike.map(length)),
       ]
       let isOver = alike[0].isOver
+      let isRepeated = alike.grouped(by: \.nodes).allSatisfy {
+        $0.count > 1 || $0[0].isIntermittent
+      }
+      let past: WordingImpact = isRepeated ? .wasUnavailableAtTimes : .wasUnavailable
       return sections.sentence(
-        words(isOver ? WordingImpact.wasUnavailable : .isUnavailable, places),
+        words(isOver ? past : .isUnavailable, places),
         during: Report.Interval(around: alike.map(\.interval)), isOver: isOver)
     }.joined(separator: words.gap)
   }
