@@ -36,6 +36,10 @@ final class Analyzer {
   private(set) var events = 0
   /// The current second while no server has logged yet; the servers' rules begin with it.
   private var secondBeforeServers: Instant?
+  /// For each disconnected node, the findings that its lines had opened when the connection was lost.
+  ///
+  /// They replace the current ones, which the node's silence could open, worsen or heal.
+  private var frozenFindings: [NodeID: [Finding]] = [:]
 
   struct ObservedNacosVersion: Hashable, Sendable {
     var node: NodeID
@@ -75,7 +79,22 @@ final class Analyzer {
 
   /// The current findings that do not belong to an operation.
   var standing: [Finding] {
-    detectors.standing(at: lastAt ?? Instant(0), latest: clusterState.latest)
+    let current = detectors.standing(at: lastAt ?? Instant(0), latest: clusterState.latest)
+    guard !frozenFindings.isEmpty else { return current }
+    return current.filter { frozenFindings[$0.opener?.node ?? .none] == nil }
+      + frozenFindings.sorted { $0.key < $1.key }.flatMap(\.value)
+  }
+
+  /// Declares a node's logs unavailable from `time` on, for the rest of this analysis.
+  func disconnect(_ node: NodeID, since time: Instant) {
+    clusterState.disconnectedSince[node] = min(time, clusterState.disconnectedSince[node] ?? time)
+  }
+
+  private func freezeFindings(at second: Instant) {
+    for (node, since) in clusterState.disconnectedSince
+    where since < second && frozenFindings[node] == nil {
+      frozenFindings[node] = standing.filter { $0.opener?.node == node }
+    }
   }
 
   /// Returns a node's time zone offset and clock correction in ms ahead of UTC, or nil while its zone is unknown.
@@ -206,6 +225,7 @@ final class Analyzer {
       return
     }
     clusterState.nodeNames = timeline.names
+    freezeFindings(at: second)
     // Servers are judged only for the time that their own logs cover.
     if firstAt == nil { secondBeforeServers = second }
     guard firstAt != nil, !timeline.isAfterServerLogs(second) else {

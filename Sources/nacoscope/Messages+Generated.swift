@@ -58,7 +58,12 @@ enum RunWords {
 
 enum FetchWords {
   static func `noAddress`(address: some CustomStringConvertible) -> Bilingual { ("'\(address)' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER", "'\(address)' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER") }
-  static var `notFollowed`: Bilingual { ("follow reads only local files; run it where the logs are", "follow 只能读取本地文件；请在日志所在的机器上运行") }
+  static func `notConnected`(time: some CustomStringConvertible) -> Bilingual { ("not connected since \(time)", "自 \(time) 起未连接") }
+  static func `notConnectedBecause`(time: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("not connected since \(time) (\(reason))", "自 \(time) 起未连接（\(reason)）") }
+  static var `catchingUp`: Bilingual { ("its logs are still being copied", "其日志仍在复制中") }
+  static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { ("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
+  static var `podGone`: Bilingual { ("the pod no longer exists", "该 Pod 已不存在") }
+  static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { ("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
   static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { ("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }
   static var `noPods`: Bilingual { ("no pod matches", "没有匹配的 pod") }
   static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }

@@ -72,9 +72,13 @@ enum Nacoscope {
     try options.status?.check(options.sources, until: options.until)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
-      if parsed.command.name == "follow" { throw UsageError(FetchWords.notFollowed) }
-      options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
+      if parsed.command.name == "follow" || options.status?.timeoutMs != nil {
+        options.mirrors = try RemoteMirrors(options, processEnvironment)
+      } else {
+        options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
+      }
     }
+    defer { options.mirrors?.close() }
     if options.mask != nil, !options.sources.isEmpty {
       try options.readMask(processEnvironment, engine, isGrowing: parsed.command.name == "follow")
     }

@@ -109,8 +109,8 @@ struct PipelineEngine: AnalysisEngine {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    return WaitLoop(plan: plan, patterns: patterns.plan, deadline: deadline)
-      .run(until: isMet, onWait: onWait)
+    let live = try LiveSession(plan, patterns.plan, options, processEnvironment)
+    return WaitLoop(live: live, deadline: deadline).run(until: isMet, onWait: onWait)
   }
 
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
@@ -282,6 +282,12 @@ struct PipelineEngine: AnalysisEngine {
     }
     plan.sourceLocations = options.sources.map {
       Report.Source(node: $0.node, location: processEnvironment.absolutePath($0.location))
+    }
+    if let mirrors = options.mirrors {
+      mirrors.synchronize(deadline: LiveSession.startDeadline(options, processEnvironment)) {
+        processEnvironment.signal() != 0
+      }
+      plan.setRemoteSources(mirrors.sources)
     }
     plan.typed = options.rerunArguments + options.sources.map(\.typed).filter { !$0.isEmpty }
     plan.filters = options.filters

@@ -144,6 +144,9 @@ WordingListing:
   logsEnd:
     en: 'The logs of {node} have no line in the {duration} since {time}: it is down or paused, or they are incomplete or were copied earlier.'
     zh: '{node} 的日志自 {time} 起已有 {duration} 没有记录：节点已停止或停顿，或日志不全、复制得较早。'
+  notConnected:
+    en: '{node} is not connected, so its newest lines are missing.'
+    zh: '{node} 未连接，缺少它最新的日志。'
   noNamingLog:
     en: 'The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.'
     zh: '{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。'

@@ -88,7 +88,14 @@ FetchWords:
   noAddress:
     en: '''{address}'' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER'
     zh: '''{address}'' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER'
-  notFollowed: {en: 'follow reads only local files; run it where the logs are', zh: 'follow 只能读取本地文件；请在日志所在的机器上运行'}
+  notConnected: {en: 'not connected since {time}', zh: '自 {time} 起未连接'}
+  notConnectedBecause: {en: 'not connected since {time} ({reason})', zh: '自 {time} 起未连接（{reason}）'}
+  catchingUp: {en: 'its logs are still being copied', zh: '其日志仍在复制中'}
+  reconnected: {en: 'connected again after {seconds} s', zh: '已在 {seconds} 秒后重新连接'}
+  podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}
+  lostAdvice:
+    en: 'Check that {address} can be reached. Until then, problems on this node can go unnoticed.'
+    zh: '请检查能否访问 {address}。在此之前，该节点上的问题可能不会被发现。'
   noPlace: {en: 'no temporary file can be made ({reason}); set TMPDIR', zh: '无法创建临时文件（{reason}）；请设置 TMPDIR'}
   noPods: {en: 'no pod matches', zh: '没有匹配的 pod'}
   otherPod: {en: 'skipped the pod {pod}, which does not seem to run Nacos ({reason})', zh: '已跳过 Pod {pod}：它运行的似乎不是 Nacos（{reason}）'}

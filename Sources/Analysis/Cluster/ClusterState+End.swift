@@ -72,6 +72,7 @@ extension ClusterState {
   private func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
     let state = nodes[Int(node.rawValue)]
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
+    if isDisconnected(node, at: moment) { return false }
     guard let seen = state.lastSeen, seen < moment - ClusterState.dead else { return true }
     return !NodeState.connectionCheckLogs.contains(where: state.isSteady)
       || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
@@ -103,7 +104,11 @@ extension ClusterState {
     _ known: inout ReplayCache
   ) -> [FinalVisibility] {
     var all = known.of(operation.service, until: moment, self)
-      .filter { isRunning($0.node, at: moment) }
+      .filter {
+        // Losing the connection to a node does not end its lag.
+        isRunning($0.node, at: moment)
+          || lagging.contains($0.node) && isDisconnected($0.node, at: moment)
+      }
       .map { replay in
         var one = standing(of: operation, replay, wasApplied: applied.contains(replay.node))
         guard one.isShown != false, lagging.contains(one.node), operation.kind == .offline,

@@ -143,7 +143,9 @@ extension ClusterState {
   /// Nodes whose log is missing or begins mid-run are skipped, because their contents are unknown.
   /// - Complexity: One replay per service and node
   package func missingInstances(at moment: Instant) -> [MissingInstance] {
-    let running = servers.filter { (lastStop(of: $0)?.at ?? .distantFuture) > moment }
+    let running = servers.filter {
+      (lastStop(of: $0)?.at ?? .distantFuture) > moment && !isDisconnected($0, at: moment)
+    }
     guard running.count > 1 else { return [] }
     return viewsOfService.keys.sorted { $0.rawValue < $1.rawValue }.flatMap {
       missingInstances(of: $0, among: running, at: moment)

@@ -22,6 +22,8 @@ package final class ClusterState {
   private(set) var applicationsNow = Instant.distantPast
   /// The periods in which no node logged anything.
   package private(set) var idlePeriods = IdlePeriods()
+  /// In a live run, the time from which the logs of each remote writer without a connection are unavailable.
+  package var disconnectedSince: [NodeID: Instant] = [:]
 
   /// How long a heartbeat is retained, in ms.
   ///

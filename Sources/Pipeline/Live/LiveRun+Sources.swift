@@ -9,6 +9,8 @@ extension LiveRun {
     let node: String
     /// Whether the source consists of the lines of one pod, container or host in a file that mixes several.
     let isDemultiplexed: Bool
+    /// The directory of the remote source's copy that holds the log; nil for a local log.
+    let mirror: Path?
     var lastGrowth: Int64
     var isFlushed = true
     /// The newest timestamp read, as written in the log; `Record.noTimestamp` before the first.
@@ -75,7 +77,8 @@ extension LiveRun {
     sources.append(
       Source(
         run: processor(id, node: number, kind: verdict.kind),
-        node: node, isDemultiplexed: stream.isDemultiplexed, lastGrowth: now,
+        node: node, isDemultiplexed: stream.isDemultiplexed, mirror: plan.mirror(of: stream),
+        lastGrowth: now,
         isDecided: verdict.isFinal,
         probedCount: follow.byteCount(id), showsServer: verdict.writer == .server))
     if !hasCaughtUp, plan.asksForEnd {
@@ -154,7 +157,7 @@ extension LiveRun {
   package var findingsHash: Int {
     let detectors = analyzer.detectors
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
-    return rejected
+    return rejected &+ mirrors.gaps.hashValue
       &+ analyzer.standing
       .reduce(detectors.operations.fingerprint(analyzer.clusterState)) { $0 &+ $1.fingerprint }
   }
@@ -187,7 +190,9 @@ extension LiveRun {
       troubles: troubles, skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
-    return facts.report(CachingEvidenceLoader(readBack: readBack, kept: textCache))
+    var report = facts.report(CachingEvidenceLoader(readBack: readBack, kept: textCache))
+    hideMirrorPaths(in: &report)
+    return report
   }
 
   /// The number of records that arrived after the analysis had stopped waiting and moved past their time.

@@ -12,7 +12,8 @@ package struct LiveRun: ~Copyable {
   /// Appenders write a record and its stack trace at once, and a partial write completes within milliseconds.
   package static let quietMs: Int64 = 250
 
-  var plan: RunOptions
+  /// The settings; a change of the sources needs a `restart`.
+  package var plan: RunOptions
   let patterns: ExtractionPlan
   let input: SpooledInput
   var follow: LogFollower
@@ -46,6 +47,7 @@ package struct LiveRun: ~Copyable {
   package var checkpointReport: Report?
   private(set) var lastPoll = PollTime(now: 0)
   private var lateness = AdaptiveWait()
+  var mirrors = MirrorProgress()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
   let textCache = CachingEvidenceLoader.TextCache()
@@ -75,12 +77,18 @@ package struct LiveRun: ~Copyable {
     if let begins { follow.skipFilesOlder(than: begins, withinFiles: plan.resumed != nil) }
     self.begins = begins
     // A demultiplexed source is not a node itself; each of its writers is.
-    let named = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
+    var named = Set(plan.sources.compactMap(\.node) + nodes).subtracting(follow.demultiplexedNodes)
     var logs: [String: [ClassifiedLog]] = [:]
     for case .newStream(_, let node, let stream) in events {
       let verdict = probe.verdict(on: stream)
       logs[node, default: []].append(
         ClassifiedLog(stream: stream, kind: verdict.kind, showsServer: verdict.writer == .server))
+    }
+    // A remote machine that hosts several nodes is not a node either.
+    let filled = Set(
+      logs.filter { !$0.key.isEmpty }.values.joined().compactMap { plan.mirror(of: $0.stream) })
+    for source in plan.sources where source.mirror.map(filled.contains) == true {
+      if let node = source.node, logs[node] == nil { named.remove(node) }
     }
     let confFiles = follow.confFiles
     let setup = TimelineSetup(
@@ -157,13 +165,15 @@ package struct LiveRun: ~Copyable {
   }
 
   /// Restarts the analysis, because a timeline's servers, member lists and wait are fixed at its creation.
-  private mutating func restart() {
-    let (marked, lateness) = (checkpointReport, lateness)
+  package mutating func restart(with newPatterns: ExtractionPlan? = nil) {
+    let (marked, lateness, mirrors) = (checkpointReport, lateness, mirrors)
     self = LiveRun(
-      plan, patterns, mark: checkpoint, begins: begins, input: input,
+      plan, newPatterns ?? patterns, mark: checkpoint, begins: begins, input: input,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness
+    self.mirrors = mirrors
+    markDisconnectedNodes()
   }
 
   /// The increased time to wait for late records in ms, or nil if it was never increased.
@@ -174,6 +184,7 @@ package struct LiveRun: ~Copyable {
     guard hasCaughtUp else { return false }
     return events.contains { event in
       guard case .newStream(let id, _, let stream) = event, !stream.isDemultiplexed,
+        sources[Int(id.rawValue)].mirror.flatMap({ mirrors.gaps[$0] }) == nil,
         let raw = stream.files.compactMap(\.firstTimestamp).min(),
         isOfServer(sources[Int(id.rawValue)]),
         let ahead = analyzer.ahead(sources[Int(id.rawValue)].run.node)
@@ -197,7 +208,7 @@ package struct LiveRun: ~Copyable {
 
   /// Reads the grown sources, analyses the ready events, and returns whether there was anything to read.
   private mutating func read(_ grown: [Int], _ moment: PollTime, _ isPressed: () -> Bool) -> Bool {
-    unread.formUnion(grown)
+    unread.formUnion(grown.filter { !awaitsMirror($0) })
     let hasWork = !unread.isEmpty
     if hasCaughtUp, hasWork { saveCheckpoint() }
     readAll(moment, isPressed)
@@ -210,6 +221,7 @@ package struct LiveRun: ~Copyable {
         wall: moment.wall)
     }
     if hasCaughtUp, plan.asksForEnd { settleBounds(clock.time(now: moment.now)) }
+    mirrors.record(logTime: clock.time(now: moment.now), now: moment.now)
     flushEvents(until: limit(now: moment.now))
     return hasWork
   }
@@ -258,7 +270,7 @@ package struct LiveRun: ~Copyable {
       if hasCaughtUp, !source.hasReachedEnd, !isOfServer(source) { continue }
       // Sources that are still being read may have older records.
       if let earliest = unread.map({ utc($0) }).min() {
-        let limit = min(earliest, heldBack, maxWatermark(moment))
+        let limit = min(earliest, heldBack, maxWatermark(moment), mirrors.watermark)
         flushEvents(until: limit == Int64.min ? nil : limit - wait)
       }
     }
@@ -368,6 +380,7 @@ package struct LiveRun: ~Copyable {
     {
       limit = min(limit, utc(index))
     }
+    limit = min(limit, mirrors.watermark)
     let heldBack = heldBack
     return min(limit, heldBack) == Int64.min ? nil : min(limit - wait, heldBack)
   }

@@ -131,9 +131,12 @@ struct ReportFacts {
     return LogQualityRules.findings(nodes, began: first, ended: last)
   }
 
-  /// The servers, except one whose streamed input turned out to be an application's.
+  /// The servers, except one whose streamed input turned out to be an application's, and those that were never connected.
   private var servers: [NodeID] {
-    analyzer.clusterState.servers.filter { !logKinds(of: $0).contains(.client) }
+    analyzer.clusterState.servers.filter {
+      !logKinds(of: $0).contains(.client)
+        && analyzer.clusterState.disconnectedSince[$0] != .distantPast
+    }
   }
 
   /// The sources of the report's nodes; most lines of the applications beside them are not about Nacos.

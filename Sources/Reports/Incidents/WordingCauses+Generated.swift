@@ -111,12 +111,13 @@ package enum WordingDoubt: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingListing: String, CaseIterable, LocalizedMessage {
-  case `down`, `logsEnd`, `noNamingLog`, `logHole`, `neverRegistered`, `noAccessLog`, `unidentifiedWrite`, `ambiguousList`, `sharedAddress`, `failedWrite`, `offlineMayHaveExpired`, `tooRecent`, `noRaftLog`, `nodeProblem`, `missedPush`, `noLeader`, `notApplied`, `incompleteList`, `disconnected`
+  case `down`, `logsEnd`, `notConnected`, `noNamingLog`, `logHole`, `neverRegistered`, `noAccessLog`, `unidentifiedWrite`, `ambiguousList`, `sharedAddress`, `failedWrite`, `offlineMayHaveExpired`, `tooRecent`, `noRaftLog`, `nodeProblem`, `missedPush`, `noLeader`, `notApplied`, `incompleteList`, `disconnected`
 
   package var text: Report.Text {
     switch self {
     case .`down`: return Report.Text(("{node} has been stopped or starting since {time}.", "{node} 自 {time} 起已停止或仍在启动。"))
     case .`logsEnd`: return Report.Text(("The logs of {node} have no line in the {duration} since {time}: it is down or paused, or they are incomplete or were copied earlier.", "{node} 的日志自 {time} 起已有 {duration} 没有记录：节点已停止或停顿，或日志不全、复制得较早。"))
+    case .`notConnected`: return Report.Text(("{node} is not connected, so its newest lines are missing.", "{node} 未连接，缺少它最新的日志。"))
     case .`noNamingLog`: return Report.Text(("The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.", "{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。"))
     case .`logHole`: return Report.Text(("The logs of {node} have a gap from {time}, in which the instance changed on other nodes.", "{node} 的日志自 {time} 起有缺口，其间该实例在其他节点上发生了变化。"))
     case .`neverRegistered`: return Report.Text(("No node logged a registration from this address. Check the address, service and namespace; a gRPC client may also connect from another IP.", "没有节点记录过来自该地址的注册。请核对地址、服务名和命名空间；gRPC 客户端也可能从另一个 IP 连接。"))

@@ -256,13 +256,13 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`stillListed`: return Report.Text(("It was still listed there {time} later, when the logs end", "{time} 后日志结束时依然如此"))
     case .`listedAgain`: return Report.Text(("It is online again when the logs end", "日志结束时它又处于在线状态"))
     case .`caughtUp`: return Report.Text(("{nodes} caught up after {time}, at {end}", "{nodes} 滞后 {time}，于 {end} 生效"))
-    case .`listedUntil`: return Report.Text(("That lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
-    case .`listedUntilGone`: return Report.Text(("That lasted {time}, until the instance left its list at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
+    case .`listedUntil`: return Report.Text(("The wrong listing lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
+    case .`listedUntilGone`: return Report.Text(("{nodes} listed the instance for {time}, until it was gone at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
     case .`caughtUpInAll`: return Report.Text(("It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}", "它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态"))
     case .`listedInAll`: return Report.Text(("It was listed there on and off until {end}, for {time} in all", "它断断续续被列出，累计 {time}，于 {end} 结束"))
-    case .`listedAtLeast`: return Report.Text(("That lasted at least {time}", "这一状态至少持续了 {time}"))
+    case .`listedAtLeast`: return Report.Text(("The wrong listing lasted at least {time}", "这一状态至少持续了 {time}"))
     case .`afterRecovery`: return Report.Text(("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"))
-    case .`raftPort`: return Report.Text(("Offline states need that Raft port", "下线状态经该 Raft 端口同步"))
+    case .`raftPort`: return Report.Text(("Nacos sends offline states through that port (Raft)", "下线状态经该 Raft 端口同步"))
     case .`otherFailed`: return Report.Text(("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"))
     case .`notHeartbeats`: return Report.Text(("Heartbeats were not the cause", "与心跳无关"))
     case .`backTitle`: return Report.Text(("{what} came back online after it was taken offline", "{what} 下线后又自行上线"))
@@ -474,7 +474,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     switch self {
     case .`allNodes`: return Report.Text(("all nodes", "所有节点"))
     case .`portIsClosed`: return Report.Text(("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"))
-    case .`openPort`: return Report.Text(("Open the port between all nodes.", "请在所有节点之间放通该端口。"))
+    case .`openPort`: return Report.Text(("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"))
     case .`isCutOff`: return Report.Text(("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"))
     case .`isUnreachable`: return Report.Text(("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"))
     case .`awaitNode`: return Report.Text(("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，变更随后会自动到达。"))
@@ -988,7 +988,7 @@ extension EvidenceVerification.LineStatus: LocalizedMessage {
 }
 
 package enum WordingImpact: String, CaseIterable, LocalizedMessage {
-  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `isUnavailable`, `lastTime`, `incompleteLists`, `hostReturned`
+  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `wasUnavailableAtTimes`, `isUnavailable`, `lastTime`, `incompleteLists`, `hostReturned`
 
   package var text: Report.Text {
     switch self {
@@ -1023,6 +1023,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`notShown`: return Report.Text(("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))
     case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
     case .`wasUnavailable`: return Report.Text(("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"))
+    case .`wasUnavailableAtTimes`: return Report.Text(("{nodes} stopped serving clients several times", "{nodes} 多次无法为客户端提供服务"))
     case .`isUnavailable`: return Report.Text(("{nodes} {nodes|serves|serve} no clients", "{nodes} 无法为客户端提供服务"))
     case .`lastTime`: return Report.Text(("{duration}, and at times before that", "{duration}，此前也曾出现"))
     case .`incompleteLists`: return Report.Text(("Consumers that ask {nodes} get incomplete lists.", "向 {nodes} 查询的消费者得到的列表不完整。"))

@@ -44,6 +44,7 @@ struct FollowLoop: ~Copyable {
   }
   /// Whether changes from an earlier report still have to be printed.
   private var hasPendingChanges = false
+  private var connectionMessages = ConnectionNotices(delayMs: 0)
   private var announcedWaitMs: Int64?
   private(set) var isOver = false
 
@@ -106,9 +107,10 @@ struct FollowLoop: ~Copyable {
     let now = MonotonicClock.milliseconds
     notice.notifyAlive(now)
     pollLogs(now)
+    if live.run.hasCaughtUp { reportConnections() }
     if hasSettled(now) { reportChanges(now) }
     session.alarm?.poll()
-    if let idle = options.untilIdleMilliseconds, !live.run.hasMore, now - live.lastGrowth >= idle {
+    if let idle = options.untilIdleMilliseconds, live.isIdle(for: idle, now: now) {
       isOver = true
     }
     if live.run.isOver || session.shouldStop() { isOver = true }
@@ -132,6 +134,36 @@ struct FollowLoop: ~Copyable {
     let since = caughtUp ?? now
     caughtUp = since
     return now - since > LiveRun.quietMs
+  }
+
+  /// Says on stderr when a connection is lost or back.
+  private mutating func reportConnections() {
+    let wall = WallClock.milliseconds
+    for change in connectionMessages.changes(disconnected: live.disconnected, wall: wall) {
+      let text = session.processEnvironment.language.pick(describe(change, wall: wall))
+      session.processEnvironment.printMessage(options.mask?.apply(text) ?? text)
+      reported = nil
+    }
+  }
+
+  private func describe(_ change: ConnectionNotices.Change, wall: Int64) -> Bilingual {
+    switch change {
+    case .lost(let connection):
+      return RunWords.at(place: connection.node, reason: connection.problem(in: live.report()))
+    case .restored(let connection):
+      let seconds = max(1, (wall - connection.since) / 1_000)
+      let exists = live.connections.contains { $0.address == connection.address }
+      let isPattern = RemoteSource(connection.address)?.podListCommand != nil
+      return RunWords.at(
+        place: connection.node,
+        reason: exists || isPattern ? FetchWords.reconnected(seconds: seconds) : FetchWords.podGone)
+    }
+  }
+
+  /// Advances the saved position, but not into a time for which a node's lines are still to come.
+  private mutating func advancePosition(to time: Int64?) {
+    let limit = live.run.gapStart ?? .max
+    if limit != .min { position = time.map { min($0, limit) } }
   }
 
   private mutating func pollLogs(_ now: Int64) {
@@ -187,7 +219,7 @@ struct FollowLoop: ~Copyable {
       return
     }
     lastSave = now
-    if !hasPendingChanges { position = live.run.reached }
+    if !hasPendingChanges { advancePosition(to: live.run.reached) }
     write()
   }
 
@@ -254,8 +286,8 @@ struct FollowLoop: ~Copyable {
     if !(isStopped && state != nil) {
       hasPendingChanges = reportedFindings.reportChanges(
         report, known: known.present, isLast: true, session)
-      if !hasPendingChanges { position = report.span.to.map { $0 + 1 } }
-      begins = LogStartTimes(report, isFinal: !hasPendingChanges)
+      if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
+      begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
     }
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }

@@ -12,7 +12,12 @@ final class LiveSession {
   /// The monotonic time in ms at which data last arrived.
   private(set) var lastGrowth = MonotonicClock.milliseconds
 
-  private var plan: RunOptions
+  /// The remote nodes whose logs do not arrive; each keeps the time of the loss until its backlog is copied.
+  private(set) var disconnected: [NodeConnection] = []
+  var connections: [NodeConnection] { mirrors?.connections ?? [] }
+
+  private let mirrors: RemoteMirrors?
+  private var mirrorStates: [MirrorState] = []
   private var watcher = DirectoryWatcher()
   private var change = DirectoryWatcher.WaitResult.other
   /// Schedules the full rescans that run even without a file change notification.
@@ -28,28 +33,47 @@ final class LiveSession {
   /// How long one poll may read before the caller gets control back, in ms.
   private static let maxPollMs: Int64 = 500
 
+  /// How long the start waits for the first copy of a slow node before it goes on with the others, in ms.
+  private static let startTimeoutMs: Int64 = 20_000
+  /// How long a final report waits for the newest lines of remote nodes, in ms.
+  private static let finishTimeoutMs: Int64 = 5_000
+
+  /// The monotonic time in ms until which to wait for the first copies; on a terminal, a login may need longer.
+  static func startDeadline(_ options: Options, _ processEnvironment: ProcessEnvironment) -> Int64 {
+    let timeoutMs = options.status?.timeoutMs
+    if timeoutMs == nil, processEnvironment.errIsTerminal { return .max }
+    return MonotonicClock.milliseconds + (timeoutMs ?? startTimeoutMs)
+  }
+
   /// Opens the sources; `mark` is the time of the run's checkpoint report.
   init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, _ options: Options,
     _ processEnvironment: ProcessEnvironment, mark: Int64? = nil
   ) throws(UsageError) {
-    self.plan = plan
+    mirrors = options.mirrors
     run = LiveRun(plan, patterns, mark: mark)
   }
 
   /// Rereads all logs if the patterns have changed, and returns whether they have.
   func restart(with patterns: ExtractionPlan, hash: String) -> Bool {
-    guard hash != plan.patternsHash else { return false }
-    plan.patternsHash = hash
-    let marked = run.checkpointReport
-    run = LiveRun(plan, patterns, begins: run.begins)
-    run.checkpointReport = marked
+    guard hash != run.plan.patternsHash else { return false }
+    run.plan.patternsHash = hash
+    run.restart(with: patterns)
     change = .other
     return true
   }
 
+  /// Starts the analysis again, which also makes it usable after `finish`.
+  func restart() {
+    run.restart()
+    change = .other
+  }
+
   /// Reads and analyses new lines, and returns whether any arrived.
   func poll(now: Int64, shouldStop: () -> Bool = { false }) -> Bool {
+    // The copies change only here, and their changes must be read before they count as complete.
+    if mirrors?.poll(now: now) == true { collectChanges() }
+    updateConnections()
     var written: Set<Path>?
     if watcher.isComplete, !rescans.isDue(now), !run.hasOtherSources {
       switch change {
@@ -67,6 +91,7 @@ final class LiveSession {
       watcher.watch(run.directories)
       if !hasGrown { rescans.end() }
     }
+    if !run.hasMore, !isCopying { mirrors?.markRead() }
     return hasGrown
   }
 
@@ -75,25 +100,115 @@ final class LiveSession {
     guard !run.hasMore else { return }
     let isBusy = MonotonicClock.milliseconds - lastGrowth < LiveRun.quietMs + Self.idleMs
     let inputs = [run.descriptor].compactMap { $0 }
+    let untilRequestMs = (mirrors?.nextPoll ?? .max) - MonotonicClock.milliseconds
     Sleep.milliseconds(
-      min(atMostMs, isBusy ? Self.debounceMs : Self.idleMs),
-      orUntilReadable: [watcher.descriptor] + inputs + others)
+      min(atMostMs, untilRequestMs, isBusy ? Self.debounceMs : Self.idleMs),
+      orUntilReadable: [watcher.descriptor] + inputs + others + (mirrors?.descriptors ?? []))
     change = watcher.wait(milliseconds: 0, or: run.descriptor)
-    guard case .written(var files) = change else { return }
+    guard case .written = change else { return }
     // Writes often come in bursts.
     Sleep.milliseconds(Self.debounceMs)
-    switch watcher.wait(milliseconds: 0, or: run.descriptor) {
-    case .nothing: break
-    case .written(let more):
-      files.formUnion(more)
-      change = .written(files)
-    case .other: change = .other
+    collectChanges()
+  }
+
+  private func collectChanges() {
+    switch (change, watcher.wait(milliseconds: 0, or: run.descriptor)) {
+    case (_, .nothing), (.other, _): break
+    case (.written(let files), .written(let more)): change = .written(files.union(more))
+    case (_, let new): change = new
     }
   }
 
+  /// Whether all available lines are read and none has arrived for `durationMs`.
+  func isIdle(for durationMs: Int64, now: Int64) -> Bool {
+    !run.hasMore && !isCopying && now - lastGrowth >= durationMs
+  }
+
   /// Builds a report of the current state.
-  func report() -> Report { run.report() }
+  func report() -> Report { withConnectionProblems(run.report()) }
 
   /// Reads the remaining input and completes the analysis as `analyze` would.
-  func finish() -> Report { run.finish(now: MonotonicClock.milliseconds) }
+  func finish() -> Report {
+    let (start, deadline) = (
+      WallClock.milliseconds, MonotonicClock.milliseconds + Self.finishTimeoutMs
+    )
+    let wasConnected = disconnected.isEmpty
+    mirrors?.synchronize(deadline: deadline)
+    // The first attempt may only have noticed that a connection was closed.
+    if wasConnected, connections.contains(where: { $0.state == .lost }) {
+      mirrors?.synchronize(deadline: deadline)
+    }
+    updateConnections(finalAt: start)
+    return withConnectionProblems(run.finish(now: MonotonicClock.milliseconds))
+  }
+
+  // MARK: remote sources
+
+  private var isCopying: Bool { connections.contains { $0.state == .catchingUp } }
+
+  /// Passes new sources and the state of the copies to the run.
+  ///
+  /// For a final report, a node counts as lost unless its copy is complete up to the wall time `end`.
+  private func updateConnections(finalAt end: Int64? = nil) {
+    guard let mirrors else { return }
+    if mirrors.sources.count != run.plan.sources.count(where: { $0.mirror != nil }) {
+      run.plan.setRemoteSources(mirrors.sources)
+      restart()
+    }
+    let (now, wall) = (MonotonicClock.milliseconds, WallClock.milliseconds)
+    let connections = connections
+    let incomplete = connections.filter {
+      $0.state != .connected || $0.completeUntil ?? .min < end ?? .min
+    }
+    let states = mirrors.sources.compactMap { source in
+      connections.first { $0.address == source.address }.map { connection in
+        MirrorState(
+          directory: Path(source.directory).normalized,
+          completeAt: connection.completeUntil.map { now - max(0, wall - $0) },
+          isConnected: !incomplete.contains(connection))
+      }
+    }
+    if states.map(\.isConnected) != mirrorStates.map(\.isConnected) { change = .other }
+    mirrorStates = states
+    run.updateMirrors(states, now: now, isLast: end != nil)
+    disconnected = incomplete.compactMap { connection in
+      let former = disconnected.first { $0.address == connection.address }
+      // A burst of lines is no interruption.
+      if connection.state == .catchingUp, former == nil, run.gapStart == nil { return nil }
+      var lost = connection
+      lost.since = former?.since ?? connection.completeUntil ?? connection.since
+      return lost
+    }
+  }
+
+  private func withConnectionProblems(_ analyzed: Report) -> Report {
+    var report = analyzed
+    for source in mirrors?.sources ?? [] {
+      guard let reason = source.failure else { continue }
+      let words = InputError(source.address, .notFetched(reason)).words
+      report.inputProblems.append(Report.InputProblem(source.address, Report.Text(words)))
+    }
+    for connection in disconnected.reversed() {
+      // An empty copy is only a consequence.
+      report.inputProblems.removeAll { $0.source == connection.address }
+      report.unreadNodes.removeAll { $0.node == connection.node }
+      let message = Report.Text(connection.problem(in: report))
+      report.inputProblems.insert(Report.InputProblem(connection.node, message), at: 0)
+    }
+    return report
+  }
+}
+
+extension RunOptions {
+  /// Replaces the addresses among the sources with the copies of their nodes.
+  mutating func setRemoteSources(_ mirrored: [MirroredSource]) {
+    sources.removeAll { RemoteSource.isAddress($0.path) }
+    sourceLocations.removeAll { RemoteSource.isAddress($0.location) }
+    for source in mirrored {
+      var argument = SourceArgument(node: source.node, path: source.address)
+      argument.mirror = Path(source.directory).normalized
+      sources.append(argument)
+      sourceLocations.append(Report.Source(node: source.node, location: source.address))
+    }
+  }
 }

@@ -4,8 +4,7 @@ import Reports
 
 /// Follows the logs for `status --timeout` until their report meets a condition.
 struct WaitLoop {
-  let plan: RunOptions
-  let patterns: ExtractionPlan
+  let live: LiveSession
   /// The monotonic time in ms at which to give up.
   let deadline: Int64
 
@@ -22,44 +21,48 @@ struct WaitLoop {
     var isFirstRun = true
     while true {
       let start = MonotonicClock.milliseconds
-      var run = LiveRun(plan, patterns)
-      _ = run.poll(now: start, wall: WallClock.milliseconds)
-      let lateCount = run.lateCount
+      repeat {
+        _ = live.poll(now: MonotonicClock.milliseconds)
+      } while live.run.hasMore && !live.run.hasCaughtUp
+      let lateCount = live.run.lateCount
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
-      if !isFirstRun { follow(&run, endingAt: min(end, deadline), until: isMet) }
+      if !isFirstRun { follow(endingAt: min(end, deadline), until: isMet) }
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
-      if run.lateCount > lateCount { run = LiveRun(plan, patterns) }
+      if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
-      var report = run.finish(now: MonotonicClock.milliseconds)
-      report.inputProblems += outdatedLogs(run)
+      let report = withOutdatedLogs(live.finish())
       if isMet(report) || MonotonicClock.milliseconds >= deadline { return report }
       if isFirstRun { onWait(report) }
       isFirstRun = false
       Sleep.milliseconds(Self.pollIntervalMs)
+      live.restart()
     }
   }
 
   /// Polls until the condition is met, a record arrives late, or the time is up.
-  private func follow(_ run: inout LiveRun, endingAt end: Int64, until isMet: (Report) -> Bool) {
-    let lateCount = run.lateCount
+  private func follow(endingAt end: Int64, until isMet: (Report) -> Bool) {
+    let lateCount = live.run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
-    while case let now = MonotonicClock.milliseconds, now < end, run.lateCount <= lateCount {
-      _ = run.poll(now: now, wall: WallClock.milliseconds)
-      if reports.isDue(now) {
+    while case let now = MonotonicClock.milliseconds, now < end, live.run.lateCount <= lateCount {
+      _ = live.poll(now: now)
+      if live.run.hasCaughtUp, reports.isDue(now) {
         reports.begin(MonotonicClock.milliseconds)
-        var report = run.report()
-        report.inputProblems += outdatedLogs(run)
-        if isMet(report) { return }
+        if isMet(withOutdatedLogs(live.report())) { return }
         reports.end()
       }
-      Sleep.milliseconds(Self.pollIntervalMs)
+      live.wait(atMostMs: Self.pollIntervalMs)
     }
   }
 
-  private func outdatedLogs(_ run: borrowing LiveRun) -> [Report.InputProblem] {
+  private func withOutdatedLogs(_ analyzed: Report) -> Report {
     let message = Report.Text(StatusWords.notGrowing(seconds: Self.maxIdleMs / 1_000))
-    return run.servers(notWrittenSince: WallClock.milliseconds - Self.maxIdleMs)
-      .map { Report.InputProblem($0, message) }
+    var report = analyzed
+    report.inputProblems += live.run.servers(
+      notWrittenSince: WallClock.milliseconds - Self.maxIdleMs
+    )
+    .filter { node in !live.disconnected.contains { $0.node == node } }
+    .map { Report.InputProblem($0, message) }
+    return report
   }
 }

@@ -7,9 +7,11 @@ import Reports
 /// The validated command-line options.
 ///
 /// The engine turns them into the pipeline's `RunOptions`. Times are in milliseconds.
-struct Options: Sendable {
+struct Options {
   /// The operands that are sources, as typed: `[NODE=]LOCATION`.
   var sources: [Source] = []
+  /// The growing copies of the remote sources; nil unless a command follows some.
+  var mirrors: RemoteMirrors?
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
   /// The options that affect the result, as arguments for reproducing it.
   var rerunArguments: [String] = []

@@ -38,7 +38,7 @@ struct StatusOptions: Sendable {
     for location in sources.map(\.location) {
       let kind = (try? SystemCalls.status(of: Path(location)).kind) ?? .regular
       if kind == .directory { continue }
-      if kind != .regular || location == "-" || RemoteSource.isAddress(location)
+      if kind != .regular || location == "-"
         || packed.contains(where: location.hasSuffix)
       {
         throw UsageError(StatusWords.notFollowed(source: location))

@@ -45,6 +45,7 @@ extension ClusterState {
     -> OperationEffect
   {
     guard let span = operation.span else { return OperationEffect(node, .notEvaluable, .noLog) }
+    if isDisconnected(node, at: span.from) { return OperationEffect(node, .notEvaluable, .noLog) }
     // An HTTP DELETE never reaches what a gRPC client publishes (docs/nacos.md, Offline).
     let onlyHTTP = operation.kind.isRemoval && operation.via != .grpc
     // A log that begins after the operation cannot show when it was applied.

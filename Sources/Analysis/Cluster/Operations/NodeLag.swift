@@ -25,6 +25,7 @@ extension ClusterState {
       let effect = effects[index]
       guard let replay = replays.first(where: { $0.node == effect.node }) else { continue }
       let due = span.to + ClusterState.settling(replay.isV1)
+      let now = observedTime(of: effect.node, at: now)
       switch effect.state {
       case .unchanged: continue
       case .applied:
@@ -71,6 +72,7 @@ extension ClusterState {
     _ isDoneSomewhere: Bool
   ) -> (NodeLag, Connectivity.Outage?)? {
     let node = state(of: replay.node)
+    let now = observedTime(of: replay.node, at: now)
     let due = span.to + ClusterState.settling(replay.isV1)
     guard nodeCount > 1, node.lastSeen ?? .distantPast >= due,
       node.runsContinuously(from: span.from, to: due),
@@ -116,6 +118,7 @@ extension ClusterState {
 
   /// True if `node` has had no raft leader from an offline until `moment`, so that it cannot have applied it.
   package func awaitsRaft(_ node: NodeID, for operation: Operation, at moment: Instant) -> Bool {
+    let moment = observedTime(of: node, at: moment)
     guard operation.kind == .offline || operation.isUnnamedOffline, operation.status < 400,
       let span = operation.span,
       let outage = connectivity.raftOutage(

@@ -249,6 +249,7 @@ struct EmptyListRules: Detector {
   private mutating func judge(_ empty: EmptyPush, _ clusterState: ClusterState) {
     let others = clusterState.servers.filter {
       $0 != empty.node && clusterState.lastDelivered(of: empty.service, on: $0) > 0
+        && !clusterState.isDisconnected($0, at: empty.at + settled)
     }
     guard !others.isEmpty, !isStopping(empty, clusterState) else { return }
     let replays = clusterState.replays(empty.service)

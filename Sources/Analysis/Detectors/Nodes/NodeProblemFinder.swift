@@ -326,7 +326,9 @@ package struct NodeProblemFinder {
     let common = pairs.dropFirst().reduce(pairs.first ?? []) { $0.intersection($1) }
     if pairs.count > 1, let node = common.first, common.count == 1 {
       // A node that all peers lose but that loses none was paused; its own logs would show a partition.
-      let isCut = group.contains { $0.from == node } || clusterState.state(of: node).lastSeen == nil
+      let isCut =
+        group.contains { $0.from == node } || clusterState.state(of: node).lastSeen == nil
+        || group.allSatisfy { clusterState.isDisconnected(node, at: $0.began) }
       var one = makeProblem(isCut ? .cutOff : .paused, [node], group)
       // A pause this long would appear as a silence in the node's logs.
       if !isCut, one.ended - one.began >= NodeProblemFinder.stuck {
@@ -367,6 +369,7 @@ package struct NodeProblemFinder {
   private func followsRaft(_ node: NodeID, _ one: NodeProblem, _ clusterState: ClusterState) -> Bool
   {
     hasDataPort(node, clusterState) && one.ended - one.began >= NodeProblemFinder.stuck
+      && !clusterState.isDisconnected(node, at: one.began + NodeProblemFinder.stuck)
       && isWitness(.alipayJraft, of: node, from: one.ended - NodeProblemFinder.stuck, clusterState)
       && !hasRaftFailed(node, during: one)
   }

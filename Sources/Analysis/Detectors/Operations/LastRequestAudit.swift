@@ -248,7 +248,7 @@ package struct LastRequestAudit {
   ) -> Bool {
     guard reason == .undone || reason == .registeredAgain else { return true }
     // The request that put it online may be in logs that were not read.
-    guard clusterState.membership.maxMemberCount <= clusterState.nodeCount else { return false }
+    guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
     if reason == .registeredAgain { return operationResult.operation.kind == .delete }
     // A reappeared gRPC instance may have another port, unless a line names the cause.
     return !back.contains { $0.back.map { clusterState.names.isConnection($0.client) } ?? false }

@@ -79,10 +79,11 @@ struct OperationFacts {
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
     isForwarded =
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
-    unreadMembers = Int64(max(0, clusterState.membership.maxMemberCount - clusterState.nodeCount))
     hasAccess = clusterState.servers.contains { clusterState.state(of: $0).hasAccess }
     end = min(clusterState.windowEnd(operation), clusterState.now)
     effects = clusterState.effects(of: operation, replays)
+    let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
+    unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
     hasAllAccess = isAccessRead(until: min(end, span.to + 10_000), clusterState)
     if !operation.instance.isNone { gather(watch, clusterState) }
     memberChanges = clusterState.membership.changed(from: span.from - 30_000, to: span.to + 30_000)

@@ -34,6 +34,8 @@ package struct InstanceListing: Sendable {
     case down
     /// The node's logs end long before the others.
     case logsEnd
+    /// The connection over which the logs are followed is lost.
+    case notConnected
     /// The node's naming-server.log is missing, or begins after the registration.
     case noNamingLog
     /// The node's logs have a gap in which it may have applied a change.
@@ -72,7 +74,7 @@ package struct InstanceListing: Sendable {
     /// True if there is evidence of a change to this instance, rather than only a lack of logs.
     var suggestsChange: Bool {
       switch self {
-      case .down, .logsEnd, .noNamingLog, .logHole, .neverRegistered, .noAccessLog,
+      case .down, .logsEnd, .notConnected, .noNamingLog, .logHole, .neverRegistered, .noAccessLog,
         .unidentifiedWrite, .incompleteList, .disconnected:
         false
       default: true

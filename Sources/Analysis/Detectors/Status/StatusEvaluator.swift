@@ -61,10 +61,10 @@ package struct StatusEvaluator {
     let inference = OfflineInference(evaluator: self, service: evidence, consumers: consumers)
     return evidence.instances.map { one in
       var status = InstanceStatus(service: service, instance: one.instance, host: one.host)
-      status.consumers = consumers.listings(of: one.instance)
+      status.consumers = consumers.listings(of: one.instance).map { disconnected($0.writer) ?? $0 }
       status.weight = weight(of: one.instance, consumers)
       status.nodes = nodes.indices.map { index in
-        unavailable(nodes[index])
+        disconnected(nodes[index].node) ?? unavailable(nodes[index])
           ?? (one.nodes[index].count == 0
             ? absence(of: one, on: index, evidence, consumers)
             : inference.listing(of: one, on: index))
@@ -94,6 +94,10 @@ package struct StatusEvaluator {
     guard operation.status >= 400, let span = operation.span else { return true }
     return operation.kind == .offline
       && listings.contains { $0.state == .offline && $0.since ?? .distantPast >= span.from }
+  }
+
+  private func disconnected(_ writer: NodeID) -> InstanceListing? {
+    cluster.disconnectedSince[writer] == nil ? nil : .unknown(writer, .notConnected)
   }
 
   /// An unknown state if the node's logs say nothing about the present; otherwise nil.

@@ -190,6 +190,8 @@ package struct SourceArgument: Hashable, Sendable {
   /// For a remote source, the fetched archive; `failure` holds the reason if it is incomplete.
   package var copy: Path?
   package var failure: String?
+  /// For a remote source that is followed, the directory with the growing copy of its logs.
+  package var mirror: Path?
   /// Whether nothing outside of `path` may be read: no link is followed.
   package var isConfined = false
 

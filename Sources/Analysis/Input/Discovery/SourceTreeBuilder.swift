@@ -160,6 +160,7 @@ struct SourceTreeBuilder: Sendable {
   // MARK: arguments
 
   private mutating func addSource(_ argument: SourceArgument) {
+    if let mirror = argument.mirror { return addMirror(mirror, of: name(argument)) }
     if argument.copy != nil || argument.failure != nil { return addFetched(argument) }
     isConfined = argument.isConfined
     let path = Path(argument.path).normalized
@@ -199,6 +200,18 @@ struct SourceTreeBuilder: Sendable {
     normalizer?.errors.removeAll { $0.source == argument.path || $0.isAt(Path(node)) }
     let source = Path(argument.path).normalized.text
     tree.errors.append(InputError(source, argument.failure.map { .notFetched($0) } ?? .nothingNew))
+  }
+
+  /// Adds the growing copy of a remote source, whose files are named like those of a fetched archive.
+  private mutating func addMirror(_ directory: Path, of node: String) {
+    isFetched = true
+    addDirectory(directory, node)
+    isFetched = false
+    func renamed(_ file: DiscoveredFile) -> DiscoveredFile {
+      file.path.relative(to: directory).map { file.shown(as: "\(node)/\($0.text)") } ?? file
+    }
+    for (key, draft) in drafts { drafts[key]?.files = draft.files.map(renamed) }
+    for i in tree.skipped.indices { tree.skipped[i].file = renamed(tree.skipped[i].file) }
   }
 
   private mutating func addFile(_ path: Path, _ status: FileStatus, _ node: String?) {

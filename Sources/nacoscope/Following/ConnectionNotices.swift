@@ -1,0 +1,37 @@
+import Analysis
+import Arguments
+import Reports
+
+/// Decides when to report that a connection was lost or is back.
+struct ConnectionNotices {
+  enum Change: Equatable {
+    case lost(NodeConnection)
+    /// Holds the connection as it was reported lost.
+    case restored(NodeConnection)
+  }
+
+  /// How long a connection must be lost before it is reported, in ms.
+  let delayMs: Int64
+  private(set) var reported: [NodeConnection] = []
+
+  /// Returns the changes since the last call; `wall` is this machine's time in ms.
+  mutating func changes(disconnected: [NodeConnection], wall: Int64) -> [Change] {
+    let restored = reported.filter { old in !disconnected.contains { $0.address == old.address } }
+    reported.removeAll(where: restored.contains)
+    let lost = disconnected.filter { new in
+      max(0, wall - new.since) >= delayMs && !reported.contains { $0.address == new.address }
+    }
+    reported += lost
+    return restored.map(Change.restored) + lost.map(Change.lost)
+  }
+}
+
+extension NodeConnection {
+  /// Says since when and why the node's logs do not arrive, in the time zone of the nodes of `report`.
+  func problem(in report: Report) -> Bilingual {
+    guard state != .catchingUp else { return FetchWords.catchingUp }
+    let time = TimeFormatter.second(since, of: report)
+    return reason.map { FetchWords.notConnectedBecause(time: time, reason: $0) }
+      ?? FetchWords.notConnected(time: time)
+  }
+}
