@@ -74,6 +74,12 @@ enum FetchWords {
   static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
   static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { ("there is more than \(size); use --since to fetch less", "数据超过 \(size)；请用 --since 缩小范围") }
   static func `progress`(size: some CustomStringConvertible, done: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { ("\(size) fetched, \(done) of \(all) done", "已获取 \(size)，已完成 \(done)/\(all)") }
+  static func `invalidReply`(program: some CustomStringConvertible) -> Bilingual { ("\(program) sent an incomplete or unexpected reply", "\(program) 传来的应答不完整或无法识别") }
+  static func `notCopied`(reason: some CustomStringConvertible) -> Bilingual { ("the local copy cannot be written (\(reason)); set TMPDIR", "无法写入本地副本（\(reason)）；请设置 TMPDIR") }
+  static func `unreadableFile`(name: some CustomStringConvertible) -> Bilingual { ("\(name) cannot be read", "无法读取 \(name)") }
+  static func `badMirrorLimit`(value: some CustomStringConvertible) -> Bilingual { ("NACOSCOPE_MIRROR_MIB: '\(value)' is not a size; give a number of MiB, such as 4096", "NACOSCOPE_MIRROR_MIB：'\(value)' 不是有效的大小；请写 MiB 数，例如 4096") }
+  static func `mirrorFull`(node: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { ("\(node): the local copy has reached \(size), so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)", "\(node)：本地副本已达到 \(size)，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）") }
+  static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { ("more than \(size) arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB") }
   static var `noArchive`: Bilingual { ("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
   static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { ("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
   static var `nothingCollected`: Bilingual { ("no log was found, so no file was written", "没有找到日志，未写出文件") }

@@ -110,6 +110,18 @@ FetchWords:
   silent: {en: '{program} sent nothing for {seconds} s', zh: '{program} 已有 {seconds} 秒没有传来数据'}
   tooLarge: {en: 'there is more than {size}; use --since to fetch less', zh: '数据超过 {size}；请用 --since 缩小范围'}
   progress: {en: '{size} fetched, {done} of {all} done', zh: '已获取 {size}，已完成 {done}/{all}'}
+  invalidReply: {en: '{program} sent an incomplete or unexpected reply', zh: '{program} 传来的应答不完整或无法识别'}
+  notCopied: {en: 'the local copy cannot be written ({reason}); set TMPDIR', zh: '无法写入本地副本（{reason}）；请设置 TMPDIR'}
+  unreadableFile: {en: '{name} cannot be read', zh: '无法读取 {name}'}
+  badMirrorLimit:
+    en: 'NACOSCOPE_MIRROR_MIB: ''{value}'' is not a size; give a number of MiB, such as 4096'
+    zh: 'NACOSCOPE_MIRROR_MIB：''{value}'' 不是有效的大小；请写 MiB 数，例如 4096'
+  mirrorFull:
+    en: '{node}: the local copy has reached {size}, so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)'
+    zh: '{node}：本地副本已达到 {size}，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）'
+  mirrorOverflow:
+    en: 'more than {size} arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB'
+    zh: '一次传来的数据超过 {size}，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB'
   noArchive: {en: 'collect needs one -o FILE whose name ends in .tar.gz', zh: 'collect 需要一个 -o FILE，文件名以 .tar.gz 结尾'}
   collected:
     en: 'files packed (logs and cluster.conf): {packed}; other files left out: {others}; manifest.json lists both'

@@ -1,4 +1,4 @@
-/// Logs on another machine, in a pod or in a container, and the command that sends them as a packed `tar`.
+/// Logs on another machine, in a pod or in a container, and the commands that read them.
 ///
 ///     ssh://[USER@]HOST[:PORT][/PATH]     PATH may begin with ~/
 ///     k8s://NAMESPACE/POD[/PATH]          POD may end in *, or be a label: app=nacos
@@ -57,30 +57,50 @@ package struct RemoteSource: Sendable {
     }
   }
 
-  /// A read-only shell script that archives `cluster.conf` and the logs in `$1` modified in the last `$2` minutes.
+  /// The start of both remote scripts, which selects the logs in `$1` that were modified in the last `$2` minutes.
+  ///
+  /// `enter` changes to the parent of the logs, and `logs` applies an action of `find` to each of them.
   ///
   /// Tomcat writes access logs below the directory in which Nacos was started, which is often `bin`. `data` holds the stored
-  /// configurations, hidden directories hold keys, and only root can read `lost+found`.
+  /// configurations, hidden directories hold keys, and only root can read `lost+found`. Names with a newline are skipped
+  /// because they could inject a `tar` option or a request.
+  static let fileSelection =
+    #"p=$1; m=$2; case $p in /~/*) p=$HOME${p#/?};; esac; set -f; IFS=$(printf "\n\t"); "#
+    + #"enter() { [ -d "$p/logs" ] && p=$p/logs; h=$(dirname "$p"); "#
+    + #"ls -d "$p" >/dev/null && cd "$h" || exit 2; d=./$(basename "$p"); n=0; [ -d "$d" ] && n=1; }; "#
+    + #"walk() { w=$1; g=$2; shift 2; "#
+    + #"find -L "$w" -mindepth $n "(" -name ".*" -o -name data -o -name lost+found ")" "#
+    + #"-prune -o -type f -name "$g" -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
+    + #"! -path "*[[:cntrl:]]*" "$@"; }; logs() { walk "$d" "*" "$@"; s=$?; "#
+    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && walk ./bin/logs "access_log*" "$@"; return $s; }; enter; "#
+
+  /// A read-only shell script that archives `cluster.conf` and the logs, and needs only BusyBox.
   ///
-  /// The script needs only BusyBox. Names with a newline are skipped because they could inject a `tar` option. GNU tar
-  /// exits with 1 if a file grew while it was read.
-  private static let script =
-    #"export TAR_OPTIONS=--no-unquote; p=$1; case $p in /~/*) p=$HOME${p#/?};; esac; "#
-    + #"[ -d "$p/logs" ] && p=$p/logs; ls -d "$p" >/dev/null && cd "$(dirname "$p")" || exit 2; "#
-    + #"set -f; IFS=$(printf "\n\t"); d=./$(basename "$p"); m=$2; n=0; [ -d "$d" ] && n=1; "#
-    + #"list() { find -L "$1" -mindepth $n "(" -name ".*" -o -name data -o -name lost+found ")" "#
-    + #"-prune -o -type f -name "$2" -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
-    + #"! -path "*[[:cntrl:]]*" -print; }; set -- $(list "$d" "*"; "#
-    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && list ./bin/logs "access_log*"); [ $# = 0 ] && exit; "#
+  /// GNU tar exits with 1 if a file grew while it was read.
+  private static let archiveScript =
+    fileSelection + #"export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
     + #"tar -czhf - "$@" $(ls conf/cluster.conf 2>/dev/null); s=$?; "#
     + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
 
   /// The command that writes the logs of the last minutes to standard output; only with `mayAsk` does `ssh` ask for a password.
   package func command(minutes: Int64, mayAsk: Bool) -> [String] {
-    let words = ["sh", "-c", RemoteSource.script, "sh", path, "\(minutes)"]
-    if isDocker { return ["docker", "exec", name] + words }
-    guard isSSH else { return ["kubectl", "exec", "-n", scope, name, "--"] + words }
+    command(RemoteSource.archiveScript, minutes: minutes, mayAsk: mayAsk, staysOpen: false)
+  }
+
+  /// The command that answers the requests of a `LogMirror` until its standard input ends.
+  package func mirrorCommand(mayAsk: Bool) -> [String] {
+    command(RemoteShell.script, minutes: 0, mayAsk: mayAsk, staysOpen: true)
+  }
+
+  private func command(_ script: String, minutes: Int64, mayAsk: Bool, staysOpen: Bool) -> [String]
+  {
+    let words = ["sh", "-c", script, "sh", path, "\(minutes)"]
+    let exec = staysOpen ? ["exec", "-i"] : ["exec"]
+    if isDocker { return ["docker"] + exec + [name] + words }
+    guard isSSH else { return ["kubectl"] + exec + ["-n", scope, name, "--"] + words }
     var options = ["-T"] + (mayAsk ? [] : ["-o", "BatchMode=yes"])
+    // The timeouts end `ssh` on a dead network even if nacoscope was killed.
+    if staysOpen { options += ["-C", "-o", "ServerAliveInterval=15", "-o", "ConnectTimeout=20"] }
     if overridesRemoteCommand { options += ["-o", "RemoteCommand=none"] }
     if !port.isEmpty { options += ["-p", port] }
     // The remote shell parses these arguments, so quote them.

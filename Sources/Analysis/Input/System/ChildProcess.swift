@@ -16,12 +16,23 @@ package final class ChildProcess {
     /// The child shares our process group, so it can prompt for a password and Ctrl-C ends it. In the other modes it
     /// gets its own group, so that `terminate` also kills its descendants.
     case file(Int32)
+    /// Standard input stays open for `send`, standard output is read with `receive`, and standard error is captured.
+    ///
+    /// Ctrl-C does not end the child. It has no terminal unless it `mayPrompt`; then it shares our process group.
+    case dialogue(mayPrompt: Bool)
   }
 
   /// The tail of the output captured so far.
   package private(set) var capturedOutput: [UInt8] = []
   /// The number of trailing output bytes that are always retained.
   package static let retainedOutputBytes = 16 * 1024
+
+  /// The child's standard output in a dialogue, to wait on; nil once it has ended.
+  package private(set) var replyDescriptor: Int32?
+
+  /// `POSIX_SPAWN_SETSID` and `F_SETPIPE_SZ`, which Glibc declares only with `_GNU_SOURCE`.
+  private static let newSessionFlag: Int32 = 0x80
+  private static let setPipeSize: Int32 = 1_031
 
   private let process: pid_t
   private let hasGroup: Bool
@@ -33,38 +44,66 @@ package final class ChildProcess {
   /// Starts a program, which is looked for in `PATH`.
   /// - Throws: the error number of the system.
   package init(_ words: [String], input bytes: [UInt8], _ kind: OutputMode) throws(SystemError) {
-    let toChild = try ChildProcess.pipe()
-    let fromChild: (read: Int32, write: Int32)
-    do throws(SystemError) { fromChild = try ChildProcess.pipe() } catch {
-      close(toChild.read)
-      close(toChild.write)
-      throw error
+    var opened: [Int32] = []
+    defer { for end in opened { close(end) } }
+    func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
+      let ends = try ChildProcess.pipe()
+      opened += [ends.read, ends.write]
+      return ends
+    }
+    let (toChild, fromChild) = (try pipe(), try pipe())
+    var (streams, flags) = ([toChild.read], POSIX_SPAWN_SETPGROUP)
+    var replies: Int32?
+    switch kind {
+    case .answer: streams += [fromChild.write, -1]
+    case .shown: streams += [STDERR_FILENO]
+    case .file(let file):
+      streams += [file, fromChild.write]
+      flags = 0
+    case .dialogue(let mayPrompt):
+      let ends = try pipe()
+      _ = fcntl(ends.read, ChildProcess.setPipeSize, 1 << 20)
+      streams += [ends.write, fromChild.write]
+      (replies, flags) = (ends.read, mayPrompt ? 0 : ChildProcess.newSessionFlag)
     }
     var started = pid_t()
-    hasGroup = kind == .answer || kind == .shown
-    let streams =
-      switch kind {
-      case .answer: [toChild.read, fromChild.write, -1]
-      case .shown: [toChild.read, STDERR_FILENO]
-      case .file(let file): [toChild.read, file, fromChild.write]
-      }
-    let failure = ChildProcess.start(words, streams, hasGroup: hasGroup, &started)
-    close(toChild.read)
-    close(fromChild.write)
-    guard failure == 0 else {
-      close(toChild.write)
-      close(fromChild.read)
-      throw SystemError(failure)
-    }
+    let blocked = kind == .dialogue(mayPrompt: true) ? [SIGINT] : []
+    let failure = ChildProcess.start(words, streams, flags: flags, blocking: blocked, &started)
+    guard failure == 0 else { throw SystemError(failure) }
+    let ours = [toChild.write, fromChild.read, replies].compactMap { $0 }
+    opened.removeAll(where: ours.contains)
+    hasGroup = flags != 0
+    replyDescriptor = replies
     process = started
     input = toChild.write
     output = fromChild.read
     unwritten = bytes[...]
-    for end in [input, output] { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
+    for end in ours { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
     write()
   }
 
-  deinit { terminate() }
+  deinit {
+    terminate()
+    if let replyDescriptor { close(replyDescriptor) }
+  }
+
+  /// Queues bytes for the standard input of a dialogue.
+  package func send(_ bytes: [UInt8]) {
+    unwritten = (Array(unwritten) + bytes)[...]
+    write()
+  }
+
+  /// Returns the next bytes of a dialogue's standard output, or nil if none are ready.
+  package func receive() -> [UInt8]? {
+    guard let descriptor = replyDescriptor,
+      SystemCalls.waitUntilReadable(descriptor, milliseconds: 0),
+      let bytes = try? SystemCalls.readOnce(descriptor, at: nil, count: 64 * 1024, waits: false)
+    else { return nil }
+    guard bytes.isEmpty else { return bytes }
+    close(descriptor)
+    replyDescriptor = nil
+    return nil
+  }
 
   /// Services the pipes and returns the exit status (128 plus the signal if killed), or nil while the child runs.
   package func pollStatus() -> Int32? {
@@ -87,6 +126,7 @@ package final class ChildProcess {
     guard status == nil else { return }
     // SIGTERM lets a program at a password prompt restore the terminal.
     kill(hasGroup ? -process : process, hasGroup ? SIGKILL : SIGTERM)
+    if !hasGroup { kill(process, SIGCONT) }
     var code: Int32 = 0
     while unsafe waitpid(process, &code, 0) < 0, errno == EINTR {}
     status = 128 + SIGKILL
@@ -106,7 +146,10 @@ package final class ChildProcess {
 
   private func write() {
     while input >= 0 {
-      guard !unwritten.isEmpty else { return closeInput() }
+      guard !unwritten.isEmpty else {
+        if replyDescriptor == nil { closeInput() }
+        return
+      }
       let count = unsafe unwritten.withUnsafeBytes {
         unsafe Glibc.write(input, $0.baseAddress, $0.count)
       }
@@ -161,7 +204,8 @@ package final class ChildProcess {
   ///
   /// `streams` become the child's descriptors, starting at 0; -1 means `/dev/null`.
   private static func start(
-    _ words: [String], _ streams: [Int32], hasGroup: Bool, _ process: inout pid_t
+    _ words: [String], _ streams: [Int32], flags: Int32, blocking blocked: [Int32],
+    _ process: inout pid_t
   ) -> Int32 {
     var actions = unsafe posix_spawn_file_actions_t()
     unsafe posix_spawn_file_actions_init(&actions)
@@ -176,12 +220,12 @@ package final class ChildProcess {
     var attributes = posix_spawnattr_t()
     unsafe posix_spawnattr_init(&attributes)
     defer { unsafe posix_spawnattr_destroy(&attributes) }
-    let group = hasGroup ? POSIX_SPAWN_SETPGROUP : 0
     unsafe posix_spawnattr_setflags(
-      &attributes, Int16(group | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK))
+      &attributes, Int16(flags | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK))
     // The child must not inherit our ignored or blocked signals.
     var signals = sigset_t()
     unsafe sigemptyset(&signals)
+    for signal in blocked { unsafe sigaddset(&signals, signal) }
     unsafe posix_spawnattr_setsigmask(&attributes, &signals)
     for signal in [SIGPIPE, SIGINT, SIGTERM, SIGHUP] { unsafe sigaddset(&signals, signal) }
     unsafe posix_spawnattr_setsigdefault(&attributes, &signals)

@@ -1,0 +1,144 @@
+import Analysis
+import Arguments
+
+/// The connections for one address: a host, a container, or the pods that match it now.
+final class MirroredAddress {
+  let remote: RemoteSource
+  private let givenNode: String?
+  private let options: Options
+  private let processEnvironment: ProcessEnvironment
+  private(set) var connections: [MirrorConnection] = []
+  /// Pods that are gone, whose copies continue if they return.
+  private var departed: [MirrorConnection] = []
+  /// The names of the listed pods that do not run Nacos.
+  private var otherPods: Set<String> = []
+  /// When each pod was last listed, in ms on the monotonic clock.
+  private var lastListed: [String: Int64] = [:]
+  private var listing: RemoteCommand?
+  private var lastListing: Int64?
+  private var lastPoll: Int64 = 0
+  /// The state of the address itself, which is shown while it has no pod.
+  private var withoutPods: NodeConnection
+  private var hasNamedNode = false
+
+  /// The pause between two pod lists; a third of it while a pod is missing.
+  private static let listIntervalMs: Int64 = 15_000
+  /// How long a deleted pod is expected back.
+  private static let departureMs: Int64 = 60_000
+
+  init(_ source: Options.Source, _ options: Options, _ processEnvironment: ProcessEnvironment)
+    throws(UsageError)
+  {
+    guard let remote = RemoteSource(source.location) else {
+      throw UsageError(FetchWords.noAddress(address: source.location))
+    }
+    (self.remote, givenNode) = (remote, source.node)
+    (self.options, self.processEnvironment) = (options, processEnvironment)
+    withoutPods = NodeConnection(
+      node: source.node ?? remote.name, address: remote.address, since: WallClock.milliseconds)
+  }
+
+  var isPattern: Bool { remote.podListCommand != nil }
+  var statuses: [NodeConnection] { connections.isEmpty ? [withoutPods] : connections.map(\.status) }
+  var isAwaited: Bool {
+    isPattern && lastListing == nil || connections.contains(where: \.isAwaited)
+  }
+  var nextPoll: Int64 { connections.reduce(nextListing) { min($0, $1.nextPoll) } }
+
+  private var nextListing: Int64 {
+    guard isPattern else { return .max }
+    guard listing == nil else { return lastPoll + 50 }
+    let isMissing = connections.isEmpty || connections.contains { $0.state == .lost }
+    return lastListing.map { $0 + MirroredAddress.listIntervalMs / (isMissing ? 3 : 1) } ?? 0
+  }
+
+  func add(_ connection: MirrorConnection) {
+    connection.requestUpdate()
+    connections.append(connection)
+  }
+
+  func requestUpdate() {
+    (listing, lastListing) = (nil, nil)
+    for connection in connections { connection.requestUpdate() }
+  }
+
+  func disconnect() {
+    listing = nil
+    for connection in connections { connection.disconnect() }
+  }
+
+  /// Lists the pods when that is due, and returns those that need a connection.
+  func pollPods(now: Int64) throws(UsageError) -> [RemoteSource] {
+    guard let words = remote.podListCommand, listing != nil || now >= nextListing else { return [] }
+    lastPoll = now
+    var command: RemoteCommand
+    if let listing {
+      command = listing
+    } else {
+      command = try RemoteCommand(words, options, processEnvironment)
+    }
+    command.poll(now: now)
+    listing = command.isOver ? nil : command
+    guard command.isOver else { return [] }
+    recordListing(
+      reason: command.failure?.message ?? processEnvironment.language.pick(FetchWords.noPods),
+      now: now)
+    return command.failure == nil ? update(pods: remote.pods(in: command.text), now: now) : []
+  }
+
+  /// Ends an attempt to list the pods; `reason` is shown if there are none.
+  func recordListing(reason: String, now: Int64) {
+    (lastListing, withoutPods.state, withoutPods.reason) = (now, .lost, reason)
+  }
+
+  /// Applies a pod list, and returns the new pods.
+  func update(pods: [RemoteSource], now: Int64) -> [RemoteSource] {
+    let names = Set(pods.map(\.name))
+    otherPods.formIntersection(names)
+    lastListed = lastListed.filter { now - $0.value < MirroredAddress.departureMs }
+    for name in names { lastListed[name] = now }
+    for pod in connections where pod.state == .lost && lastListed[pod.remote.name] == nil {
+      remove(pod)
+      departed.append(pod)
+      withoutPods.since = pod.status.since
+    }
+    for pod in departed where names.contains(pod.remote.name) { add(pod) }
+    departed.removeAll { names.contains($0.remote.name) }
+    let known = otherPods.union(connections.map(\.remote.name))
+    return pods.filter { !known.contains($0.name) }
+  }
+
+  private func remove(_ connection: MirrorConnection) {
+    connection.disconnect()
+    connections.removeAll { $0 === connection }
+  }
+
+  /// Drops the pods that run something else, and names and returns the new nodes.
+  func admitNodes(among all: @autoclosure () -> [RemoteSource]) -> [MirrorConnection] {
+    let isDecided = !isPattern || !connections.contains { $0.state == .connecting }
+    if isDecided { skipOtherPods() }
+    let new = connections.filter {
+      $0.node == nil && (isDecided || givenNode == nil && $0.mirror.hasAnswered)
+    }
+    for connection in new {
+      let isOnly = connections.count == 1 && !hasNamedNode
+      connection.node = (isOnly ? givenNode : nil) ?? connection.remote.node(among: all())
+      hasNamedNode = true
+    }
+    return new
+  }
+
+  private func skipOtherPods() {
+    for pod in connections where pod.completeUntil == nil {
+      guard let failure = pod.failure,
+        pod.remote.runsSomethingElse(among: connections.map { ($0.remote, $0.failure) })
+      else { continue }
+      remove(pod)
+      otherPods.insert(pod.remote.name)
+      if options.verbosity != .quiet {
+        processEnvironment.printMessage(
+          FetchWords.otherPod(pod: pod.remote.name, reason: failure.message))
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import Analysis
+import Reports
+
+/// The reason why `ssh`, `kubectl` or `docker` failed.
+struct RemoteFailure: Error {
+  let message: String
+
+  /// Whether `ssh` would have asked something: a password, or whether to trust the host.
+  var needsLogin: Bool { failed(with: "Permission denied (", "Host key") }
+  var hasRemoteCommand: Bool { failed(with: "command-line and remote command") }
+
+  /// Whether the container exists, but `exec` cannot enter it.
+  var isStopped: Bool {
+    failed(
+      with: "not running", "is restarting", "is paused", "container not found", "completed pod",
+      "CONTAINER_EXITED", "not created or running", "on running containers", "in a stopped")
+  }
+
+  /// Whether the container has no shell or lacks the Nacos log directory, so that it probably does not run Nacos.
+  var lacksInstallation: Bool {
+    failed(with: "not found in $PATH") || failed(with: "ls: ") && failed(with: "No such file")
+  }
+
+  /// Whether the error contains one of `messages`; `ssh`, `kubectl` and `docker` do not distinguish errors by exit
+  /// status.
+  private func failed(with messages: String...) -> Bool {
+    messages.contains { message.contains($0) }
+  }
+}
+
+extension RemoteFailure {
+  init(_ words: Bilingual, _ language: Language) { message = language.pick(words) }
+
+  /// The failure of a program that has exited, or nil if it succeeded.
+  init?(
+    program: String, status: Int32, errors: [UInt8], output: () -> [UInt8], _ language: Language
+  ) {
+    // Docker reports on standard output that it cannot start the shell.
+    let output = [126, 127].contains(status) ? output() : []
+    let answer = errors + (output.count < 1_024 ? output : [])
+    let said = RemoteFailure.errorMessage(in: answer, hasFailed: status != 0)
+    if said == nil, status == 0 { return nil }
+    message = said ?? language.pick(FetchWords.exited(program: program, status: Int(status)))
+  }
+
+  /// Extracts the error from a command's stderr: the lines about unreadable files, or else the last line.
+  ///
+  /// The status of `find` is lost. The last lines of `kubectl` and `tar` say only that something failed.
+  private static func errorMessage(in answer: [UInt8], hasFailed: Bool) -> String? {
+    let empty = ["command terminated", "tar: Exiting", "changed as we read"]
+    let lines = String(decoding: answer, as: UTF8.self).split(whereSeparator: \.isNewline)
+      .filter { !empty.contains(where: $0.contains) }
+    let files = lines.filter { $0.hasPrefix("find:") || hasFailed && $0.hasPrefix("tar:") }
+    let said = files.isEmpty && hasFailed ? lines.suffix(1) : files[...]
+    return said.isEmpty ? nil : said.joined(separator: "; ").clipped(to: 400)
+  }
+}
+
+extension RemoteSource {
+  /// Whether this pod matches an address but runs something else than Nacos, such as the operator or MySQL.
+  ///
+  /// A pod always counts as a node if its name differs only in digits from that of a pod with logs.
+  func runsSomethingElse(among pods: [(pod: RemoteSource, failure: RemoteFailure?)]) -> Bool {
+    func stem(_ pod: RemoteSource) -> String { pod.name.filter { !$0.isNumber } }
+    let servers = pods.filter { $0.failure?.lacksInstallation != true }.map { stem($0.pod) }
+    return !servers.isEmpty && !servers.contains(stem(self))
+  }
+}
