@@ -104,6 +104,7 @@ final class MirroredAddress {
     }
     for pod in departed where names.contains(pod.remote.name) { add(pod) }
     departed.removeAll { names.contains($0.remote.name) }
+    for pod in departed { pod.mirror.shrink(sharedBy: departed.count) }
     let known = otherPods.union(connections.map(\.remote.name))
     return pods.filter { !known.contains($0.name) }
   }

@@ -58,6 +58,9 @@ package final class LogMirror {
   /// Records that the tailer has read everything in the directory.
   package func markRead() { store.markRead() }
 
+  /// Drops the oldest data, so that `count` mirrors together stay within the limit of one.
+  package func shrink(sharedBy count: Int) { store.enforceLimit(sharedBy: count) }
+
   /// Starts over with a new remote shell; `clock` gives this machine's time in seconds since the epoch.
   package func connect(clock: @escaping () -> Int64) {
     shell = RemoteShell()

@@ -92,6 +92,7 @@ final class MirrorStore {
 
   func append(_ bytes: [UInt8], to file: MirroredFile, modified: Double) throws(MirrorError) {
     file.modified = modified
+    dropIfDeleted(file)
     do throws(SystemError) {
       // Near the limit a long log is rotated here, so that its old part can be dropped alone.
       if storedBytes > maxBytes / 4 * 3, file.storedBytes > maxBytes / 64, !file.isCompressed,
@@ -104,7 +105,7 @@ final class MirrorStore {
         try write(bytes, to: file)
       }
     } catch { throw .notWritten(error) }
-    while storedBytes > maxBytes, let oldest = nextToDrop { drop(oldest) }
+    enforceLimit()
   }
 
   /// The first line that begins with a date or an address.
@@ -201,6 +202,7 @@ final class MirrorStore {
   }
 
   private func move(_ file: MirroredFile, to name: Path?) throws(SystemError) {
+    dropIfDeleted(file)
     let (oldName, oldPath) = (file.name, path(of: file))
     file.name = name
     do throws(SystemError) {
@@ -238,6 +240,18 @@ final class MirrorStore {
   }
 
   // MARK: limits
+
+  /// Drops old copies until the rest fits one of `count` equal shares of the limit.
+  func enforceLimit(sharedBy count: Int = 1) {
+    while storedBytes > maxBytes / Int64(count), let oldest = nextToDrop { drop(oldest) }
+  }
+
+  /// Handles a copy that a cleaner of temporary files has deleted during a long run.
+  private func dropIfDeleted(_ file: MirroredFile) {
+    guard file.storedBytes > 0, (try? SystemCalls.status(of: path(of: file))) == nil else { return }
+    statistics.lostBytes += file.unreadBytes
+    remove(file)
+  }
 
   /// Makes the stored bytes of `file` a rotated file of their own.
   private func split(_ file: MirroredFile) throws(SystemError) {
