@@ -55,9 +55,23 @@ package final class AlertDispatcher {
   /// True if any receiver needs the JSON lines of `--format jsonl`.
   package var needsJSONLines: Bool { receiverStates.contains { $0.receiver.acceptsJSONLines } }
 
-  /// Queues a change for every receiver whose severity threshold it meets.
-  package func enqueue(_ change: AlertChange, now: Int64, wall: Int64) {
-    for state in receiverStates {
+  /// Chats get a change per incident, and all other receivers one per finding.
+  package enum Audience {
+    case all, chats, programs
+
+    fileprivate func includes(_ receiver: AlertReceiver) -> Bool {
+      self == .all || receiver.preset.isChat == (self == .chats)
+    }
+  }
+
+  package func hasReceivers(_ audience: Audience) -> Bool {
+    receiverStates.contains { audience.includes($0.receiver) }
+  }
+
+  /// Queues a change for every receiver of the audience whose severity threshold it meets.
+  package func enqueue(_ change: AlertChange, to audience: Audience = .all, now: Int64, wall: Int64)
+  {
+    for state in receiverStates where audience.includes(state.receiver) {
       let wasSent = state.open.contains(change.id)
       guard change.severity >= state.receiver.minSeverity || wasSent && !change.isFiring else {
         continue

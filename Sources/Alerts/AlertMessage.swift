@@ -91,7 +91,7 @@ struct AlertMessage: Equatable {
 /// A change of a finding to send to receivers, already redacted and masked.
 package struct AlertChange: Sendable, Equatable {
   package var id = ""
-  package var kind = FindingChangeText.Change.new
+  package var kind = FindingChange.new
   /// The rule id, or the kind of node problem.
   package var rule = ""
   package var severity = Report.Severity.info
@@ -114,7 +114,7 @@ package struct AlertChange: Sendable, Equatable {
   package init() {}
 
   /// Creates a change from a finding that is already redacted.
-  package init(_ finding: Report.Finding, _ kind: FindingChangeText.Change, line: [UInt8]) {
+  package init(_ finding: Report.Finding, _ kind: FindingChange, line: [UInt8]) {
     id = finding.id
     self.kind = kind
     rule = finding.rule
@@ -131,6 +131,15 @@ package struct AlertChange: Sendable, Equatable {
     }
     self.line = line
   }
+
+  /// Creates the change of a whole incident, for a chat.
+  package init(_ alert: FollowMessage.Alert) {
+    self.init(alert.finding, alert.change, line: [])
+    time = alert.time
+    summary = alert.summary
+  }
+
+  var isAllClear: Bool { rule == FollowMessage.Alert.allClearRule }
 
   /// Keys that identify the finding even if its id changes because a later line refines its subject.
   var identityKeys: [String] { AlertChange.identityKeys(id, rule, at) }
@@ -159,7 +168,7 @@ extension AlertChange {
 
   init(decoding reader: inout StateReader) throws(CheckpointError) {
     id = try reader.readText()
-    guard let kind = FindingChangeText.Change(rawValue: try reader.readText()) else {
+    guard let kind = FindingChange(rawValue: try reader.readText()) else {
       throw .damaged("an alert of no kind")
     }
     self.kind = kind

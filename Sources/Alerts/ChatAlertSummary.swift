@@ -25,8 +25,12 @@ struct ChatAlertSummary {
     escape: (String) -> String
   ) {
     let language = receiver.language
-    let settled = ChatAlertSummary.latestChanges(changes)
-    isEmpty = settled.isEmpty && leftOut == 0
+    let settled = ChatAlertSummary.latestChanges(changes.filter { !$0.isAllClear })
+    // A later problem outdates an all-clear that is still in the queue.
+    let allClear = changes.last { $0.isAllClear || $0.isFiring }.flatMap {
+      $0.isAllClear ? $0 : nil
+    }
+    isEmpty = settled.isEmpty && leftOut == 0 && allClear == nil
     var head = receiver.title
     if let keyword = receiver.keyword, !head.contains(keyword) { head += " \(keyword)" }
     let counts = ChatAlertSummary.counts(settled, language)
@@ -34,7 +38,7 @@ struct ChatAlertSummary {
     let colon = language == .zh ? "：" : ": "
     self.head = counts.isEmpty ? head : head + colon + counts.joined(separator: comma)
     var lines: [String] = []
-    var remainingBytes = AlertReceiverKind.maxTextBytes - self.head.utf8.count - 200
+    var remainingBytes = AlertReceiverKind.maxTextBytes - self.head.utf8.count - 320
     var listedCount = 0
     // Each episode is summarised once, in its latest version.
     var summaries = Dictionary(changes.compactMap(\.summary).map { ($0.episodeID, $0.text) }) { $1 }
@@ -50,7 +54,12 @@ struct ChatAlertSummary {
       lines.append(WordingAlert.rest(language, ["count": String(settled.count - listedCount)]))
     }
     if leftOut > 0 { lines.append(WordingAlert.leftOut(language, ["count": String(leftOut)])) }
+    if let allClear { lines.append("\(Self.time(of: allClear)) \(language.pick(allClear.title))") }
     self.lines = lines
+  }
+
+  private static func time(of change: AlertChange) -> String {
+    change.time ?? change.at.map { TimeFormatter.second($0) } ?? ""
   }
 
   private static func size(_ lines: [String]) -> Int { lines.reduce(0) { $0 + $1.utf8.count + 2 } }
@@ -94,7 +103,7 @@ struct ChatAlertSummary {
         ? nil : WordingAlert.severityCount(language, ["count": String(count), "severity": word])
     }
     for (kind, words) in [
-      (FindingChangeText.Change.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
+      (FindingChange.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
     ] {
       let count = changes.count { $0.kind == kind }
       if count > 0 { counts.append(words(language, ["count": String(count)])) }
@@ -112,12 +121,11 @@ struct ChatAlertSummary {
     if change.kind == .new, change.isOver == true {
       word += language == .zh ? "（已恢复）" : " (over)"
     }
-    let time = change.time ?? change.at.map { TimeFormatter.second($0) } ?? ""
     func clean(_ text: Report.Text) -> String {
       escape(language.pick(text).clipped(to: maxTextLength))
     }
     var line = WordingAlert.example(
-      language, ["change": word, "time": time, "title": clean(change.title)])
+      language, ["change": word, "time": time(of: change), "title": clean(change.title)])
     if group.count > 1 {
       line += WordingAlert.alike(language, ["count": String(group.count - 1)])
     }

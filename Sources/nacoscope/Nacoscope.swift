@@ -201,10 +201,12 @@ struct PatternCheckResult: Sendable {
 
 /// The callbacks and settings of a `follow` run, used from one thread.
 struct FollowSession {
-  /// Prints a new, worsened, healed or retracted finding with its evidence, best first.
+  /// Passes a new, worsened, healed or retracted finding to programs, with its evidence, best first.
   ///
   /// Returns false if it was not printed because the program that reads stdout is slow or gone.
-  var reportChange: (Report.Finding, FindingChangeText.Change, [Report.Evidence]) -> Bool
+  var reportChange: (Report.Finding, FindingChange, [Report.Evidence]) -> Bool
+  /// Prints a message for people and sends it to the chats; returns false like `reportChange`.
+  var announce: (FollowMessage) -> Bool = { _ in true }
   /// Rewrites the `-o` files with the current report.
   var publish: (Report) -> Void
   /// Whether the run should stop, because a signal arrived or stdout was closed.

@@ -6,7 +6,7 @@ import Analysis
 /// Sample changes and receivers for tests.
 enum AlertSamples {
   static func change(
-    _ id: Int, _ kind: FindingChangeText.Change = .new, _ severity: Report.Severity = .warning,
+    _ id: Int, _ kind: FindingChange = .new, _ severity: Report.Severity = .warning,
     rule: String = "sync-delay", title: String = "node3 came late", isOver: Bool? = false
   ) -> AlertChange {
     var change = AlertChange()

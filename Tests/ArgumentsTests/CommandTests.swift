@@ -173,7 +173,12 @@ struct CommandTests {
     var finding = Report.Finding()
     finding.rule = "sync-delay"
     finding.title = Report.Text(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到")
-    var engine = FakeEngine(following: { [finding] in _ = $0.reportChange(finding, .new, []) })
+    let announce: @Sendable (FollowSession) -> Void = { [finding] session in
+      var (feed, report) = (FollowFeed(), Report())
+      report.findings = [finding]
+      _ = feed.update(report, at: FollowMoment(of: report), deliver: session.announce)
+    }
+    var engine = FakeEngine(following: announce)
     #expect(run(["follow", "logs"], engine) == .finished)
     #expect(desk.out.contains("10.0.1.21 came late [sync-delay, "))
     #expect(!desk.out.contains("# "))
@@ -183,9 +188,9 @@ struct CommandTests {
     #expect(asked.out.contains(#/ip-[0-9a-v]{7} came late/#) && asked.out.contains("\n# "))
     let closed = FakeProcess()
     closed.closed.store(true, ordering: .relaxed)
-    engine.following = { [finding] session in
+    engine.following = { session in
       #expect(!session.shouldStop())
-      _ = session.reportChange(finding, .new, [])
+      announce(session)
       #expect(session.shouldStop())
     }
     #expect(Nacoscope.run(closed.processEnvironment(["follow", "logs"]), engine) == .finished)

@@ -7,13 +7,13 @@ import Testing
 struct ReportedFindingsTests {
   @Test(
     "a finding that the previous run retracted is not retracted again",
-    arguments: [(true, []), (false, [FindingChangeText.Change.takenBack])])
-  func takenBackOnce(hadEnded: Bool, expected: [FindingChangeText.Change]) {
+    arguments: [(true, []), (false, [FindingChange.takenBack])])
+  func takenBackOnce(hadEnded: Bool, expected: [FindingChange]) {
     var finding = Report.Finding()
     finding.id = "f-1"
     var before = Report()
     before.findings = [finding]
-    var changes: [FindingChangeText.Change] = []
+    var changes: [FindingChange] = []
     let session = FollowSession(
       reportChange: { _, change, _ in
         changes.append(change)
@@ -21,7 +21,7 @@ struct ReportedFindingsTests {
       }, publish: { _ in }, shouldStop: { false },
       processEnvironment: FakeProcess().processEnvironment([]))
     var tracker = ReportedFindings(decoding: [])
-    tracker.former = (0, LogStartTimes(Report(), isFinal: hadEnded))
+    tracker.former = PreviousRun(end: 0, begins: LogStartTimes(Report(), isFinal: hadEnded))
     tracker.adopt(before)
     _ = tracker.reportChanges(Report(), known: [], isLast: true, session)
     #expect(changes == expected)

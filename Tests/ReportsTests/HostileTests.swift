@@ -75,7 +75,7 @@ struct HostileTests {
   func terminal(_ hostile: String) {
     let report = HostileTexts.everything(hostile)
     for finding in report.findings {
-      let text = FindingChangeText.render(finding, evidence: report.evidence.all)
+      let text = FollowMessage(finding, of: report).text(RenderOptions())
       expectNoInvisible(text)
       #expect(text.utf8.count { $0 == 0x0A } <= 2)
     }

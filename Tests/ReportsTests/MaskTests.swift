@@ -91,7 +91,7 @@ struct MaskTests {
     options.mask = mask
     let markdown = MarkdownReport.render(report, options)
     let json = JSONReport.render(report, options)
-    let line = FindingChangeText.render(report.findings[0], evidence: report.evidence.all, options)
+    let line = FollowMessage(report.findings[0], of: report).text(options)
     for text in [markdown, json, line] {
       #expect(!text.contains("10.77.") && !text.contains("10.0.3.5"))
       #expect(text.contains(mask.apply("10.0.3.5")))

@@ -15,7 +15,7 @@ struct RedactionTests {
       [
         JSONReport.render(report, options), MarkdownReport.render(report, options),
         ShortAnswerText.render(report, options), TextReport.render(report, options),
-        FindingChangeText.render(report.findings[0], evidence: report.evidence.all, options),
+        FollowMessage(report.findings[0], of: report).text(options),
         TraceReport.render([row], what: "token=S3CRET", options),
       ]
     }

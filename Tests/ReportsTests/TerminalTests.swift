@@ -101,18 +101,19 @@ struct TerminalTests {
   @Test("a finding takes one line, and a second for its location and advice")
   func finding() {
     let report = SampleReports.full()
+    var finding = report.findings[0]
+    finding.evidence = [report.evidence.all[6].id]
     #expect(
-      FindingChangeText.render(
-        report.findings[0], change: .worsened, evidence: [report.evidence.all[6]])
-          == """
-          22:09:39.767Z CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
-          [undone-by-peer, proved]
-                        node2/logs/naming-server.log:95 · Look at the link between node1 and node3: its \
-          delay was above the 3 s limit of cluster requests
+      FollowMessage(finding, .worse, of: report).text(RenderOptions())
+        == """
+        06:09:39.767  CRITICAL worse   10.0.3.5:8080 of slow-4 came back on node2 after its removal \
+        [undone-by-peer, proved]
+                      node2/logs/naming-server.log:95 · Look at the link between node1 and node3: its \
+        delay was above the 3 s limit of cluster requests
 
-          """)
+        """)
     #expect(
-      FindingChangeText.render(report.findings[1], change: .healed) == """
+      FollowMessage(report.findings[1], .healed).text(RenderOptions()) == """
         22:09:40.775Z WARNING  healed  node1 could not sync to node3 [sync-failed, proved]
 
         """)
@@ -121,7 +122,8 @@ struct TerminalTests {
   @Test("times use the nodes' zone if they share one") func zone() {
     let report = SampleReports.full()
     #expect(
-      FindingChangeText.render(report.findings[0], zones: report).hasPrefix("06:09:39.767  CRIT"))
+      FollowMessage(report.findings[0], of: report).text(RenderOptions()).hasPrefix(
+        "06:09:39.767  CRIT"))
     let text = TraceReport.render(rows(), of: report, what: "x")
     #expect(text.contains("\n2026-11-23\nTime (+08:00)  ") && text.contains("\n06:09:39.767   06:"))
   }
@@ -130,10 +132,10 @@ struct TerminalTests {
   func colour() {
     var options = RenderOptions()
     let finding = SampleReports.undone()
-    #expect(!FindingChangeText.render(finding, options).contains("\u{1B}"))
+    #expect(!FollowMessage(finding).text(options).contains("\u{1B}"))
     (options.colors, options.wraps, options.width) = (true, true, 50)
     for text in [
-      FindingChangeText.render(finding, options), TraceReport.render(rows(), what: "x", options),
+      FollowMessage(finding).text(options), TraceReport.render(rows(), what: "x", options),
     ] {
       #expect(text.contains("\u{1B}["))
       for line in text.split(separator: "\n") {

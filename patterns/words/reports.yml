@@ -746,7 +746,7 @@ CandidateCause.Name:
   clockSkew: {en: 'only the clocks differ', zh: '只是时钟不一致'}
 
 # Why a finding is told now.
-FindingChangeText.Change:
+FindingChange:
   new: {en: 'new', zh: '新'}
   worsened: {en: 'worse', zh: '加重'}
   healed: {en: 'healed', zh: '恢复'}
@@ -758,6 +758,25 @@ WordingFollow:
   failed: {en: 'failed ({status})', zh: '失败（{status}）'}
   appliedLate: {en: '✓ after {time}', zh: '✓（{time} 后）'}
   waiting: {en: 'waiting', zh: '等待中'}
+  requestedAt: {en: ' (requested at {time})', zh: '（请求于 {time}）'}
+  moreOperations:
+    en: '{count} more {count|operation|operations} since {time}: {waiting} waiting, {failed} failed'
+    zh: '{time} 以来另有 {count} 次操作：{waiting} 次等待中，{failed} 次失败'
+  cause: {en: 'cause', zh: '原因'}
+  remains: {en: 'remains', zh: '遗留'}
+  began: {en: ' (began at {time})', zh: '（始于 {time}）'}
+  healed: {en: 'healed at {time} after {duration}', zh: '已于 {time} 恢复，历时 {duration}'}
+  lasted: {en: ' (after {duration})', zh: '（历时 {duration}）'}
+  allClear: {en: 'All clear: nothing is left to do or to check.', zh: '警报解除：没有待处理或待确认的事项。'}
+  totals:
+    en: 'Summary: this run reported {incidents} {incidents|incident|incidents} and {operations} {operations|operation|operations}.'
+    zh: '总结：本次运行报告了 {incidents} 起故障、{operations} 次操作。'
+  incomplete: {en: 'Some logs could not be read, so problems may be missing.', zh: '部分日志未能读取，可能遗漏问题。'}
+  nothingOpen: {en: 'No task is open.', zh: '没有待办事项。'}
+  stillOpen: {en: 'Still open:', zh: '尚未解决：'}
+  toDo: {en: 'to do: {what}', zh: '待处理：{what}'}
+  toCheck: {en: 'to check: {what}', zh: '待确认：{what}'}
+  moreTasks: {en: 'and {count} more', zh: '另有 {count} 项'}
 
 # What a node showed, in a trace.
 Report.Timeline.State:

@@ -152,7 +152,7 @@ extension LiveRun {
     return report
   }
 
-  /// A hash that changes when a finding appears, disappears, worsens or is resolved; much cheaper than a report.
+  /// A hash that changes with the state of a finding or the progress of an operation; much cheaper than a report.
   /// - Complexity: O(recent operations + findings unrelated to an operation)
   package var findingsHash: Int {
     let detectors = analyzer.detectors

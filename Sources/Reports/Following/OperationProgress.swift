@@ -13,7 +13,7 @@ struct OperationProgress {
     case unknown
   }
 
-  let operation: Report.Operation
+  var operation: Report.Operation
   /// The state of each of the operation's effects.
   let states: [NodeState]
   /// Whether the operation is so recent that even a healthy node may lack it.

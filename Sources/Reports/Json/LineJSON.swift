@@ -137,7 +137,7 @@ package enum FindingChangeJSON {
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
   package static func line(
-    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
     summary: AlertSummary?, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let finding = Redacted(finding, options).value

@@ -748,7 +748,7 @@ extension CandidateCause.Name: LocalizedMessage {
   }
 }
 
-extension FindingChangeText.Change: LocalizedMessage {
+extension FindingChange: LocalizedMessage {
   package var text: Report.Text {
     switch self {
     case .`new`: return Report.Text(("new", "新"))
@@ -760,7 +760,7 @@ extension FindingChangeText.Change: LocalizedMessage {
 }
 
 package enum WordingFollow: String, CaseIterable, LocalizedMessage {
-  case `zeroWeight`, `failed`, `appliedLate`, `waiting`
+  case `zeroWeight`, `failed`, `appliedLate`, `waiting`, `requestedAt`, `moreOperations`, `cause`, `remains`, `began`, `healed`, `lasted`, `allClear`, `totals`, `incomplete`, `nothingOpen`, `stillOpen`, `toDo`, `toCheck`, `moreTasks`
 
   package var text: Report.Text {
     switch self {
@@ -768,6 +768,21 @@ package enum WordingFollow: String, CaseIterable, LocalizedMessage {
     case .`failed`: return Report.Text(("failed ({status})", "失败（{status}）"))
     case .`appliedLate`: return Report.Text(("✓ after {time}", "✓（{time} 后）"))
     case .`waiting`: return Report.Text(("waiting", "等待中"))
+    case .`requestedAt`: return Report.Text((" (requested at {time})", "（请求于 {time}）"))
+    case .`moreOperations`: return Report.Text(("{count} more {count|operation|operations} since {time}: {waiting} waiting, {failed} failed", "{time} 以来另有 {count} 次操作：{waiting} 次等待中，{failed} 次失败"))
+    case .`cause`: return Report.Text(("cause", "原因"))
+    case .`remains`: return Report.Text(("remains", "遗留"))
+    case .`began`: return Report.Text((" (began at {time})", "（始于 {time}）"))
+    case .`healed`: return Report.Text(("healed at {time} after {duration}", "已于 {time} 恢复，历时 {duration}"))
+    case .`lasted`: return Report.Text((" (after {duration})", "（历时 {duration}）"))
+    case .`allClear`: return Report.Text(("All clear: nothing is left to do or to check.", "警报解除：没有待处理或待确认的事项。"))
+    case .`totals`: return Report.Text(("Summary: this run reported {incidents} {incidents|incident|incidents} and {operations} {operations|operation|operations}.", "总结：本次运行报告了 {incidents} 起故障、{operations} 次操作。"))
+    case .`incomplete`: return Report.Text(("Some logs could not be read, so problems may be missing.", "部分日志未能读取，可能遗漏问题。"))
+    case .`nothingOpen`: return Report.Text(("No task is open.", "没有待办事项。"))
+    case .`stillOpen`: return Report.Text(("Still open:", "尚未解决："))
+    case .`toDo`: return Report.Text(("to do: {what}", "待处理：{what}"))
+    case .`toCheck`: return Report.Text(("to check: {what}", "待确认：{what}"))
+    case .`moreTasks`: return Report.Text(("and {count} more", "另有 {count} 项"))
     }
   }
 }

@@ -123,6 +123,10 @@ extension Report.Finding {
   /// True if the finding reports that several instances of one host left together.
   var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
 
+  var isRaftError: Bool {
+    variant.hasPrefix("alipay-jraft.") || variant.hasPrefix("protocol-raft.")
+  }
+
   var isRaftOutage: Bool { matches(.raftGroupStuck) || matches(.raftNoLeader) }
 
   /// True for a bad result of an operation that would be the same in a healthy cluster.

@@ -28,11 +28,28 @@ struct EpisodeGrouping {
     }
   }
 
-  init(_ report: Report, tasks: [Report.Task]) {
+  private init(indexing report: Report, _ tasks: [Report.Task]) {
     self.report = report
     knownIDs = Set(report.known.flatMap(\.matches))
     isApplicationHistory = report.isApplicationHistory
     taskOrder = Dictionary(grouping: tasks.indices) { TaskKey(tasks[$0].source) }
+  }
+
+  /// One episode for each time that something happened, however minor, in no particular order.
+  static func occurrences(in report: Report, tasks: [Report.Task]) -> [Episode] {
+    let grouping = EpisodeGrouping(indexing: report, tasks)
+    var links = EpisodeLinks(report, foldsRepeats: false)
+    return links.sets().map { members in
+      var made = grouping.episode(of: members, links)
+      made.tasks = grouping.taskIndices(of: made).map { tasks[$0] }
+      made.isOver = grouping.isOver(made)
+      made.interval = grouping.interval(of: made)
+      return made
+    }
+  }
+
+  init(_ report: Report, tasks: [Report.Task]) {
+    self.init(indexing: report, tasks)
     var links = EpisodeLinks(report)
     let sets = links.sets().map { (members: $0, episode: episode(of: $0, links)) }
       .filter { isIncident($0.episode) }

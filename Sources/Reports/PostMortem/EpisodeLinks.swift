@@ -40,10 +40,11 @@ struct EpisodeLinks {
   /// How long after a reconnect Nacos may delete an offline state, in ms: 3 min for the old client, then its metadata.
   private static let recordExpiryMs: Int64 = 330_000
 
-  init(_ report: Report) {
+  /// Links the report; without `foldsRepeats`, each recurrence of a node problem is a cause of its own.
+  init(_ report: Report, foldsRepeats: Bool = true) {
     self.report = report
     applications = Set(report.applications)
-    problemGroups = Self.groups(of: report.nodeProblems)
+    problemGroups = Self.groups(of: report.nodeProblems, foldsRepeats: foldsRepeats)
     findings = report.findings.indices.filter {
       report.findings[$0].severity >= .notice && !report.findings[$0].isStandingRisk
     }.sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
@@ -74,8 +75,13 @@ struct EpisodeLinks {
   // MARK: causes
 
   /// Groups a rolling restart, a recurring problem, nodes down or misconfigured together, and adjoining problems of one node.
-  private static func groups(of problems: [Report.NodeProblem]) -> [[Report.NodeProblem]] {
-    let alike = NodeProblemGroup.of(problems).flatMap { $0.isFolded ? [$0.all] : $0.times }
+  private static func groups(of problems: [Report.NodeProblem], foldsRepeats: Bool) -> [[Report
+    .NodeProblem]]
+  {
+    let alike =
+      foldsRepeats
+      ? NodeProblemGroup.of(problems).flatMap { $0.isFolded ? [$0.all] : $0.times }
+      : problems.map { [$0] }
     var groups: [[Report.NodeProblem]] = []
     for group in NodeProblemGroup.inOrder(alike, by: { $0[0] }) {
       let next = group[0]
@@ -322,9 +328,7 @@ struct EpisodeLinks {
       guard error.disposition?.isTask == true, error.severity < .critical,
         let start = error.interval.from
       else { continue }
-      let isOfRaft =
-        error.variant.hasPrefix("alipay-jraft.") || error.variant.hasPrefix("protocol-raft.")
-      let outage = isOfRaft ? outages.last(at: start, within: gap) : nil
+      let outage = error.isRaftError ? outages.last(at: start, within: gap) : nil
       let fault = outage ?? byNodes[error.nodes.affected]?.last(at: start, within: gap)
       join(.finding(index), fault.map(Member.finding))
     }

@@ -90,13 +90,23 @@ enum FollowCommand {
     var knownWarnings = KnownIssueWarnings(options: options)
     let alarm = try FollowAlerts(options, processEnvironment)
     var isClosed = false
+    func offer(_ text: String) -> Bool {
+      let delivery = processEnvironment.offer(Array(text.utf8))
+      if delivery == .closed { isClosed = true }
+      return delivery == .delivered
+    }
     let session = FollowSession(
       reportChange: { finding, change, evidence in
-        let line = writing.rendering.line(finding, change, evidence)
-        let delivery = processEnvironment.offer(Array(line.utf8))
-        if delivery == .closed { isClosed = true }
-        if delivery == .delivered { alarm?.enqueue(finding, change, evidence, writing.rendering) }
-        return delivery == .delivered
+        guard !options.writesJSONLines || offer(writing.rendering.line(finding, change, evidence))
+        else { return false }
+        alarm?.enqueue(finding, change, evidence, writing.rendering)
+        return true
+      },
+      announce: { message in
+        guard options.writesJSONLines || offer(message.text(writing.rendering.options(for: nil)))
+        else { return false }
+        alarm?.enqueue(message, writing.rendering.options)
+        return true
       },
       publish: { report in
         var report = report

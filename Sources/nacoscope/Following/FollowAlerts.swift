@@ -73,14 +73,26 @@ final class FollowAlerts {
     }
   }
 
+  /// Queues a change of a finding for commands, webhooks and Alertmanager.
   func enqueue(
-    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
     _ rendering: OutputRenderer
   ) {
+    guard dispatcher.hasReceivers(.programs) else { return }
     open()
     dispatcher.enqueue(
       rendering.alert(finding, change, evidence, withLine: dispatcher.needsJSONLines),
+      to: .programs,
       now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+  }
+
+  /// Queues a message about an incident for the chats.
+  func enqueue(_ message: FollowMessage, _ options: RenderOptions) {
+    guard dispatcher.hasReceivers(.chats), let alert = message.alert(options) else { return }
+    open()
+    dispatcher.enqueue(
+      AlertChange(alert), to: .chats, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds
+    )
   }
 
   /// Passes the latest report, without known issues, to the alert dispatcher.

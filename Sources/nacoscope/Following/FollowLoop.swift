@@ -11,16 +11,12 @@ struct FollowLoop: ~Copyable {
   private let options: Options
   private let session: FollowSession
   private let live: LiveSession
-  private var reportedFindings: ReportedFindings
+  private var reporter: FollowReporter
   private var known: KnownIssueFilter
   private var state: StateDirectory?
   /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
   private var begins: LogStartTimes?
-  /// True until the first report of a run that started without saved state.
-  private var isFirst = true
-  /// Whether the saved state comes from a release that did not track node problems.
-  private var hasLegacyState = false
 
   private var notice: SystemdNotifier
   private var lastSave = MonotonicClock.milliseconds
@@ -67,14 +63,11 @@ struct FollowLoop: ~Copyable {
       try StateDirectory(directory, session.processEnvironment)
     }
     let sections = state?.sections ?? [:]
-    reportedFindings = ReportedFindings(decoding: sections[ReportedFindings.section] ?? [])
-    reportedFindings.isForPrograms = options.writesJSONLines
     known = KnownIssueFilter(session.known, decoding: sections[KnownIssueFilter.section])
     position = Int64(String(decoding: sections[FollowLoop.position] ?? [], as: UTF8.self))
     begins = sections[LogStartTimes.section].flatMap { LogStartTimes(decoding: $0) }
-    if let position, let begins { reportedFindings.former = (position, begins) }
-    isFirst = sections.isEmpty
-    hasLegacyState = position == nil && !sections.isEmpty
+    reporter = FollowReporter(
+      options, session, sections: sections, position: position, begins: begins)
     if options.since == nil {
       plan.resumed =
         sections[FollowLoop.resumed].flatMap { LogStartTimes(decoding: $0) }?.begins
@@ -182,7 +175,9 @@ struct FollowLoop: ~Copyable {
     analyzedEventCount = live.run.judgedCount
     let present = outline.time { live.run.findingsHash }
     let isNews = present != reported || hasPendingChanges
-    guard isNews || isDirty && showsAll else { return save(now, isNews: false) }
+    guard isNews || isDirty && showsAll || reporter.needsUpdates else {
+      return save(now, isNews: false)
+    }
     guard reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
     defer { reports.end() }
@@ -191,13 +186,14 @@ struct FollowLoop: ~Copyable {
     reported = present
     warnOfRejectedInput(in: whole)
     adoptPast(beside: report)
-    summarizePast(report)
+    let moment = moment(of: report)
+    reporter.summarizePast(report, at: moment)
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
-      hasPendingChanges = reportedFindings.reportChanges(report, known: known.present, session)
+      hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
     }
     begins = LogStartTimes(report)
-    save(now, isNews: reportedFindings.isChanged)
+    save(now, isNews: reporter.isChanged)
     session.publish(whole)
     hasLeftovers = true
   }
@@ -226,8 +222,7 @@ struct FollowLoop: ~Copyable {
   private mutating func write() {
     guard state != nil else { return }
     session.alarm?.savePending()
-    reportedFindings.isChanged = false
-    var sections = [ReportedFindings.section: reportedFindings.encoded]
+    var sections = reporter.save()
     sections[KnownIssueFilter.section] = known.encoded
     sections[LogStartTimes.section] = begins?.encoded
     if let position {
@@ -238,31 +233,16 @@ struct FollowLoop: ~Copyable {
     state?.file.write(sections)
   }
 
-  /// On the first start, summarises past findings in one line, or suppresses them for `--from now`.
-  private mutating func summarizePast(_ report: Report) {
-    guard isFirst else { return }
-    isFirst = false
-    if options.followsFromNow {
-      reportedFindings.adopt(report)
-    } else if options.untilIdleMilliseconds == nil, !options.writesJSONLines {
-      let language = session.processEnvironment.language
-      let counts = reportedFindings.foldPast(report).map { severity, count in
-        "\(count) \(language.pick(severity.text))"
-      }
-      guard !counts.isEmpty else { return }
-      let line = language.pick(RunWords.problemsOver(counts: Language.list(counts)))
-      _ = session.processEnvironment.offer(Array(line.utf8))
-    }
+  private mutating func adoptPast(beside report: Report) {
+    let checkpoint = live.run.checkpointReport.map { known.previouslyReported(of: $0) }
+    live.run.checkpointReport = nil
+    reporter.adopt(checkpoint: checkpoint, beside: report)
   }
 
-  /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
-  private mutating func adoptPast(beside report: Report) {
-    if let report = live.run.checkpointReport {
-      reportedFindings.adopt(known.previouslyReported(of: report))
-    }
-    live.run.checkpointReport = nil
-    if hasLegacyState { reportedFindings.adoptNodeProblems(of: report) }
-    hasLegacyState = false
+  private func moment(of report: Report, isLast: Bool = false) -> FollowMoment {
+    FollowMoment(
+      of: report, reached: isLast ? nil : live.run.reached, isLast: isLast,
+      disconnected: live.disconnected.map(\.node))
   }
 
   private func waitForChanges() {
@@ -283,12 +263,13 @@ struct FollowLoop: ~Copyable {
     }
     let (whole, report) = known.partition(live.finish())
     adoptPast(beside: report)
+    let moment = moment(of: report, isLast: true)
     if !(isStopped && state != nil) {
-      hasPendingChanges = reportedFindings.reportChanges(
-        report, known: known.present, isLast: true, session)
+      hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
       begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
     }
+    reporter.printSummary(of: report, at: moment)
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }
     return whole

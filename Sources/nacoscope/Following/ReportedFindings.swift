@@ -1,7 +1,7 @@
 import Analysis
 import Reports
 
-/// Tracks which findings `follow` has reported, and in which state.
+/// Tracks which findings `follow` has reported to programs, and in which state.
 ///
 /// A finding is reported once, again if it worsens or heals, and retracted if it proves false. Undelivered findings do
 /// not count as reported. With `--state` this is saved, so a restart rereads the logs without repeating findings.
@@ -19,15 +19,12 @@ struct ReportedFindings {
     var wasNeverPrinted = false
   }
 
-  /// Whether the output is for programs, which need the outcome of every finding id.
+  /// Whether every finding id gets an outcome, as the JSON lines on stdout promise.
   ///
-  /// A finding's id changes when a later line adds details about its subject; output for people treats it as the same
-  /// finding.
-  var isForPrograms = false
+  /// A finding's id changes when a later line adds details about its subject; otherwise it counts as the same finding.
+  var reportsEveryID = false
 
-  /// The time up to which the previous run reported all findings (ms since the epoch), and the start times of its logs;
-  /// nil without such a run.
-  var former: (end: Int64, begins: LogStartTimes)?
+  var former: PreviousRun?
 
   /// Decodes the output of `encoded`: one line per finding, with its id, severity rank and healed flag.
   init(decoding bytes: [UInt8]) {
@@ -66,20 +63,20 @@ struct ReportedFindings {
     }
   }
 
-  /// The maximum number of past findings to print individually; more are summarised in one line.
+  /// The report without the findings and node problems that were not reported yet.
+  func reportedPart(of report: Report) -> Report {
+    let ids = report.findings.map(\.id) + report.nodeProblems.map(\.id)
+    return report.without(Set(ids.filter { reported[$0] == nil }))
+  }
+
+  /// The maximum number of past findings to send at the first start.
   private static let maxPastFindings = 5
 
-  /// If many findings are already over, marks them as reported and returns their counts by severity.
-  ///
-  /// Used on the first start with existing logs. Ongoing findings are still reported individually.
-  mutating func foldPast(_ report: Report) -> [(severity: Report.Severity, count: Int)] {
+  /// Marks the findings that are already over as reported, if there are many.
+  mutating func skipPast(_ report: Report) {
     let past = candidates(report).filter { reported[$0.id] == nil && $0.healed != false }
-    guard past.count > ReportedFindings.maxPastFindings else { return [] }
+    guard past.count > ReportedFindings.maxPastFindings else { return }
     for finding in past { markReported(finding) }
-    return Report.Severity.allCases.reversed().compactMap { severity in
-      let count = past.count { $0.severity == severity }
-      return count > 0 ? (severity, count) : nil
-    }
   }
 
   /// Reports the findings that changed since the last call.
@@ -93,7 +90,11 @@ struct ReportedFindings {
   ) -> Bool {
     for id in known where reported.removeValue(forKey: id) != nil { isChanged = true }
     let present = Set(report.findings.map(\.id)).union(report.nodeProblems.map(\.id))
-    let settled = settled(report)
+    let isHistory = former?.history(in: report)
+    for (id, state) in reported
+    where !present.contains(id) && state.finding?.precedesLogs(of: report) == true {
+      reported[id]?.finding = nil
+    }
     var gone = reported.filter { !present.contains($0.key) && $0.value.finding != nil }
     session.setReport(report)
     defer { session.setReport(nil) }
@@ -105,7 +106,7 @@ struct ReportedFindings {
       candidates.filter { change($0, isLast: isLast) != nil }.flatMap(\.evidence))
     let cited = Dictionary(firstOf: lines.map { ($0.id, $0) })
     for finding in candidates {
-      if !isForPrograms, !gone.isEmpty { transferState(finding, &gone) }
+      if !reportsEveryID, !gone.isEmpty { transferState(finding, &gone) }
       guard let change = change(finding, isLast: isLast) else {
         reported[finding.id]?.isMissing = false
         if reported[finding.id]?.finding == nil { reported[finding.id]?.finding = finding.brief }
@@ -113,7 +114,7 @@ struct ReportedFindings {
       }
       // Later lines will show whether the error persists and what caused it.
       if change == .new, !isLast, finding.isUnsettledError { continue }
-      if change == .new, let settled, finding.isOver(by: settled.end, begunBefore: settled.middle) {
+      if change == .new, isHistory?(finding) == true {
         markReported(finding)
         continue
       }
@@ -124,22 +125,6 @@ struct ReportedFindings {
     // A finding that is missing from a truncated list may still be valid.
     return report.omittedCounts["findings"] == nil
       && retractAll(except: present, isLast: isLast, session)
-  }
-
-  /// How far times may shift between runs, in ms, since fewer lines give less accurate clock estimates.
-  private static let slack: Int64 = 60_000
-
-  /// The cutoffs for suppressing findings that appear only because old logs were deleted; nil if none were deleted.
-  ///
-  /// A finding that ended by `end` and began before `middle` is suppressed: the previous run did not report it, and the
-  /// lines that explained it are gone. If that run did not complete, findings in the later half of its range may have
-  /// been undecided.
-  private func settled(_ report: Report) -> (end: Int64, middle: Int64)? {
-    guard let former, let begin = report.span.from, begin < former.end,
-      LogStartTimes(report).isWithoutSome(of: former.begins)
-    else { return nil }
-    let middle = former.begins.isFinal ? .max : begin + (former.end - begin) / 2
-    return (former.end + ReportedFindings.slack, middle)
   }
 
   /// Transfers the reported state to a finding whose id has changed.
@@ -183,7 +168,7 @@ struct ReportedFindings {
   }
 
   /// The change to report for a finding, or nil if there is none.
-  private func change(_ finding: Report.Finding, isLast: Bool) -> FindingChangeText.Change? {
+  private func change(_ finding: Report.Finding, isLast: Bool) -> FindingChange? {
     guard let before = reported[finding.id] else { return .new }
     if finding.severity.rank > before.rank { return .worsened }
     // Failed calls are not reported one by one, but their last message has the final count.
@@ -209,50 +194,6 @@ struct ReportedFindings {
         !caused.contains(finding.id) || reported[finding.id] != nil || finding.calls != nil
           || over.contains(finding.id) && finding.isAboutInstance && finding.healed == false
       }
-  }
-}
-
-extension Report.Finding {
-  /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
-  fileprivate func isSame(as other: Report.Finding) -> Bool {
-    func agree(_ a: String?, _ b: String?) -> Bool { a == nil || b == nil || a == b }
-    guard rule == other.rule else { return false }
-    return interval.from == other.interval.from
-      ? agree(subject.ip, other.subject.ip) && agree(subject.service, other.subject.service)
-        && (nodes.affected.isEmpty || other.nodes.affected.isEmpty
-          || !Set(nodes.affected).isDisjoint(with: other.nodes.affected))
-      : isAboutNodesOnly && other.isAboutNodesOnly && nodes.affected == other.nodes.affected
-        && isNear(other)
-  }
-
-  fileprivate func isOver(by end: Int64, begunBefore middle: Int64) -> Bool {
-    guard let last = interval.to ?? interval.from else { return false }
-    return last <= end && interval.from ?? last < middle
-  }
-
-  /// Whether the finding concerns only nodes, not an instance or service.
-  private var isAboutNodesOnly: Bool {
-    subject.ip == nil && subject.service == nil && !nodes.affected.isEmpty
-  }
-
-  /// Whether two findings overlap in time or are only seconds apart.
-  ///
-  /// The estimated time of a node's pause shifts as more of its logs arrive.
-  private func isNear(_ other: Report.Finding) -> Bool {
-    let maxGapMs: Int64 = 10_000
-    guard let begin = interval.from, let otherBegin = other.interval.from else { return false }
-    return begin <= (other.interval.to ?? otherBegin) + maxGapMs
-      && otherBegin <= (interval.to ?? begin) + maxGapMs
-  }
-
-  fileprivate var brief: Report.Finding {
-    var brief = self
-    brief.text = Report.Text()
-    brief.advice = []
-    brief.evidence = []
-    brief.alternatives = []
-    brief.references = []
-    return brief
   }
 }
 

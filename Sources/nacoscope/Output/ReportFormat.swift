@@ -145,20 +145,17 @@ struct OutputRenderer {
     summaries = report.map { AlertSummaries($0, options) }
   }
 
-  /// One finding as `follow` prints it: a line or two, or an object for programs.
+  /// One change of a finding as a JSON line.
   func line(
-    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence]
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence]
   ) -> String {
-    writesJSONLines
-      ? FindingChangeJSON.line(
-        finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
-      : FindingChangeText.render(
-        finding, change: change, evidence: evidence, zones: zones, stdoutOptions)
+    FindingChangeJSON.line(
+      finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
   }
 
   /// Converts a change of a finding to an alert.
   func alert(
-    _ finding: Report.Finding, _ change: FindingChangeText.Change, _ evidence: [Report.Evidence],
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
     withLine: Bool
   ) -> AlertChange {
     let summary = summaries?.summary(for: finding.id)

@@ -48,9 +48,15 @@ struct HostileNameTests {
   }
 
   private func lines(_ report: Report) -> String {
-    report.findings.map {
-      FindingChangeText.render($0, change: .new, evidence: report.evidence.all, RenderOptions())
-    }.joined(separator: "\n")
+    var (feed, text) = (FollowFeed(), "")
+    let moment = FollowMoment(of: report, isLast: true)
+    _ = feed.update(
+      report, at: moment,
+      deliver: {
+        text += $0.text(RenderOptions())
+        return true
+      })
+    return text + feed.summary(of: report, at: moment).text(RenderOptions())
   }
 
   /// Expects no injected HTML tags, links or images outside code in the Markdown.

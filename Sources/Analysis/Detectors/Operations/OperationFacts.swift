@@ -339,12 +339,22 @@ package struct OperationResult: Sendable {
   package var differential: [CandidateCause]
   package var findings: [Finding]
 
-  /// A hash of the findings for change detection.
+  /// A hash of the findings, and of the effects of a request, for change detection.
   ///
-  /// It also changes when a later operation ends one of them.
+  /// It also changes when a later operation ends one of the findings.
   var fingerprint: Int {
-    findings.reduce(0) {
+    findings.reduce(effectsFingerprint) {
       $0 &+ $1.fingerprint &+ ($1.healed == false && operation.closedAt != nil ? 1 : 0)
+    }
+  }
+
+  private var effectsFingerprint: Int {
+    switch operation.kind {
+    case .register, .beatStop, .expire: 0
+    case .offline, .online, .deregister, .delete, .update, .write:
+      effects.reduce(operation.kind == .write ? 1 : 2) {
+        $0 &* 31 &+ ($1.state == .applied ? 1 : 0) &+ ($1.isLagging ? 2 : 0)
+      }
     }
   }
 }

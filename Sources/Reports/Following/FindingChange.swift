@@ -1,0 +1,60 @@
+/// The change of a finding's state that causes it to be reported.
+package enum FindingChange: String, Sendable, CaseIterable {
+  case new
+  case worsened = "worse"
+  case healed
+  /// The finding was reported, but later lines disproved it.
+  case takenBack = "taken back"
+
+  /// Whether the message includes advice; the causes of failed calls are complete only when the calls have ended.
+  package func hasAdvice(for finding: Report.Finding) -> Bool {
+    self == .healed ? finding.calls != nil : self != .takenBack
+  }
+}
+
+// Recognises a finding across the reports of a live run.
+extension Report.Finding {
+  /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
+  package func isSame(as other: Report.Finding) -> Bool {
+    func agree(_ a: String?, _ b: String?) -> Bool { a == nil || b == nil || a == b }
+    guard rule == other.rule else { return false }
+    return interval.from == other.interval.from
+      ? agree(subject.ip, other.subject.ip) && agree(subject.service, other.subject.service)
+        && (nodes.affected.isEmpty || other.nodes.affected.isEmpty
+          || !Set(nodes.affected).isDisjoint(with: other.nodes.affected))
+      : isAboutNodesOnly && other.isAboutNodesOnly && nodes.affected == other.nodes.affected
+        && isNear(other)
+  }
+
+  /// Whether the finding concerns only nodes, not an instance or service.
+  private var isAboutNodesOnly: Bool {
+    subject.ip == nil && subject.service == nil && !nodes.affected.isEmpty
+  }
+
+  /// Whether two findings overlap in time or are only seconds apart.
+  ///
+  /// The estimated time of a node's pause shifts as more of its logs arrive.
+  func isNear(_ other: Report.Finding, withinMs maxGapMs: Int64 = 10_000) -> Bool {
+    guard let begin = interval.from, let otherBegin = other.interval.from else { return false }
+    return begin <= (other.interval.to ?? otherBegin) + maxGapMs
+      && otherBegin <= (interval.to ?? begin) + maxGapMs
+  }
+
+  /// Whether the finding ended before the logs of one of its nodes now begin, so that its absence disproves nothing.
+  package func precedesLogs(of report: Report) -> Bool {
+    let own = report.nodes.filter { nodes.affected.contains($0.id) }
+    let begins = own.map { $0.logs.compactMap(\.span.from).min() } + [report.span.from]
+    return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min
+  }
+
+  /// A copy with only the parts that a retraction needs.
+  package var brief: Report.Finding {
+    var brief = self
+    brief.text = Report.Text()
+    brief.advice = []
+    brief.evidence = []
+    brief.alternatives = []
+    brief.references = []
+    return brief
+  }
+}

@@ -1,0 +1,235 @@
+internal import Analysis
+
+/// The point of a live run at which a report was made.
+package struct FollowMoment {
+  /// The log time up to which everything was analysed; it advances even if the logs are silent.
+  let now: Int64
+  /// The time of the newest analysed line.
+  let newest: Int64
+  /// Whether the run has ended, so that nothing is held back any more.
+  package let isLast: Bool
+  /// The nodes whose logs do not arrive.
+  let disconnected: [String]
+
+  package init(
+    of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [String] = []
+  ) {
+    now = reached.flatMap { $0 == .min || $0 == .max ? nil : $0 } ?? report.span.to ?? 0
+    newest = min(now, report.span.to ?? now)
+    self.isLast = isLast
+    self.disconnected = disconnected
+  }
+}
+
+/// Turns the successive reports of a live run into messages for people.
+///
+/// These are one entry per cause, a line per operation, and an all-clear. An incident counts as announced only after
+/// its message is delivered. All times are log times, which the caller passes in.
+package struct FollowFeed {
+  private struct Pending {
+    var message: FollowMessage
+    var updates: [ReportedIncidents.Update] = []
+  }
+
+  private var incidents: ReportedIncidents
+  private var operations = ReportedOperations()
+  private var queue: ArraySlice<Pending> = []
+  private var lastTime = Int64.min
+  /// The highest severity that was open since the last all-clear; nil if no all-clear is owed.
+  private var alarmLevel: Report.Severity?
+  /// The time since which nothing has been wrong.
+  private var clearSince: Int64?
+  /// The entries of at least `warning` severity that this run has printed.
+  private var printedIncidents: Set<String> = []
+  /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
+  package private(set) var needsUpdates = false
+
+  /// How long nothing must be wrong before the all-clear, in ms.
+  private static let allClearDelayMs: Int64 = 10_000
+  /// The maximum number of similar changes in one report that get a message each.
+  private static let maxSimilar = 10
+  /// The maximum number of past incidents to print individually at the first start.
+  private static let maxPastIncidents = 5
+
+  /// Continues from the `encoded` state of a previous run, if any.
+  package init(decoding bytes: [UInt8] = []) { incidents = ReportedIncidents(decoding: bytes) }
+
+  package var encoded: [UInt8] { incidents.encoded }
+
+  /// Whether a message was delivered or `encoded` has changed since the caller last reset this flag.
+  package var isChanged: Bool {
+    get { incidents.isChanged }
+    set { incidents.isChanged = newValue }
+  }
+
+  // MARK: the past
+
+  /// Treats a report as already announced, and the operations before `horizon` too.
+  ///
+  /// An incident that was saved as open stays open, so that its end is announced.
+  package mutating func adopt(_ report: Report, at moment: FollowMoment, horizon: Int64? = nil) {
+    for var update in updates(for: report, at: moment) where update.entry?.isMissing == false {
+      let saved = update.replaced.compactMap { incidents.entries[$0] }
+      update.entry?.wasPrinted = !saved.isEmpty
+      if moment.isLast, !saved.isEmpty {
+        // The previous run has seen the final report, which is more complete than this one.
+        update.entry?.members.merge(saved.flatMap(\.members), uniquingKeysWith: max)
+        update.entry?.phase = .over
+      }
+      if let open = saved.first(where: { $0.phase != .over }) { update.entry?.phase = open.phase }
+      incidents.apply(update)
+    }
+    operations.adopt(report, at: moment, includingWaiting: true)
+    operations.horizon = horizon ?? operations.horizon
+  }
+
+  /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.
+  package mutating func skipPast(_ report: Report, at moment: FollowMoment) -> [Report.Severity] {
+    operations.adopt(report, at: moment, includingWaiting: false)
+    let past = updates(for: report, at: moment).filter { $0.entry?.phase == .over }
+    guard past.count > Self.maxPastIncidents else { return [] }
+    for var update in past {
+      update.entry?.wasPrinted = false
+      incidents.apply(update)
+    }
+    return past.compactMap(\.entry?.severity)
+  }
+
+  private func updates(for report: Report, at moment: FollowMoment) -> [ReportedIncidents.Update] {
+    incidents.updates(
+      for: LiveIncident.all(in: report, tasks: report.tasks), in: report, at: moment)
+  }
+
+  // MARK: messages
+
+  /// Passes the messages that are due to `deliver`, until it returns false.
+  /// - Parameters:
+  ///   - report: the latest report, without known issues.
+  ///   - moment: when the report was made.
+  ///   - known: the ids of known issues, which are announced again once they are no longer known.
+  ///   - isHistory: whether a previous run has already dealt with the time of a finding.
+  ///   - deliver: prints a message, and returns false if it has to be offered again.
+  /// - Returns: Whether messages are undelivered, or a retraction needs another report to confirm it.
+  package mutating func update(
+    _ report: Report, at moment: FollowMoment, known: Set<String> = [],
+    isHistory: (Report.Finding) -> Bool = { _ in false }, deliver: (FollowMessage) -> Bool
+  ) -> Bool {
+    guard drain(deliver) else { return true }
+    incidents.forget(known)
+    raiseAlarmLevel()
+    let tasks = report.tasks
+    let present = LiveIncident.all(in: report, tasks: tasks)
+    var announced: [ReportedIncidents.Update] = []
+    for var update in incidents.updates(for: present, in: report, at: moment) {
+      if let change = update.change, ![.healed, .takenBack].contains(change.kind),
+        isHistory(change.lead)
+      {
+        update.change = nil
+        update.entry?.wasPrinted = false
+      }
+      if update.change == nil { apply(update) } else { announced.append(update) }
+    }
+    let source = FollowMessage.Source(report)
+    let lines = operations.lines(for: report, at: moment).map {
+      Pending(message: FollowMessage($0, source))
+    }
+    queue = (lines + messages(for: announced, source)).sorted(on: \.message.at, by: <)[...]
+    source.citedIDs = queue.compactMap { $0.updates.first?.change?.lead.evidence.first }
+    guard drain(deliver) else { return true }
+    queueAllClear(source, hasTasks: !tasks.isEmpty, at: moment)
+    needsUpdates =
+      operations.hasDeferredLines || clearSince != nil
+      || present.contains { mayChange($0, at: moment.now) }
+    return !drain(deliver)
+      || moment.disconnected.isEmpty && incidents.entries.values.contains(where: \.isMissing)
+  }
+
+  /// Whether an incident may become due, get its cause or end without a change of its findings.
+  private func mayChange(_ incident: LiveIncident, at now: Int64) -> Bool {
+    incident.causes.isEmpty
+      ? !incident.lead.isStandingRisk && now < incident.start + 2 * LiveIncident.causeDelayMs
+      : incident.phase(at: now) == .ongoing
+  }
+
+  /// One message per update, except that a storm of similar ones shares a message.
+  private func messages(for updates: [ReportedIncidents.Update], _ source: FollowMessage.Source)
+    -> [Pending]
+  {
+    updates.grouped { $0.change.map { "\($0.kind) \($0.severity.rawValue) \($0.lead.kind)" } }
+      .flatMap { $0.count > Self.maxSimilar ? [$0] : $0.map { [$0] } }
+      .compactMap { alike in
+        guard var change = alike[0].change, let id = alike[0].entry?.id ?? alike[0].replaced.first
+        else { return nil }
+        change.similarCount = alike.count - 1
+        let content = FollowMessage.Content.incident(change, id: id)
+        return Pending(message: FollowMessage(content, at: change.at, source), updates: alike)
+      }
+  }
+
+  /// Records the severity of the open incidents, and returns whether there are any.
+  @discardableResult private mutating func raiseAlarmLevel() -> Bool {
+    let open = incidents.entries.values.lazy.filter { $0.phase != .over }.map(\.severity).max()
+    guard let open, open >= .warning else { return false }
+    alarmLevel = max(open, alarmLevel ?? open)
+    return true
+  }
+
+  private mutating func queueAllClear(
+    _ source: FollowMessage.Source, hasTasks: Bool, at moment: FollowMoment
+  ) {
+    let report = source.report
+    guard !raiseAlarmLevel(), let level = alarmLevel, !hasTasks, !operations.isWaiting,
+      moment.disconnected.isEmpty, report.isFullyRead, report.starting.isEmpty,
+      report.shutdown == nil
+    else {
+      clearSince = nil
+      return
+    }
+    let since = clearSince ?? moment.now
+    clearSince = since
+    guard moment.isLast || moment.now >= since + Self.allClearDelayMs else { return }
+    queue.append(Pending(message: FollowMessage(.allClear(level), at: moment.newest, source)))
+    (alarmLevel, clearSince) = (nil, nil)
+  }
+
+  /// Delivers the queued messages, and returns whether none is left.
+  private mutating func drain(_ deliver: (FollowMessage) -> Bool) -> Bool {
+    while var next = queue.first {
+      next.message.at = max(next.message.at, lastTime)
+      guard deliver(next.message) else { return false }
+      lastTime = next.message.at
+      isChanged = true
+      for update in next.updates { apply(update) }
+      queue.removeFirst()
+    }
+    // An empty slice would keep the messages and their report alive.
+    queue = []
+    return true
+  }
+
+  private mutating func apply(_ update: ReportedIncidents.Update) {
+    incidents.apply(update)
+    guard update.entry != nil || update.change?.kind == .takenBack else { return }
+    let wasPrinted = update.replaced.count { printedIncidents.remove($0) != nil } > 0
+    if let entry = update.entry, entry.severity >= .warning, wasPrinted || update.change != nil {
+      printedIncidents.insert(entry.id)
+    }
+  }
+
+  /// Whether this run has delivered any message.
+  package var hasDelivered: Bool { lastTime != .min }
+
+  /// The closing message, with the counts of this run and the tasks of its final report.
+  package func summary(of report: Report, at moment: FollowMoment) -> FollowMessage {
+    let totals = FollowMessage.Totals(
+      incidents: printedIncidents.count, operations: operations.count,
+      isComplete: report.isFullyRead && moment.disconnected.isEmpty)
+    return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(report))
+  }
+}
+
+extension Report {
+  fileprivate var isFullyRead: Bool {
+    inputProblems.isEmpty && unreadNodes.isEmpty && !hasNoRecords
+  }
+}

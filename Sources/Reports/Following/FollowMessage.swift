@@ -1,0 +1,128 @@
+internal import Analysis
+
+/// One message of `follow` for people, which is worded only when an output asks for it.
+package struct FollowMessage {
+  enum Content {
+    /// `id` is the same for all messages about one incident.
+    case incident(IncidentChange, id: String)
+    case operation(OperationProgress)
+    case foldedOperations(ReportedOperations.Folded)
+    /// The severity is the highest of the incidents that have ended.
+    case allClear(Report.Severity)
+    case summary(Totals)
+  }
+
+  struct Totals {
+    var incidents: Int
+    var operations: Int
+    /// Whether the logs of all nodes were read.
+    var isComplete: Bool
+  }
+
+  /// The report that messages are about, with the lookups that they share.
+  final class Source {
+    let report: Report
+    /// The lines that the messages cite; they are read in one call, because compressed files cannot seek.
+    var citedIDs: [String] = []
+    private(set) lazy var cited = Dictionary(
+      firstOf: report.evidence.read(citedIDs).map { ($0.id, $0) })
+    private lazy var timelines = Dictionary(grouping: report.timelines, by: \.subject.service)
+
+    init(_ report: Report) { self.report = report }
+
+    /// Sections with at most one episode, so that the cost of a message does not grow with the report.
+    func sections(_ options: RenderOptions, of episode: Episode? = nil) -> ReportSections {
+      var part = Report()
+      (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
+      if let episode {
+        (part.applications, part.filters) = (report.applications, report.filters)
+        (part.nodeProblems, part.findings) = (episode.nodeProblems, episode.findings)
+        (part.operations, part.unresolvedIssues) = (episode.operations, episode.unresolvedIssues)
+        part.timelines = episode.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
+      }
+      return ReportSections(Redacted(part, options))
+    }
+  }
+
+  /// A message as a chat gets it, redacted and masked.
+  package struct Alert {
+    /// The incident as one finding, whose id is the same in all messages about it.
+    package var finding: Report.Finding
+    package var change: FindingChange
+    package var summary: AlertSummary?
+    /// The time of the message in the nodes' zone.
+    package var time: String
+
+    /// The rule of the finding that stands for an all-clear.
+    package static let allClearRule = "all-clear"
+  }
+
+  let content: Content
+  /// The log time at the start of the line.
+  var at: Int64
+  let source: Source
+
+  init(_ content: Content, at: Int64, _ source: Source) {
+    self.content = content
+    self.at = at
+    self.source = source
+  }
+
+  init(_ line: ReportedOperations.Line, _ source: Source) {
+    switch line {
+    case .single(let progress, let at): self.init(.operation(progress), at: at, source)
+    case .folded(let all): self.init(.foldedOperations(all), at: all.interval.to ?? 0, source)
+    }
+  }
+
+  /// The message for a terminal or a file: a line that begins with the time, and indented details.
+  package func text(_ options: RenderOptions) -> String {
+    FollowMessageText(self, options).lines.map { $0 + "\n" }.joined()
+  }
+
+  /// The message for a chat; nil for operations and the summary, which are only printed.
+  package func alert(_ options: RenderOptions) -> Alert? {
+    func both(_ word: (FollowMessageText) -> RichText) -> Report.Text {
+      let texts = [Language.en, .zh].map { language in
+        var options = options
+        options.language = language
+        return word(FollowMessageText(self, options)).plainText
+      }
+      return Report.Text(en: texts[0], zh: texts[1])
+    }
+    let time = TimeFormatter.second(at, of: source.report)
+    switch content {
+    case .operation, .foldedOperations, .summary: return nil
+    case .allClear(let severity):
+      let finding = Report.Finding(
+        id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,
+        interval: Report.Interval(from: at), healed: true, title: WordingFollow.allClear.text)
+      return Alert(finding: finding, change: .healed, time: time)
+    case .incident(let change, let id):
+      var finding = Redacted(change.lead, options).value
+      (finding.id, finding.severity, finding.text) = (id, change.severity, Report.Text())
+      finding.title = both { $0.chatTitle(of: change) }
+      let text = both { $0.summary(of: change) }
+      let summary = text.en.isEmpty ? nil : AlertSummary(episodeID: id, text: text)
+      if summary != nil || !change.hasAdvice { finding.advice = [] }
+      return Alert(finding: finding, change: change.kind.basic, summary: summary, time: time)
+    }
+  }
+}
+
+extension IncidentChange.Kind {
+  /// The nearest change that alert queues can store.
+  var basic: FindingChange {
+    switch self {
+    case .new: .new
+    case .worse, .cause, .remains: .worsened
+    case .healed: .healed
+    case .takenBack: .takenBack
+    }
+  }
+}
+
+extension IncidentChange {
+  /// An early warning has no advice, because its cause is not known yet.
+  var hasAdvice: Bool { kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true }
+}

@@ -1,0 +1,164 @@
+internal import Analysis
+
+/// Words a message of `follow` in one language.
+///
+///     07:44:48.945  offline 10.0.15.1:8080 (wall-0): node1 ✓ node2 ✓ node3 waiting
+///     07:46:24.310  CRITICAL healed at 07:46:24 after 99 s: Port 7848 was closed between … [port-closed, likely]
+struct FollowMessageText {
+  private let message: FollowMessage
+  private let options: RenderOptions
+  private let sections: ReportSections
+  private var words: Localizer { sections.words }
+
+  private static let timeWidth = 14
+  private static let maxTasks = 5
+
+  init(_ message: FollowMessage, _ options: RenderOptions) {
+    self.message = message
+    self.options = options
+    sections = message.source.sections(options)
+  }
+
+  var lines: [String] {
+    switch message.content {
+    case .incident(let change, _): return entry(headline(of: change), details: details(of: change))
+    case .operation(var progress):
+      progress.operation = Redacted(progress.operation, options).value
+      return entry(sections.line(progress) + earlier(.requestedAt, progress.operation.began))
+    case .foldedOperations(let all):
+      let places: [String: RichText] = [
+        "count": "\(all.count)", "waiting": "\(all.waiting)", "failed": "\(all.failed)",
+        "time": sections.clock.second(all.interval.from ?? message.at),
+      ]
+      return entry(words(WordingFollow.moreOperations, places))
+    case .allClear: return entry(.toned(words(WordingFollow.allClear), .shown))
+    case .summary(let totals): return closing(totals)
+    }
+  }
+
+  private func entry(_ first: RichText, details: [RichText] = []) -> [String] {
+    let writer = TextWriter(options)
+    let time = TextColumns.padded(sections.clock.marked(message.at), Self.timeWidth)
+    return writer.wrapped(first, prefix: time)
+      + details.filter { !$0.isEmpty }.flatMap {
+        writer.wrapped($0, prefix: TextColumns.padded("", Self.timeWidth))
+      }
+  }
+
+  /// A note with the time of the event, if the line has a later one.
+  private func earlier(_ wording: WordingFollow, _ time: Int64?) -> RichText {
+    guard let time, time != 0, message.at - time >= 1_000, sections.clock.isKnown(time) else {
+      return RichText()
+    }
+    return words(wording, ["time": sections.clock.second(time)])
+  }
+
+  // MARK: incidents
+
+  private func headline(of change: IncidentChange) -> RichText {
+    let severity = TextColumns.padded(words.text(change.severity).uppercased(), 9)
+    let isTimed = change.kind == .healed && !healing(of: change).isEmpty
+    let label = isTimed ? "" : TextColumns.padded(label(of: change.kind) + " ", 8)
+    let parts: [RichText] = [
+      .toned(RichText(own: severity), SemanticColor(change.severity)), RichText(own: label),
+      title(of: change),
+      .toned(" [\(change.lead.rule)\(words.comma)\(words(change.lead.verdict))]", .faint),
+    ]
+    return parts.joined(separator: "")
+  }
+
+  private func label(of kind: IncidentChange.Kind) -> String {
+    switch kind {
+    case .cause: words.text(WordingFollow.cause)
+    case .remains: words.text(WordingFollow.remains)
+    case .new, .worse, .healed, .takenBack: words.text(kind.basic)
+    }
+  }
+
+  /// The title, preceded by the label if chats do not have that one.
+  func chatTitle(of change: IncidentChange) -> RichText {
+    if change.kind == .healed, let end = change.healedAt {
+      // The chat's own label and time already say when it healed.
+      var untimed = change
+      untimed.healedAt = nil
+      return title(of: untimed)
+        + words(WordingFollow.lasted, ["duration": duration(change.began, end)])
+    }
+    guard change.kind == .cause || change.kind == .remains else { return title(of: change) }
+    return RichText(own: label(of: change.kind)) + words.colon + title(of: change)
+  }
+
+  private func title(of change: IncidentChange) -> RichText {
+    var title = sections.localized(Redacted(change.lead.headline, options).value)
+    var similar = change.similarCount
+    if let incident = change.incident, incident.episode.kind == .loggedError {
+      similar += incident.members.count - 1
+    }
+    title += sections.similarSuffix(similar)
+    let healing = healing(of: change)
+    if change.kind == .healed { return [healing, title].joined(separator: words.colon) }
+    return [title + earlier(.began, change.began), healing].joined(separator: words.semicolon)
+  }
+
+  private func healing(of change: IncidentChange) -> RichText {
+    guard let end = change.healedAt, sections.clock.isKnown(end) else { return RichText() }
+    return words(
+      WordingFollow.healed,
+      ["time": sections.clock.second(end), "duration": duration(change.began, end)])
+  }
+
+  private func duration(_ start: Int64, _ end: Int64) -> RichText {
+    RichText(own: Wording.roundedDuration(max(1_000, end - start)))
+  }
+
+  private func details(of change: IncidentChange) -> [RichText] {
+    let summary = summary(of: change)
+    guard change.kind != .healed || change.hasAdvice else { return [summary] }
+    var parts: [RichText] = []
+    if let line = change.lead.evidence.first.flatMap({ message.source.cited[$0] }) {
+      parts.append("\(Escaping.fileName(Redacted(line, options).value.location))")
+    }
+    if summary.isEmpty, change.hasAdvice, let advice = change.lead.advice.first {
+      parts.append(sections.localized(Redacted(advice, options).value))
+    }
+    return [summary, parts.joined(separator: " · ")]
+  }
+
+  /// The report's paragraph on the incident; empty if the title and its advice say as much.
+  func summary(of change: IncidentChange) -> RichText {
+    guard let incident = change.incident, incident.members.count > 1,
+      incident.episode.kind != .loggedError, change.lead.calls == nil
+    else { return RichText() }
+    let own = message.source.sections(options, of: incident.episode)
+    guard let episode = own.episodes.first else { return RichText() }
+    let summary = EpisodeSummary(episode, own)
+    return change.kind == .healed ? summary.account : summary.text
+  }
+
+  // MARK: summary
+
+  private func closing(_ totals: FollowMessage.Totals) -> [String] {
+    let report = message.source.report
+    let tasks = report.tasks.grouped(by: \.group)
+    var sentences = [
+      words(
+        WordingFollow.totals,
+        ["incidents": "\(totals.incidents)", "operations": "\(totals.operations)"])
+    ]
+    if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
+    if totals.isComplete || !tasks.isEmpty {
+      sentences.append(words(tasks.isEmpty ? WordingFollow.nothingOpen : .stillOpen))
+    }
+    var items = tasks.prefix(Self.maxTasks).map { alike in
+      let title = Redacted(alike[0].asFinding(of: report).title, options).value
+      let what = sections.localized(title) + sections.similarSuffix(alike.count - 1)
+      return words(alike[0].isCertain ? WordingFollow.toDo : .toCheck, ["what": what])
+    }
+    if tasks.count > items.count {
+      items.append(words(WordingFollow.moreTasks, ["count": "\(tasks.count - items.count)"]))
+    }
+    let writer = TextWriter(options)
+    return [""] + writer.wrapped(sentences.joined(separator: words.gap))
+      + items.flatMap { writer.wrapped($0, prefix: "  - ") }
+  }
+}

@@ -1,0 +1,166 @@
+internal import Analysis
+
+/// A change of an incident that users should hear of.
+struct IncidentChange {
+  enum Kind {
+    case new
+    case worse
+    /// A node problem explains symptoms that were announced before.
+    case cause
+    /// The cause has ended and left something to do.
+    case remains
+    case healed
+    case takenBack
+  }
+
+  var kind: Kind
+  /// The finding whose title the message has.
+  var lead: Report.Finding
+  var severity: Report.Severity
+  /// The log time at which the change happened, or else was noticed.
+  var at: Int64
+  var began: Int64
+  var healedAt: Int64?
+  /// Nil if the incident has left the report.
+  var incident: LiveIncident?
+  /// The number of further incidents of the same kind that the message stands for.
+  var similarCount = 0
+
+  init(_ kind: Kind, _ lead: Report.Finding, _ severity: Report.Severity, at: Int64) {
+    self.kind = kind
+    self.lead = lead
+    self.severity = severity
+    self.at = at
+    began = lead.start
+  }
+}
+
+/// Compares an incident with the entries under which its members were announced.
+struct IncidentTransition {
+  private let incident: LiveIncident
+  private let earlier: [ReportedIncidents.Entry]
+  /// The members that are new or more severe.
+  private let fresh: [Report.Finding]
+  private let unseenCauses: [Report.Finding]
+  private let moment: FollowMoment
+  private let phase: LiveIncident.Phase
+  /// The earlier entries merged into one; nil if there are none.
+  let previous: ReportedIncidents.Entry?
+
+  init(
+    _ incident: LiveIncident, after earlier: [ReportedIncidents.Entry], fresh: [Report.Finding],
+    unseenCauses: [Report.Finding], at moment: FollowMoment
+  ) {
+    self.incident = incident
+    self.earlier = earlier
+    self.fresh = fresh
+    self.unseenCauses = unseenCauses
+    self.moment = moment
+    var merged = earlier.max { $0.severity < $1.severity }
+    if earlier.count > 1 {
+      merged?.phase = earlier.map(\.phase).max { $0.rawValue < $1.rawValue } ?? .over
+      merged?.callCount = earlier.reduce(0) { $0 + $1.callCount }
+      merged?.causes = earlier.flatMap(\.causes)
+      merged?.wasPrinted = earlier.contains(where: \.wasPrinted)
+    }
+    previous = merged
+    // Errors also stop when a node's logs no longer arrive.
+    let isUnobserved = moment.disconnected.contains { node in
+      incident.members.contains { $0.nodes.affected.contains(node) }
+    }
+    if isUnobserved, let merged, merged.phase != .over {
+      phase = merged.phase
+    } else {
+      // The time to recover never reopens an incident.
+      let mayRecover = !moment.isLast && (merged?.phase ?? .ongoing) == .ongoing
+      phase = incident.phase(at: mayRecover ? moment.now : nil)
+    }
+  }
+
+  /// Whether the entries have to change.
+  var isNeeded: Bool {
+    guard let previous else {
+      return fresh.isEmpty || moment.isLast || incident.isReady(at: moment.now)
+    }
+    return earlier.count > 1 || !fresh.isEmpty || previous.phase != phase || previous.isMissing
+      || previous.lead?.id != incident.lead.id || previous.members.count != incident.members.count
+      || hasFinalCallCount
+  }
+
+  /// Failed calls are not announced one by one, but their last message has the final count.
+  private var hasFinalCallCount: Bool {
+    incident.callCount > previous?.callCount ?? 0 && (moment.isLast || phase == .over)
+  }
+
+  func entry(id: String, isPrinted: Bool) -> ReportedIncidents.Entry {
+    ReportedIncidents.Entry(
+      id: id, severity: max(incident.severity, previous?.severity ?? .info), phase: phase,
+      callCount: isPrinted ? incident.callCount : previous?.callCount ?? incident.callCount,
+      members: Dictionary(firstOf: incident.members.map { ($0.id, $0.severity) }),
+      lead: incident.lead.brief, causes: incident.causes.map(\.brief),
+      wasPrinted: isPrinted || previous?.wasPrinted == true)
+  }
+
+  /// The message for this transition; nil if the incident has only grown.
+  var change: IncidentChange? {
+    guard let previous else { return fresh.isEmpty ? nil : make(.new, incident.lead) }
+    let cause = unseenCauses.last { one in !previous.causes.contains { one.isSame(as: $0) } }
+    if let cause {
+      let isFurther = unseenCauses.count < incident.causes.count
+      return isFurther ? make(.new, cause) : make(.cause, incident.lead)
+    }
+    if phase == .over, previous.phase != .over {
+      guard incident.severity > previous.severity else {
+        return previous.wasPrinted || previous.severity >= .warning
+          ? make(.healed, incident.lead) : nil
+      }
+    }
+    if phase == .aftermath, previous.phase != .aftermath {
+      return make(.remains, incident.leftover ?? incident.lead)
+    }
+    if incident.severity > previous.severity { return make(.worse, incident.lead) }
+    if let fault = fresh.first(where: isNewsworthy) {
+      return make(previous.phase == .over && incident.causes.isEmpty ? .new : .worse, fault)
+    }
+    if previous.phase == .over, phase == .ongoing, incident.severity >= .warning {
+      return make(.worse, incident.lead)
+    }
+    guard hasFinalCallCount, let calls = incident.episode.mainCalls else { return nil }
+    return make(phase == .over ? .healed : .worse, calls)
+  }
+
+  /// Whether a finding that joins the incident says more than the messages so far.
+  private func isNewsworthy(_ finding: Report.Finding) -> Bool {
+    guard finding.severity >= .warning,
+      !earlier.contains(where: { $0.lead.map { finding.isSame(as: $0) } == true })
+    else { return false }
+    if previous?.phase == .over, incident.causes.isEmpty {
+      return finding.start > previous?.lead?.interval.to ?? .max
+    }
+    // Consumers notice these, so the first of each is announced.
+    guard finding.calls != nil || finding.isEmptyService else { return false }
+    func isAlike(_ one: Report.Finding) -> Bool {
+      one.rule == finding.rule && one.severity >= .warning
+    }
+    return incident.members.count(where: isAlike) == fresh.count(where: isAlike)
+  }
+
+  private func make(_ kind: IncidentChange.Kind, _ lead: Report.Finding) -> IncidentChange {
+    var change = IncidentChange(
+      kind, lead, incident.severity, at: kind == .new ? lead.start : moment.newest)
+    change.incident = incident
+    let wasOpen = (previous?.phase ?? .over) != .over
+    if phase == .over, wasOpen || lead.healed == true {
+      // No finding records when a task was done.
+      let isTimed = lead.healed == true && previous?.phase != .aftermath
+      let end = isTimed ? incident.episode.interval.to ?? moment.newest : moment.newest
+      change.healedAt = max(end, lead.start)
+    }
+    if kind == .healed {
+      change.severity = max(incident.severity, previous?.severity ?? .info)
+      change.at = change.healedAt ?? change.at
+      change.began = incident.start
+    }
+    return change
+  }
+}

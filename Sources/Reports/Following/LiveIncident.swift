@@ -1,0 +1,153 @@
+internal import Analysis
+
+/// One cause with its consequences, or a finding that stands alone, as of one report of a live run.
+struct LiveIncident {
+  enum Phase: UInt8 {
+    case over
+    /// The node problems have ended, but something that they caused is still wrong.
+    case aftermath
+    case ongoing
+  }
+
+  let episode: Episode
+  /// The node problems as findings, in order of start time.
+  let causes: [Report.Finding]
+  /// The causes and findings; the unresolved issues only if there is nothing else.
+  let members: [Report.Finding]
+  /// The member that names the incident.
+  let lead: Report.Finding
+  let severity: Report.Severity
+
+  /// How long a cause may take to show in the logs after its first symptom, in ms.
+  static let causeDelayMs: Int64 = 60_000
+  /// How long consequences usually outlast their cause, in ms.
+  private static let recoveryMs: Int64 = 30_000
+  /// How long raft errors must continue to be more than one election, in ms.
+  private static let electionMs: Int64 = 5_000
+
+  /// The incidents of a report, the most severe first.
+  /// - Complexity: O(n log n) in the findings and operations
+  static func all(in report: Report, tasks: [Report.Task]) -> [LiveIncident] {
+    var episodes = EpisodeGrouping.occurrences(in: report, tasks: tasks)
+    let grouped = Set(episodes.lazy.flatMap(\.findings).map(\.id))
+    // The line of an operation says all that a remark about its instance would.
+    for one in report.findings
+    where !grouped.contains(one.id) && (one.severity > .info || !one.isAboutInstance) {
+      episodes.append(Episode(kind: .other, interval: one.interval, findings: [one]))
+    }
+    let errors = episodes.filter(\.hasOnlyMinorErrors).flatMap(\.findings)
+    return (episodes.filter { !$0.hasOnlyMinorErrors } + bursts(of: errors))
+      .compactMap(LiveIncident.init).sorted(on: \.severity, by: >)
+  }
+
+  /// Groups the errors that begin together and either say the same or are about raft.
+  private static func bursts(of errors: [Report.Finding]) -> [Episode] {
+    errors.sorted(on: \.start, by: <).grouped { $0.isRaftError ? "" : $0.kind }.flatMap { alike in
+      var start = alike[0].start
+      return alike.grouped { error in
+        if error.start - start > causeDelayMs { start = error.start }
+        return start
+      }.map {
+        Episode(
+          kind: .loggedError, interval: Report.Interval(around: $0.map(\.interval)),
+          isOver: !$0.contains(where: \.isUnsettledError), findings: $0)
+      }
+    }
+  }
+
+  private init?(_ episode: Episode) {
+    var own = Report()
+    own.findings = episode.findings
+    let causes = episode.nodeProblems.map { $0.asFinding(of: own) }
+    let known = causes + episode.findings
+    let members = known.isEmpty ? episode.unresolvedIssues.map(\.asMember) : known
+    guard let worst = members.max(by: { $0.severity < $1.severity }) else { return nil }
+    let mainID = episode.mainProblem?.id
+    let main = episode.mainFinding.flatMap { $0.severity == worst.severity ? $0 : nil }
+    self.episode = episode
+    self.causes = causes
+    self.members = members
+    lead = causes.first { $0.id == mainID } ?? main ?? worst
+    severity = worst.severity
+  }
+
+  var start: Int64 { causes.first?.start ?? lead.start }
+  var callCount: Int { episode.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+
+  /// The first thing that is still wrong, apart from the node problems themselves.
+  var leftover: Report.Finding? {
+    let issue = episode.unresolvedIssues.first { !$0.isUnnamed }
+    return issue?.asMember ?? episode.tasks.first?.asFinding(of: Report())
+  }
+
+  /// The phase at the log time `now`; nil stands for the end of the run.
+  func phase(at now: Int64?) -> Phase {
+    guard !causes.isEmpty else {
+      return episode.isOver && lead.healed != false ? .over : .ongoing
+    }
+    guard episode.nodeProblems.allSatisfy(\.isOver) else { return .ongoing }
+    let isRecovering = now ?? .max < (episode.nodeProblems.interval.to ?? start) + Self.recoveryMs
+    guard episode.isOver else { return isRecovering ? .ongoing : .aftermath }
+    let lingers = episode.findings.contains { $0.healed == false && $0.severity >= .warning }
+    return isRecovering && lingers ? .ongoing : .over
+  }
+
+  /// Whether to announce the incident now, rather than wait for a cause that may explain it.
+  func isReady(at now: Int64) -> Bool {
+    if lead.isUnresolvedIssue { return now >= start + Self.recoveryMs }
+    guard episode.hasOnlyMinorErrors else { return true }
+    return isEarlyWarning
+      || now >= start + Self.causeDelayMs && !members.allSatisfy(\.isUnsettledError)
+  }
+
+  /// Whether several nodes keep logging raft errors, which is the first sign of a cut or a closed port.
+  var isEarlyWarning: Bool {
+    guard episode.hasOnlyMinorErrors else { return false }
+    let lasting = members.filter { $0.isRaftError && $0.isUnsettledError && $0.healed == false }
+    return Set(lasting.flatMap(\.nodes.affected)).count > 1
+      && episode.interval.to ?? start >= start + Self.electionMs
+  }
+
+  /// Whether the incident accounts for a finding that has left the report.
+  func absorbs(_ former: Report.Finding) -> Bool {
+    members.contains { one in
+      if one.isSame(as: former) { return true }
+      guard former.isAboutInstance || former.isUnresolvedIssue else { return false }
+      return one.subject.isSame(as: former.subject) && one.isNear(former)
+    } || !former.isAboutInstance && !former.isUnresolvedIssue && explains(symptom: former)
+  }
+
+  private func explains(symptom: Report.Finding) -> Bool {
+    (causes + episode.findings.filter(\.isReason)).contains { cause in
+      // An error does not say which peer it is about.
+      cause.isNear(symptom, withinMs: Self.recoveryMs)
+        && (symptom.isLoggedError
+          || cause.nodes.affected.contains(where: symptom.nodes.affected.contains))
+    }
+  }
+}
+
+extension Episode {
+  fileprivate var hasOnlyMinorErrors: Bool {
+    kind == .loggedError && findings.allSatisfy { $0.isLoggedError && $0.severity < .warning }
+  }
+}
+
+extension Report.UnresolvedIssue {
+  fileprivate static let idPrefix = "u-"
+
+  /// The issue as a finding with an id of its own.
+  fileprivate var asMember: Report.Finding {
+    let parts = [kind, subject.namespace, subject.group, subject.service, subject.ip, operation]
+    let key = Array(parts.map { $0 ?? "" }.joined(separator: "\n").utf8)
+    var finding = asFinding
+    finding.id = Self.idPrefix + SHA256.hexadecimal(key.span).prefix(16)
+    finding.verdict = isCertain ? .proved : .possible
+    return finding
+  }
+}
+
+extension Report.Finding {
+  var start: Int64 { interval.from ?? interval.to ?? 0 }
+  var isUnresolvedIssue: Bool { id.hasPrefix(Report.UnresolvedIssue.idPrefix) }
+}

@@ -1,0 +1,12 @@
+@testable import Reports
+
+extension FollowMessage {
+  /// The message about a finding that stands alone.
+  init(_ finding: Report.Finding, _ kind: IncidentChange.Kind = .new, of report: Report = Report())
+  {
+    let source = Source(report)
+    source.citedIDs = finding.evidence
+    let change = IncidentChange(kind, finding, finding.severity, at: finding.start)
+    self.init(.incident(change, id: finding.id), at: change.at, source)
+  }
+}
