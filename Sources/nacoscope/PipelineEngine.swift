@@ -109,7 +109,7 @@ struct PipelineEngine: AnalysisEngine {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    let live = try LiveSession(plan, patterns.plan, options, processEnvironment)
+    let live = LiveSession(plan, patterns.plan, mirrors: options.mirrors)
     return WaitLoop(live: live, deadline: deadline).run(until: isMet, onWait: onWait)
   }
 

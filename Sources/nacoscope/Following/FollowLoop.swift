@@ -74,7 +74,7 @@ struct FollowLoop: ~Copyable {
       let pause = position.map { max(0, WallClock.milliseconds - $0) } ?? 0
       plan.lookback = LiveSession.lookbackMs + pause
     }
-    live = try LiveSession(plan, patterns, options, session.processEnvironment, mark: position)
+    live = LiveSession(plan, patterns, mirrors: options.mirrors, mark: position)
     IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
     if session.processEnvironment.errIsTerminal, options.verbosity != .quiet {
       let count = live.run.nodeCount

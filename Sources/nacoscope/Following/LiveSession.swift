@@ -46,11 +46,9 @@ final class LiveSession {
   }
 
   /// Opens the sources; `mark` is the time of the run's checkpoint report.
-  init(
-    _ plan: RunOptions, _ patterns: ExtractionPlan, _ options: Options,
-    _ processEnvironment: ProcessEnvironment, mark: Int64? = nil
-  ) throws(UsageError) {
-    mirrors = options.mirrors
+  init(_ plan: RunOptions, _ patterns: ExtractionPlan, mirrors: RemoteMirrors?, mark: Int64? = nil)
+  {
+    self.mirrors = mirrors
     run = LiveRun(plan, patterns, mark: mark)
   }
 
