@@ -30,7 +30,7 @@ enum Nacoscope {
     if parsed.isOn("help") { return true }
     return switch parsed.command.name {
     case "follow", "mcp": false
-    case "status" where parsed.text("expect") != nil: false
+    case "status" where parsed.text("expect") != nil || parsed.isOn("watch"): false
     case "explain": !parsed.operands.isEmpty && !parsed.operands.contains("-")
     default: !parsed.operands.contains("-")
     }
@@ -70,6 +70,7 @@ enum Nacoscope {
     processEnvironment.redacts = options.redacts
     try options.readCluster(parsed.text("cluster"), processEnvironment)
     try options.status?.check(options.sources, until: options.until)
+    try options.status?.checkTerminal(options, processEnvironment)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if parsed.command.name == "follow" || options.status?.timeoutMs != nil {
@@ -80,7 +81,9 @@ enum Nacoscope {
     }
     defer { options.mirrors?.close() }
     if options.mask != nil, !options.sources.isEmpty {
-      try options.readMask(processEnvironment, engine, isGrowing: parsed.command.name == "follow")
+      try options.readMask(
+        processEnvironment, engine,
+        isGrowing: parsed.command.name == "follow" || options.status?.follows == true)
     }
     if let status = options.status {
       return try StatusCommand.run(status, options, processEnvironment, engine)
@@ -130,6 +133,8 @@ protocol AnalysisEngine {
     _ options: Options, _ processEnvironment: ProcessEnvironment, timeoutMs: Int64,
     until isMet: (Report) -> Bool, onWait: (Report) -> Void
   ) throws(UsageError) -> Report
+  /// Follows the logs and shows their status on the terminal until the user quits.
+  func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
   /// Reads the logs once and collects the lines about `options.subject`.
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult

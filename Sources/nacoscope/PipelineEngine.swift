@@ -113,6 +113,13 @@ struct PipelineEngine: AnalysisEngine {
     return WaitLoop(live: live, deadline: deadline).run(until: isMet, onWait: onWait)
   }
 
+  func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
+    let patterns = try loadValidated(options, processEnvironment)
+    let plan = try plan(options, processEnvironment, patterns)
+    var loop = try WatchLoop(plan, patterns.plan, options, processEnvironment)
+    loop.run()
+  }
+
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult
   {

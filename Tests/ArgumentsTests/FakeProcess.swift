@@ -106,6 +106,10 @@ struct FakeEngine: AnalysisEngine {
     try analyze(options, processEnvironment)
   }
 
+  func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) {
+    if let refusal { throw refusal }
+  }
+
   func trace(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> TraceResult
   {

@@ -27,7 +27,7 @@ commands:
     operands: 'SOURCE… [WHAT]'
     least: 1
     formats: [txt, md, json]
-    examples: ['status /logs', 'status /logs --service orders', 'status /logs 10.0.4.1 --expect offline']
+    examples: ['status /logs', 'status /logs --service orders --watch', 'status /logs 10.0.4.1 --expect offline']
     says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
     details:
       en: |-
@@ -335,6 +335,9 @@ options:
       takes: {duration: 'SECONDS'}
       commands: [follow]
       says: {en: 'exit after SECONDS without new lines', zh: '这么久没有新日志后退出'}
+    watch:
+      commands: [status]
+      says: {en: 'show nodes, instances, tasks and operations on a live screen; q quits', zh: '全屏实时显示节点、实例、待办事项和操作；按 q 退出'}
     timeout:
       takes: {duration: 'SECONDS'}
       commands: [status]

@@ -132,6 +132,11 @@ FetchWords:
 # Remarks and errors of `status`.
 StatusWords:
   needsExpect: {en: '--{option} needs --expect offline or --expect online', zh: '--{option} 需要与 --expect offline 或 --expect online 同用'}
+  onlyScreen: {en: '--watch only shows the present state on the terminal', zh: '--watch 只在终端上显示当前状态'}
+  needsTerminal:
+    en: '--watch needs a terminal; for a file or pipe, omit it or use ''nacoscope follow'''
+    zh: '--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 ''nacoscope follow'''
+  needsPipe: {en: '--watch cannot read logs from the keyboard; pipe them in, or name a directory', zh: '--watch 无法从键盘读取日志；请通过管道传入，或指定目录'}
   needsAddress:
     en: '--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline'
     zh: '--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline'

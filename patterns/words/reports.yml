@@ -460,6 +460,38 @@ WordingStatusVerdict:
   unknownOn: {en: 'Its state on {names} is unknown.', zh: '它在 {names} 上的状态未知。'}
   sinceUnknown: {en: 'The logs do not show since when it has had this state.', zh: '日志看不出该状态从何时开始。'}
 
+# The screen of `status --watch`.
+WordingScreen:
+  reading: {en: 'Reading the logs…', zh: '正在读取日志……'}
+  waiting: {en: 'Waiting for log lines…', zh: '正在等待日志……'}
+  ended: {en: 'The input has ended.', zh: '输入已结束。'}
+  outdated: {en: 'This state may be outdated.', zh: '此状态可能已过时。'}
+  lostCount: {en: '{count} {count|node is|nodes are} not connected.', zh: '{count} 个节点未连接。'}
+  taskCount: {en: '{count} open {count|task|tasks}.', zh: '{count} 项待办。'}
+  ago: {en: '{time} ago', zh: '{time} 前'}
+  node: {en: 'NODE', zh: '节点'}
+  connection: {en: 'CONNECTION', zh: '连接'}
+  lastLine: {en: 'LAST LINE', zh: '最新日志'}
+  syncDelay: {en: 'SYNC DELAY', zh: '同步延迟'}
+  copyTime: {en: 'DISTRO COPY', zh: 'Distro 耗时'}
+  local: {en: 'local', zh: '本地'}
+  connected: {en: 'connected', zh: '已连接'}
+  connecting: {en: 'connecting', zh: '正在连接'}
+  catchingUp: {en: 'catching up', zh: '正在补读'}
+  lost: {en: 'not connected since {time}', zh: '自 {time} 起未连接'}
+  failing: {en: 'failing', zh: '失败'}
+  instances: {en: 'INSTANCES', zh: '实例'}
+  states: {en: 'STATE', zh: '状态'}
+  nodeCount: {en: '{count} nodes', zh: '{count} 个节点'}
+  inferred: {en: 'inferred: the node did not log the change.', zh: '推断：该节点没有记录这次变更。'}
+  tasks: {en: 'OPEN TASKS', zh: '待办事项'}
+  toDo: {en: 'To do', zh: '待处理'}
+  toCheck: {en: 'To check', zh: '待确认'}
+  operations: {en: 'LATEST OPERATIONS', zh: '最近操作'}
+  empty: {en: 'none', zh: '无'}
+  more: {en: '+{count} more', zh: '另有 {count} 项'}
+  keys: {en: 'q: quit', zh: 'q：退出'}
+
 # The table of `status` and its notes.
 WordingStatusTable:
   title: {en: 'Instance status', zh: '实例状态'}

@@ -60,9 +60,7 @@ struct SyncDelay {
     }
     let rows = delays.prefix(Self.maxRows).map { delay -> [RichText] in
       let figures = [50, 99, 100].map { percent -> RichText in
-        guard let sample = delay.percentile(percent) else { return "–" }
-        let time = Self.figure(sample.milliseconds)
-        return sample.isLowerBound ? words(WordingSync.atLeast, ["time": time]) : time
+        delay.percentile(percent).map(figure) ?? "–"
       }
       return ["\(delay.node)", "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
     }
@@ -96,11 +94,58 @@ struct SyncDelay {
     [words(name), words(count), words(WordingSync.median), "p99", words(WordingSync.worst)]
   }
 
+  private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
+    let time = Self.figure(sample.milliseconds)
+    return sample.isLowerBound ? words(WordingSync.atLeast, ["time": time]) : time
+  }
+
   /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
   private static func figure(_ milliseconds: Int64) -> RichText {
     let tenths = (milliseconds + 50) / 100
     if milliseconds < 100 { return "\(milliseconds) ms" }
     if tenths < 100 { return "\(tenths / 10).\(tenths % 10) s" }
     return RichText(own: Wording.roundedDuration(milliseconds))
+  }
+}
+
+// The figures of the live screen.
+extension SyncDelay {
+  /// The latest delays of one node.
+  struct Current {
+    /// The time until the node showed the last change that could be measured.
+    var visibility: RichText = "–"
+    /// The time that copies need on the slowest link to the node.
+    var copies: RichText = "–"
+    var isSlow = false
+  }
+
+  /// The delay from which a node is marked as slow; about 2 s is normal.
+  private static let slowMs: Int64 = 5_000
+  /// How long after its last slow or failed copy a link still counts as degraded.
+  private static let recentMs: Int64 = 15_000
+
+  var currentByNode: [String: Current] {
+    var nodes: [String: Current] = [:]
+    for delay in sections.report.visibilityDelays {
+      guard let sample = delay.latest else { continue }
+      let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs
+      nodes[delay.node] = Current(
+        visibility: .toned(figure(sample), isSlow ? .trouble : nil), isSlow: isSlow)
+    }
+    let end = sections.report.span.to ?? .min
+    for links in sections.report.sync.grouped(by: \.to) {
+      var node = nodes[links[0].to] ?? Current()
+      let recent = links.flatMap(\.degradations).filter { $0.to + Self.recentMs >= end }
+      if let slowest = recent.map(\.slowestMs).max() {
+        let isFailing = recent.contains { $0.failed > 0 }
+        node.copies = .toned(
+          isFailing ? words(WordingScreen.failing) : Self.figure(slowest), .trouble)
+        node.isSlow = true
+      } else if let usual = links.filter({ $0.count > 0 }).map(\.usualMs).max() {
+        node.copies = Self.figure(Int64(usual))
+      }
+      nodes[links[0].to] = node
+    }
+    return nodes
   }
 }

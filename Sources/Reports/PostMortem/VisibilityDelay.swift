@@ -9,6 +9,8 @@ struct VisibilityDelay {
   var node: String
   /// Shortest first.
   var samples: [Sample] = []
+  /// The sample of the last change that has one.
+  var latest: Sample?
   /// The number of changes whose delay the node's logs do not show.
   var unknown = 0
 
@@ -30,6 +32,7 @@ extension Report {
         let empty = VisibilityDelay(node: effect.node)
         if let sample = sample(effect, listings.first { $0.node == effect.node }) {
           delays[effect.node, default: empty].samples.append(sample)
+          delays[effect.node]?.latest = sample
         } else if effect.state == "not-evaluable" || effect.state == "applied" {
           delays[effect.node, default: empty].unknown += 1
         }

@@ -20,9 +20,6 @@ package struct StatusDocument {
   package var text: String {
     var writer = TextWriter(sections.options)
     if !writer.wraps { writer.width = .max }
-    let isClear =
-      verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
-      && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
     let tone: SemanticColor = isClear ? .shown : verdict.outcome == .no ? .critical : .warning
     let head: [RichText] = [
       .toned((isClear ? "✓ " : "● ") + headline, tone), .toned(header, .faint),
@@ -45,22 +42,35 @@ package struct StatusDocument {
 
   // MARK: above the table
 
+  /// Whether the answer is yes, with no doubt and no unknown state.
+  var isClear: Bool {
+    verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
+      && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
+  }
+
   private var headline: RichText { .strong(sections.localized(verdict.headline)) }
 
   private var header: RichText {
-    var parts = [words(WordingStatusTable.title)]
+    [words(WordingStatusTable.title), cluster, asOf].joined(separator: " · ")
+  }
+
+  /// The name, size and version of the cluster, as far as they are known.
+  var cluster: RichText {
+    var parts: [RichText] = []
     if let cluster = sections.report.cluster { parts.append("\(cluster)") }
     if !status.nodes.isEmpty {
       let versions = Set(sections.report.nodes.compactMap { $0.version?.value }).sorted()
       let nodes = words(WordingAnswer.nodes, ["count": "\(status.nodes.count)"])
       parts.append([nodes, sections.list(versions)].joined(separator: " "))
     }
-    if let at = status.at, sections.clock.isKnown(at) {
-      let time = RichText(own: String(sections.clock.dateAndTime(at).dropLast(".000".count)))
-      let zone: RichText = sections.clock.zone.map { " (\($0))" } ?? RichText()
-      parts.append(words(WordingStatusTable.asOf, ["time": time + zone]))
-    }
     return parts.joined(separator: " · ")
+  }
+
+  var asOf: RichText {
+    guard let at = status.at, sections.clock.isKnown(at) else { return RichText() }
+    let time = RichText(own: String(sections.clock.dateAndTime(at).dropLast(".000".count)))
+    let zone: RichText = sections.clock.zone.map { " (\($0))" } ?? RichText()
+    return words(WordingStatusTable.asOf, ["time": time + zone])
   }
 
   /// Sentences about what the verdict lacks, and about calls that may still arrive.
@@ -83,16 +93,22 @@ package struct StatusDocument {
 
   // MARK: the table
 
-  private var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
+  var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
   private var hasChanges: Bool { status.instances.contains { $0.lastChange != nil } }
 
-  private var table: Table {
+  /// The service, the instance, each node and, if any row has them, the consumers and the last change.
+  var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] {
     var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
       (words(WordingStatusTable.service), service), (words(WordingStatusTable.instance), instance),
     ]
     for node in status.nodes { columns.append(("\(node)", { state(of: $0, on: node) })) }
     if hasConsumers { columns.append((words(WordingStatusTable.consumers), consumers)) }
     if hasChanges { columns.append((words(WordingStatusTable.lastChange), lastChange)) }
+    return columns
+  }
+
+  private var table: Table {
+    let columns = columns
     return Table(
       head: columns.map(\.title), rows: status.instances.map { row in columns.map { $0.cell(row) } }
     )
@@ -123,7 +139,7 @@ package struct StatusDocument {
     return row.weight == 0 ? address + words.gap + words(WordingStatusTable.noWeight) : address
   }
 
-  private func state(of row: ClusterStatus.Row, on node: String) -> RichText {
+  func state(of row: ClusterStatus.Row, on node: String) -> RichText {
     let cell = row.nodes[node] ?? ClusterStatus.Cell(state: .unknown)
     // Untrusted text, so that Markdown escapes the asterisk.
     let mark = cell.isInferred ? "*" : ""
@@ -174,6 +190,12 @@ package struct StatusDocument {
     if changes.contains(where: { $0.kind == "offline" && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
+    return notes + countNotes
+  }
+
+  /// Sentences that count the instances without a row.
+  var countNotes: [RichText] {
+    var notes: [RichText] = []
     if status.otherCount > 0 {
       let message: WordingStatusTable = status.instances.isEmpty ? .allOnline : .othersOnline
       notes.append(words(message, ["count": "\(status.otherCount)"]))

@@ -1,5 +1,6 @@
 import Analysis
 import Arguments
+import Glibc
 import Reports
 
 /// `nacoscope status SOURCE… [WHAT]`: which nodes and consumers list which instances at the end of the logs.
@@ -8,6 +9,11 @@ enum StatusCommand {
     _ status: StatusOptions, _ options: Options, _ processEnvironment: ProcessEnvironment,
     _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
+    if status.isWatching {
+      processEnvironment.endGracefully()
+      try engine.watch(options, processEnvironment)
+      return processEnvironment.signal() == SIGINT ? .interrupted : .finished
+    }
     var report: Report
     if let timeoutMs = status.timeoutMs {
       report = try engine.wait(options, processEnvironment, timeoutMs: timeoutMs) {

@@ -305,7 +305,8 @@ extension Options {
     let progress = parsed.text("progress") ?? "auto"
     let automatic = processEnvironment.errIsTerminal && verbosity != .quiet
     showsProgress =
-      parsed.command.name != "follow" && (progress == "always" || progress == "auto" && automatic)
+      parsed.command.name != "follow" && status?.isWatching != true
+      && (progress == "always" || progress == "auto" && automatic)
     switch parsed.text("color") ?? "auto" {
     case "always": colours = true
     case "never": colours = false

@@ -8,11 +8,20 @@ struct StatusOptions: Sendable {
   var expectation: StatusExpectation?
   /// How long to follow the logs until the expectation holds; nil reads them once.
   var timeoutMs: Int64?
+  /// Whether to show a live screen.
+  var isWatching: Bool
+  /// Whether the logs are followed as they grow.
+  var follows: Bool { isWatching || timeoutMs != nil }
 
   /// - Throws: `UsageError` for options that do not fit together.
   init(_ parsed: ParsedArguments, about: String?) throws(UsageError) {
     query = StatusQuery(what: about, service: parsed.text("service"), all: parsed.isOn("all"))
     timeoutMs = parsed.milliseconds("timeout")
+    isWatching = parsed.isOn("watch")
+    for option in ["expect", "timeout", "settle", "until", "output", "format"]
+    where isWatching && !parsed.all(option).isEmpty {
+      throw .conflict("--watch", "--\(option)", StatusWords.onlyScreen)
+    }
     guard let goal = parsed.text("expect").flatMap(StatusExpectation.Goal.init) else {
       for option in ["timeout", "settle"] where parsed.text(option) != nil {
         throw UsageError(StatusWords.needsExpect(option: option))
@@ -43,6 +52,19 @@ struct StatusOptions: Sendable {
       {
         throw UsageError(StatusWords.notFollowed(source: location))
       }
+    }
+  }
+
+  /// Rejects `--watch` without a terminal that can show its screen and is free for its keys.
+  func checkTerminal(_ options: Options, _ processEnvironment: ProcessEnvironment)
+    throws(UsageError)
+  {
+    guard isWatching else { return }
+    guard processEnvironment.outIsTerminal, processEnvironment.environment("TERM") != "dumb" else {
+      throw UsageError(StatusWords.needsTerminal)
+    }
+    if options.readsStandardInput, processEnvironment.inIsTerminal {
+      throw UsageError(StatusWords.needsPipe)
     }
   }
 

@@ -63,6 +63,7 @@ enum CrashHandler {
 
   /// Prints a message and exits without allocating memory.
   private static func end(_ words: StaticString) -> Never {
+    TerminalMode.restore()
     _ = unsafe write(STDERR_FILENO, words.utf8Start, words.utf8CodeUnitCount)
     _exit(ExitStatus.defect.rawValue)
   }
@@ -89,6 +90,7 @@ enum SignalHandling {
     handle([SIGINT, SIGTERM].filter { !isIgnored($0) }) { number in
       let again = received.exchange(number, ordering: .relaxed) != 0
       if again || !graceful.load(ordering: .relaxed) {
+        TerminalMode.restore()
         Pager.wait()
         _exit(128 + number)
       }

@@ -19,6 +19,7 @@ struct ProcessEnvironment: Sendable {
   /// Minutes by which this machine's time zone is east of UTC now.
   var machineZoneMinutes: Int16 = 0
   var cores = 1
+  var inIsTerminal = false
   var outIsTerminal = false
   var errIsTerminal = false
   /// Writes to stdout; false once nobody reads it any more.
@@ -172,12 +173,13 @@ struct ProcessEnvironment: Sendable {
       words: Array(ProcessArguments.all.dropFirst()),
       environment: { name in unsafe getenv(name).map { unsafe String(cString: $0) } },
       out: { bytes in Pager.write(bytes) },
-      err: { bytes in _ = try? SystemCalls.write(STDERR_FILENO, bytes) })
+      err: { bytes in HeldMessages.write(bytes) })
     processEnvironment.exists = { path in unsafe access(path, F_OK) == 0 }
     processEnvironment.directory = currentDirectory
     processEnvironment.now = Int64(now)
     processEnvironment.machineZoneMinutes = Int16(unsafe local.tm_gmtoff / 60)
     processEnvironment.cores = cores
+    processEnvironment.inIsTerminal = isatty(STDIN_FILENO) == 1
     processEnvironment.outIsTerminal = isatty(STDOUT_FILENO) == 1
     processEnvironment.errIsTerminal = isatty(STDERR_FILENO) == 1
     processEnvironment.signal = { SignalHandling.signal }
@@ -251,6 +253,7 @@ struct ProcessEnvironment: Sendable {
 }
 
 func exitProcess(_ status: ExitStatus) -> Never {
+  TerminalMode.restore()
   Pager.finish()
   exit(status.rawValue)
 }

@@ -76,13 +76,13 @@ struct ManualTests {
     }
   }
 
-  /// The commands on a page, except those that would send alerts or need a cluster file.
+  /// The commands on a page, except those that would send alerts or need a cluster file or a terminal.
   private func commands(of page: String) throws -> [String] {
     let begins = /^    (?:(?:kubectl|ls) .*\| *(?:xargs .*)?)?nacoscope (?!compared)/
     return try ManualTests.text(page).split(separator: "\n")
       .filter { $0.firstMatch(of: begins) != nil && !$0.contains("--alert") }
       .map { $0.trimmingCharacters(in: .whitespaces) }
-      .filter { !$0.contains("--cluster") }
+      .filter { !$0.contains("--cluster") && !$0.contains("--watch") }
   }
 
   @Test("a Chinese page has the commands of the English one", arguments: guide)

@@ -1,0 +1,138 @@
+internal import Analysis
+
+// The tables of nodes and instances.
+extension StatusScreen {
+  private typealias Row = ClusterStatus.Row
+  private typealias Column = (title: RichText, cell: (Row) -> RichText)
+
+  /// Formats a table whose first row is its heading; the names in the first column get at most `nameWidth` cells.
+  private func table(_ rows: [[RichText]], nameWidth: Int, _ writer: TextWriter) -> [String] {
+    TextColumns.table(
+      rows.enumerated().map { index, row in
+        var cells = row.map { writer.line(index == 0 ? .strong($0) : $0) }
+        cells[0] = TextColumns.clipped(cells[0], to: nameWidth)
+        return cells
+      })
+  }
+
+  /// The first layout that fits the width or, if none does, the last one.
+  private func firstFitting(_ layouts: some Sequence<[[RichText]]>, _ writer: TextWriter)
+    -> ScreenSection
+  {
+    var lines = [""]
+    for layout in layouts {
+      let whole = table(layout, nameWidth: .max, writer)
+      let excess = (whole.map(TextColumns.width).max() ?? 0) - writer.width
+      lines = excess > 0 ? table(layout, nameWidth: writer.width / 3, writer) : whole
+      if lines.allSatisfy({ TextColumns.width($0) <= writer.width }) { break }
+    }
+    return ScreenSection(heading: lines[0], entries: lines.dropFirst().map { [$0] })
+  }
+
+  // MARK: nodes
+
+  /// The nodes in the order of the report, but those with a problem first, since the last ones may not fit.
+  func nodeSection(_ context: Context, _ writer: TextWriter) -> ScreenSection {
+    let connections = Dictionary(
+      firstOf: context.connections.map { (sections.options.clean($0.key), $0.value) })
+    let known = sections.report.nodes.map(\.id)
+    let names = known + connections.keys.filter { !known.contains($0) }.sorted()
+    let rows = names.map { nodeRow($0, connections[$0], context, width: writer.width) }
+      .sorted { $0.urgency > $1.urgency }
+    let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
+    let cells = [titles.map { words($0) }] + rows.map(\.cells)
+    var section = firstFitting(
+      (0...3).lazy.map { count in cells.map { $0.dropLast(count) } }, writer)
+    section.notes = names.compactMap { name in
+      guard case .lost(_, let reason?) = connections[name] else { return nil }
+      return writer.line(.toned("\(name)\(words.colon)\(sections.options.clean(reason))", .faint))
+    }
+    return section
+  }
+
+  private func nodeRow(_ name: String, _ connection: Connection?, _ context: Context, width: Int)
+    -> (cells: [RichText], urgency: Int)
+  {
+    var lastLine: RichText = "–"
+    var isSilent = true
+    if let node = sections.report.nodes.first(where: { $0.id == name }),
+      let logged = node.logs.compactMap(\.span.to).max()
+    {
+      let time = logged - Int64(node.clock?.appliedMs ?? 0)
+      let age = age(of: time, context)
+      lastLine = age.isEmpty ? sections.clock.second(time) : age
+      isSilent = context.now - time > Self.maxAgeMs
+    }
+    let delay = delays[name] ?? SyncDelay.Current()
+    // The names of pods differ at their ends.
+    let cells: [RichText] = [
+      "\(name.clippedInside(to: width / 3))", text(connection),
+      .toned(lastLine, isSilent ? .warning : nil), delay.visibility, delay.copies,
+    ]
+    let isConnected = connection == nil || connection == .connected
+    return (cells, (isConnected ? 0 : 4) + (delay.isSlow ? 2 : 0) + (isSilent ? 1 : 0))
+  }
+
+  private func text(_ connection: Connection?) -> RichText {
+    switch connection {
+    case nil: words(WordingScreen.local)
+    case .connected: .toned(words(WordingScreen.connected), .shown)
+    case .connecting: .toned(words(WordingScreen.connecting), .warning)
+    case .catchingUp: .toned(words(WordingScreen.catchingUp), .warning)
+    case .lost(let since, _):
+      .toned(words(WordingScreen.lost, ["time": sections.clock.second(since)]), .critical)
+    }
+  }
+
+  // MARK: instances
+
+  /// Sorts disputed instances first, then others that need attention, each by their last change.
+  static func mostUrgentFirst(_ rows: [ClusterStatus.Row]) -> [ClusterStatus.Row] {
+    rows.sorted(
+      on: { ($0.hasDisagreement ? 2 : $0.needsAttention ? 1 : 0, $0.lastChange?.at ?? .min) }, by: >
+    )
+  }
+
+  func instanceSection(maxRows: Int, _ writer: TextWriter) -> ScreenSection {
+    let counts = document.countNotes.map { writer.line($0) }
+    guard !instances.isEmpty else {
+      let suffix: RichText = counts.isEmpty ? "  " + words(WordingScreen.empty) : RichText()
+      return ScreenSection(
+        heading: writer.line(.strong(words(WordingScreen.instances)) + suffix), notes: counts)
+    }
+    let rows = instances.prefix(maxRows)
+    let layouts = instanceLayouts.lazy.map { columns in
+      [columns.map(\.title)] + rows.map { row in columns.map { $0.cell(row) } }
+    }
+    var section = firstFitting(layouts, writer)
+    section.omittedCount = instances.count - rows.count
+    if rows.contains(where: { $0.nodes.values.contains(where: \.isInferred) }) {
+      section.notes = [writer.line(.toned("* " + words(WordingScreen.inferred), .faint))]
+    }
+    section.notes += document.countNotes.map { writer.line(.toned($0, .faint)) }
+    return section
+  }
+
+  /// The choices of columns, the widest first.
+  private var instanceLayouts: [[Column]] {
+    let all = document.columns
+    let (names, rest) = (all.prefix(2), all.dropFirst(2 + document.status.nodes.count))
+    let summary: [Column] = [(words(WordingScreen.states), states)]
+    // Consumers may be the only ones that disagree, so their column outlasts those of the nodes.
+    let consumers = rest.prefix(document.hasConsumers ? 1 : 0)
+    let merged = Array(names) + summary
+    return [all, Array(all.dropLast(rest.count) + consumers), merged + consumers, merged]
+  }
+
+  /// The states of all nodes in one cell, the rarest first: `ONLINE: node3 · offline: 6 nodes`.
+  private func states(_ row: Row) -> RichText {
+    document.status.nodes.grouped { document.state(of: row, on: $0).plainText }
+      .sorted { $0.count < $1.count }
+      .map { nodes in
+        let names =
+          nodes.count > 2
+          ? words(WordingScreen.nodeCount, ["count": "\(nodes.count)"]) : sections.list(nodes)
+        return document.state(of: row, on: nodes[0]) + words.colon + names
+      }.joined(separator: " · ")
+  }
+}

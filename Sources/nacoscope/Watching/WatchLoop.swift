@@ -1,0 +1,106 @@
+import Analysis
+import Arguments
+import Pipeline
+import Reports
+
+/// The main loop of `status --watch`: follows the logs and redraws the screen until the user quits.
+struct WatchLoop {
+  private let options: Options
+  private let processEnvironment: ProcessEnvironment
+  private let query: StatusQuery
+  private let renderOptions: RenderOptions
+  private let terminal: Terminal
+  private let live: LiveSession
+
+  private var screen: StatusScreen
+  private var reports = AdaptiveThrottle(minIntervalMs: 1_000, share: 50, maxIntervalMs: 5_000)
+  /// The progress of the analysis that `screen` shows; nil before the first report.
+  private var shownProgress: Progress?
+  private var hasEnded = false
+
+  /// The values of which one changes whenever a report would.
+  private struct Progress: Equatable {
+    var lastGrowth: Int64
+    var eventCount: Int
+    var connections: [String: StatusScreen.Connection]
+  }
+
+  /// How often the ages on the screen are updated, in ms.
+  private static let drawIntervalMs: Int64 = 1_000
+  /// How often a report is built without progress, to show findings that only time proves, in ms.
+  private static let idleReportMs: Int64 = 10_000
+
+  init(
+    _ plan: RunOptions, _ patterns: ExtractionPlan, _ options: Options,
+    _ processEnvironment: ProcessEnvironment
+  ) throws(UsageError) {
+    self.options = options
+    self.processEnvironment = processEnvironment
+    query = plan.status ?? StatusQuery()
+    renderOptions = OutputRenderer(options, processEnvironment).options(for: nil)
+    screen = StatusScreen(Report(), query, renderOptions)
+    terminal = try Terminal()
+    live = try LiveSession(plan, patterns, options, processEnvironment)
+  }
+
+  mutating func run() {
+    if processEnvironment.errIsTerminal { HeldMessages.hold() }
+    IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, processEnvironment)
+    var nextDraw = Int64.min
+    while processEnvironment.signal() == 0, !terminal.shouldQuit() {
+      let now = MonotonicClock.milliseconds
+      if update(now) || terminal.needsRedraw || now >= nextDraw {
+        draw(now)
+        nextDraw = now + Self.drawIntervalMs
+      }
+      if hasEnded {
+        Sleep.milliseconds(nextDraw - now, orUntilReadable: [terminal.keyboard])
+      } else {
+        live.wait(atMostMs: nextDraw - now, or: [terminal.keyboard])
+      }
+    }
+    TerminalMode.restore()
+    HeldMessages.release()
+  }
+
+  /// Reads new lines, and returns whether there is a new report to show.
+  private mutating func update(_ now: Int64) -> Bool {
+    guard !hasEnded else { return false }
+    _ = live.poll(now: now) { [processEnvironment] in processEnvironment.signal() != 0 }
+    guard live.run.hasCaughtUp else { return false }
+    hasEnded = live.run.isOver && !live.run.hasMore
+    let progress = Progress(
+      lastGrowth: live.lastGrowth, eventCount: live.run.judgedCount, connections: connections)
+    let isUrgent = hasEnded || progress.connections != shownProgress?.connections
+    guard isUrgent || reports.isDue(now, after: progress == shownProgress ? Self.idleReportMs : 0)
+    else { return false }
+    reports.begin(MonotonicClock.milliseconds)
+    var report = hasEnded ? live.finish() : live.report()
+    options.cluster?.complete(&report)
+    screen = StatusScreen(report, query, renderOptions)
+    reports.end()
+    shownProgress = progress
+    return true
+  }
+
+  private func draw(_ now: Int64) {
+    var context = StatusScreen.Context(now: WallClock.milliseconds)
+    context.connections = connections
+    context.message = HeldMessages.latest(now: now)
+    context.isReading = !live.run.hasCaughtUp || live.run.hasMore
+    context.hasEnded = hasEnded
+    terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
+  }
+
+  private var connections: [String: StatusScreen.Connection] {
+    [NodeConnection]().reduce(into: [:]) { states, connection in
+      states[connection.node] =
+        switch connection.state {
+        case .connecting: .connecting
+        case .catchingUp: .catchingUp
+        case .connected: .connected
+        case .lost: .lost(since: connection.since, reason: connection.reason)
+        }
+    }
+  }
+}
