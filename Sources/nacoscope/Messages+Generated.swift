@@ -88,6 +88,9 @@ enum FetchWords {
 
 enum StatusWords {
   static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
+  static var `onlyScreen`: Bilingual { ("--watch only shows the present state on the terminal", "--watch 只在终端上显示当前状态") }
+  static var `needsTerminal`: Bilingual { ("--watch needs a terminal; for a file or pipe, omit it or use 'nacoscope follow'", "--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 'nacoscope follow'") }
+  static var `needsPipe`: Bilingual { ("--watch cannot read logs from the keyboard; pipe them in, or name a directory", "--watch 无法从键盘读取日志；请通过管道传入，或指定目录") }
   static var `needsAddress`: Bilingual { ("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
   static var `relativeUntil`: Bilingual { ("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
   static var `pastIsFixed`: Bilingual { ("--timeout waits for new lines, which --until leaves out", "--timeout 等待新的日志，而 --until 会将其排除") }

@@ -72,8 +72,9 @@ enum Nacoscope {
     try options.status?.check(options.sources, until: options.until)
     try options.status?.checkTerminal(options, processEnvironment)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
+    let follows = parsed.command.name == "follow" || options.status?.follows == true
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
-      if parsed.command.name == "follow" || options.status?.timeoutMs != nil {
+      if follows {
         options.mirrors = try RemoteMirrors(options, processEnvironment)
       } else {
         options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
@@ -81,9 +82,7 @@ enum Nacoscope {
     }
     defer { options.mirrors?.close() }
     if options.mask != nil, !options.sources.isEmpty {
-      try options.readMask(
-        processEnvironment, engine,
-        isGrowing: parsed.command.name == "follow" || options.status?.follows == true)
+      try options.readMask(processEnvironment, engine, isGrowing: follows)
     }
     if let status = options.status {
       return try StatusCommand.run(status, options, processEnvironment, engine)

@@ -417,6 +417,44 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
   }
 }
 
+package enum WordingScreen: String, CaseIterable, LocalizedMessage {
+  case `reading`, `waiting`, `ended`, `outdated`, `lostCount`, `taskCount`, `ago`, `node`, `connection`, `lastLine`, `syncDelay`, `copyTime`, `local`, `connected`, `connecting`, `catchingUp`, `lost`, `failing`, `instances`, `states`, `nodeCount`, `inferred`, `tasks`, `toDo`, `toCheck`, `operations`, `empty`, `more`, `keys`
+
+  package var text: Report.Text {
+    switch self {
+    case .`reading`: return Report.Text(("Reading the logs…", "正在读取日志……"))
+    case .`waiting`: return Report.Text(("Waiting for log lines…", "正在等待日志……"))
+    case .`ended`: return Report.Text(("The input has ended.", "输入已结束。"))
+    case .`outdated`: return Report.Text(("This state may be outdated.", "此状态可能已过时。"))
+    case .`lostCount`: return Report.Text(("{count} {count|node is|nodes are} not connected.", "{count} 个节点未连接。"))
+    case .`taskCount`: return Report.Text(("{count} open {count|task|tasks}.", "{count} 项待办。"))
+    case .`ago`: return Report.Text(("{time} ago", "{time} 前"))
+    case .`node`: return Report.Text(("NODE", "节点"))
+    case .`connection`: return Report.Text(("CONNECTION", "连接"))
+    case .`lastLine`: return Report.Text(("LAST LINE", "最新日志"))
+    case .`syncDelay`: return Report.Text(("SYNC DELAY", "同步延迟"))
+    case .`copyTime`: return Report.Text(("DISTRO COPY", "Distro 耗时"))
+    case .`local`: return Report.Text(("local", "本地"))
+    case .`connected`: return Report.Text(("connected", "已连接"))
+    case .`connecting`: return Report.Text(("connecting", "正在连接"))
+    case .`catchingUp`: return Report.Text(("catching up", "正在补读"))
+    case .`lost`: return Report.Text(("not connected since {time}", "自 {time} 起未连接"))
+    case .`failing`: return Report.Text(("failing", "失败"))
+    case .`instances`: return Report.Text(("INSTANCES", "实例"))
+    case .`states`: return Report.Text(("STATE", "状态"))
+    case .`nodeCount`: return Report.Text(("{count} nodes", "{count} 个节点"))
+    case .`inferred`: return Report.Text(("inferred: the node did not log the change.", "推断：该节点没有记录这次变更。"))
+    case .`tasks`: return Report.Text(("OPEN TASKS", "待办事项"))
+    case .`toDo`: return Report.Text(("To do", "待处理"))
+    case .`toCheck`: return Report.Text(("To check", "待确认"))
+    case .`operations`: return Report.Text(("LATEST OPERATIONS", "最近操作"))
+    case .`empty`: return Report.Text(("none", "无"))
+    case .`more`: return Report.Text(("+{count} more", "另有 {count} 项"))
+    case .`keys`: return Report.Text(("q: quit", "q：退出"))
+    }
+  }
+}
+
 package enum WordingStatusTable: String, CaseIterable, LocalizedMessage {
   case `title`, `asOf`, `service`, `instance`, `consumers`, `lastChange`, `noWeight`, `listedBy`, `unknownCount`, `by`, `inConsole`, `onNode`, `callsUntil`, `callsEnded`, `noConsumers`, `keptBy`, `missedBy`, `inferred`, `hidden`, `noAccount`, `allOnline`, `othersOnline`, `othersUnknown`, `moreNotes`, `askNodes`, `stateOn`, `stateOnSince`, `moreInstances`
 

@@ -41,13 +41,8 @@ extension StatusScreen {
       .sorted { $0.urgency > $1.urgency }
     let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
     let cells = [titles.map { words($0) }] + rows.map(\.cells)
-    var section = firstFitting(
+    return firstFitting(
       (0...3).lazy.map { count in cells.map { $0.dropLast(count) } }, writer)
-    section.notes = names.compactMap { name in
-      guard case .lost(_, let reason?) = connections[name] else { return nil }
-      return writer.line(.toned("\(name)\(words.colon)\(sections.options.clean(reason))", .faint))
-    }
-    return section
   }
 
   private func nodeRow(_ name: String, _ connection: Connection?, _ context: Context, width: Int)
@@ -79,7 +74,7 @@ extension StatusScreen {
     case .connected: .toned(words(WordingScreen.connected), .shown)
     case .connecting: .toned(words(WordingScreen.connecting), .warning)
     case .catchingUp: .toned(words(WordingScreen.catchingUp), .warning)
-    case .lost(let since, _):
+    case .lost(let since):
       .toned(words(WordingScreen.lost, ["time": sections.clock.second(since)]), .critical)
     }
   }

@@ -22,7 +22,7 @@ package struct StatusScreen {
 
   package enum Connection: Sendable, Equatable {
     case connecting, catchingUp, connected
-    case lost(since: Int64, reason: String?)
+    case lost(since: Int64)
   }
 
   /// The age from which logs no longer stand for the present, in ms.

@@ -17,6 +17,10 @@ struct WatchLoop {
   /// The progress of the analysis that `screen` shows; nil before the first report.
   private var shownProgress: Progress?
   private var hasEnded = false
+  private var rereads = AdaptiveThrottle(minIntervalMs: 60_000, share: 50, maxIntervalMs: 600_000)
+  /// The number of records that are out of order in the logs themselves; nil until the logs have been read.
+  private var inherentLateCount: Int?
+  private var hasLateRecords: Bool { live.run.lateCount > inherentLateCount ?? .max }
 
   /// The values of which one changes whenever a report would.
   private struct Progress: Equatable {
@@ -40,7 +44,7 @@ struct WatchLoop {
     renderOptions = OutputRenderer(options, processEnvironment).options(for: nil)
     screen = StatusScreen(Report(), query, renderOptions)
     terminal = try Terminal()
-    live = try LiveSession(plan, patterns, options, processEnvironment)
+    live = LiveSession(plan, patterns, mirrors: options.mirrors)
   }
 
   mutating func run() {
@@ -66,9 +70,17 @@ struct WatchLoop {
   /// Reads new lines, and returns whether there is a new report to show.
   private mutating func update(_ now: Int64) -> Bool {
     guard !hasEnded else { return false }
+    // Late records were analysed out of order, so only a new run gives the right state.
+    if hasLateRecords, rereads.isDue(now) {
+      rereads.begin(now)
+      live.restart()
+      (inherentLateCount, shownProgress) = (nil, nil)
+    }
     _ = live.poll(now: now) { [processEnvironment] in processEnvironment.signal() != 0 }
     guard live.run.hasCaughtUp else { return false }
-    hasEnded = live.run.isOver && !live.run.hasMore
+    if inherentLateCount == nil, rereads.last > 0 { rereads.end() }
+    inherentLateCount = min(inherentLateCount ?? .max, live.run.lateCount)
+    hasEnded = live.run.isOver && !live.run.hasMore && !hasLateRecords
     let progress = Progress(
       lastGrowth: live.lastGrowth, eventCount: live.run.judgedCount, connections: connections)
     let isUrgent = hasEnded || progress.connections != shownProgress?.connections
@@ -87,19 +99,20 @@ struct WatchLoop {
     var context = StatusScreen.Context(now: WallClock.milliseconds)
     context.connections = connections
     context.message = HeldMessages.latest(now: now)
-    context.isReading = !live.run.hasCaughtUp || live.run.hasMore
+    context.isReading = !live.run.hasCaughtUp || live.run.hasMore || hasLateRecords
     context.hasEnded = hasEnded
     terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
   }
 
   private var connections: [String: StatusScreen.Connection] {
-    [NodeConnection]().reduce(into: [:]) { states, connection in
+    live.connections.reduce(into: [:]) { states, connection in
+      let gap = live.disconnected.first { $0.address == connection.address }
       states[connection.node] =
         switch connection.state {
         case .connecting: .connecting
-        case .catchingUp: .catchingUp
+        case .catchingUp: gap == nil ? .connected : .catchingUp
         case .connected: .connected
-        case .lost: .lost(since: connection.since, reason: connection.reason)
+        case .lost: .lost(since: (gap ?? connection).since)
         }
     }
   }

@@ -1,0 +1,151 @@
+import Analysis
+import Testing
+
+@testable import Reports
+
+@Suite("The screen of status --watch")
+struct StatusScreenTests {
+  /// 14:13:20 UTC.
+  private static let end: Int64 = 1_790_000_000_000
+  private static let fresh = StatusScreen.Context(now: end + 3_000)
+
+  /// A cluster whose instances were taken offline a second apart; with `lags`, the last node missed the oldest offline.
+  private func report(
+    nodes: Int = 3, instances: Int = 1, service: String = "billing", lags: Bool = true
+  ) -> Report {
+    var (report, status, log) = (Report(), ClusterStatus(), Report.LogCoverage())
+    report.span = Report.Interval(from: Self.end - 600_000, to: Self.end)
+    (log.log, log.records, log.span) = ("naming-server", 500, report.span)
+    (status.at, status.nodes) = (Self.end, (1...nodes).map { "nacos-\($0)" })
+    report.nodes = status.nodes.map { name in
+      var node = Report.Node()
+      (node.id, node.logs) = (name, [log])
+      return node
+    }
+    for number in 1...instances {
+      var row = ClusterStatus.Row()
+      row.subject = Report.Subject(service: service, ip: "10.4.0.\(number)", port: 9000)
+      let at = Self.end - 20_000 - Int64(number) * 1_000
+      row.lastChange = .init(at: at, kind: "offline", sender: "10.4.9.9", node: "nacos-1")
+      var operation = Report.Operation(id: "o\(number)", kind: "offline", subject: row.subject)
+      operation.executedAt = .init(node: "nacos-1", interval: .init(from: at, to: at))
+      for name in status.nodes {
+        let isLate = lags && number == instances && name == status.nodes.last
+        row.nodes[name] = .init(state: isLate ? .online : .offline)
+        let lag = Report.PropagationLag(milliseconds: Self.end - at, isOver: false, isCertain: true)
+        operation.effects.append(
+          isLate
+            ? .init(node: name, state: "not-applied", lag: lag)
+            : .init(node: name, state: "applied", delayMs: (700, 700)))
+      }
+      status.instances.append(row)
+      report.operations.insert(operation, at: 0)
+    }
+    report.status = status
+    if lags { report.unresolvedIssues = [issue] }
+    return report
+  }
+
+  private var issue: Report.UnresolvedIssue {
+    .init(kind: "empty", isCertain: true, text: .init("It is empty."), advice: [.init("Start it.")])
+  }
+
+  private func lines(
+    _ report: Report, _ context: StatusScreen.Context = fresh, query: StatusQuery = .init(),
+    options: RenderOptions = .init()
+  ) -> [String] {
+    StatusScreen(report, query, options).lines(columns: 80, rows: 24, context)
+  }
+
+  @Test("an incident at 80 by 24")
+  func incident() {
+    #expect(
+      lines(report()).filter { !$0.isEmpty } == [
+        "● The nodes disagree about 1 instance. 1 open task.",
+        "as of 2026-09-21 14:13:20 (UTC), 3 s ago · 3 nodes of Nacos",
+        "NODE     CONNECTION  LAST LINE  SYNC DELAY     DISTRO COPY",
+        "nacos-3  local       3 s ago    at least 21 s  –",
+        "nacos-1  local       3 s ago    0.7 s          –",
+        "nacos-2  local       3 s ago    0.7 s          –",
+        "SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
+        "billing  10.4.0.1:9000  offline  offline  ONLINE",
+        "OPEN TASKS", "To do: It is empty. Start it.", "LATEST OPERATIONS",
+        "14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3 waiting", "q: quit",
+      ])
+  }
+
+  @Test("a frame fits every size, and resets its colours", arguments: [Language.en, .zh])
+  func sizes(language: Language) {
+    var options = RenderOptions()
+    (options.language, options.colors) = (language, true)
+    let report = report(nodes: 7, instances: 8, service: String(repeating: "结算服务", count: 9))
+    let screen = StatusScreen(report, StatusQuery(), options)
+    for (columns, rows) in [
+      (1, 1), (2, 30), (9, 3), (21, 5), (40, 10), (79, 17), (80, 24), (200, 60),
+    ] {
+      let lines = screen.lines(columns: columns, rows: rows, Self.fresh)
+      #expect(lines.count == rows)
+      for line in lines {
+        #expect(TextColumns.width(line) <= columns)
+        #expect(line.lastIndex(of: "\u{1B}").map { line[$0...].hasPrefix("\u{1B}[0m") } ?? true)
+      }
+    }
+  }
+
+  @Test("a crowded screen shows the wrong entries and counts the others")
+  func crowded() {
+    let lines = lines(report(nodes: 7, instances: 40))
+    let rows = lines.filter { $0.hasPrefix("billing") }
+    #expect(rows.first == "billing  10.4.0.40:9000  ONLINE: nacos-7 · offline: 6 nodes")
+    #expect(lines.contains("+\(40 - rows.count) more"))
+    #expect(lines.first { $0.hasPrefix("nacos-") }?.hasPrefix("nacos-7") == true)
+    #expect(lines.contains("To do: It is empty. Start it."))
+    #expect(lines.contains { $0.contains("nacos-7 waiting") })
+  }
+
+  @Test("the check mark needs fresh logs of all nodes, and no task")
+  func allClear() {
+    var healthy = report(lags: false)
+    #expect(lines(healthy)[0].hasPrefix("✓"))
+    let changes: [(inout StatusScreen.Context) -> Void] = [
+      { $0.now += 300_000 }, { $0.isReading = true }, { $0.hasEnded = true },
+      { $0.connections["nacos-2"] = .catchingUp }, { $0.connections["nacos-4"] = .connecting },
+      { $0.connections["nacos-2"] = .lost(since: Self.end) },
+    ]
+    for change in changes {
+      var context = Self.fresh
+      change(&context)
+      #expect(lines(healthy, context)[0].hasPrefix("●"))
+    }
+    healthy.unresolvedIssues = [issue]
+    #expect(lines(healthy)[0].hasPrefix("● 1 open task."))
+    #expect(lines(Report())[0] == "● Waiting for log lines…")
+  }
+
+  @Test("a link counts as failing only while it fails", arguments: [(2, "failing"), (90, "4 ms")])
+  func copies(secondsAgo: Int64, text: String) {
+    var (report, link) = (report(lags: false), Report.SyncStatistics())
+    (link.from, link.to, link.count, link.usualMs) = ("nacos-1", "nacos-2", 9, 4)
+    link.degradations = [SyncDegradation(failureAt: Self.end - secondsAgo * 1_000)]
+    report.sync = [link]
+    #expect(lines(report).contains { $0.hasPrefix("nacos-2") && $0.hasSuffix(text) })
+  }
+
+  @Test("a filter also selects the operations")
+  func filter() {
+    let lines = lines(report(instances: 3), query: StatusQuery(what: "10.4.0.2"))
+    #expect(lines.filter { $0.hasPrefix("14:") }.map { $0.contains("10.4.0.2") } == [true])
+  }
+
+  @Test("names and messages are escaped and masked")
+  func untrustedText() {
+    let hostile = "\u{1B}[2J\r\n\u{9B} 10.4.7.7"
+    var (context, options) = (Self.fresh, RenderOptions())
+    options.mask = AddressMask()
+    context.message = hostile
+    context.connections[hostile] = .lost(since: Self.end)
+    let text = lines(report(service: hostile), context, options: options).joined()
+    #expect(text.contains("not connected since 14:13:20") && !text.contains("10.4."))
+    #expect(!text.unicodeScalars.contains { Escaping.isInvisible($0.value) })
+  }
+}
