@@ -39,6 +39,8 @@ package struct RunOptions: Sendable {
   package var layouts: LayoutFile?
   /// Where standard input is read from and where it is spooled.
   package var input = SpooledInput.SpoolOptions()
+  /// The open streams of a live run, which all copies of these options share.
+  package let streams = FollowedStreams()
   /// Whether secrets are redacted in the output.
   package var redacts = true
   /// The number of threads: one runs the analysis, and the others read ahead.

@@ -88,6 +88,9 @@ InputErrorWords:
   placeIsFull:
     en: 'only its first {offset} bytes could be stored and read: {reason}; set TMPDIR to a directory with more space'
     zh: '仅能暂存并读取前 {offset} 字节：{reason}；请将 TMPDIR 设为空间更大的目录'
+  tooManyFiles:
+    en: 'has lines of more than {most} files; the last ones are skipped: follow fewer files at once'
+    zh: '其中有超过 {most} 个文件的日志；最后出现的文件未读取：请减少一次跟踪的文件数'
   inputTooLong:
     en: 'longer than {most} bytes; only the first {offset} were read: write it to a file (it may rotate) and give that file'
     zh: '超过 {most} 字节的上限，仅暂存并读取了前 {offset} 字节：请写入（可轮转的）文件后指定该文件'

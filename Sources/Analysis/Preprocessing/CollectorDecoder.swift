@@ -57,6 +57,18 @@ package struct CollectorDecoder: Sendable {
   /// - Complexity: O(`bytes.count`) per layer
   package mutating func append(_ bytes: ArraySlice<UInt8>) { decode(bytes, from: 0) }
 
+  /// Decodes a single line, and returns its text with its outermost label, which is empty if it has none.
+  mutating func unwrap(line: [UInt8]) -> (label: [UInt8], text: [UInt8]) {
+    append(line[...])
+    if line.last != 0x0A { finish() }
+    var label: [UInt8] = []
+    for i in stages.indices.reversed() {
+      if let index = stages[i].latestLabel.take() { label = stages[i].labels[index].name }
+    }
+    defer { output = [] }
+    return (label, output)
+  }
+
   /// Flushes unterminated lines at the end of the input.
   package mutating func finish() {
     for i in stages.indices {

@@ -16,6 +16,8 @@ struct DecodingStage: Sendable {
   private(set) var lostLines = 0
   /// The log's UTC offset in minutes, once it has been inferred from a collector's timestamps.
   private(set) var zone: Int16?
+  /// The index in `labels` of the latest labelled line.
+  var latestLabel: Int?
   private let lines: ReadOptions.PodOrHostSelection
   /// The number of lines processed, counted only in files that mix several logs.
   private var passed = 0
@@ -200,7 +202,7 @@ struct DecodingStage: Sendable {
 
   /// Whether the matched prefix is a real wrapper.
   ///
-  /// A stern prefix looks like ordinary words, so it must precede a timestamp or have been seen before.
+  /// A stern prefix looks like ordinary words, so it must precede a timestamp or a header of tail, or have been seen before.
   private func isConfirmedPrefix(_ line: ArraySlice<UInt8>, _ piece: CollectorFormat.ParsedPrefix)
     -> Bool
   {
@@ -208,6 +210,7 @@ struct DecodingStage: Sendable {
     let name = line[piece.label]
     return labels.contains { $0.name.elementsEqual(name) }
       || LogLineKind.hasTimestamp(line[piece.text...])
+      || line[piece.text...].starts(with: "==> ".utf8)
   }
 
   private var isStern: Bool { layer == .wrapper(.stern) || layer == .wrapper(.sternOfAll) }
@@ -232,7 +235,9 @@ struct DecodingStage: Sendable {
     case .ofFirst:
       if index > 0 { otherLines += 1 }
       return index == 0
-    case .ofAll: return true
+    case .ofAll:
+      latestLabel = index < labels.count ? index : nil
+      return true
     case .of(let wanted): return DecodingStage.pod(name).elementsEqual(wanted.name)
     }
   }
@@ -252,7 +257,7 @@ struct DecodingStage: Sendable {
   }
 
   /// Strips the container from a stern label such as `pod container`; other labels are unchanged.
-  private static func pod(_ name: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+  static func pod(_ name: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     name.lastIndex(of: 0x20).map { name[..<$0] } ?? name
   }
 
@@ -334,6 +339,14 @@ package enum DecodingLayer: Hashable, Sendable {
       if LogLineKind(line) != .nothing { return layers(nil) }
       return LineFormat.inferred(from: line).map { layers($0) }
     }
+  }
+
+  /// Detects only the steps that remove what terminals and collectors added, or returns nil if more bytes are needed.
+  static func wrappers(of bytes: [UInt8], isWhole: Bool) -> [DecodingLayer]? {
+    let isDressed = InvisibleCharacters.beginsLines(of: bytes, isWhole: true) == true
+    let unseen: [DecodingLayer] = isDressed ? [.unseen] : []
+    return CollectorFormat.layers(of: decoded(bytes, unseen, isWhole), isWhole: isWhole)
+      .map { unseen + $0.map(DecodingLayer.wrapper) }
   }
 
   private static func decoded(_ bytes: [UInt8], _ layers: [DecodingLayer], _ isWhole: Bool)

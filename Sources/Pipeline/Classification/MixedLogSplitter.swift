@@ -57,7 +57,7 @@ struct MixedLogSplitter: ~Copyable {
   }
 
   /// Whether a thread or logger name precedes the record's message.
-  private static func hasColumns(_ record: Record, in buffer: Span<UInt8>) -> Bool {
+  static func hasColumns(_ record: Record, in buffer: Span<UInt8>) -> Bool {
     LogLineLayout(ofLine: buffer.extracting(Int(record.bytes.start)..<Int(record.message.end)))
       == .columns
   }
@@ -94,7 +94,7 @@ struct MixedLogSplitter: ~Copyable {
   }
 
   /// Returns the log kind whose patterns match a record, preferring `kind`, or `unknown` if none match.
-  private mutating func log(
+  mutating func log(
     of record: Record, in buffer: Span<UInt8>, among kind: LogKind
   ) -> LogKind {
     if record.zoneMinutes != Record.noZone, record.message.start == record.bytes.start {

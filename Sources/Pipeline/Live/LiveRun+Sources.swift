@@ -136,6 +136,7 @@ extension LiveRun {
 extension LiveRun {
   /// Reads the remaining input, finishes the analysis and returns the final report.
   package mutating func finish(now: Int64) -> Report {
+    plan.streams.poll(now: now)
     _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
     analyzer.timeline.hold(at: nil)
     for index in sources.indices where sources[index].isRead {
@@ -245,12 +246,4 @@ extension LiveRun {
   }
 
   package var directories: Set<Path> { follow.directories }
-
-  /// The file descriptor to poll for standard input, or nil if no more input is expected from it.
-  package var descriptor: Int32? {
-    plan.sources.contains { $0.path == "-" } ? input.descriptor : nil
-  }
-
-  /// Whether standard input is the only source and has ended.
-  package var isOver: Bool { input.isAtEnd && plan.sources.allSatisfy { $0.path == "-" } }
 }

@@ -15,7 +15,6 @@ package struct LiveRun: ~Copyable {
   /// The settings; a change of the sources needs a `restart`.
   package var plan: RunOptions
   let patterns: ExtractionPlan
-  let input: SpooledInput
   var follow: LogFollower
   var probe: LogKindProbe
   var sources: [Source] = []
@@ -55,17 +54,18 @@ package struct LiveRun: ~Copyable {
   /// Discovers the sources; the first `poll` reads their existing content.
   ///
   /// `begins` holds the start times of an earlier run whose findings should be reproduced; nil uses `plan.lookback`.
-  /// `input` and `nodes` are carried over when the analysis restarts.
+  /// `nodes` are carried over when the analysis restarts.
   package init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, mark: Int64? = nil,
     begins given: [String: Int64]? = nil,
-    input: SpooledInput? = nil, nodes: [String] = []
+    nodes: [String] = []
   ) {
     self.plan = plan
     self.patterns = patterns.skippingDigests(where: \.isForTimelineOnly)
-    let input = input ?? SpooledInput(plan.input)
-    self.input = input
-    follow = LogFollower(plan.sources, layouts: plan.layouts, zones: plan.zones, input: input)
+    lazy var classifier = StreamLineClassifier(patterns.patterns)
+    plan.streams.open(plan.sources, plan.input) { classifier.log(of: $0, after: $1) }
+    follow = LogFollower(
+      plan.sources, layouts: plan.layouts, zones: plan.zones, streams: plan.streams)
     // In a local: Swift 6.3 destroys uninitialised properties when a noncopyable one is borrowed before `init` ends.
     var probe = LogKindProbe(patterns.patterns)
     let events = follow.poll()
@@ -121,11 +121,20 @@ package struct LiveRun: ~Copyable {
     now: Int64, wall: Int64? = nil, written: Set<Path>? = nil,
     isPressed: () -> Bool = { false }
   ) -> Bool {
-    poll(PollTime(now: now, wall: wall), written: written, isLast: false, isPressed: isPressed)
+    let streams = plan.streams
+    let wasHeld = streams.holdsAnalysis
+    // While the analysis is behind, the writers wait, which keeps the spool within its limit.
+    if unread.isEmpty || wasHeld { streams.poll(now: now) }
+    if streams.holdsAnalysis { return true }
+    let hasGrown = poll(
+      PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
+      isLast: false, isPressed: isPressed)
+    if unread.isEmpty { streams.markRead() }
+    return hasGrown
   }
 
   /// Whether data remains for the next poll even if no log grows.
-  package var hasMore: Bool { !unread.isEmpty }
+  package var hasMore: Bool { !unread.isEmpty || plan.streams.hasMore }
 
   /// Polls the sources, and restarts the analysis if that is needed and allowed.
   ///
@@ -168,7 +177,7 @@ package struct LiveRun: ~Copyable {
   package mutating func restart(with newPatterns: ExtractionPlan? = nil) {
     let (marked, lateness, mirrors) = (checkpointReport, lateness, mirrors)
     self = LiveRun(
-      plan, newPatterns ?? patterns, mark: checkpoint, begins: begins, input: input,
+      plan, newPatterns ?? patterns, mark: checkpoint, begins: begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness

@@ -102,7 +102,7 @@ final class LiveSession {
     Sleep.milliseconds(
       min(atMostMs, untilRequestMs, isBusy ? Self.debounceMs : Self.idleMs),
       orUntilReadable: [watcher.descriptor] + inputs + others + (mirrors?.descriptors ?? []))
-    change = watcher.wait(milliseconds: 0, or: run.descriptor)
+    change = watcher.wait(milliseconds: 0)
     guard case .written = change else { return }
     // Writes often come in bursts.
     Sleep.milliseconds(Self.debounceMs)
@@ -110,7 +110,7 @@ final class LiveSession {
   }
 
   private func collectChanges() {
-    switch (change, watcher.wait(milliseconds: 0, or: run.descriptor)) {
+    switch (change, watcher.wait(milliseconds: 0)) {
     case (_, .nothing), (.other, _): break
     case (.written(let files), .written(let more)): change = .written(files.union(more))
     case (_, let new): change = new

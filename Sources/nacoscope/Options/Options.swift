@@ -110,8 +110,8 @@ struct Options {
   mutating func readMask(
     _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine, isGrowing: Bool
   ) throws(UsageError) {
-    // A followed stdin cannot be read to its end first, so keep the random key.
-    if isGrowing, readsStandardInput { return }
+    // A followed stream cannot be read to its end first, so keep the random key.
+    if isGrowing, sources.contains(where: { FollowedStreams.isStream($0.location) }) { return }
     let mask = try engine.mask(&self, processEnvironment)
     self.mask = mask
     subject = subject.map(mask.reveal)

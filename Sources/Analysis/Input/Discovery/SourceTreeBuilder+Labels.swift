@@ -31,15 +31,20 @@ extension SourceTreeBuilder {
       for file in draft.files {
         let all = labels[file.path] ?? []
         for label in all {
-          // Pods of two namespaces may have one name.
-          let isSure = all.count { $0.shortText == label.shortText } == 1
-          let name = isSure ? label.shortText : label.text.replacing(" ", with: "-")
-          add(file, label, named: name, of: draft)
+          add(file, label, named: Self.nodeName(of: label, among: all), of: draft)
         }
       }
     }
     writerScanners = writerScanners.filter { present.contains($0.key) }
     seenLabels = seenLabels.filter { present.contains($0.key) }
+  }
+
+  /// Returns the name of a pod or host, with its namespace if another one has the same name.
+  static func nodeName(
+    of label: ReadOptions.PodOrHostLabel, among all: [ReadOptions.PodOrHostLabel]
+  ) -> String {
+    let isUnique = all.count { $0.shortText == label.shortText } == 1
+    return isUnique ? label.shortText : label.text.replacing(" ", with: "-")
   }
 
   /// Marks the files that are split by pod or host, and every node that lists one, so that no file is read twice.

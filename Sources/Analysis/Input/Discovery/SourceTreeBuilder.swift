@@ -32,6 +32,8 @@ struct SourceTreeBuilder: Sendable {
   let zones: [String: Int16]
   /// The spooled standard input, or nil if it is streamed.
   let input: SpooledInput?
+  /// Standard input and the pipes of a live run.
+  var streams = FollowedStreams()
   /// Unpacks archives and normalises other input; nil in live mode.
   let normalizer: InputNormalizer?
   /// For each file with labelled lines, the scanner that finds the pods or hosts that wrote them.
@@ -93,7 +95,9 @@ struct SourceTreeBuilder: Sendable {
     tree = SourceTree()
     filesByLayout = [:]
     fitting = []
-    let inputs = Set(arguments.filter { $0.path == "-" })
+    for stream in streams.all { add(stream) }
+    let others = arguments.filter { !streams.contains($0) }
+    let inputs = Set(others.filter { $0.path == "-" })
     if let argument = inputs.min(by: { name($0) < name($1) }) {
       if let input {
         addStandardInput(input, argument)
@@ -101,7 +105,7 @@ struct SourceTreeBuilder: Sendable {
         tree.readsStandardInput = name(argument)
       }
     }
-    for argument in arguments where argument.path != "-" { addSource(argument) }
+    for argument in others where argument.path != "-" { addSource(argument) }
     // All logs are open at once, and again to quote them; 200 applications exceed the usual limit of 1024.
     SystemCalls.allowOpenFiles(3 * seen.count)
     splitByLabel()
@@ -239,7 +243,7 @@ struct SourceTreeBuilder: Sendable {
   /// Adds a file that was given by name to a node, and says whether it was added.
   ///
   /// `draft` is used if the node is new. A rejected file is reported as an error under the given source name.
-  private mutating func addExplicitFile(
+  mutating func addExplicitFile(
     _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: CollectedNodeFiles
   ) -> Bool {
     switch file.probe.content {
@@ -279,7 +283,7 @@ struct SourceTreeBuilder: Sendable {
     }
     return DiscoveredFile(
       path: path, shown: path.text, name: LogFileName(path), status: status, probe: peek,
-      readOptions: readOptions(of: path, peek))
+      readOptions: readOptions(of: name, peek))
   }
 
   private func readOptions(of path: Path, _ peek: FileProbe) -> ReadOptions {

@@ -35,37 +35,36 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   package var demultiplexedNodes: Set<String> { builder.tree.demultiplexedNodes }
   /// Whether the last poll found several pods or hosts in a file that had been read as a single node's log.
   package private(set) var hasSplitStream = false
-  private let input: SpooledInput?
   /// The file identity of each source path at the last poll.
   private var identities: [FileIdentity?] = []
 
   /// Creates a follower that does no I/O until the first poll.
   ///
-  /// `layouts` holds custom line layouts, `zones` the UTC offsets by node ("" for all nodes), and `input` serves the
-  /// source "-".
+  /// `layouts` holds custom line layouts, `zones` the UTC offsets by node ("" for all nodes), and `streams` serves
+  /// standard input and pipes.
   package init(
     _ arguments: [SourceArgument], limits: ReadLimits = ReadLimits(), layouts: LayoutFile? = nil,
-    zones: [String: Int16] = [:], input: SpooledInput? = nil
+    zones: [String: Int16] = [:], streams: FollowedStreams = FollowedStreams()
   ) {
-    self.input = arguments.contains { $0.path == "-" } ? input : nil
-    builder = SourceTreeBuilder(layouts, zones: zones, input: self.input)
+    builder = SourceTreeBuilder(layouts, zones: zones)
+    builder.streams = streams
     self.arguments = arguments
     self.limits = limits
   }
 
-  /// Checks all sources for changes and spools the available standard input.
+  /// Checks all sources for changes.
   ///
   /// Events are ordered by stream number, new streams first. `isLast` marks the final poll.
-  /// - Complexity: One stat(2) per file and two short reads per active file; O(new bytes) for standard input and files
-  /// shared by several pods or hosts.
+  /// - Complexity: One stat(2) per file and two short reads per active file; O(new bytes) for files shared
+  /// by several pods or hosts.
   package mutating func poll(isLast: Bool = false) -> [FollowEvent] {
-    input?.spoolAvailable()
     builder.isLast = isLast
     identities = currentIdentities()
     var tree = list()
-    hasSplitStream = sets.contains { set in
-      set.key.label.isEmpty && set.attached.keys.contains(where: tree.demultiplexedFiles.contains)
-    }
+    hasSplitStream =
+      sets.contains { set in
+        set.key.label.isEmpty && set.attached.keys.contains(where: tree.demultiplexedFiles.contains)
+      } || hasRenamedNode(tree)
     addSets(tree)
     if !update(tree, isFinal: false) {
       tree = list()
@@ -78,7 +77,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     }
     announced = sets.count
     unrecognised = []
-    for trouble in tree.errors + (input?.errors ?? []) where !trouble.isAboutClientLogsOnly {
+    for trouble in tree.errors where !trouble.isAboutClientLogsOnly {
       switch trouble.kind {
       case .nothingRecognised, .emptyDirectory, .layoutFitsNothing, .wholeNode:
         unrecognised.append(trouble)
@@ -231,6 +230,16 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     skipped.mayBeApplicationLog
       || skipped.reason == .unrecognised
         && index[skipped.file.groupKey].map { sets[$0].node.isEmpty } == true
+  }
+
+  /// Whether a log of a stream has moved to a node of its own, because a second node appeared in that stream.
+  private func hasRenamedNode(_ tree: SourceTree) -> Bool {
+    !tree.demultiplexedNodes.isEmpty
+      && tree.nodes.contains { node in
+        node.groups.compactMap { index[$0.key] }.contains {
+          sets[$0].node != node.name && tree.demultiplexedNodes.contains(sets[$0].node)
+        }
+      }
   }
 
   private mutating func addSets(_ tree: SourceTree) {

@@ -63,6 +63,8 @@ package struct InputError: Error, Hashable, Sendable {
     case placeIsFull(errno: Int32, offset: Int64)
     /// Standard input exceeds the spool limit and was read only up to `offset`.
     case inputTooLong(most: Int64, offset: Int64)
+    /// A followed stream has lines of more files than the limit.
+    case tooManyFiles(most: Int)
     /// A custom layout matches no leading line of `file`, nor of `others` more files.
     case layoutFitsNothing(file: String, others: Int)
     case noSuchLine(Int)
@@ -133,6 +135,7 @@ package struct InputError: Error, Hashable, Sendable {
       InputErrorWords.mixedWriters(others: Language.list(others), kept: kept, count: count)
     case .unread(.ofTooMany(let most, let lines)):
       InputErrorWords.tooManyWriters(most: most, lines: lines)
+    case .tooManyFiles(let most): InputErrorWords.tooManyFiles(most: most)
     case .noPlace(let errno): InputErrorWords.noPlace(reason: text(errno))
     case .placeIsFull(let errno, let offset):
       InputErrorWords.placeIsFull(offset: offset, reason: text(errno))

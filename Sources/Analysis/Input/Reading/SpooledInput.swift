@@ -1,6 +1,6 @@
 import Glibc
 
-/// Spools standard input to a temporary file when it is followed or must be read more than once.
+/// Spools standard input to a temporary file when a batch run must read it more than once.
 ///
 /// The file is listed, demultiplexed, read and quoted like any other. It is anonymous, so nothing remains however the
 /// run ends.
@@ -22,6 +22,8 @@ package final class SpooledInput: @unchecked Sendable {
     package var directories = ["/var/tmp", "/tmp"]
     /// The maximum number of bytes to spool, 16 GiB by default.
     package var maxBytes: Int64 = 16 << 30
+    /// The disk space for each followed stream, beyond which its oldest lines are deleted.
+    package var maxFollowedBytes: Int64 = 1 << 30
     /// Called with the total bytes spooled after each write.
     package var progress: @Sendable (Int64) -> Void = { _ in }
 
@@ -36,7 +38,6 @@ package final class SpooledInput: @unchecked Sendable {
 
   /// Errors from reading or spooling standard input.
   package private(set) var errors: [InputError] = []
-  package private(set) var isAtEnd = false
   /// The reader that probed standard input, set only if the input is not spooled.
   private(set) var streamingReader: FileReader?
   private let options: SpoolOptions
@@ -45,16 +46,12 @@ package final class SpooledInput: @unchecked Sendable {
   private var spooledBytes: Int64 = 0
 
   private static let readSize = 256 * 1024
-  /// The maximum bytes spooled per poll, so that input that never pauses cannot block the analysis.
-  private static let maxBytesPerPoll = 64 << 20
 
   /// Creates the spool without reading any input.
   package init(_ place: SpoolOptions = SpoolOptions()) { self.options = place }
 
   /// The path of the spool file, or nil if there is none; holding the path keeps the file alive.
   var path: Path? { file.map { Path($0.path, temporaryFile: $0) } }
-
-  // MARK: all at once
 
   /// Spools the whole stream, uncompressed, if it must be read more than once, and returns whether it did.
   ///
@@ -74,7 +71,6 @@ package final class SpooledInput: @unchecked Sendable {
       streamingReader = reader
       return false
     }
-    isAtEnd = true
     var outcome = FileReader.ReadStatus.more
     while outcome == .more {
       let next = reader.readWrapped(SpooledInput.readSize)
@@ -90,10 +86,7 @@ package final class SpooledInput: @unchecked Sendable {
   /// - Complexity: O(bytes)
   package static func spoolAll(_ place: SpoolOptions) throws(InputError) -> SpoolOptions {
     let input = SpooledInput(place)
-    while !input.isAtEnd {
-      _ = SystemCalls.waitUntilReadable(place.descriptor)
-      input.spoolAvailable()
-    }
+    input.copyAll()
     if let trouble = input.errors.first { throw trouble }
     var kept = place
     // Duplicate the descriptor so that it outlives `input`.
@@ -102,30 +95,17 @@ package final class SpooledInput: @unchecked Sendable {
     return kept
   }
 
-  // MARK: incremental spooling
-
-  /// Spools the input that is available without blocking.
-  /// - Complexity: O(new bytes), at most 64 MiB
-  func spoolAvailable() {
-    guard !isAtEnd, makeFile() else { return }
-    var count = 0
-    while count < SpooledInput.maxBytesPerPoll,
-      SystemCalls.waitUntilReadable(options.descriptor, milliseconds: 0)
-    {
-      do throws(SystemError) {
-        let bytes = try SystemCalls.readOnce(
-          options.descriptor, at: nil, count: SpooledInput.readSize)
-        if bytes.isEmpty { isAtEnd = true }
-        guard !bytes.isEmpty, append(bytes) else { return }
-        count += bytes.count
-      } catch {
-        return stop(.readFailed(errno: error.number, offset: spooledBytes))
-      }
+  private func copyAll() {
+    guard makeFile() else { return }
+    do throws(SystemError) {
+      var bytes: [UInt8]
+      repeat {
+        bytes = try SystemCalls.readOnce(options.descriptor, at: nil, count: SpooledInput.readSize)
+      } while !bytes.isEmpty && append(bytes)
+    } catch {
+      stop(.readFailed(errno: error.number, offset: spooledBytes))
     }
   }
-
-  /// The descriptor to wait on for more input, or nil after the input has ended.
-  package var descriptor: Int32? { isAtEnd ? nil : options.descriptor }
 
   // MARK: the file
 
@@ -142,7 +122,6 @@ package final class SpooledInput: @unchecked Sendable {
   }
 
   private func stop(_ reason: InputError.Kind) {
-    isAtEnd = true
     errors.append(InputError(SpooledInput.displayName, reason))
   }
 

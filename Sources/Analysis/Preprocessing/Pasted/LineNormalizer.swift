@@ -209,12 +209,17 @@ package struct LineNormalizer: ~Copyable {
 
   /// Returns the prefix `node1 | ` for `x/node1/logs/naming-server.log`, or nothing if no directory names a node.
   private static func label(of file: String) -> [UInt8] {
+    node(of: file).map { Array("\($0) | ".utf8) } ?? []
+  }
+
+  /// Returns the directory in a log's path that names its node, if any.
+  static func node(of file: String) -> String? {
     let common: Set<Substring> = [
       "logs", "log", "bin", "access", "tomcat", "nacos", "home", ".", "..",
     ]
     let name = file.split(separator: "/").dropLast().last { !common.contains($0) }
-    guard let name, JSONLogLine.isName(Array(name.utf8)) else { return [] }
-    return Array("\(name) | ".utf8)
+    guard let name, JSONLogLine.isName(Array(name.utf8)) else { return nil }
+    return String(name)
   }
 
   /// Whether stripping the prefix would remove the exception name, the line's only evidence of a failure.
