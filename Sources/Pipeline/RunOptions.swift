@@ -93,7 +93,10 @@ extension RunOptions {
     guard [since, until].contains(where: { if case .timeOfDay = $0 { true } else { false } }) else {
       return true
     }
-    let files = discovery(patterns).nodes.flatMap(\.streams).flatMap(\.files)
+    // A pipe can be read only once.
+    var rereadable = self
+    rereadable.sources.removeAll { FollowedStreams.isStream($0.path) }
+    let files = rereadable.discovery(patterns).nodes.flatMap(\.streams).flatMap(\.files)
     guard let first = files.compactMap(\.firstTimestamp).min(),
       let last = files.compactMap({ $0.lastTimestamp() }).max()
     else { return false }

@@ -94,9 +94,10 @@ enum StatusWords {
   static var `needsAddress`: Bilingual { ("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
   static var `relativeUntil`: Bilingual { ("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
   static var `pastIsFixed`: Bilingual { ("--timeout waits for new lines, which --until leaves out", "--timeout 等待新的日志，而 --until 会将其排除") }
-  static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { ("--timeout follows only local directories and plain log files, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪本地目录和未压缩的日志文件，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
+  static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { ("--timeout follows only directories, plain log files, pipes and addresses, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
   static var `noFormat`: Bilingual { ("is not a format of status; use txt, md or json", "无效：status 的格式为 txt、md 或 json") }
   static func `waiting`(reason: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(reason) Waiting up to \(seconds) s.", "\(reason)最多等待 \(seconds) 秒。") }
+  static var `oldLinesArriving`: Bilingual { ("old lines may still be arriving, so it may not show the present state; give a longer --timeout", "旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout") }
   static func `notGrowing`(seconds: some CustomStringConvertible) -> Bilingual { ("none of its logs was written in the last \(seconds) s, so they may not show the present state", "最近 \(seconds) 秒内没有写入任何日志，可能反映不了当前状态") }
   static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { ("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
 }

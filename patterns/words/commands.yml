@@ -143,10 +143,13 @@ StatusWords:
   relativeUntil: {en: '--until: for stdin, give a date and time such as ''2026-05-20 21:24''', zh: '--until：读取标准输入时请写明日期和时间，例如 ''2026-05-20 21:24'''}
   pastIsFixed: {en: '--timeout waits for new lines, which --until leaves out', zh: '--timeout 等待新的日志，而 --until 会将其排除'}
   notFollowed:
-    en: '--timeout follows only local directories and plain log files, not ''{source}''; repeat the command without --timeout until it exits with 0'
-    zh: '--timeout 只能跟踪本地目录和未压缩的日志文件，无法跟踪 ''{source}''；请去掉 --timeout 并重复运行，直到退出状态为 0'
+    en: '--timeout follows only directories, plain log files, pipes and addresses, not ''{source}''; repeat the command without --timeout until it exits with 0'
+    zh: '--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 ''{source}''；请去掉 --timeout 并重复运行，直到退出状态为 0'
   noFormat: {en: 'is not a format of status; use txt, md or json', zh: '无效：status 的格式为 txt、md 或 json'}
   waiting: {en: '{reason} Waiting up to {seconds} s.', zh: '{reason}最多等待 {seconds} 秒。'}
+  oldLinesArriving:
+    en: 'old lines may still be arriving, so it may not show the present state; give a longer --timeout'
+    zh: '旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout'
   notGrowing:
     en: 'none of its logs was written in the last {seconds} s, so they may not show the present state'
     zh: '最近 {seconds} 秒内没有写入任何日志，可能反映不了当前状态'

@@ -11,6 +11,8 @@ extension LiveRun {
     let isDemultiplexed: Bool
     /// The directory of the remote source's copy that holds the log; nil for a local log.
     let mirror: Path?
+    /// Standard input or the pipe that delivers the log; nil for a file.
+    let pipe: FollowedStream?
     var lastGrowth: Int64
     var isFlushed = true
     /// The newest timestamp read, as written in the log; `Record.noTimestamp` before the first.
@@ -78,6 +80,7 @@ extension LiveRun {
       Source(
         run: processor(id, node: number, kind: verdict.kind),
         node: node, isDemultiplexed: stream.isDemultiplexed, mirror: plan.mirror(of: stream),
+        pipe: plan.streams.all.first { $0.contains(stream) },
         lastGrowth: now,
         isDecided: verdict.isFinal,
         probedCount: follow.byteCount(id), showsServer: verdict.writer == .server))
@@ -136,7 +139,7 @@ extension LiveRun {
 extension LiveRun {
   /// Reads the remaining input, finishes the analysis and returns the final report.
   package mutating func finish(now: Int64) -> Report {
-    plan.streams.poll(now: now)
+    if !isOver { plan.streams.poll(now: now, wall: lastPoll.wall) }
     _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
     analyzer.timeline.hold(at: nil)
     for index in sources.indices where sources[index].isRead {
@@ -234,10 +237,13 @@ extension LiveRun {
     return aheads.mapValues { from + $0 }
   }
 
-  /// The names of the servers none of whose logs was modified since `wall`, in ms on this machine's clock.
-  package func servers(notWrittenSince wall: Int64) -> [String] {
+  /// The names of the servers none of whose logs was written in the `ageMs` before `wall`, in ms on this machine's clock.
+  package func servers(notWrittenFor ageMs: Int64, wall: Int64) -> [String] {
     var written: Set<NodeID> = []
-    for source in sources where follow.lastWrite(source.run.id) ?? .min >= wall {
+    for (index, source) in sources.enumerated()
+    where follow.lastWrite(source.run.id) ?? .min >= wall - ageMs
+      && !isOldStreamContent(index, ageMs: ageMs, now: wall)
+    {
       written.insert(source.run.node)
     }
     let names = nodeNames

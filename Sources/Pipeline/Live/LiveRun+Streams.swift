@@ -9,6 +9,43 @@ extension LiveRun {
   package var isOver: Bool {
     !plan.sources.isEmpty && descriptors.isEmpty && plan.sources.allSatisfy(plan.streams.contains)
   }
+
+  /// Whether polls only store the input, because a stream is still delivering old lines.
+  package var awaitsStreams: Bool { plan.streams.holdsAnalysis }
+
+  /// The servers that a stream no longer delivers, with this machine's time in ms at which it ended.
+  package var nodesOfLostStreams: [(node: String, source: String, since: Int64)] {
+    plan.streams.all.flatMap { stream -> [(node: String, source: String, since: Int64)] in
+      guard let since = stream.lostSince else { return [] }
+      return Set(serverLogs(of: stream).map { sources[$0].node }).sorted().map {
+        ($0, stream.source.path, since)
+      }
+    }
+  }
+
+  /// Keeps the rules from judging the silence that follows the last line of a lost stream.
+  func markLostStreams() {
+    for stream in plan.streams.all where stream.lostSince != nil {
+      let logs = serverLogs(of: stream)
+      guard unread.isDisjoint(with: logs), let end = logs.map({ utc($0) }).max(), end != .min else {
+        continue
+      }
+      for index in logs { analyzer.disconnect(sources[index].run.node, since: Instant(end)) }
+    }
+  }
+
+  private func serverLogs(of stream: FollowedStream) -> [Int] {
+    sources.indices.filter { sources[$0].pipe === stream && isOfServer(sources[$0]) }
+  }
+
+  /// Whether a log of a stream may have been written more than `ageMs` before `now`, however recently it arrived.
+  func isOldStreamContent(_ index: Int, ageMs: Int64, now: Int64) -> Bool {
+    guard let stream = sources[index].pipe else { return false }
+    guard utc(index) != .min else { return true }
+    // A stream that keeps pace shows the present even if its zone or clock is wrong.
+    let present = stream.keepsPace ? serverLogs(of: stream).map { utc($0) }.max() ?? now : now
+    return abs(present - utc(index)) > ageMs
+  }
 }
 
 /// Assigns single lines of a followed stream to logs, by the rule that splits a mixed file.

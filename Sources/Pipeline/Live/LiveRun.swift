@@ -35,7 +35,7 @@ package struct LiveRun: ~Copyable {
   private var wait: Int64 { analyzer.timeline.wait }
   private(set) var clock = LogTimeEstimator()
   /// Indices of the sources that the last poll did not read to the end.
-  private var unread: Set<Int> = []
+  private(set) var unread: Set<Int> = []
   /// Whether the content that existed at startup has been read.
   package private(set) var hasCaughtUp = false
   /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
@@ -124,7 +124,7 @@ package struct LiveRun: ~Copyable {
     let streams = plan.streams
     let wasHeld = streams.holdsAnalysis
     // While the analysis is behind, the writers wait, which keeps the spool within its limit.
-    if unread.isEmpty || wasHeld { streams.poll(now: now) }
+    if unread.isEmpty || wasHeld { streams.poll(now: now, wall: wall) }
     if streams.holdsAnalysis { return true }
     let hasGrown = poll(
       PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
@@ -231,6 +231,7 @@ package struct LiveRun: ~Copyable {
     }
     if hasCaughtUp, plan.asksForEnd { settleBounds(clock.time(now: moment.now)) }
     mirrors.record(logTime: clock.time(now: moment.now), now: moment.now)
+    markLostStreams()
     flushEvents(until: limit(now: moment.now))
     return hasWork
   }
@@ -277,6 +278,7 @@ package struct LiveRun: ~Copyable {
       recordGrowth(index, from: newest, moment)
       // All logs of a new application are read before any of its events is analysed.
       if hasCaughtUp, !source.hasReachedEnd, !isOfServer(source) { continue }
+      markLostStreams()
       // Sources that are still being read may have older records.
       if let earliest = unread.map({ utc($0) }).min() {
         let limit = min(earliest, heldBack, maxWatermark(moment), mirrors.watermark)
@@ -362,7 +364,7 @@ package struct LiveRun: ~Copyable {
   }
 
   /// Returns a source's newest timestamp in UTC, corrected if its node's clock is fast; `Int64.min` if unknown.
-  private func utc(_ index: Int) -> Int64 {
+  func utc(_ index: Int) -> Int64 {
     let newest = sources[index].newest
     guard newest != Record.noTimestamp, let ahead = analyzer.ahead(sources[index].run.node) else {
       return Int64.min

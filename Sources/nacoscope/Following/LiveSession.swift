@@ -12,10 +12,12 @@ final class LiveSession {
   /// The monotonic time in ms at which data last arrived.
   private(set) var lastGrowth = MonotonicClock.milliseconds
 
-  /// The remote nodes whose logs do not arrive; each keeps the time of the loss until its backlog is copied.
-  private(set) var disconnected: [NodeConnection] = []
-  var connections: [NodeConnection] { mirrors?.connections ?? [] }
+  /// The nodes whose logs do not arrive.
+  var disconnected: [NodeConnection] { lostMirrors + lostStreams }
+  var connections: [NodeConnection] { (mirrors?.connections ?? []) + lostStreams }
 
+  /// The disconnected remote nodes; each keeps the time of the loss until its backlog is copied.
+  private var lostMirrors: [NodeConnection] = []
   private let mirrors: RemoteMirrors?
   private var mirrorStates: [MirrorState] = []
   private var watcher = DirectoryWatcher()
@@ -89,7 +91,7 @@ final class LiveSession {
       watcher.watch(run.directories)
       if !hasGrown { rescans.end() }
     }
-    if !run.hasMore, !isCopying { mirrors?.markRead() }
+    if !run.hasMore, !isCopying, !run.awaitsStreams { mirrors?.markRead() }
     return hasGrown
   }
 
@@ -97,7 +99,8 @@ final class LiveSession {
   func wait(atMostMs: Int64 = idleMs, or others: [Int32] = []) {
     guard !run.hasMore else { return }
     let isBusy = MonotonicClock.milliseconds - lastGrowth < LiveRun.quietMs + Self.idleMs
-    let inputs = [run.descriptor].compactMap { $0 }
+    // A stream delivers line by line, so gather its lines unless it has a backlog.
+    let inputs = isBusy && !run.awaitsStreams ? [] : run.descriptors
     let untilRequestMs = (mirrors?.nextPoll ?? .max) - MonotonicClock.milliseconds
     Sleep.milliseconds(
       min(atMostMs, untilRequestMs, isBusy ? Self.debounceMs : Self.idleMs),
@@ -119,7 +122,7 @@ final class LiveSession {
 
   /// Whether all available lines are read and none has arrived for `durationMs`.
   func isIdle(for durationMs: Int64, now: Int64) -> Bool {
-    !run.hasMore && !isCopying && now - lastGrowth >= durationMs
+    !run.hasMore && !run.awaitsStreams && !isCopying && now - lastGrowth >= durationMs
   }
 
   /// Builds a report of the current state.
@@ -142,6 +145,13 @@ final class LiveSession {
 
   // MARK: remote sources
 
+  private var lostStreams: [NodeConnection] {
+    run.nodesOfLostStreams.map {
+      NodeConnection(
+        node: $0.node, address: "\($0.node)=\($0.source)", state: .lost, since: $0.since)
+    }
+  }
+
   private var isCopying: Bool { connections.contains { $0.state == .catchingUp } }
 
   /// Passes new sources and the state of the copies to the run.
@@ -154,7 +164,7 @@ final class LiveSession {
       restart()
     }
     let (now, wall) = (MonotonicClock.milliseconds, WallClock.milliseconds)
-    let connections = connections
+    let connections = mirrors.connections
     let incomplete = connections.filter {
       $0.state != .connected || $0.completeUntil ?? .min < end ?? .min
     }
@@ -169,7 +179,7 @@ final class LiveSession {
     if states.map(\.isConnected) != mirrorStates.map(\.isConnected) { change = .other }
     mirrorStates = states
     run.updateMirrors(states, now: now, isLast: end != nil)
-    disconnected = incomplete.compactMap { connection in
+    lostMirrors = incomplete.compactMap { connection in
       let former = disconnected.first { $0.address == connection.address }
       // A burst of lines is no interruption.
       if connection.state == .catchingUp, former == nil, run.gapStart == nil { return nil }

@@ -20,10 +20,14 @@ struct WaitLoop {
   func run(until isMet: (Report) -> Bool, onWait: (Report) -> Void) -> Report {
     var isFirstRun = true
     while true {
+      while live.run.awaitsStreams, MonotonicClock.milliseconds < deadline {
+        live.wait(atMostMs: Self.pollIntervalMs)
+        _ = live.poll(now: MonotonicClock.milliseconds)
+      }
       let start = MonotonicClock.milliseconds
       repeat {
         _ = live.poll(now: MonotonicClock.milliseconds)
-      } while live.run.hasMore && !live.run.hasCaughtUp
+      } while live.run.hasMore && !live.run.hasCaughtUp && !live.run.awaitsStreams
       let lateCount = live.run.lateCount
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
@@ -32,7 +36,9 @@ struct WaitLoop {
       if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
       let report = withOutdatedLogs(live.finish())
-      if isMet(report) || MonotonicClock.milliseconds >= deadline { return report }
+      if isMet(report) || live.run.isOver || MonotonicClock.milliseconds >= deadline {
+        return report
+      }
       if isFirstRun { onWait(report) }
       isFirstRun = false
       Sleep.milliseconds(Self.pollIntervalMs)
@@ -59,10 +65,12 @@ struct WaitLoop {
     let message = Report.Text(StatusWords.notGrowing(seconds: Self.maxIdleMs / 1_000))
     var report = analyzed
     report.inputProblems += live.run.servers(
-      notWrittenSince: WallClock.milliseconds - Self.maxIdleMs
+      notWrittenFor: Self.maxIdleMs, wall: WallClock.milliseconds
     )
     .filter { node in !live.disconnected.contains { $0.node == node } }
     .map { Report.InputProblem($0, message) }
+    report.inputProblems += live.run.plan.streams.all.filter(\.isCatchingUp)
+      .map { Report.InputProblem($0.source.path, Report.Text(StatusWords.oldLinesArriving)) }
     return report
   }
 }

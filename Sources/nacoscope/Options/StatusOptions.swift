@@ -36,8 +36,6 @@ struct StatusOptions: Sendable {
   }
 
   /// Rejects sources that `--timeout` cannot follow, or that a relative `--until` cannot read twice.
-  ///
-  /// A pipe does not show when its old lines end, so a past state could pass for the present one.
   func check(_ sources: [Options.Source], until: TimeArgument?) throws(UsageError) {
     if case .before = until, sources.contains(where: { $0.location == "-" }) {
       throw UsageError(StatusWords.relativeUntil)
@@ -46,10 +44,8 @@ struct StatusOptions: Sendable {
     let packed = [".zip", ".7z", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".lz4"]
     for location in sources.map(\.location) {
       let kind = (try? SystemCalls.status(of: Path(location)).kind) ?? .regular
-      if kind == .directory { continue }
-      if kind != .regular || location == "-"
-        || packed.contains(where: location.hasSuffix)
-      {
+      if kind == .directory || kind == .fifo { continue }
+      if kind != .regular || packed.contains(where: location.hasSuffix) {
         throw UsageError(StatusWords.notFollowed(source: location))
       }
     }

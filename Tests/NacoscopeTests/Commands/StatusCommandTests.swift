@@ -100,8 +100,8 @@ struct StatusCommandTests {
       ("- --until 5m", "date and time"),
       ("logs/ -o status.prom", "txt, md or json"),
       ("logs/ 10.1.1.1 --expect online --timeout 5 --until 10:00", "waits for new lines"),
-      ("- 10.1.1.1 --expect online --timeout 5", "follows only local"),
-      ("./logs.zip 10.1.1.1 --expect online --timeout 5", "follows only local"),
+      ("/dev/null 10.1.1.1 --expect online --timeout 5", "follows only directories"),
+      ("./logs.zip 10.1.1.1 --expect online --timeout 5", "follows only directories"),
     ])
   func usage(arguments: String, message: String) throws {
     let result = try ToolRunner.run(["status"] + arguments.components(separatedBy: " "))

@@ -144,7 +144,7 @@ struct LabelledStreamTests {
   }
 
   /// A pipe whose read end serves as the input of a run.
-  private final class Pipe {
+  final class Pipe {
     let reading: Int32
     private let writing: Int32
 

@@ -12,7 +12,7 @@ package struct DirectoryWatcher: ~Copyable, @unchecked Sendable {
     case nothing
     /// These files were written to, and nothing else happened.
     case written(Set<Path>)
-    /// Files were added or removed, the extra descriptor is readable, or the change is unknown.
+    /// Files were added or removed, or the change is unknown.
     case other
   }
 
@@ -51,17 +51,13 @@ package struct DirectoryWatcher: ~Copyable, @unchecked Sendable {
     }
   }
 
-  /// Waits until a directory changes, the descriptor `other` is readable, or the timeout expires.
-  package func wait(milliseconds: Int32, or other: Int32? = nil) -> WaitResult {
-    // poll(2) ignores negative descriptors.
-    var entries = [descriptor, other ?? -1].map {
-      pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
+  /// Waits until a directory changes or the timeout expires.
+  package func wait(milliseconds: Int32) -> WaitResult {
+    guard SystemCalls.waitUntilReadable(descriptor, milliseconds: milliseconds) else {
+      return .nothing
     }
-    let count = unsafe poll(&entries, 2, milliseconds)
-    guard count > 0 else { return .nothing }
-    guard entries[0].revents != 0 else { return .other }
     var written: Set<Path> = []
-    var isOther = entries[1].revents != 0
+    var isOther = false
     while let bytes = try? SystemCalls.readOnce(
       descriptor, at: nil, count: 16 * 1024, waits: false),
       !bytes.isEmpty

@@ -21,6 +21,9 @@ struct BacklogDetector {
   private static let maxReplaySpeed: Int64 = 50
 
   private(set) var isActive = true
+  /// Whether the newest timestamp last advanced no faster than real time, as that of a running server does.
+  private(set) var keepsPace = false
+  private var advancedAt: Int64 = 0
   private var logs: [StreamSplitter.Part: Progress] = [:]
   private var newest: Int64?
   /// The monotonic start and expected end of the latest backlog.
@@ -49,6 +52,10 @@ struct BacklogDetector {
       if isOld { period = (isActive ? period.start : now, now + Self.pauseMs) }
       logs[log] = Progress(known: (arrived.newest, now))
       newest = max(newest ?? .min, arrived.newest)
+    }
+    if let newest, newest != before {
+      keepsPace = !isActive && before.map { newest - $0 <= 1_000 + 2 * (now - advancedAt) } == true
+      advancedAt = now
     }
     self.period = period
     isActive = now < period.end

@@ -6,6 +6,11 @@ import Glibc
 package final class FollowedStream: @unchecked Sendable {
   package let source: SourceArgument
   package private(set) var isAtEnd = false
+  /// This machine's time in ms at which the stream broke off, if the run has gone on without it.
+  ///
+  /// A stream that ends with its backlog is complete, like a file.
+  package private(set) var lostSince: Int64?
+  private var brokeOff: (now: Int64, wall: Int64)?
   /// Whether the last poll left input unread.
   private(set) var hasMore = false
   private(set) var splitter: StreamSplitter
@@ -21,6 +26,8 @@ package final class FollowedStream: @unchecked Sendable {
   private static let setPipeSize: Int32 = 1031
   /// The capacity that lets a busy writer continue between two polls.
   private static let pipeBytes: Int32 = 1 << 20
+  /// Streams that end within this many ms end together; it is less than the wait for late lines.
+  private static let lostAfterMs: Int64 = 2_000
   private static let readSize = 64 * 1024
   /// The maximum bytes per poll, so that input that never pauses cannot block the analysis.
   private static let maxBytesPerPoll: Int64 = 4 << 20
@@ -55,10 +62,21 @@ package final class FollowedStream: @unchecked Sendable {
   /// Whether old lines are still arriving.
   package var isCatchingUp: Bool { !isAtEnd && backlog.isActive }
 
+  /// Whether new lines arrive as fast as their timestamps advance.
+  package var keepsPace: Bool { !isAtEnd && backlog.keepsPace }
+
+  /// Whether a log was found in this stream.
+  package func contains(_ log: DiscoveredStream) -> Bool {
+    let root = Path(source.path).normalized
+    return log.directory == root || log.directory.relative(to: root) != nil
+  }
+
   /// Stores the input that is available without blocking.
   /// - Complexity: O(new bytes)
-  func poll(now: Int64) {
+  func poll(now: Int64, wall: Int64?) {
     hasMore = false
+    if let brokeOff, now - brokeOff.now >= Self.lostAfterMs { lostSince = brokeOff.wall }
+    guard !isAtEnd else { return }
     let limit = receivedBytes + min(Self.maxBytesPerPoll, spool.maxBytes / 8)
     while !hasMore, let descriptor, SystemCalls.waitUntilReadable(descriptor, milliseconds: 0) {
       do throws(SystemError) {
@@ -73,6 +91,7 @@ package final class FollowedStream: @unchecked Sendable {
     if !hasMore, failure == nil { store(splitter.flush(isAtEnd: isAtEnd)) }
     spool.trim()
     backlog.update(now: now)
+    if isAtEnd, !backlog.isActive { brokeOff = (now, wall ?? 0) }
   }
 
   func markRead() { spool.markRead() }
@@ -137,8 +156,10 @@ package final class FollowedStreams: @unchecked Sendable {
     all.contains { $0.source.path == source.path }
   }
 
-  /// Stores the available input; `now` is a monotonic time in ms.
-  package func poll(now: Int64) { for stream in all { stream.poll(now: now) } }
+  /// Stores the available input; `now` is a monotonic time and `wall` this machine's time, both in ms.
+  package func poll(now: Int64, wall: Int64?) {
+    for stream in all { stream.poll(now: now, wall: wall) }
+  }
 
   /// Records that all stored lines have been analysed, so that the size limit may delete them.
   package func markRead() { for stream in all { stream.markRead() } }
