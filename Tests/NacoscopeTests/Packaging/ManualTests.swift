@@ -5,7 +5,8 @@ import Testing
 struct ManualTests {
   /// The pages for users, which exist in both languages.
   private static let guide = [
-    "README", "docs/collecting", "docs/answer", "docs/following", "docs/reports", "docs/installing",
+    "README", "docs/collecting", "docs/answer", "docs/following", "docs/streams", "docs/reports",
+    "docs/installing",
     "docs/failed-calls", "docs/status", "docs/deploy-check",
   ]
   private static let pages =
