@@ -75,6 +75,8 @@ enum Nacoscope {
     let follows = parsed.command.name == "follow" || options.status?.follows == true
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if follows {
+        // The copies must be removed after a signal too.
+        processEnvironment.endGracefully()
         options.mirrors = try RemoteMirrors(options, processEnvironment)
       } else {
         options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
@@ -221,6 +223,8 @@ struct FollowSession {
   var shouldReload: () -> Bool = { false }
   /// Receives a report before its changes are printed, for its time zone and summaries, and nil afterwards.
   var setReport: (Report?) -> Void = { _ in }
+  /// Alerts the receivers that a connection is lost or, if the finding is healed, back.
+  var alertConnection: (Report.Finding) -> Void = { _ in }
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?
   /// The known issues, which reports list separately and other outputs suppress.

@@ -59,6 +59,7 @@ struct PipelineEngine: AnalysisEngine {
   func follow(_ options: Options, _ session: FollowSession) throws(UsageError) -> Report? {
     let patterns = try loadValidated(options, session.processEnvironment)
     let plan = try plan(options, session.processEnvironment, patterns)
+    if options.mirrors != nil, session.shouldStop() { return nil }
     var loop = try FollowLoop(plan, patterns.plan, options, session)
     while !loop.isOver {
       loop.step()
@@ -110,7 +111,8 @@ struct PipelineEngine: AnalysisEngine {
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
     let live = LiveSession(plan, patterns.plan, mirrors: options.mirrors)
-    return WaitLoop(live: live, deadline: deadline).run(until: isMet, onWait: onWait)
+    return WaitLoop(live: live, deadline: deadline) { processEnvironment.signal() != 0 }
+      .run(until: isMet, onWait: onWait)
   }
 
   func watch(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError) {

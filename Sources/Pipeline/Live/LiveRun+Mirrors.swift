@@ -7,7 +7,11 @@ extension LiveRun {
   ///
   /// After a change of `isConnected`, the next poll must check all files. `isLast` ends the waiting for lost sources.
   package mutating func updateMirrors(_ states: [MirrorState], now: Int64, isLast: Bool = false) {
-    if mirrors.update(states, now: now, mayHold: !isLast) { restart() }
+    if mirrors.update(states, now: now, mayHold: !isLast) {
+      let former = hasCaughtUp ? clock : formerClock
+      restart()
+      formerClock = former
+    }
     markDisconnectedNodes()
   }
 

@@ -34,10 +34,13 @@ package struct LiveRun: ~Copyable {
   var troubles: [InputError] = []
   private var wait: Int64 { analyzer.timeline.wait }
   private(set) var clock = LogTimeEstimator()
+  /// The clock before a reconnect restarted the run; falling behind it would retract the newest findings.
+  var formerClock: LogTimeEstimator?
   /// Indices of the sources that the last poll did not read to the end.
   private(set) var unread: Set<Int> = []
   /// Whether the content that existed at startup has been read.
-  package private(set) var hasCaughtUp = false
+  package var hasCaughtUp: Bool { caughtUpAt != nil }
+  private var caughtUpAt: Int64?
   /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
   var checkpoint: Int64?
   /// The report that covers only the records before the time in `checkpoint`.
@@ -133,6 +136,11 @@ package struct LiveRun: ~Copyable {
     return hasGrown
   }
 
+  /// Whether the existing logs have been read and the last record of each is known to be complete.
+  ///
+  /// An earlier report would soon be outdated.
+  package func hasSettled(now: Int64) -> Bool { now - (caughtUpAt ?? now) > LiveRun.quietMs }
+
   /// Whether data remains for the next poll even if no log grows.
   package var hasMore: Bool { !unread.isEmpty || plan.streams.hasMore }
 
@@ -223,11 +231,14 @@ package struct LiveRun: ~Copyable {
     readAll(moment, isPressed)
     completeIdleRecords(moment)
     if unread.isEmpty, !hasCaughtUp {
-      hasCaughtUp = true
+      caughtUpAt = moment.now
       clock.begin(
         sources.indices.filter { setsTime($0) }.map { utc($0) }.filter { $0 != Int64.min },
         now: moment.now,
         wall: moment.wall)
+      if let time = formerClock?.time(now: moment.now) {
+        clock.observe(time, now: moment.now, wall: moment.wall)
+      }
     }
     if hasCaughtUp, plan.asksForEnd { settleBounds(clock.time(now: moment.now)) }
     mirrors.record(logTime: clock.time(now: moment.now), now: moment.now)

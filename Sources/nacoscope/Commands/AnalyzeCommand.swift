@@ -119,6 +119,7 @@ enum FollowCommand {
         processEnvironment.signal() != 0 || isClosed || processEnvironment.isOutClosed()
       },
       shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
+      alertConnection: { alarm?.enqueue(connection: $0, writing.rendering) },
       alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)

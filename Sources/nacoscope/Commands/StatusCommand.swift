@@ -25,6 +25,7 @@ enum StatusCommand {
           StatusWords.waiting(
             reason: options.mask?.apply(reason) ?? reason, seconds: (timeoutMs + 999) / 1_000))
       }
+      if processEnvironment.signal() != 0 { return .interrupted }
     } else {
       report = try engine.analyze(options, processEnvironment)
     }

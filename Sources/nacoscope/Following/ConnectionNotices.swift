@@ -4,10 +4,10 @@ import Reports
 
 /// Decides when to report that a connection was lost or is back.
 struct ConnectionNotices {
-  enum Change: Equatable {
-    case lost(NodeConnection)
-    /// Holds the connection as it was reported lost.
-    case restored(NodeConnection)
+  struct Change {
+    /// The connection as it was when it was reported lost.
+    let connection: NodeConnection
+    let isOver: Bool
   }
 
   /// How long a connection must be lost before it is reported, in ms.
@@ -22,7 +22,8 @@ struct ConnectionNotices {
       max(0, wall - new.since) >= delayMs && !reported.contains { $0.address == new.address }
     }
     reported += lost
-    return restored.map(Change.restored) + lost.map(Change.lost)
+    return restored.map { Change(connection: $0, isOver: true) }
+      + lost.map { Change(connection: $0, isOver: false) }
   }
 }
 

@@ -12,6 +12,8 @@ final class FollowAlerts {
   private let processEnvironment: ProcessEnvironment
   private var file: StateFile?
   private var isOpen = false
+  /// The open alerts about connections, which no report lists among its findings.
+  private var lostConnections: [Report.Finding] = []
 
   /// How long shutdown waits for pending deliveries, in ms.
   private static let shutdownTimeoutMs: Int64 = 5_000
@@ -95,10 +97,22 @@ final class FollowAlerts {
     )
   }
 
+  /// Queues the loss or return of a connection for all receivers.
+  func enqueue(connection finding: Report.Finding, _ rendering: OutputRenderer) {
+    open()
+    let change: FindingChange = finding.healed == true ? .healed : .new
+    lostConnections.removeAll { $0.id == finding.id }
+    if change == .new { lostConnections.append(finding) }
+    dispatcher.enqueue(
+      rendering.alert(finding, change, [], withLine: dispatcher.needsJSONLines),
+      now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+  }
+
   /// Passes the latest report, without known issues, to the alert dispatcher.
   func update(_ report: Report) {
-    dispatcher.reconcile(
-      report.withoutKnown, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+    var active = report.withoutKnown
+    if !lostConnections.isEmpty { active.findings += lostConnections }
+    dispatcher.reconcile(active, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
   /// Sends the alerts that are due and checks the deliveries in progress.

@@ -25,8 +25,6 @@ struct FollowLoop: ~Copyable {
   private var hasLeftovers = false
   private var outline = AdaptiveThrottle(minIntervalMs: 40, share: 100)
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
-  /// The time at which the run finished reading the logs that existed at startup.
-  private var caughtUp: Int64?
   /// The number of events analysed at the last check for changes.
   private var analyzedEventCount = -1
   private var reported: Int?
@@ -40,7 +38,7 @@ struct FollowLoop: ~Copyable {
   }
   /// Whether changes from an earlier report still have to be printed.
   private var hasPendingChanges = false
-  private var connectionMessages = ConnectionNotices(delayMs: 0)
+  private var connectionReporter: ConnectionReporter
   private var announcedWaitMs: Int64?
   private(set) var isOver = false
 
@@ -57,6 +55,7 @@ struct FollowLoop: ~Copyable {
   ) throws(UsageError) {
     self.options = options
     self.session = session
+    connectionReporter = ConnectionReporter(session, mask: options.mask)
     var plan = plan
     notice = SystemdNotifier(session.processEnvironment.environment)
     state = try options.stateDirectory.map { directory throws(UsageError) in
@@ -101,7 +100,7 @@ struct FollowLoop: ~Copyable {
     notice.notifyAlive(now)
     pollLogs(now)
     if live.run.hasCaughtUp { reportConnections() }
-    if hasSettled(now) { reportChanges(now) }
+    if live.run.hasSettled(now: now) { reportChanges(now) }
     session.alarm?.poll()
     if let idle = options.untilIdleMilliseconds, live.isIdle(for: idle, now: now) {
       isOver = true
@@ -119,38 +118,11 @@ struct FollowLoop: ~Copyable {
     ProcessMemory.trim()
   }
 
-  /// Whether the existing logs have been read and the last record of each is known to be complete.
-  ///
-  /// An earlier report would soon be outdated.
-  private mutating func hasSettled(_ now: Int64) -> Bool {
-    guard live.run.hasCaughtUp else { return false }
-    let since = caughtUp ?? now
-    caughtUp = since
-    return now - since > LiveRun.quietMs
-  }
-
-  /// Says on stderr when a connection is lost or back.
   private mutating func reportConnections() {
-    let wall = WallClock.milliseconds
-    for change in connectionMessages.changes(disconnected: live.disconnected, wall: wall) {
-      let text = session.processEnvironment.language.pick(describe(change, wall: wall))
-      session.processEnvironment.printMessage(options.mask?.apply(text) ?? text)
-      reported = nil
-    }
-  }
-
-  private func describe(_ change: ConnectionNotices.Change, wall: Int64) -> Bilingual {
-    switch change {
-    case .lost(let connection):
-      return RunWords.at(place: connection.node, reason: connection.problem(in: live.report()))
-    case .restored(let connection):
-      let seconds = max(1, (wall - connection.since) / 1_000)
-      let exists = live.connections.contains { $0.address == connection.address }
-      let isPattern = RemoteSource(connection.address)?.podListCommand != nil
-      return RunWords.at(
-        place: connection.node,
-        reason: exists || isPattern ? FetchWords.reconnected(seconds: seconds) : FetchWords.podGone)
-    }
+    let hasChanged = connectionReporter.update(
+      disconnected: live.disconnected, among: live.connections, wall: WallClock.milliseconds,
+      report: live.report)
+    if hasChanged { reported = nil }
   }
 
   /// Advances the saved position, but not into a time for which a node's lines are still to come.
@@ -198,10 +170,12 @@ struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
-  /// Warns once about each rejected input, since its lack of findings would otherwise look like a healthy cluster.
+  /// Warns once about each rejected or partly copied input, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
     for trouble in report.inputProblems
-    where trouble.isRejection && rejectedInputs.insert(trouble.source).inserted {
+    where (trouble.isRejection || RemoteSource.isAddress(trouble.source) && !trouble.isUnreadNode)
+      && rejectedInputs.insert(trouble.source).inserted
+    {
       let reason = (en: trouble.message.en, zh: trouble.message.zh)
       session.processEnvironment.printMessage(RunWords.at(place: trouble.source, reason: reason))
     }

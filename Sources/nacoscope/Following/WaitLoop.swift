@@ -7,6 +7,7 @@ struct WaitLoop {
   let live: LiveSession
   /// The monotonic time in ms at which to give up.
   let deadline: Int64
+  let isCancelled: () -> Bool
 
   /// The time without a write after which a node's logs count as an outdated copy.
   static let maxIdleMs: Int64 = 120_000
@@ -16,22 +17,24 @@ struct WaitLoop {
 
   /// Returns the first complete report that meets the condition, or else the report at the deadline.
   ///
-  /// `onWait` receives the report of the existing logs if it does not meet the condition.
+  /// `onWait` receives the report of the existing logs if it does not meet the condition. A cancelled wait returns an
+  /// empty report.
   func run(until isMet: (Report) -> Bool, onWait: (Report) -> Void) -> Report {
     var isFirstRun = true
     while true {
-      while live.run.awaitsStreams, MonotonicClock.milliseconds < deadline {
+      while live.run.awaitsStreams, MonotonicClock.milliseconds < deadline, !isCancelled() {
         live.wait(atMostMs: Self.pollIntervalMs)
         _ = live.poll(now: MonotonicClock.milliseconds)
       }
       let start = MonotonicClock.milliseconds
       repeat {
         _ = live.poll(now: MonotonicClock.milliseconds)
-      } while live.run.hasMore && !live.run.hasCaughtUp && !live.run.awaitsStreams
+      } while live.run.hasMore && !live.run.hasCaughtUp && !live.run.awaitsStreams && !isCancelled()
       let lateCount = live.run.lateCount
       let readMs = MonotonicClock.milliseconds - start
       let end = readMs < Self.quickReadMs ? start + max(1_000, 3 * readMs) : deadline
-      if !isFirstRun { follow(endingAt: min(end, deadline), until: isMet) }
+      if !isFirstRun { follow(endingAt: end, until: isMet) }
+      if isCancelled() { return Report() }
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
       if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
@@ -50,7 +53,11 @@ struct WaitLoop {
   private func follow(endingAt end: Int64, until isMet: (Report) -> Bool) {
     let lateCount = live.run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
-    while case let now = MonotonicClock.milliseconds, now < end, live.run.lateCount <= lateCount {
+    while case let now = MonotonicClock.milliseconds, now < deadline, !isCancelled(),
+      !live.run.isOver
+    {
+      // Without a node the condition cannot be met, and each final report would retry its login at once.
+      if live.disconnected.isEmpty, now >= end || live.run.lateCount > lateCount { return }
       _ = live.poll(now: now)
       if live.run.hasCaughtUp, reports.isDue(now) {
         reports.begin(MonotonicClock.milliseconds)

@@ -1,0 +1,16 @@
+internal import Analysis
+
+extension Report.Finding {
+  /// Describes a lost connection to a followed node as a finding, which every kind of alert receiver understands.
+  package static func lostConnection(
+    to node: String, during interval: Report.Interval, isOver: Bool
+  ) -> Self {
+    var finding = Self()
+    finding.rule = "not-connected"
+    finding.id = "\(finding.rule)-\(node)-\(interval.from ?? 0)"
+    (finding.severity, finding.verdict, finding.healed) = (.warning, .proved, isOver)
+    finding.nodes.affected = [node]
+    finding.interval = interval
+    return finding
+  }
+}

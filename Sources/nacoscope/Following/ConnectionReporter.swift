@@ -1,0 +1,67 @@
+import Analysis
+import Arguments
+import Reports
+
+/// Reports lost connections of `follow` on stderr at once, and to the `--alert` receivers if they last.
+struct ConnectionReporter {
+  private let session: FollowSession
+  private let mask: AddressMask?
+  private var messages = ConnectionNotices(delayMs: 0)
+  /// Replacing a pod usually needs less time than this.
+  private var alerts = ConnectionNotices(delayMs: 60_000)
+
+  init(_ session: FollowSession, mask: AddressMask?) {
+    self.session = session
+    self.mask = mask
+  }
+
+  /// Reports the changes since the last call, and returns whether a connection was lost or restored.
+  ///
+  /// `wall` is this machine's time in ms. `report` supplies the nodes' time zone, and is called only after a change.
+  mutating func update(
+    disconnected: [NodeConnection], among all: [NodeConnection], wall: Int64, report: () -> Report
+  ) -> Bool {
+    let printed = messages.changes(disconnected: disconnected, wall: wall)
+    let alerted = alerts.changes(disconnected: disconnected, wall: wall)
+    guard !printed.isEmpty || !alerted.isEmpty else { return false }
+    let report = report()
+    for change in printed {
+      let title = finding(for: change, among: all, wall: wall, report).title
+      let text = session.processEnvironment.language.pick(title)
+      session.processEnvironment.printMessage(mask?.apply(text) ?? text)
+    }
+    session.setReport(report)
+    for change in alerted {
+      session.alertConnection(finding(for: change, among: all, wall: wall, report))
+    }
+    session.setReport(nil)
+    return !printed.isEmpty
+  }
+
+  private func finding(
+    for change: ConnectionNotices.Change, among all: [NodeConnection], wall: Int64, _ report: Report
+  ) -> Report.Finding {
+    let connection = change.connection
+    var finding = Report.Finding.lostConnection(
+      to: connection.node, during: Report.Interval(from: connection.since, to: wall),
+      isOver: change.isOver)
+    // Outputs do not mask ids, and the node may be named after its address.
+    if let mask {
+      finding.id = finding.id.replacing(connection.node, with: mask.apply(connection.node))
+    }
+    let state: Bilingual
+    if !change.isOver {
+      state = connection.problem(in: report)
+      finding.advice = [Report.Text(FetchWords.lostAdvice(address: connection.address))]
+    } else if all.contains(where: { $0.address == connection.address })
+      || RemoteSource(connection.address)?.podListCommand != nil
+    {
+      state = FetchWords.reconnected(seconds: max(1, (wall - connection.since) / 1_000))
+    } else {
+      state = FetchWords.podGone
+    }
+    finding.title = Report.Text(RunWords.at(place: connection.node, reason: state))
+    finding.text = finding.title
+    return finding
+  }
+}
