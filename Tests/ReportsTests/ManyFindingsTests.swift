@@ -57,7 +57,7 @@ struct ManyFindingsTests {
   func brief() {
     let text = ShortAnswerText.render(Self.report(2_000))
     #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count <= 15)
-    #expect(text.contains("similar)"))
+    #expect(text.contains(/and\s1996\smore/))
   }
 
   @Test("chunked JSON equals the whole document, and writing stops when the consumer does")
