@@ -10,11 +10,13 @@ struct StatedSentences {
     sentences.formUnion(Self.split(text.plainText).map(Self.words))
   }
 
-  /// Records the text, and returns its new sentences; a text that loses a sentence also loses its formatting.
+  /// Records the text, and returns its new sentences.
   mutating func removingRepeats(from text: RichText, gap: RichText) -> RichText {
-    let all = Self.split(text.plainText)
-    let new = all.filter { !contains($0) && sentences.insert(Self.words($0)).inserted }
-    return new.count == all.count ? text : new.map { RichText($0) }.joined(separator: gap)
+    let all = Self.ranges(in: Array(text.plainText.unicodeScalars)).map(text.slice)
+    let new = all.filter {
+      !contains($0.plainText) && sentences.insert(Self.words($0.plainText)).inserted
+    }
+    return new.count == all.count ? text : new.joined(separator: gap)
   }
 
   func contains(_ sentence: String) -> Bool {
@@ -32,18 +34,24 @@ struct StatedSentences {
 
   /// Splits English or Chinese text after each full stop; the dots of an address or a setting are none.
   static func split(_ text: String) -> [String] {
-    var sentences: [String] = []
-    var current = ""
-    // Scalars, because a combining mark after the space would hide it.
-    for character in text.unicodeScalars {
-      let last = current.unicodeScalars.last
-      if last == "。" || last == "." && character == " " {
-        sentences.append(current)
-        current = ""
+    let scalars = Array(text.unicodeScalars)
+    return ranges(in: scalars).map { String(String.UnicodeScalarView(scalars[$0])) }
+  }
+
+  /// Finds sentences among scalars, because a combining mark after a space would hide that character.
+  private static func ranges(in scalars: [Unicode.Scalar]) -> [Range<Int>] {
+    var ranges: [Range<Int>] = []
+    var start = 0
+    for (index, scalar) in scalars.enumerated() {
+      let next = index + 1
+      if index == start, scalar == " " {
+        start = next
+      } else if next == scalars.count || scalar == "。" || scalar == "." && scalars[next] == " " {
+        ranges.append(start..<next)
+        start = next
       }
-      if character != " " || !current.isEmpty { current.unicodeScalars.append(character) }
     }
-    return current.isEmpty ? sentences : sentences + [current]
+    return ranges
   }
 
   static func withoutStop(_ sentence: String) -> String {
