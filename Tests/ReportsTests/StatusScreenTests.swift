@@ -14,7 +14,7 @@ struct StatusScreenTests {
     nodes: Int = 3, instances: Int = 1, service: String = "billing", lags: Bool = true
   ) -> Report {
     var (report, status, log) = (Report(), ClusterStatus(), Report.LogCoverage())
-    report.span = Report.Interval(from: Self.end - 600_000, to: Self.end)
+    report.span = Report.Interval(from: Self.end - 3 * CivilCalendar.day, to: Self.end)
     (log.log, log.records, log.span) = ("naming-server", 500, report.span)
     (status.at, status.nodes) = (Self.end, (1...nodes).map { "nacos-\($0)" })
     report.nodes = status.nodes.map { name in
@@ -119,7 +119,14 @@ struct StatusScreenTests {
     }
     healthy.unresolvedIssues = [issue]
     #expect(lines(healthy)[0].hasPrefix("● 1 open task."))
-    #expect(lines(Report())[0] == "● Waiting for log lines…")
+  }
+
+  @Test("no list is shown before a line has been analysed")
+  func beforeAnalysis() {
+    var report = report(lags: false)
+    report.status = ClusterStatus()
+    #expect(lines(report)[0] == "● Waiting for log lines…")
+    #expect(!lines(report).contains { $0.hasPrefix("OPEN TASKS") })
   }
 
   @Test("a link counts as failing only while it fails", arguments: [(2, "failing"), (90, "4 ms")])

@@ -488,7 +488,7 @@ WordingScreen:
   toDo: {en: 'To do', zh: '待处理'}
   toCheck: {en: 'To check', zh: '待确认'}
   operations: {en: 'LATEST OPERATIONS', zh: '最近操作'}
-  empty: {en: 'none', zh: '无'}
+  empty: {en: 'none found', zh: '未发现'}
   more: {en: '+{count} more', zh: '另有 {count} 项'}
   keys: {en: 'q: quit', zh: 'q：退出'}
 

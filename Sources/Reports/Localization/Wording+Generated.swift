@@ -448,7 +448,7 @@ package enum WordingScreen: String, CaseIterable, LocalizedMessage {
     case .`toDo`: return Report.Text(("To do", "待处理"))
     case .`toCheck`: return Report.Text(("To check", "待确认"))
     case .`operations`: return Report.Text(("LATEST OPERATIONS", "最近操作"))
-    case .`empty`: return Report.Text(("none", "无"))
+    case .`empty`: return Report.Text(("none found", "未发现"))
     case .`more`: return Report.Text(("+{count} more", "另有 {count} 项"))
     case .`keys`: return Report.Text(("q: quit", "q：退出"))
     }

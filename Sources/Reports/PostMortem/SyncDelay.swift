@@ -112,7 +112,7 @@ struct SyncDelay {
 extension SyncDelay {
   /// The latest delays of one node.
   struct Current {
-    /// The time until the node showed the last change that could be measured.
+    /// The delay of a change that the node still lacks, or else of the last one that could be measured.
     var visibility: RichText = "–"
     /// The time that copies need on the slowest link to the node.
     var copies: RichText = "–"
@@ -127,7 +127,7 @@ extension SyncDelay {
   var currentByNode: [String: Current] {
     var nodes: [String: Current] = [:]
     for delay in sections.report.visibilityDelays {
-      guard let sample = delay.latest else { continue }
+      guard let sample = delay.pending ?? delay.latest else { continue }
       let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs
       nodes[delay.node] = Current(
         visibility: .toned(figure(sample), isSlow ? .trouble : nil), isSlow: isSlow)

@@ -11,6 +11,8 @@ struct VisibilityDelay {
   var samples: [Sample] = []
   /// The sample of the last change that has one.
   var latest: Sample?
+  /// The sample of the oldest change that the node has yet to show.
+  var pending: Sample?
   /// The number of changes whose delay the node's logs do not show.
   var unknown = 0
 
@@ -33,6 +35,9 @@ extension Report {
         if let sample = sample(effect, listings.first { $0.node == effect.node }) {
           delays[effect.node, default: empty].samples.append(sample)
           delays[effect.node]?.latest = sample
+          if effect.lag?.isOver == false, delays[effect.node]?.pending == nil {
+            delays[effect.node]?.pending = sample
+          }
         } else if effect.state == "not-evaluable" || effect.state == "applied" {
           delays[effect.node, default: empty].unknown += 1
         }

@@ -35,7 +35,6 @@ struct ScreenSection {
     grow { min($0.fullHeight, 4) }
     let hasGaps = free >= sections.count
     if hasGaps { free -= sections.count }
-    grow { 1 + $0.entries.count }
     grow { $0.fullHeight }
     return zip(sections, heights).filter { $1 > 0 }.flatMap { section, height in
       (hasGaps ? [""] : []) + section.lines(height: height, more: more)

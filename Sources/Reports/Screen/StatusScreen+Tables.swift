@@ -55,7 +55,7 @@ extension StatusScreen {
     {
       let time = logged - Int64(node.clock?.appliedMs ?? 0)
       let age = age(of: time, context)
-      lastLine = age.isEmpty ? sections.clock.second(time) : age
+      lastLine = age.isEmpty ? shortTime(time) : age
       isSilent = context.now - time > Self.maxAgeMs
     }
     let delay = delays[name] ?? SyncDelay.Current()
@@ -75,7 +75,7 @@ extension StatusScreen {
     case .connecting: .toned(words(WordingScreen.connecting), .warning)
     case .catchingUp: .toned(words(WordingScreen.catchingUp), .warning)
     case .lost(let since):
-      .toned(words(WordingScreen.lost, ["time": sections.clock.second(since)]), .critical)
+      .toned(words(WordingScreen.lost, ["time": shortTime(since)]), .critical)
     }
   }
 

@@ -35,10 +35,12 @@ package struct StatusScreen {
   let instances: [ClusterStatus.Row]
   let delays: [String: SyncDelay.Current]
   private let tasks: [RichText]
-  private let operations: [RichText]
+  private let operations: [OperationProgress]
 
   var sections: ReportSections { document.sections }
   var words: Localizer { sections.words }
+  /// False until a line has been analysed; empty lists would then look like a healthy cluster.
+  private var hasState: Bool { document.status.at != nil }
 
   /// Redacts and masks a report whose status `query` selected.
   package init(_ report: Report, _ query: StatusQuery, _ options: RenderOptions) {
@@ -55,7 +57,8 @@ package struct StatusScreen {
     let writer = TextWriter(hasColours: sections.options.colors, wraps: true, width: columns)
     var lines = head(context).map { writer.line($0) }
     var parts = [nodeSection(context, writer)].filter { !$0.entries.isEmpty }
-    if !sections.report.hasNoRecords {
+    if hasState {
+      let operations = operations.map { line($0, width: columns) }
       parts += [
         instanceSection(maxRows: rows, writer), list(.tasks, tasks, maxRows: rows, writer),
         list(.operations, operations, maxRows: rows, writer),
@@ -72,10 +75,8 @@ package struct StatusScreen {
   // MARK: first and last lines
 
   private func head(_ context: Context) -> [RichText] {
-    guard !sections.report.hasNoRecords else {
-      let state: WordingScreen =
-        context.isReading ? .reading : context.hasEnded ? .ended : .waiting
-      return [.toned("● " + words(state), .warning)] + caveats
+    guard hasState else {
+      return [.toned("● " + (obstacle(context) ?? RichText()), .warning)] + caveats
     }
     var sentences = [obstacle(context)].compactMap(\.self)
     if !tasks.isEmpty {
@@ -109,6 +110,13 @@ package struct StatusScreen {
     }
     guard let at = document.status.at else { return words(WordingScreen.waiting) }
     return context.now - at > Self.maxAgeMs ? words(WordingScreen.outdated) : nil
+  }
+
+  /// The time of day, with the date only if it is a day or more before the end of the logs.
+  func shortTime(_ time: Int64) -> RichText {
+    let isOld = (sections.report.span.to ?? time) - time >= CivilCalendar.day
+    return isOld
+      ? sections.clock.second(time) : RichText(own: String(sections.clock.time(time).prefix(8)))
   }
 
   /// Words such as `13 s ago`; empty for a time that cannot be compared with this machine's clock.
@@ -149,15 +157,28 @@ package struct StatusScreen {
   }
 
   /// The newest operations on subjects that have all these names; those that a node still waits for come first.
-  private static func operations(_ sections: ReportSections, about names: [String]) -> [RichText] {
+  private static func operations(_ sections: ReportSections, about names: [String])
+    -> [OperationProgress]
+  {
     let report = sections.report
     let names = names.filter { !(report.nodes.map(\.id) + report.applications).contains($0) }
-    return report.operations.compactMap { OperationProgress($0, now: report.span.to) }
+    let all = report.operations.compactMap { OperationProgress($0, now: report.span.to) }
       .filter { names.allSatisfy($0.operation.subject.names.contains) }
       .sorted(on: { ($0.isWaiting ? 1 : 0, $0.operation.began ?? .min) }, by: >)
-      .prefix(maxOperations).map { progress in
-        let time = progress.operation.began.map(sections.clock.second) ?? "–"
-        return .toned(time, .faint) + " " + sections.line(progress)
-      }
+    return Array(all.prefix(maxOperations))
+  }
+
+  /// The line of an operation; if its end may be cut off, the nodes that lag come first.
+  private func line(_ progress: OperationProgress, width: Int) -> RichText {
+    var operation = progress.operation
+    let start = RichText.toned(operation.began.map(shortTime) ?? "–", .faint) + " "
+    let line = start + sections.line(progress)
+    guard TextColumns.width(line.plainText) > width else { return line }
+    let ranked = zip(operation.effects, progress.states).map { effect, state in
+      (effect: effect, rank: state == .waiting || state == .missed ? 0 : effect.lag != nil ? 1 : 2)
+    }
+    operation.effects = ranked.sorted { $0.rank < $1.rank }.map(\.effect)
+    return start
+      + sections.line(OperationProgress(operation, now: sections.report.span.to) ?? progress)
   }
 }

@@ -16,13 +16,14 @@ struct WatchLoop {
   private var reports = AdaptiveThrottle(minIntervalMs: 1_000, share: 50, maxIntervalMs: 5_000)
   /// The progress of the analysis that `screen` shows; nil before the first report.
   private var shownProgress: Progress?
+  private var shownProblems: [Report.Text] = []
   private var hasEnded = false
   private var rereads = AdaptiveThrottle(minIntervalMs: 60_000, share: 50, maxIntervalMs: 600_000)
   /// The number of records that are out of order in the logs themselves; nil until the logs have been read.
   private var inherentLateCount: Int?
   private var hasLateRecords: Bool { live.run.lateCount > inherentLateCount ?? .max }
 
-  /// The values of which one changes whenever a report would.
+  /// The values that change when there is something new to show.
   private struct Progress: Equatable {
     var lastGrowth: Int64
     var eventCount: Int
@@ -31,7 +32,7 @@ struct WatchLoop {
 
   /// How often the ages on the screen are updated, in ms.
   private static let drawIntervalMs: Int64 = 1_000
-  /// How often a report is built without progress, to show findings that only time proves, in ms.
+  /// How often a report is built without progress, to notice unreadable input, in ms.
   private static let idleReportMs: Int64 = 10_000
 
   init(
@@ -89,8 +90,12 @@ struct WatchLoop {
     reports.begin(MonotonicClock.milliseconds)
     var report = hasEnded ? live.finish() : live.report()
     options.cluster?.complete(&report)
+    defer { reports.end() }
+    // While all logs are silent, the last state with its age says more than a screen of unknown states.
+    let problems = report.inputProblems.map(\.message)
+    guard hasEnded || progress != shownProgress || problems != shownProblems else { return false }
     screen = StatusScreen(report, query, renderOptions)
-    reports.end()
+    shownProblems = problems
     shownProgress = progress
     return true
   }
@@ -99,7 +104,8 @@ struct WatchLoop {
     var context = StatusScreen.Context(now: WallClock.milliseconds)
     context.connections = connections
     context.message = HeldMessages.latest(now: now)
-    context.isReading = !live.run.hasCaughtUp || live.run.hasMore || hasLateRecords
+    context.isReading =
+      !live.run.hasCaughtUp || live.run.hasMore || live.run.awaitsStreams || hasLateRecords
     context.hasEnded = hasEnded
     terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
   }
