@@ -235,6 +235,8 @@ WordingSummary:
   missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍显示它在线'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
   stillListed: {en: 'It was still listed there {time} later, when the logs end', zh: '{time} 后日志结束时依然如此'}
+  listedSoFar: {en: 'It is still listed there after {time}', zh: '已过去 {time}，依然如此'}
+  listedAgainNow: {en: 'It is online again now', zh: '现在它又处于在线状态'}
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
   listedUntil: {en: 'The wrong listing lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
@@ -801,8 +803,8 @@ WordingFollow:
   lasted: {en: ' (after {duration})', zh: '（历时 {duration}）'}
   allClear: {en: 'All clear: nothing is left to do or to check.', zh: '警报解除：没有待处理或待确认的事项。'}
   totals:
-    en: 'Summary: this run reported {incidents} {incidents|incident|incidents} and {operations} {operations|operation|operations}.'
-    zh: '总结：本次运行报告了 {incidents} 起故障、{operations} 次操作。'
+    en: 'Summary: this run reported {incidents} {incidents|incident|incidents}, {notices} {notices|notice|notices} and {operations} {operations|operation|operations}.'
+    zh: '总结：本次运行报告了 {incidents} 起故障、{notices} 条提示、{operations} 次操作。'
   incomplete: {en: 'Some logs could not be read, so problems may be missing.', zh: '部分日志未能读取，可能遗漏问题。'}
   nothingOpen: {en: 'No task is open.', zh: '没有待办事项。'}
   stillOpen: {en: 'Still open:', zh: '尚未解决：'}

@@ -39,8 +39,8 @@ package struct FollowFeed {
   private var alarmLevel: Report.Severity?
   /// The time since which nothing has been wrong.
   private var clearSince: Int64?
-  /// The entries of at least `warning` severity that this run has printed.
-  private var printedIncidents: Set<String> = []
+  /// The severities of the entries that this run has printed, by id.
+  private var printedEntries: [String: Report.Severity] = [:]
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
 
@@ -66,17 +66,23 @@ package struct FollowFeed {
 
   /// Treats a report as already announced, and the operations before `horizon` too.
   ///
-  /// An incident that was saved as open stays open, so that its end is announced.
-  package mutating func adopt(_ report: Report, at moment: FollowMoment, horizon: Int64? = nil) {
+  /// An incident that was saved as open stays open, so that its end is announced. If the report `lacksOldLogs`, it may
+  /// only seem to be over, and is closed without a message.
+  package mutating func adopt(
+    _ report: Report, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
+  ) {
     for var update in updates(for: report, at: moment) where update.entry?.isMissing == false {
       let saved = update.replaced.compactMap { incidents.entries[$0] }
+      let seemsOver = lacksOldLogs && update.entry?.phase == .over
       update.entry?.wasPrinted = !saved.isEmpty
       if moment.isLast, !saved.isEmpty {
         // The previous run has seen the final report, which is more complete than this one.
         update.entry?.members.merge(saved.flatMap(\.members), uniquingKeysWith: max)
         update.entry?.phase = .over
       }
-      if let open = saved.first(where: { $0.phase != .over }) { update.entry?.phase = open.phase }
+      if !seemsOver, let open = saved.first(where: { $0.phase != .over }) {
+        update.entry?.phase = open.phase
+      }
       incidents.apply(update)
     }
     operations.adopt(report, at: moment, includingWaiting: true)
@@ -121,7 +127,8 @@ package struct FollowFeed {
     let present = LiveIncident.all(in: report, tasks: tasks)
     var announced: [ReportedIncidents.Update] = []
     for var update in incidents.updates(for: present, in: report, at: moment) {
-      if let change = update.change, ![.healed, .takenBack].contains(change.kind),
+      let wasOpen = update.replaced.contains { incidents.entries[$0]?.phase == .ongoing }
+      if let change = update.change, change.kind != .takenBack, change.kind != .healed, !wasOpen,
         isHistory(change.lead)
       {
         update.change = nil
@@ -210,9 +217,9 @@ package struct FollowFeed {
   private mutating func apply(_ update: ReportedIncidents.Update) {
     incidents.apply(update)
     guard update.entry != nil || update.change?.kind == .takenBack else { return }
-    let wasPrinted = update.replaced.count { printedIncidents.remove($0) != nil } > 0
-    if let entry = update.entry, entry.severity >= .warning, wasPrinted || update.change != nil {
-      printedIncidents.insert(entry.id)
+    let wasPrinted = update.replaced.count { printedEntries.removeValue(forKey: $0) != nil } > 0
+    if let entry = update.entry, wasPrinted || update.change != nil {
+      printedEntries[entry.id] = entry.severity
     }
   }
 
@@ -222,7 +229,8 @@ package struct FollowFeed {
   /// The closing message, with the counts of this run and the tasks of its final report.
   package func summary(of report: Report, at moment: FollowMoment) -> FollowMessage {
     let totals = FollowMessage.Totals(
-      incidents: printedIncidents.count, operations: operations.count,
+      incidents: printedEntries.values.count { $0 >= .warning },
+      notices: printedEntries.values.count { $0 < .warning }, operations: operations.count,
       isComplete: report.isFullyRead && moment.disconnected.isEmpty)
     return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(report))
   }

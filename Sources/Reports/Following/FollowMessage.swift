@@ -13,7 +13,9 @@ package struct FollowMessage {
   }
 
   struct Totals {
+    /// The entries of at least `warning` severity; the others are notices.
     var incidents: Int
+    var notices: Int
     var operations: Int
     /// Whether the logs of all nodes were read.
     var isComplete: Bool

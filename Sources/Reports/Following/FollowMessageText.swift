@@ -3,7 +3,7 @@ internal import Analysis
 /// Words a message of `follow` in one language.
 ///
 ///     07:44:48.945  offline 10.0.15.1:8080 (wall-0): node1 ✓ node2 ✓ node3 waiting
-///     07:46:24.310  CRITICAL healed at 07:46:24 after 99 s: Port 7848 was closed between … [port-closed, likely]
+///     07:46:25.082  CRITICAL healed at 07:46:24 after 99 s: Port 7848 was closed between … [port-closed, likely]
 struct FollowMessageText {
   private let message: FollowMessage
   private let options: RenderOptions
@@ -89,10 +89,14 @@ struct FollowMessageText {
   }
 
   private func title(of change: IncidentChange) -> RichText {
-    var title = sections.localized(Redacted(change.lead.headline, options).value)
+    let headline = words.language.pick(Redacted(change.lead.headline, options).value)
+    var title = RichText(StatedSentences.withoutStop(headline))
     var similar = change.similarCount
-    if let incident = change.incident, incident.episode.kind == .loggedError {
-      similar += incident.members.count - 1
+    if let episode = change.incident?.episode {
+      if episode.kind == .loggedError { similar += episode.findings.count - 1 }
+      if change.lead.isEmptyService {
+        similar += episode.findings.count(where: \.isEmptyService) - 1
+      }
     }
     title += sections.similarSuffix(similar)
     let healing = healing(of: change)
@@ -131,7 +135,7 @@ struct FollowMessageText {
     else { return RichText() }
     let own = message.source.sections(options, of: incident.episode)
     guard let episode = own.episodes.first else { return RichText() }
-    let summary = EpisodeSummary(episode, own)
+    let summary = EpisodeSummary(episode, own, isLive: true)
     return change.kind == .healed ? summary.account : summary.text
   }
 
@@ -143,7 +147,10 @@ struct FollowMessageText {
     var sentences = [
       words(
         WordingFollow.totals,
-        ["incidents": "\(totals.incidents)", "operations": "\(totals.operations)"])
+        [
+          "incidents": "\(totals.incidents)", "notices": "\(totals.notices)",
+          "operations": "\(totals.operations)",
+        ])
     ]
     if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
     if totals.isComplete || !tasks.isEmpty {
@@ -151,7 +158,9 @@ struct FollowMessageText {
     }
     var items = tasks.prefix(Self.maxTasks).map { alike in
       let title = Redacted(alike[0].asFinding(of: report).title, options).value
-      let what = sections.localized(title) + sections.similarSuffix(alike.count - 1)
+      let what =
+        RichText(StatedSentences.withoutStop(words.language.pick(title)))
+        + sections.similarSuffix(alike.count - 1)
       return words(alike[0].isCertain ? WordingFollow.toDo : .toCheck, ["what": what])
     }
     if tasks.count > items.count {

@@ -84,7 +84,12 @@ struct IncidentTransition {
     }
     return earlier.count > 1 || !fresh.isEmpty || previous.phase != phase || previous.isMissing
       || previous.lead?.id != incident.lead.id || previous.members.count != incident.members.count
-      || hasFinalCallCount
+      || incident.severity > previous.severity || hasFinalCallCount || hasOtherCause
+  }
+
+  /// Whether the cause has turned out to be of another kind, such as a crash that looked like a pause.
+  private var hasOtherCause: Bool {
+    previous?.causes.contains { $0.id == incident.lead.id && $0.rule != incident.lead.rule } == true
   }
 
   /// Failed calls are not announced one by one, but their last message has the final count.
@@ -109,14 +114,13 @@ struct IncidentTransition {
       let isFurther = unseenCauses.count < incident.causes.count
       return isFurther ? make(.new, cause) : make(.cause, incident.lead)
     }
-    if phase == .over, previous.phase != .over {
-      guard incident.severity > previous.severity else {
-        return previous.wasPrinted || previous.severity >= .warning
-          ? make(.healed, incident.lead) : nil
-      }
+    if phase == .over, previous.phase != .over, incident.severity <= previous.severity {
+      let isExpected = previous.wasPrinted || previous.severity >= .warning
+      return isExpected ? make(.healed, incident.lead) : nil
     }
+    if hasOtherCause { return make(.cause, incident.lead) }
     if phase == .aftermath, previous.phase != .aftermath {
-      return make(.remains, incident.leftover ?? incident.lead)
+      return make(previous.phase == .over ? .new : .remains, incident.leftover ?? incident.lead)
     }
     if incident.severity > previous.severity { return make(.worse, incident.lead) }
     if let fault = fresh.first(where: isNewsworthy) {
@@ -153,7 +157,7 @@ struct IncidentTransition {
     if phase == .over, wasOpen || lead.healed == true {
       // No finding records when a task was done.
       let isTimed = lead.healed == true && previous?.phase != .aftermath
-      let end = isTimed ? incident.episode.interval.to ?? moment.newest : moment.newest
+      let end = isTimed ? incident.end ?? moment.newest : moment.newest
       change.healedAt = max(end, lead.start)
     }
     if kind == .healed {

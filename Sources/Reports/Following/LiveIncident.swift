@@ -36,8 +36,23 @@ struct LiveIncident {
       episodes.append(Episode(kind: .other, interval: one.interval, findings: [one]))
     }
     let errors = episodes.filter(\.hasOnlyMinorErrors).flatMap(\.findings)
-    return (episodes.filter { !$0.hasOnlyMinorErrors } + bursts(of: errors))
+    let emptied = episodes.filter { $0.kind == .emptyService }
+    episodes.removeAll { $0.hasOnlyMinorErrors || $0.kind == .emptyService }
+    return (episodes + bursts(of: errors) + joinedBySameLine(emptied))
       .compactMap(LiveIncident.init).sorted(on: \.severity, by: >)
+  }
+
+  /// Joins the services that one line emptied, such as the disconnect of their only client.
+  private static func joinedBySameLine(_ episodes: [Episode]) -> [Episode] {
+    episodes.indices.grouped { episodes[$0].findings.first?.evidence.first ?? "\($0)" }.map {
+      let all = $0.map { episodes[$0] }
+      return Episode(
+        kind: .emptyService, interval: Report.Interval(around: all.map(\.interval)),
+        isOver: all.allSatisfy { $0.isOver && !$0.findings.contains(where: \.isStillEmpty) },
+        operations: all.flatMap(\.operations), findings: all.flatMap(\.findings),
+        unresolvedIssues: all.flatMap(\.unresolvedIssues), tasks: all.flatMap(\.tasks),
+        subjects: all.flatMap(\.subjects))
+    }
   }
 
   /// Groups the errors that begin together and either say the same or are about raft.
@@ -68,11 +83,23 @@ struct LiveIncident {
     self.causes = causes
     self.members = members
     lead = causes.first { $0.id == mainID } ?? main ?? worst
-    severity = worst.severity
+    // As for `--fail-on`, something that has to be done is at least a warning.
+    severity = max(worst.severity, episode.tasks.contains(where: \.isCertain) ? .warning : .info)
   }
 
   var start: Int64 { causes.first?.start ?? lead.start }
   var callCount: Int { episode.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+
+  /// The end of the causes, or of their effect on instances if that lasted clearly longer.
+  var end: Int64? {
+    guard let recovery = episode.nodeProblems.interval.to else { return episode.interval.to }
+    let last = harm.filter { $0.healed == true }.compactMap(\.interval.to).max() ?? recovery
+    return last - recovery > OperationProgress.settlingMs ? last : recovery
+  }
+
+  private var harm: [Report.Finding] {
+    episode.findings.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
+  }
 
   /// The first thing that is still wrong, apart from the node problems themselves.
   var leftover: Report.Finding? {
@@ -88,8 +115,7 @@ struct LiveIncident {
     guard episode.nodeProblems.allSatisfy(\.isOver) else { return .ongoing }
     let isRecovering = now ?? .max < (episode.nodeProblems.interval.to ?? start) + Self.recoveryMs
     guard episode.isOver else { return isRecovering ? .ongoing : .aftermath }
-    let lingers = episode.findings.contains { $0.healed == false && $0.severity >= .warning }
-    return isRecovering && lingers ? .ongoing : .over
+    return isRecovering && harm.contains { $0.healed == false } ? .ongoing : .over
   }
 
   /// Whether to announce the incident now, rather than wait for a cause that may explain it.

@@ -103,7 +103,9 @@ extension EpisodeSummaryBuilder {
     let longest = listings.max { $0.milliseconds < $1.milliseconds }
     var places = ["nodes": list(lagging.map(\.node)), "time": duration(lag)]
     guard isOver else {
-      return say(lagging.contains { $0.lag?.isOver == false } ? .stillListed : .listedAgain, places)
+      let isLagging = lagging.contains { $0.lag?.isOver == false }
+      if isLive { return say(isLagging ? .listedSoFar : .listedAgainNow, places) }
+      return say(isLagging ? .stillListed : .listedAgain, places)
     }
     // A listing that continues into a shutdown has no end in the chart.
     let ended = longest?.isOver == true ? longest : nil

@@ -13,8 +13,8 @@ struct EpisodeSummary {
   /// Ids of the lines that support the summary, the most important first.
   let evidence: [String]
 
-  init(_ episode: Episode, _ sections: ReportSections) {
-    let builder = EpisodeSummaryBuilder(episode: episode, sections: sections)
+  init(_ episode: Episode, _ sections: ReportSections, isLive: Bool = false) {
+    let builder = EpisodeSummaryBuilder(episode: episode, sections: sections, isLive: isLive)
     let draft = builder.draft()
     title = draft.title
     account = draft.sentences.map(sections.asSentence).joined(separator: sections.words.gap)
@@ -35,6 +35,8 @@ struct EpisodeSummaryBuilder {
 
   let episode: Episode
   let sections: ReportSections
+  /// Whether the logs are still growing, so that their end is the present.
+  var isLive = false
   var report: Report { sections.report }
   var words: Localizer { sections.words }
 

@@ -62,7 +62,9 @@ struct FollowReporter {
       findings?.adopt(checkpoint)
       let moment = FollowMoment(
         of: checkpoint, reached: previous?.end, isLast: previous?.begins.isFinal == true)
-      feed?.adopt(checkpoint, at: moment, horizon: previous?.settledUntil)
+      feed?.adopt(
+        checkpoint, at: moment, horizon: previous?.settledUntil,
+        lacksOldLogs: previous?.history(in: checkpoint) != nil)
     }
     guard hasLegacyState else { return }
     hasLegacyState = false

@@ -1,0 +1,291 @@
+import Analysis
+import Testing
+
+@testable import Reports
+
+/// A report that a test edits between the updates of a feed; times are seconds after 10:00:00 UTC.
+private struct Scenario {
+  var feed = FollowFeed()
+  var report = Report()
+  var alerts: [FollowMessage.Alert] = []
+
+  init() {
+    report.nodes = ["a", "b", "c"].map { name in
+      var (node, log) = (Report.Node(), Report.LogCoverage())
+      log.records = 10_000
+      (node.id, node.logs) = (name, [log, log])
+      return node
+    }
+    report.span.from = Self.time(0)
+  }
+
+  static func time(_ seconds: Int64) -> Int64 { 1_779_271_200_000 + seconds * 1_000 }
+
+  static func finding(
+    _ id: String, _ rule: Rule, _ severity: Report.Severity = .warning, at start: Int64,
+    ip: String? = nil, healed: Bool? = false
+  ) -> Report.Finding {
+    Report.Finding(
+      id: id, rule: rule.rawValue, severity: severity, verdict: .proved,
+      subject: Report.Subject(service: ip == nil ? nil : "pay", ip: ip),
+      nodes: Report.NodeRoles(affected: ["b"]),
+      interval: Report.Interval(from: time(start), to: time(start + 2)), healed: healed,
+      title: Report.Text("title of \(id)"), advice: [Report.Text("Advice of \(id).")])
+  }
+
+  static func raftError(_ id: String, on node: String, at start: Int64) -> Report.Finding {
+    var error = finding(id, .loggedError, .notice, at: start)
+    (error.variant, error.disposition) = ("alipay-jraft.no-peer", .toCheck)
+    error.nodes.affected = [node]
+    return error
+  }
+
+  static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Report.Operation {
+    var effects = ["a", "b", "c"].map { Report.NodeEffect(node: $0, state: "applied") }
+    if isLagging {
+      effects[1].state = "not-applied"
+      effects[1].lag = Report.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
+    }
+    return Report.Operation(
+      id: "op-\(number)", kind: "offline",
+      subject: Report.Subject(service: "pay", ip: "10.3.0.\(number)"),
+      requestedAt: Report.NodeInterval(node: "a", interval: Report.Interval(from: time(start))),
+      status: 200, effects: effects)
+  }
+
+  /// Adds a cut of node b with one consequence.
+  mutating func cut(_ id: String = "d-1", at start: Int64) {
+    report.findings.append(Self.finding("f-\(id)", .raftGroupStuck, .critical, at: start))
+    report.nodeProblems.append(
+      Report.NodeProblem(
+        id: id, kind: "cut-off", nodes: ["b"],
+        interval: Report.Interval(from: Self.time(start), to: Self.time(start + 20)),
+        verdict: .proved, title: Report.Text("b cut off"),
+        findings: report.findings.filter { $0.healed == false }.map(\.id)))
+  }
+
+  mutating func heal(at end: Int64) {
+    for index in report.nodeProblems.indices where !report.nodeProblems[index].isOver {
+      report.nodeProblems[index].isOver = true
+      report.nodeProblems[index].interval.to = Self.time(end)
+    }
+    for index in report.findings.indices { report.findings[index].healed = true }
+  }
+
+  /// The first line of each message that is due, with single spaces and without the rule.
+  mutating func step(_ now: Int64, disconnected: [String] = [], limit: Int = .max) -> [String] {
+    report.span.to = Self.time(now)
+    var messages: [FollowMessage] = []
+    _ = feed.update(
+      report, at: FollowMoment(of: report, disconnected: disconnected),
+      deliver: {
+        guard messages.count < limit else { return false }
+        messages.append($0)
+        return true
+      })
+    alerts += messages.compactMap { $0.alert(RenderOptions()) }
+    return messages.map {
+      $0.text(RenderOptions()).prefix { $0 != "\n" && $0 != "[" }.split(separator: " ")
+        .joined(separator: " ").replacing(".000Z", with: "")
+    }
+  }
+}
+
+@Suite("follow prints one entry per cause")
+struct FollowFeedTests {
+  @Test("symptoms, their cause and the end are one entry, and nothing is taken back")
+  func oneCause() {
+    var run = Scenario()
+    run.report.findings = [Scenario.raftError("e-1", on: "a", at: 10)]
+    #expect(run.step(13).isEmpty)
+    run.report.findings.append(Scenario.raftError("e-2", on: "b", at: 15))
+    #expect(run.step(18) == ["10:00:10 NOTICE new title of e-1 (and 1 similar)"])
+    #expect(run.alerts.first?.finding.advice.isEmpty == true)
+    run.report.findings.append(Scenario.finding("f-1", .raftGroupStuck, at: 14))
+    #expect(run.step(25) == ["10:00:25 WARNING worse title of f-1 (began at 10:00:14)"])
+    run.report.findings.append(Scenario.finding("f-2", .raftGroupStuck, at: 16))
+    #expect(run.step(28).isEmpty)
+    run.report.findings.removeFirst(2)
+    run.cut(at: 12)
+    #expect(run.step(50) == ["10:00:50 CRITICAL cause b cut off (began at 10:00:12)"])
+    #expect(run.step(55).isEmpty)
+    run.heal(at: 85)
+    #expect(run.step(90) == ["10:01:25 CRITICAL healed at 10:01:25 after 73 s: b cut off"])
+    #expect(run.step(101) == ["10:01:41 All clear: nothing is left to do or to check."])
+    #expect(run.step(300).isEmpty && !run.feed.needsUpdates)
+    #expect(run.alerts.map(\.finding.id) == ["e-1", "e-1", "e-1", "e-1", "all-clear"])
+    let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
+    #expect(
+      summary.text(RenderOptions()).hasSuffix(
+        "1 incident, 0 notices and 0 operations. No task is open.\n"))
+  }
+
+  @Test(
+    "a finding that vanishes is taken back only if no cause accounts for it",
+    arguments: [true, false])
+  func vanished(isExplained: Bool) {
+    var run = Scenario()
+    run.report.findings = [Scenario.finding("e-1", .loggedError, at: 10)]
+    #expect(run.step(15).count == 1)
+    run.report.findings = []
+    if isExplained { run.cut(at: 12) }
+    let lines = run.step(40) + run.step(41)
+    #expect(lines.count == 1 && lines[0].contains(isExplained ? " cause " : " taken back "))
+  }
+
+  @Test("a finding is not taken back because its lines are gone") func trimmed() {
+    var run = Scenario()
+    run.report.findings = [
+      Scenario.finding("f-1", .operationFailed, at: 10, ip: "10.3.0.1", healed: nil)
+    ]
+    #expect(run.step(15).count == 1)
+    (run.report.findings, run.report.span.from) = ([], Scenario.time(100))
+    #expect((run.step(200) + run.step(201)).isEmpty)
+  }
+
+  @Test("a cause that turns out to be of another kind is announced") func otherKind() {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    run.report.nodeProblems[0].kind = "down"
+    #expect((run.step(60) + run.step(70)).map { $0.prefix(23) } == ["10:01:00 CRITICAL cause"])
+  }
+
+  @Test("services that one line emptied share an entry") func sameLine() {
+    var run = Scenario()
+    run.report.findings = ["e1", "e1", "e1", "e2"].enumerated().map { number, line in
+      var finding = Scenario.finding("f-\(number)", .serviceEmpty, at: 10)
+      (finding.subject.service, finding.evidence) = ("service-\(number)", [line])
+      return finding
+    }
+    #expect(run.step(40).map { $0.hasSuffix("(and 2 similar)") } == [true, false])
+  }
+
+  @Test("each recurrence is a new entry") func recurrence() {
+    var run = Scenario()
+    for start: Int64 in [100, 400, 700, 1_000, 1_300] {
+      run.cut("d-\(start)", at: start)
+      #expect(run.step(start + 30).map { $0.dropFirst(9) } == ["CRITICAL new b cut off"])
+      run.heal(at: start + 44)
+      #expect(run.step(start + 50).first?.contains("after 44 s") == true)
+    }
+  }
+
+  @Test("a task that outlasts its cause is announced, and delays the all-clear") func aftermath() {
+    var run = Scenario()
+    run.cut(at: 10)
+    run.report.unresolvedIssues = [
+      Report.UnresolvedIssue(
+        kind: "still-shown", isCertain: true, since: Scenario.time(20), cause: "d-1",
+        text: Report.Text("pay is still online"))
+    ]
+    #expect(run.step(40).count == 1)
+    run.heal(at: 50)
+    #expect(run.step(55).isEmpty && run.feed.needsUpdates)
+    #expect(run.step(90) == ["10:01:30 CRITICAL remains pay is still online (began at 10:00:20)"])
+    #expect(run.step(110).isEmpty)
+    let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
+    #expect(
+      summary.text(RenderOptions()).hasSuffix("Still open:\n  - to do: pay is still online\n"))
+    run.report.unresolvedIssues = []
+    #expect(run.step(120).first?.contains("healed at 10:02:00 after 110 s") == true)
+    #expect(run.step(130).first?.contains("All clear") == true)
+  }
+
+  @Test("no all-clear while a node is not connected or waits") func noAllClear() {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    run.heal(at: 50)
+    #expect(run.step(60, disconnected: ["b"]).isEmpty)
+    #expect(run.step(70, disconnected: ["c"]).count == 1)
+    #expect(run.step(100, disconnected: ["c"]).isEmpty)
+    run.report.operations = [Scenario.offline(1, at: 100, isLagging: true)]
+    #expect((run.step(110) + run.step(140)).count == 1)
+    run.report.operations = [Scenario.offline(1, at: 100)]
+    #expect((run.step(150) + run.step(160)).last?.contains("All clear") == true)
+  }
+
+  @Test("an operation is printed when it is overdue, and again when it completes") func operation()
+  {
+    var run = Scenario()
+    run.report.operations = [Scenario.offline(1, at: 10, isLagging: true)]
+    #expect(run.step(12).isEmpty && run.feed.needsUpdates)
+    #expect(run.step(18) == ["10:00:10 offline 10.3.0.1 (pay): a ✓ b waiting c ✓"])
+    run.report.operations[0].id = "op-renamed"
+    #expect(run.step(20).isEmpty)
+    run.report.operations[0].effects[1] = Report.NodeEffect(
+      node: "b", state: "applied", interval: Report.Interval(from: Scenario.time(41)),
+      lag: Report.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
+    #expect(
+      run.step(45) == [
+        "10:00:41 offline 10.3.0.1 (pay): a ✓ b ✓ after 31 s c ✓ (requested at 10:00:10)"
+      ])
+    run.report.operations.append(Scenario.offline(2, at: 38))
+    #expect(
+      run.step(47) == ["10:00:41 offline 10.3.0.2 (pay): a ✓ b ✓ c ✓ (requested at 10:00:38)"])
+    #expect((run.step(2_000) + run.step(2_001)).isEmpty && run.alerts.isEmpty)
+  }
+
+  @Test("a storm is folded, except for the operation that lags") func storm() {
+    var run = Scenario()
+    run.report.operations = (1...60).map { Scenario.offline($0, at: 10, isLagging: $0 == 55) }
+    let lines = run.step(20)
+    #expect(lines.count == 11 && lines.last?.contains("10.3.0.55") == true)
+    #expect(run.step(45) == ["10:00:10 49 more operations since 10:00:10: 0 waiting, 0 failed"])
+    run.report.findings = (1...40).map {
+      Scenario.finding("f-\($0)", .operationFailed, at: 50, ip: "10.4.0.\($0)", healed: nil)
+    }
+    #expect(run.step(55).count == 1)
+  }
+
+  @Test("undelivered messages are neither lost nor repeated", arguments: [true, false])
+  func slowReader(restarts: Bool) {
+    var run = Scenario()
+    run.report.findings = (1...3).map {
+      Scenario.finding("f-\($0)", .operationFailed, at: $0 * 100, ip: "10.4.0.\($0)", healed: nil)
+    }
+    #expect(run.step(400, limit: 1).map { $0.suffix(3) } == ["f-1"])
+    if restarts { run.feed = FollowFeed(decoding: run.feed.encoded) }
+    #expect(run.step(401).map { $0.suffix(3) } == ["f-2", "f-3"])
+  }
+
+  @Test("a restart repeats nothing, and announces the end of an open incident") func restart() {
+    var run = Scenario()
+    run.cut(at: 10)
+    run.report.operations = [Scenario.offline(1, at: 15)]
+    #expect(run.step(40).count == 2)
+    run.feed = FollowFeed(decoding: run.feed.encoded)
+    run.feed.adopt(run.report, at: FollowMoment(of: run.report))
+    #expect(run.step(45).isEmpty)
+    run.heal(at: 50)
+    #expect(
+      (run.step(60) + run.step(75)).map { $0.dropFirst(9).prefix(15) } == [
+        "CRITICAL healed", "All clear: noth",
+      ])
+  }
+
+  @Test("an incident does not heal because its old logs were deleted", arguments: [true, false])
+  func deletedLogs(lacksOldLogs: Bool) {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    run.feed = FollowFeed(decoding: run.feed.encoded)
+    run.heal(at: 35)
+    run.feed.adopt(run.report, at: FollowMoment(of: run.report), lacksOldLogs: lacksOldLogs)
+    #expect((run.step(45) + run.step(60)).isEmpty == lacksOldLogs)
+  }
+
+  @Test("failed calls that join a cause are announced once") func failedCalls() {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    for number in 1...2 {
+      var calls = Scenario.finding("calls-\(number)", .failedCalls, at: 45)
+      calls.calls = Report.FailedCalls(count: 7)
+      run.report.findings.append(calls)
+      run.report.nodeProblems[0].findings.append(calls.id)
+      #expect(run.step(50).count { $0.contains("title of calls") } == (number == 1 ? 1 : 0))
+    }
+  }
+}
