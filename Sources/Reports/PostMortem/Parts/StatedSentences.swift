@@ -7,12 +7,12 @@ struct StatedSentences {
   private static let minClauseWords = 6
 
   mutating func record(_ text: RichText) {
-    sentences.formUnion(Self.split(text.plainText).map(Self.words))
+    sentences.formUnion(Self.sentences(of: text).map { Self.words($0.plainText) })
   }
 
   /// Records the text, and returns its new sentences.
   mutating func removingRepeats(from text: RichText, gap: RichText) -> RichText {
-    let all = Self.ranges(in: Array(text.plainText.unicodeScalars)).map(text.slice)
+    let all = Self.sentences(of: text)
     let new = all.filter {
       !contains($0.plainText) && sentences.insert(Self.words($0.plainText)).inserted
     }
@@ -35,18 +35,29 @@ struct StatedSentences {
   /// Splits English or Chinese text after each full stop; the dots of an address or a setting are none.
   static func split(_ text: String) -> [String] {
     let scalars = Array(text.unicodeScalars)
-    return ranges(in: scalars).map { String(String.UnicodeScalarView(scalars[$0])) }
+    return ranges(in: scalars, endingWith: ["."]).map {
+      String(String.UnicodeScalarView(scalars[$0]))
+    }
+  }
+
+  /// Also splits after a question or an exclamation, to which no full stop is added.
+  private static func sentences(of text: RichText) -> [RichText] {
+    ranges(in: Array(text.plainText.unicodeScalars), endingWith: [".", "!", "?"]).map(text.slice)
   }
 
   /// Finds sentences among scalars, because a combining mark after a space would hide that character.
-  private static func ranges(in scalars: [Unicode.Scalar]) -> [Range<Int>] {
+  private static func ranges(in scalars: [Unicode.Scalar], endingWith stops: [Unicode.Scalar])
+    -> [Range<Int>]
+  {
     var ranges: [Range<Int>] = []
     var start = 0
     for (index, scalar) in scalars.enumerated() {
       let next = index + 1
       if index == start, scalar == " " {
         start = next
-      } else if next == scalars.count || scalar == "。" || scalar == "." && scalars[next] == " " {
+      } else if next == scalars.count || scalar == "。"
+        || stops.contains(scalar) && scalars[next] == " "
+      {
         ranges.append(start..<next)
         start = next
       }
