@@ -10,8 +10,8 @@ final class MirroredAddress {
   private(set) var connections: [MirrorConnection] = []
   /// Pods that are gone, whose copies continue if they return.
   private var departed: [MirrorConnection] = []
-  /// The names of the listed pods that do not run Nacos.
-  private var otherPods: Set<String> = []
+  /// The listed pods that do not seem to run Nacos, and until when each is tried again.
+  private var otherPods: [(pod: MirrorConnection, until: Int64)] = []
   /// When each pod was last listed, in ms on the monotonic clock.
   private var lastListed: [String: Int64] = [:]
   private var listing: RemoteCommand?
@@ -23,6 +23,8 @@ final class MirroredAddress {
 
   /// The pause between two pod lists; a third of it while a pod is missing.
   private static let listIntervalMs: Int64 = 15_000
+  /// How long a new pod may need to create its log directory.
+  private static let startupMs: Int64 = 180_000
   /// How long a deleted pod is expected back.
   private static let departureMs: Int64 = 60_000
 
@@ -64,7 +66,17 @@ final class MirroredAddress {
 
   func disconnect() {
     listing = nil
-    for connection in connections { connection.disconnect() }
+    for connection in connections + otherPods.map(\.pod) { connection.disconnect() }
+  }
+
+  /// Makes a skipped pod a node if it turns out to have logs.
+  func pollOtherPods(now: Int64) {
+    for (pod, until) in otherPods {
+      if now < until { pod.poll(now: now) } else { pod.disconnect() }
+      guard pod.failure == nil else { continue }
+      otherPods.removeAll { $0.pod === pod }
+      add(pod)
+    }
   }
 
   /// Lists the pods when that is due, and returns those that need a connection.
@@ -94,7 +106,7 @@ final class MirroredAddress {
   /// Applies a pod list, and returns the new pods.
   func update(pods: [RemoteSource], now: Int64) -> [RemoteSource] {
     let names = Set(pods.map(\.name))
-    otherPods.formIntersection(names)
+    otherPods.removeAll { !names.contains($0.pod.remote.name) }
     lastListed = lastListed.filter { now - $0.value < MirroredAddress.departureMs }
     for name in names { lastListed[name] = now }
     for pod in connections where pod.state == .lost && lastListed[pod.remote.name] == nil {
@@ -105,7 +117,7 @@ final class MirroredAddress {
     for pod in departed where names.contains(pod.remote.name) { add(pod) }
     departed.removeAll { names.contains($0.remote.name) }
     for pod in departed { pod.mirror.shrink(sharedBy: departed.count) }
-    let known = otherPods.union(connections.map(\.remote.name))
+    let known = Set((connections + otherPods.map(\.pod)).map(\.remote.name))
     return pods.filter { !known.contains($0.name) }
   }
 
@@ -135,7 +147,7 @@ final class MirroredAddress {
         pod.remote.runsSomethingElse(among: connections.map { ($0.remote, $0.failure) })
       else { continue }
       remove(pod)
-      otherPods.insert(pod.remote.name)
+      otherPods.append((pod, lastPoll + MirroredAddress.startupMs))
       if options.verbosity != .quiet {
         processEnvironment.printMessage(
           FetchWords.otherPod(pod: pod.remote.name, reason: failure.message))

@@ -62,6 +62,7 @@ final class RemoteMirrors {
   func poll(now: Int64) -> Bool {
     guard directory != nil else { return false }
     for address in addresses {
+      address.pollOtherPods(now: now)
       do throws(UsageError) {
         for pod in try address.pollPods(now: now) { try add(pod, to: address) }
       } catch {

@@ -98,19 +98,28 @@ struct MirrorConnectionTests {
         let pods = address.remote.pods(in: names.map { "pod/\($0)\n" }.joined())
         return address.update(pods: pods, now: now).map(\.name)
       }
-      for name in list("nacos-0", "nacos-1", "mysql", now: 0) {
-        let login = name == "nacos-0" ? ":" : "echo 'ls: No such file' >&2; exit 2"
+      for name in list("nacos-0", "nacos-1", "late", now: 0) {
+        let login =
+          name == "nacos-0" ? ":" : "[ -e up ] || { echo 'ls: No such file' >&2; exit 2; }"
         address.add(try connection(name, in: folder, login: login))
       }
       #expect(address.admitNodes(among: []).isEmpty)
       for pod in address.connections { try synchronize(pod) }
       #expect(address.admitNodes(among: []).map(\.node) == ["nacos-0", "nacos-1"])
-      #expect(list("nacos-0", "nacos-2", "mysql", now: 30_000) == ["nacos-2"])
+      #expect(list("nacos-0", "nacos-2", "late", now: 30_000) == ["nacos-2"])
       #expect(address.statuses.map(\.state) == [.connected, .lost])
-      #expect(list("nacos-0", now: 60_000) == [])
+      #expect(list("nacos-0", "late", now: 60_000) == [])
       #expect(address.statuses.map(\.node) == ["nacos-0"])
-      #expect(list("nacos-0", "nacos-1", now: 90_000) == [])
+      #expect(list("nacos-0", "nacos-1", "late", now: 90_000) == [])
       #expect(address.statuses.map(\.node) == ["nacos-0", "nacos-1"])
+
+      try Data().write(to: folder.appendingPathComponent("up"))
+      let deadline = Date() + 120
+      while address.connections.count < 3, Date() < deadline {
+        address.pollOtherPods(now: 90_000)
+        usleep(2_000)
+      }
+      #expect(address.admitNodes(among: []).map(\.node) == ["late"])
     }
   }
 }

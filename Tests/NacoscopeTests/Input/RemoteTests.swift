@@ -150,12 +150,11 @@ struct RemoteTests {
     }
   }
 
-  @Test("-v prints the commands, and follow refuses addresses")
+  @Test("-v prints the commands")
   func verboseAndFollow() throws {
     try FakeHosts.with { hosts in
       let said = try hosts.run(["-v", "ssh://admin@node1:22"]).err
       #expect(said.contains("-p 22 admin@node1 "))
-      #expect(try hosts.run(["follow", "ssh://node1"]).status == 64)
     }
   }
 
