@@ -101,6 +101,7 @@ struct HelpTests {
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
               --until-idle SECONDS    exit after SECONDS without new lines
+              --watch                 show nodes, instances, tasks and operations on a live screen; q quits
               --timeout SECONDS       follow the logs until --expect holds, at most this long
 
         Messages:
