@@ -128,7 +128,11 @@ struct ReportFacts {
         logKinds(of: node), cut
       )
     }
-    return LogQualityRules.findings(nodes, began: first, ended: last)
+    // A disconnected node may have created the log in the meantime.
+    return LogQualityRules.findings(nodes, began: first, ended: last).filter { finding in
+      finding.rule != .logMissing
+        || finding.affected.allSatisfy { analyzer.clusterState.disconnectedSince[$0] == nil }
+    }
   }
 
   /// The servers, except one whose streamed input turned out to be an application's, and those that were never connected.

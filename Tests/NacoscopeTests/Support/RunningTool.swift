@@ -9,14 +9,18 @@ struct RunningTool {
   private let began = Date()
 
   /// Starts `nacoscope WORDS`, in English, and ends it after `body`.
-  static func with(_ words: [String], _ body: (RunningTool) throws -> Void) throws {
+  static func with(
+    _ words: [String], environment: [String: String] = [:], _ body: (RunningTool) throws -> Void
+  ) throws {
     try ScratchDirectory.with { folder in
       let (out, err) = (folder.appendingPathComponent("out"), folder.appendingPathComponent("err"))
       for file in [out, err] { try Data().write(to: file) }
       let process = Process()
       process.executableURL = URL(fileURLWithPath: ToolRunner.path)
       process.arguments = words
-      process.environment = ["LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin"]
+      process.environment = ["LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin"].merging(environment) {
+        $1
+      }
       process.standardInput = FileHandle.nullDevice
       process.standardOutput = try FileHandle(forWritingTo: out)
       process.standardError = try FileHandle(forWritingTo: err)
@@ -44,6 +48,9 @@ struct RunningTool {
   private static func read(_ file: URL) throws -> [Substring] {
     String(decoding: try Data(contentsOf: file), as: UTF8.self).split(separator: "\n")
   }
+
+  /// The exit status; nil while the process runs.
+  var status: Int32? { process.isRunning ? nil : process.terminationStatus }
 
   func signal(_ number: Int32) { kill(process.processIdentifier, number) }
 

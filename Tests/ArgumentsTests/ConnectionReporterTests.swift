@@ -1,0 +1,32 @@
+import Reports
+import Testing
+
+@testable import nacoscope
+
+@Suite("Messages about lost connections")
+struct ConnectionReporterTests {
+  @Test(
+    "a loss is printed once, and alerted only if it lasts",
+    arguments: [(20, []), (300, [false, true])] as [(Int64, [Bool?])])
+  func loss(seconds: Int64, healed: [Bool?]) {
+    let process = FakeProcess()
+    var alerts: [Report.Finding] = []
+    let session = FollowSession(
+      reportChange: { _, _, _ in true }, publish: { _ in }, shouldStop: { false },
+      alertConnection: { alerts.append($0) }, processEnvironment: process.processEnvironment([]))
+    var reporter = ConnectionReporter(session, mask: nil)
+    let lost = NodeConnection(
+      node: "b", address: "ssh://b", state: .lost, since: 1_800_000_000_000, reason: "timed out")
+    for second in 0...seconds + 5 {
+      _ = reporter.update(
+        disconnected: second < seconds ? [lost] : [], among: [lost],
+        wall: lost.since + second * 1_000
+      ) { Report() }
+    }
+    #expect(
+      process.err
+        == "b: not connected since 08:00:00Z (timed out)\nb: connected again after \(seconds) s\n")
+    #expect(alerts.map(\.healed) == healed)
+    #expect(alerts.first?.id == alerts.last?.id)
+  }
+}

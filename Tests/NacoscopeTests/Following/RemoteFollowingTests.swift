@@ -1,0 +1,146 @@
+import Foundation
+import Reports
+import Testing
+
+/// Three containers with the logs of a fixture, behind stand-ins for `docker` and `kubectl`.
+private struct FakeContainers {
+  static let fixture = Fixture("clicked-node-behind")
+  let folder: URL
+
+  private static let program = #"""
+    #!/bin/sh
+    [ "$1" = get ] && exec cat "$HOSTS/pods"
+    while [ "$1" != sh ]; do [ "$1" = -- ] || name=$1; shift; done
+    [ -e "$HOSTS/$name.down" ] && { echo 'no route to host' >&2; exit 1; }
+    exec "$1" "$2" "$3" "$4" "$HOSTS/$name" "$6"
+    """#
+
+  static func with(_ body: (FakeContainers) throws -> Void) throws {
+    try ScratchDirectory.with { folder in
+      let containers = FakeContainers(folder: folder)
+      try Data(program.utf8).write(to: folder.appendingPathComponent("docker"))
+      try containers.shell(
+        """
+        chmod +x docker; cp docker kubectl; mkdir tmp
+        for n in node1 node2 node3; do
+          mkdir $n; cp -r '\(fixture.directory.path)'/$n $n/logs; echo pod/$n >>pods
+        done
+        """)
+      try body(containers)
+      #expect(try FileManager.default.contentsOfDirectory(atPath: containers.path("tmp")) == [])
+    }
+  }
+
+  func path(_ name: String) -> String { folder.appendingPathComponent(name).path }
+
+  func shell(_ command: String) throws {
+    #expect(try ToolRunner.run("/bin/sh", ["-ec", "cd '\(folder.path)'; \(command)"]).status == 0)
+  }
+
+  var environment: [String: String] {
+    ["PATH": "\(folder.path):/usr/bin:/bin", "HOSTS": folder.path, "TMPDIR": path("tmp")]
+  }
+
+  func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
+    try ToolRunner.run(
+      "/usr/bin/env", environment.map { "\($0)=\($1)" } + [ToolRunner.path] + words)
+  }
+}
+
+@Suite("Following remote sources")
+struct RemoteFollowingTests {
+  private static let pods = "k8s://prod/node*"
+  private static let check = ["status", pods, "10.77.0.112", "--expect", "offline", "--timeout"]
+
+  private func values(_ key: String, in list: String, of report: String) throws -> [String] {
+    try (JsonValue(reading: report)[list]?.elements ?? []).compactMap { $0[key]?.string }
+  }
+
+  @Test("remote and local sources give the findings and file names of analyze")
+  func mixed() throws {
+    try FakeContainers.with { containers in
+      try containers.shell(
+        "printf 'name: prod\\nnodes:\\n  - {name: node2, sources: \"k8s://prod/node2\"}\\n' >cluster.yml"
+      )
+      let sources = [
+        "docker://node1", containers.path("node3"), "--cluster", containers.path("cluster.yml"),
+      ]
+      let file = containers.path("report.json")
+      _ = try containers.run(["follow", "--until-idle", "1", "-o", file] + sources)
+      let followed = try String(contentsOfFile: file, encoding: .utf8)
+      let analyzed = try containers.run(sources + ["--format", "json"]).out
+      for (list, key) in [("findings", "id"), ("sources", "location")] {
+        let expected = try values(key, in: list, of: analyzed)
+        #expect(!expected.isEmpty)
+        #expect(try values(key, in: list, of: followed) == expected)
+      }
+      for report in [followed, analyzed] {
+        #expect(report.contains(#""file":"node1/logs/naming-"#))
+      }
+      #expect(!followed.contains(containers.path("tmp")))
+    }
+  }
+
+  @Test("a pod that appears later joins the analysis")
+  func newPod() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("sed -i /node3/d pods")
+      let words = ["follow", Self.pods, "-o", containers.path("report.json")]
+      try RunningTool.with(words, environment: containers.environment) { tool in
+        func nodes() -> [String] {
+          (try? values(
+            "id", in: "nodes",
+            of: String(contentsOfFile: containers.path("report.json"), encoding: .utf8))) ?? []
+        }
+        try tool.wait { !nodes().isEmpty }
+        try containers.shell("echo pod/node3 >>pods")
+        try tool.wait { nodes().count == 3 }
+        #expect(nodes() == ["node1", "node2", "node3"])
+      }
+    }
+  }
+
+  @Test("with --state, the findings of a node that was not connected come in the next run, once")
+  func state() throws {
+    try FakeContainers.with { containers in
+      let words = [
+        "follow", Self.pods, "--until-idle", "1", "--format", "jsonl", "--state",
+        containers.path("state"),
+      ]
+      try containers.shell("touch node3.down")
+      let first = try containers.run(words)
+      #expect(first.status == 2)
+      #expect(first.err.contains("node3: not connected since") && first.err.contains("no route"))
+      try containers.shell("rm node3.down")
+      #expect(try containers.run(words).out.contains("port-closed"))
+      #expect(try containers.run(words).out == "")
+    }
+  }
+
+  @Test("--expect passes only once every node is connected")
+  func expectation() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("touch node2.down")
+      #expect(try containers.run(Self.check + ["1"]).status == 2)
+      try RunningTool.with(Self.check + ["1h"], environment: containers.environment) { tool in
+        try tool.wait { try !tool.errorLines().isEmpty }
+        try containers.shell("rm node2.down")
+        try tool.wait { tool.status != nil }
+        #expect(tool.status == 0)
+      }
+    }
+  }
+
+  @Test("a signal does not let a waiting check pass, and leaves no copies")
+  func interruption() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("touch node1.down")
+      try RunningTool.with(Self.check + ["1h"], environment: containers.environment) { tool in
+        try tool.wait { try !tool.errorLines().isEmpty }
+        tool.signal(SIGTERM)
+        try tool.wait { tool.status != nil }
+        #expect(tool.status == 130)
+      }
+    }
+  }
+}
