@@ -62,7 +62,7 @@ def finding_delay(cluster: Cluster, node: int, local: int, remote: int) -> float
         if not ready or not (text := os.read(ready[0], 1 << 16)):
             sys.exit(f"remote.py: no finding for node{node}")
         waiting[ready[0]] += text
-        if f"missing on node{node} ".encode() in waiting[ready[0]]:
+        if f'"affected":["node{node}"]'.encode() in waiting[ready[0]]:
             arrived[ready[0]] = time.monotonic()
             del waiting[ready[0]]
     return arrived[remote] - arrived[local]
