@@ -7,6 +7,8 @@ import Testing
 private struct Scenario {
   var feed = FollowFeed()
   var report = Report()
+  /// The time of the last line, if the logs have stopped.
+  var silentSince: Int64?
   var alerts: [FollowMessage.Alert] = []
 
   init() {
@@ -74,10 +76,10 @@ private struct Scenario {
 
   /// The first line of each message that is due, with single spaces and without the rule.
   mutating func step(_ now: Int64, disconnected: [String] = [], limit: Int = .max) -> [String] {
-    report.span.to = Self.time(now)
+    report.span.to = Self.time(silentSince ?? now)
     var messages: [FollowMessage] = []
     _ = feed.update(
-      report, at: FollowMoment(of: report, disconnected: disconnected),
+      report, at: FollowMoment(of: report, reached: Self.time(now), disconnected: disconnected),
       deliver: {
         guard messages.count < limit else { return false }
         messages.append($0)
@@ -159,6 +161,20 @@ struct FollowFeedTests {
       return finding
     }
     #expect(run.step(40).map { $0.hasSuffix("(and 2 similar)") } == [true, false])
+  }
+
+  @Test("nothing heals because all logs fall silent") func silence() {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    run.silentSince = 42
+    run.heal(at: 42)
+    #expect((run.step(75) + run.step(200)).isEmpty && run.feed.awaitsLines)
+    let exit = FollowMoment(of: run.report, reached: Scenario.time(200), isLast: true)
+    let summary = run.feed.summary(of: run.report, at: exit).text(RenderOptions())
+    #expect(summary.hasSuffix("The logs stopped at 10:00:42, before an all-clear.\n"))
+    run.silentSince = nil
+    #expect((run.step(210) + run.step(220)).count == 2)
   }
 
   @Test("each recurrence is a new entry") func recurrence() {

@@ -806,6 +806,7 @@ WordingFollow:
     en: 'Summary: this run reported {incidents} {incidents|incident|incidents}, {notices} {notices|notice|notices} and {operations} {operations|operation|operations}.'
     zh: '总结：本次运行报告了 {incidents} 起故障、{notices} 条提示、{operations} 次操作。'
   incomplete: {en: 'Some logs could not be read, so problems may be missing.', zh: '部分日志未能读取，可能遗漏问题。'}
+  silent: {en: 'The logs stopped at {time}, before an all-clear.', zh: '日志在 {time} 停止，当时警报尚未解除。'}
   nothingOpen: {en: 'No task is open.', zh: '没有待办事项。'}
   stillOpen: {en: 'Still open:', zh: '尚未解决：'}
   toDo: {en: 'to do: {what}', zh: '待处理：{what}'}

@@ -14,11 +14,20 @@ package struct FollowMoment {
   package init(
     of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [String] = []
   ) {
-    now = reached.flatMap { $0 == .min || $0 == .max ? nil : $0 } ?? report.span.to ?? 0
+    let reached = reached.flatMap { $0 == .min || $0 == .max ? nil : $0 } ?? report.span.to ?? 0
+    now = isLast ? max(reached, report.span.to ?? reached) : reached
     newest = min(now, report.span.to ?? now)
     self.isLast = isLast
     self.disconnected = disconnected
   }
+
+  private static let silenceMs: Int64 = 15_000
+
+  /// Whether no log has had a line for a while, so that the end of a problem's lines proves nothing.
+  var isSilent: Bool { now - newest >= Self.silenceMs }
+
+  /// Whether something that has left the report may only have gone out of sight.
+  var isBlind: Bool { isSilent || !disconnected.isEmpty }
 }
 
 /// Turns the successive reports of a live run into messages for people.
@@ -43,6 +52,8 @@ package struct FollowFeed {
   private var printedEntries: [String: Report.Severity] = [:]
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
+  /// Whether a recovery may be held back until the logs continue, so that the next line calls for a report.
+  package private(set) var awaitsLines = false
 
   /// How long nothing must be wrong before the all-clear, in ms.
   private static let allClearDelayMs: Int64 = 10_000
@@ -147,8 +158,9 @@ package struct FollowFeed {
     needsUpdates =
       operations.hasDeferredLines || clearSince != nil
       || present.contains { mayChange($0, at: moment.now) }
+    awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
     return !drain(deliver)
-      || moment.disconnected.isEmpty && incidents.entries.values.contains(where: \.isMissing)
+      || !moment.isBlind && incidents.entries.values.contains(where: \.isMissing)
   }
 
   /// Whether an incident may become due, get its cause or end without a change of its findings.
@@ -186,7 +198,7 @@ package struct FollowFeed {
   ) {
     let report = source.report
     guard !raiseAlarmLevel(), let level = alarmLevel, !hasTasks, !operations.isWaiting,
-      moment.disconnected.isEmpty, report.isFullyRead, report.starting.isEmpty,
+      !moment.isBlind, report.isFullyRead, report.starting.isEmpty,
       report.shutdown == nil
     else {
       clearSince = nil
@@ -231,7 +243,8 @@ package struct FollowFeed {
     let totals = FollowMessage.Totals(
       incidents: printedEntries.values.count { $0 >= .warning },
       notices: printedEntries.values.count { $0 < .warning }, operations: operations.count,
-      isComplete: report.isFullyRead && moment.disconnected.isEmpty)
+      isComplete: report.isFullyRead && moment.disconnected.isEmpty,
+      endsInSilence: moment.isSilent && alarmLevel != nil)
     return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(report))
   }
 }

@@ -19,6 +19,8 @@ package struct FollowMessage {
     var operations: Int
     /// Whether the logs of all nodes were read.
     var isComplete: Bool
+    /// Whether the logs fell silent before an all-clear.
+    var endsInSilence: Bool
   }
 
   /// The report that messages are about, with the lookups that they share.

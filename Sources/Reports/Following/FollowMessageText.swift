@@ -153,7 +153,10 @@ struct FollowMessageText {
         ])
     ]
     if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
-    if totals.isComplete || !tasks.isEmpty {
+    if totals.endsInSilence {
+      sentences.append(words(WordingFollow.silent, ["time": sections.clock.second(message.at)]))
+    }
+    if totals.isComplete && !totals.endsInSilence || !tasks.isEmpty {
       sentences.append(words(tasks.isEmpty ? WordingFollow.nothingOpen : .stillOpen))
     }
     var items = tasks.prefix(Self.maxTasks).map { alike in

@@ -68,7 +68,10 @@ struct IncidentTransition {
     let isUnobserved = moment.disconnected.contains { node in
       incident.members.contains { $0.nodes.affected.contains(node) }
     }
-    if isUnobserved, let merged, merged.phase != .over {
+    // A single server or an application may have nothing more to log once its error is over.
+    if isUnobserved || moment.isSilent && !incident.lead.isLoggedError, let merged,
+      merged.phase != .over
+    {
       phase = merged.phase
     } else {
       // The time to recover never reopens an incident.

@@ -70,7 +70,7 @@ struct ReportedIncidents {
       } else if let lead = entry.lead, let index = incidents.firstIndex(where: { $0.absorbs(lead) })
       {
         earlier[index].append(entry)
-      } else if moment.disconnected.isEmpty, report.omittedCounts["findings"] == nil {
+      } else if !moment.isBlind, report.omittedCounts["findings"] == nil {
         updates.append(update(missing: entry, in: report, at: moment))
       }
     }

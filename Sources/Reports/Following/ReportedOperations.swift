@@ -107,6 +107,10 @@ struct ReportedOperations {
         return nil
       }
       guard let before = printed[operation.id] else { return (progress, true) }
+      if before.isWaiting, moment.isBlind, progress.states.contains(.unknown) {
+        isWaiting = true
+        return nil
+      }
       let hasChanged =
         before.isWaiting != progress.isWaiting
         || !before.isApplied && progress.states.contains(.applied)

@@ -219,7 +219,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `listedAtLeast`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedSoFar`, `listedAgainNow`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `listedAtLeast`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -254,6 +254,8 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`missed`: return Report.Text(("{nodes} kept listing it", "{nodes} 仍显示它在线"))
     case .`mayHaveMissed`: return Report.Text(("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"))
     case .`stillListed`: return Report.Text(("It was still listed there {time} later, when the logs end", "{time} 后日志结束时依然如此"))
+    case .`listedSoFar`: return Report.Text(("It is still listed there after {time}", "已过去 {time}，依然如此"))
+    case .`listedAgainNow`: return Report.Text(("It is online again now", "现在它又处于在线状态"))
     case .`listedAgain`: return Report.Text(("It is online again when the logs end", "日志结束时它又处于在线状态"))
     case .`caughtUp`: return Report.Text(("{nodes} caught up after {time}, at {end}", "{nodes} 滞后 {time}，于 {end} 生效"))
     case .`listedUntil`: return Report.Text(("The wrong listing lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
@@ -798,7 +800,7 @@ extension FindingChange: LocalizedMessage {
 }
 
 package enum WordingFollow: String, CaseIterable, LocalizedMessage {
-  case `zeroWeight`, `failed`, `appliedLate`, `waiting`, `requestedAt`, `moreOperations`, `cause`, `remains`, `began`, `healed`, `lasted`, `allClear`, `totals`, `incomplete`, `nothingOpen`, `stillOpen`, `toDo`, `toCheck`, `moreTasks`
+  case `zeroWeight`, `failed`, `appliedLate`, `waiting`, `requestedAt`, `moreOperations`, `cause`, `remains`, `began`, `healed`, `lasted`, `allClear`, `totals`, `incomplete`, `silent`, `nothingOpen`, `stillOpen`, `toDo`, `toCheck`, `moreTasks`
 
   package var text: Report.Text {
     switch self {
@@ -814,8 +816,9 @@ package enum WordingFollow: String, CaseIterable, LocalizedMessage {
     case .`healed`: return Report.Text(("healed at {time} after {duration}", "已于 {time} 恢复，历时 {duration}"))
     case .`lasted`: return Report.Text((" (after {duration})", "（历时 {duration}）"))
     case .`allClear`: return Report.Text(("All clear: nothing is left to do or to check.", "警报解除：没有待处理或待确认的事项。"))
-    case .`totals`: return Report.Text(("Summary: this run reported {incidents} {incidents|incident|incidents} and {operations} {operations|operation|operations}.", "总结：本次运行报告了 {incidents} 起故障、{operations} 次操作。"))
+    case .`totals`: return Report.Text(("Summary: this run reported {incidents} {incidents|incident|incidents}, {notices} {notices|notice|notices} and {operations} {operations|operation|operations}.", "总结：本次运行报告了 {incidents} 起故障、{notices} 条提示、{operations} 次操作。"))
     case .`incomplete`: return Report.Text(("Some logs could not be read, so problems may be missing.", "部分日志未能读取，可能遗漏问题。"))
+    case .`silent`: return Report.Text(("The logs stopped at {time}, before an all-clear.", "日志在 {time} 停止，当时警报尚未解除。"))
     case .`nothingOpen`: return Report.Text(("No task is open.", "没有待办事项。"))
     case .`stillOpen`: return Report.Text(("Still open:", "尚未解决："))
     case .`toDo`: return Report.Text(("to do: {what}", "待处理：{what}"))

@@ -27,6 +27,8 @@ struct FollowLoop: ~Copyable {
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
   /// The number of events analysed at the last check for changes.
   private var analyzedEventCount = -1
+  /// The number of events analysed at the last report.
+  private var reportedEventCount = -1
   private var reported: Int?
   /// Rejected inputs that the user was already warned of.
   private var rejectedInputs: Set<String> = []
@@ -147,7 +149,8 @@ struct FollowLoop: ~Copyable {
     analyzedEventCount = live.run.judgedCount
     let present = outline.time { live.run.findingsHash }
     let isNews = present != reported || hasPendingChanges
-    guard isNews || isDirty && showsAll || reporter.needsUpdates else {
+    let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
+    guard isNews || isDirty && showsAll || isAwaited else {
       return save(now, isNews: false)
     }
     guard reports.isDue(now, urgent: isNews) else { return }
@@ -156,9 +159,10 @@ struct FollowLoop: ~Copyable {
     let (whole, report) = known.partition(live.report())
     isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = present
+    reportedEventCount = analyzedEventCount
     warnOfRejectedInput(in: whole)
     adoptPast(beside: report)
-    let moment = moment(of: report)
+    let moment = moment(of: report, reached: live.run.reached)
     reporter.summarizePast(report, at: moment)
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
@@ -213,9 +217,9 @@ struct FollowLoop: ~Copyable {
     reporter.adopt(checkpoint: checkpoint, beside: report)
   }
 
-  private func moment(of report: Report, isLast: Bool = false) -> FollowMoment {
+  private func moment(of report: Report, reached: Int64, isLast: Bool = false) -> FollowMoment {
     FollowMoment(
-      of: report, reached: isLast ? nil : live.run.reached, isLast: isLast,
+      of: report, reached: reached, isLast: isLast,
       disconnected: live.disconnected.map(\.node))
   }
 
@@ -235,9 +239,10 @@ struct FollowLoop: ~Copyable {
       withExtendedLifetime(state) { session.alarm?.finish() }
       return nil
     }
+    let reached = live.run.reached
     let (whole, report) = known.partition(live.finish())
     adoptPast(beside: report)
-    let moment = moment(of: report, isLast: true)
+    let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {
       hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }

@@ -44,7 +44,9 @@ struct FollowReporter {
   var isChanged: Bool { findings?.isChanged == true || feed?.isChanged == true }
 
   /// Whether a message may become due although no finding changes.
-  var needsUpdates: Bool { feed?.needsUpdates == true }
+  func needsUpdate(hasNewLines: Bool) -> Bool {
+    feed?.needsUpdates == true || hasNewLines && feed?.awaitsLines == true
+  }
 
   /// Returns the sections for the state file.
   mutating func save() -> [String: [UInt8]] {
