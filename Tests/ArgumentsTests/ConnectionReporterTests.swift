@@ -5,6 +5,14 @@ import Testing
 
 @Suite("Messages about lost connections")
 struct ConnectionReporterTests {
+  @Test("a new pod is reported only if its first connection is slow")
+  func newPod() {
+    var notices = ConnectionNotices(delayMs: 0)
+    let pod = NodeConnection(node: "nacos-3", address: "k8s://prod/nacos-3", since: 0)
+    #expect(notices.changes(disconnected: [pod], wall: 2_000).isEmpty)
+    #expect(notices.changes(disconnected: [pod], wall: 25_000).map(\.isOver) == [false])
+  }
+
   @Test(
     "a loss is printed once, and alerted only if it lasts",
     arguments: [(20, []), (300, [false, true])] as [(Int64, [Bool?])])

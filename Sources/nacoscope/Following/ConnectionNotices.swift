@@ -12,6 +12,8 @@ struct ConnectionNotices {
 
   /// How long a connection must be lost before it is reported, in ms.
   let delayMs: Int64
+  /// How long a new node may connect and copy its logs without a notice, in ms.
+  private static let slowStartMs: Int64 = 20_000
   private(set) var reported: [NodeConnection] = []
 
   /// Returns the changes since the last call; `wall` is this machine's time in ms.
@@ -19,7 +21,8 @@ struct ConnectionNotices {
     let restored = reported.filter { old in !disconnected.contains { $0.address == old.address } }
     reported.removeAll(where: restored.contains)
     let lost = disconnected.filter { new in
-      max(0, wall - new.since) >= delayMs && !reported.contains { $0.address == new.address }
+      max(0, wall - new.since) >= (new.state == .lost ? delayMs : max(delayMs, Self.slowStartMs))
+        && !reported.contains { $0.address == new.address }
     }
     reported += lost
     return restored.map { Change(connection: $0, isOver: true) }
