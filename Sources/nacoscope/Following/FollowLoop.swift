@@ -235,7 +235,7 @@ struct FollowLoop: ~Copyable {
   consuming func finish() -> Report? {
     let isStopped = session.processEnvironment.signal() != 0
     notice.notifyStopping()
-    guard live.run.hasCaughtUp || !session.shouldStop() else {
+    guard live.hasReadOnce || !session.shouldStop() else {
       withExtendedLifetime(state) { session.alarm?.finish() }
       return nil
     }

@@ -9,6 +9,8 @@ import Reports
 final class LiveSession {
   /// The analysis, which `restart` replaces.
   var run: LiveRun
+  /// Whether the existing logs have been read, even if a restart is reading them again.
+  private(set) var hasReadOnce = false
   /// The monotonic time in ms at which data last arrived.
   private(set) var lastGrowth = MonotonicClock.milliseconds
 
@@ -87,6 +89,7 @@ final class LiveSession {
       now: now, wall: WallClock.milliseconds, written: written,
       isPressed: { MonotonicClock.milliseconds - now > Self.maxPollMs || shouldStop() })
     if hasGrown { lastGrowth = now }
+    if run.hasCaughtUp { hasReadOnce = true }
     if written == nil {
       watcher.watch(run.directories)
       if !hasGrown { rescans.end() }
