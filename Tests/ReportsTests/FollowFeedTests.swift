@@ -177,6 +177,21 @@ struct FollowFeedTests {
     #expect((run.step(210) + run.step(220)).count == 2)
   }
 
+  @Test("a restart without a node neither heals nor retracts its incident") func restartBlind() {
+    var run = Scenario()
+    let minor = Scenario.raftError("e-1", on: "a", at: 10)
+    run.report.findings = [minor]
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    let whole = run.report
+    run.feed = FollowFeed(decoding: run.feed.encoded)
+    (run.report.nodeProblems, run.report.findings) = ([], [minor])
+    (run.report.findings[0].healed, run.report.findings[0].disposition) = (true, .resolved)
+    #expect((run.step(50, disconnected: ["b"]) + run.step(60, disconnected: ["b"])).isEmpty)
+    run.report = whole
+    #expect((run.step(70) + run.step(71)).isEmpty)
+  }
+
   @Test("each recurrence is a new entry") func recurrence() {
     var run = Scenario()
     for start: Int64 in [100, 400, 700, 1_000, 1_300] {

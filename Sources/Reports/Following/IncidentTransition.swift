@@ -44,6 +44,8 @@ struct IncidentTransition {
   private let unseenCauses: [Report.Finding]
   private let moment: FollowMoment
   private let phase: LiveIncident.Phase
+  /// Earlier members that may be missing only because a node is not connected.
+  private let hidden: [(String, Report.Severity)]
   /// The earlier entries merged into one; nil if there are none.
   let previous: ReportedIncidents.Entry?
 
@@ -64,12 +66,19 @@ struct IncidentTransition {
       merged?.wasPrinted = earlier.contains(where: \.wasPrinted)
     }
     previous = merged
+    hidden =
+      moment.disconnected.isEmpty
+      ? []
+      : earlier.flatMap(\.members).filter { member in
+        !incident.members.contains { $0.id == member.key }
+      }
     // Errors also stop when a node's logs no longer arrive.
     let isUnobserved = moment.disconnected.contains { node in
       incident.members.contains { $0.nodes.affected.contains(node) }
     }
     // A single server or an application may have nothing more to log once its error is over.
-    if isUnobserved || moment.isSilent && !incident.lead.isLoggedError, let merged,
+    if isUnobserved || !hidden.isEmpty || moment.isSilent && !incident.lead.isLoggedError,
+      let merged,
       merged.phase != .over
     {
       phase = merged.phase
@@ -86,7 +95,8 @@ struct IncidentTransition {
       return fresh.isEmpty || moment.isLast || incident.isReady(at: moment.now)
     }
     return earlier.count > 1 || !fresh.isEmpty || previous.phase != phase || previous.isMissing
-      || previous.lead?.id != incident.lead.id || previous.members.count != incident.members.count
+      || previous.lead?.id != incident.lead.id
+      || previous.members.count != incident.members.count + hidden.count
       || incident.severity > previous.severity || hasFinalCallCount || hasOtherCause
   }
 
@@ -104,7 +114,7 @@ struct IncidentTransition {
     ReportedIncidents.Entry(
       id: id, severity: max(incident.severity, previous?.severity ?? .info), phase: phase,
       callCount: isPrinted ? incident.callCount : previous?.callCount ?? incident.callCount,
-      members: Dictionary(firstOf: incident.members.map { ($0.id, $0.severity) }),
+      members: Dictionary(firstOf: incident.members.map { ($0.id, $0.severity) } + hidden),
       lead: incident.lead.brief, causes: incident.causes.map(\.brief),
       wasPrinted: isPrinted || previous?.wasPrinted == true)
   }

@@ -145,9 +145,9 @@ struct LiveIncident {
 
   private func explains(symptom: Report.Finding) -> Bool {
     (causes + episode.findings.filter(\.isReason)).contains { cause in
-      // An error does not say which peer it is about.
+      // An error does not say which peer it is about, and a node whose logs were missing had only an address.
       cause.isNear(symptom, withinMs: Self.recoveryMs)
-        && (symptom.isLoggedError
+        && (symptom.isLoggedError || symptom.rule == cause.rule
           || cause.nodes.affected.contains(where: symptom.nodes.affected.contains))
     }
   }

@@ -75,7 +75,7 @@ struct ReportedOperations {
     hasDeferredLines = hasDeferredLines || folded != nil
     // The backlog of a disconnected node may have operations of any age.
     if moment.disconnected.isEmpty { horizon = max(horizon, moment.newest - OperationStore.window) }
-    printed = printed.filter { $0.value.isWaiting || $0.value.began >= horizon - Self.maxShiftMs }
+    printed = printed.filter { $0.value.isWaiting || $0.value.began + Self.maxShiftMs >= horizon }
     return lines
   }
 

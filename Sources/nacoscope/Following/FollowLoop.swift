@@ -214,7 +214,8 @@ struct FollowLoop: ~Copyable {
   private mutating func adoptPast(beside report: Report) {
     let checkpoint = live.run.checkpointReport.map { known.previouslyReported(of: $0) }
     live.run.checkpointReport = nil
-    reporter.adopt(checkpoint: checkpoint, beside: report)
+    reporter.adopt(
+      checkpoint: checkpoint, beside: report, disconnected: live.disconnected.map(\.node))
   }
 
   private func moment(of report: Report, reached: Int64, isLast: Bool = false) -> FollowMoment {

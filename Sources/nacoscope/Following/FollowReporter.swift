@@ -59,13 +59,16 @@ struct FollowReporter {
   }
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
-  mutating func adopt(checkpoint: Report?, beside report: Report) {
+  mutating func adopt(checkpoint: Report?, beside report: Report, disconnected: [String]) {
     if let checkpoint {
       findings?.adopt(checkpoint)
+      // The operations of a node that is not connected are missing here, and would be repeated later.
+      let horizon = disconnected.isEmpty ? previous?.settledUntil : previous?.end
       let moment = FollowMoment(
-        of: checkpoint, reached: previous?.end, isLast: previous?.begins.isFinal == true)
+        of: checkpoint, reached: previous?.end, isLast: previous?.begins.isFinal == true,
+        disconnected: disconnected)
       feed?.adopt(
-        checkpoint, at: moment, horizon: previous?.settledUntil,
+        checkpoint, at: moment, horizon: horizon,
         lacksOldLogs: previous?.history(in: checkpoint) != nil)
     }
     guard hasLegacyState else { return }
@@ -122,7 +125,7 @@ struct PreviousRun {
   private static let slackMs: Int64 = 60_000
 
   /// The time before which that run had identified all operations.
-  var settledUntil: Int64 { begins.isFinal ? end : end - Self.slackMs }
+  var settledUntil: Int64 { begins.isFinal ? end : max(0, end) - Self.slackMs }
 
   /// A test for findings that appear only because old logs were deleted; nil if none were deleted.
   ///
