@@ -176,12 +176,13 @@ struct HelpTests {
           nacoscope follow /logs
           nacoscope follow /logs --state state/ --alert @chat.yml
 
-        Reads the existing logs, then waits for new lines. It prints each finding when it is certain, and
-        again when it gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C, or at
-        the end of stdin if that is the only source.
+        Reads the existing logs, then waits for new lines. It prints each operation and each incident, and
+        says when an incident gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C,
+        or at the end of stdin if that is the only source. Remote logs are copied to TMPDIR, up to
+        NACOSCOPE_MIRROR_MIB per node (default: 2048).
 
         SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive
-        (.tar.gz, .zip), or - for stdin. Except for follow, it can also be an address: ssh://HOST/PATH,
+        (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH,
         k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a
         SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos
         server is one node. File names do not matter, and rotated files count as one log. If kubectl,

@@ -3,8 +3,8 @@
 # Texts that stand for their names in the others.
 parts:
   source:
-    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. Except for follow, it can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
-    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。除 follow 外，也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
+    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
+    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
 
 # `says` is one line without a full stop; `details` stands below the usage line of the command's own help. `least` and `most` count
 # operands; without `most` there may be any number. `formats` is what `--format` takes; the program adds the formats of reports.
@@ -49,11 +49,11 @@ commands:
     says: {en: 'watch the logs and report new findings', zh: '持续跟踪日志，报告新的发现'}
     details:
       en: |-
-        Reads the existing logs, then waits for new lines. It prints each finding when it is certain, and again when it gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C, or at the end of stdin if that is the only source.
+        Reads the existing logs, then waits for new lines. It prints each operation and each incident, and says when an incident gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C, or at the end of stdin if that is the only source. Remote logs are copied to TMPDIR, up to NACOSCOPE_MIRROR_MIB per node (default: 2048).
 
         {source}
       zh: |-
-        读完已有日志后继续等待新的日志：发现一经确定即输出，加重或恢复时再次输出。-o 指定的文件保持更新。按 Ctrl-C 结束；若只读取标准输入，则随其结束。
+        读完已有日志后继续等待新的日志：输出每次操作和每起故障，故障加重或恢复时再次输出。-o 指定的文件保持更新。按 Ctrl-C 结束；若只读取标准输入，则随其结束。远程日志会复制到 TMPDIR，每个节点的上限为 NACOSCOPE_MIRROR_MIB（默认 2048）。
 
         {source}
   trace:
