@@ -77,6 +77,7 @@ enum Nacoscope {
       if follows {
         // The copies must be removed after a signal too.
         processEnvironment.endGracefully()
+        processEnvironment.endGracefullyOnHangup()
         options.mirrors = try RemoteMirrors(options, processEnvironment)
       } else {
         options.sources = try RemoteFetcher.sources(of: options, processEnvironment)

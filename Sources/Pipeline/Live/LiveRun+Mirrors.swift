@@ -18,6 +18,15 @@ extension LiveRun {
   /// The earliest time (UTC, ms) from which the analysis lacks a source; `Int64.min` if it lacks all of one.
   package var gapStart: Int64? { mirrors.gaps.values.min() }
 
+  /// The errors of remote sources without logs, which are reported at once because the address is probably wrong.
+  var emptyMirrors: [InputError] {
+    follow.unrecognised.filter { error in
+      plan.sources.contains {
+        $0.mirror != nil && [$0.path, $0.mirror?.text].contains(error.source)
+      }
+    }
+  }
+
   func markDisconnectedNodes() {
     for (directory, time) in mirrors.gaps {
       let named = plan.sources.filter { $0.mirror == directory }.compactMap(\.node)

@@ -191,7 +191,8 @@ extension LiveRun {
             $0.run, files: readBack.files(of: $0.run.id),
             role: analyzer.clusterState.role(of: $0.run.node))
         },
-      troubles: troubles, skipped: follow.skipped + follow.older + leftOut,
+      troubles: troubles + (isLast ? [] : emptyMirrors),
+      skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
     var report = facts.report(CachingEvidenceLoader(readBack: readBack, kept: textCache))

@@ -123,7 +123,7 @@ enum FollowCommand {
       alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)
-      return processEnvironment.signal() == SIGINT ? .interrupted : .finished
+      return [SIGINT, SIGHUP].contains(processEnvironment.signal()) ? .interrupted : .finished
     }
     // After a signal, the logs may not have reached the requested time range yet.
     if processEnvironment.signal() == 0 { try UsageError.check(report, options) }
@@ -133,7 +133,7 @@ enum FollowCommand {
     // The findings are already on stdout; only `-o -` adds the report after them.
     let complete = writing.write(report, toStandardOutput: options.outputsAreNamed)
     switch processEnvironment.signal() {
-    case SIGINT: return .interrupted
+    case SIGINT, SIGHUP: return .interrupted
     // SIGTERM is the normal way to stop a service.
     case SIGTERM: return .finished
     default: return complete ? ExitStatus(of: report, options) : .incomplete

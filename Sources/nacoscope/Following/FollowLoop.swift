@@ -174,10 +174,10 @@ struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
-  /// Warns once about each rejected or partly copied input, whose lack of findings would look like a healthy cluster.
+  /// Warns once about each rejected input and incomplete copy, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
     for trouble in report.inputProblems
-    where (trouble.isRejection || RemoteSource.isAddress(trouble.source) && !trouble.isUnreadNode)
+    where (trouble.isRejection || RemoteSource.isAddress(trouble.source))
       && rejectedInputs.insert(trouble.source).inserted
     {
       let reason = (en: trouble.message.en, zh: trouble.message.zh)

@@ -195,6 +195,7 @@ final class LiveSession {
   private func withConnectionProblems(_ analyzed: Report) -> Report {
     var report = analyzed
     for source in mirrors?.sources ?? [] {
+      if source.isRedundant { report.inputProblems.removeAll { $0.source == source.address } }
       guard let reason = source.failure else { continue }
       let words = InputError(source.address, .notFetched(reason)).words
       report.inputProblems.append(Report.InputProblem(source.address, Report.Text(words)))

@@ -116,6 +116,13 @@ enum SignalHandling {
   /// Makes the first termination signal only set `signal`; a second one still ends the process.
   static func endGracefully() { graceful.store(true, ordering: .relaxed) }
 
+  /// Makes SIGHUP only set `signal`, however often a closing terminal sends it.
+  static func endGracefullyOnHangup() {
+    guard !isIgnored(SIGHUP) else { return }
+    handle([SIGHUP]) { received.store($0, ordering: .relaxed) }
+    unblock([SIGHUP])
+  }
+
   /// Makes SIGHUP request a reload (see `consumeReloadRequest`), as is usual for services.
   ///
   /// Does nothing on a terminal, where SIGHUP means that the terminal was closed.

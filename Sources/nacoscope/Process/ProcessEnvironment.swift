@@ -32,6 +32,8 @@ struct ProcessEnvironment: Sendable {
   var signal: @Sendable () -> Int32 = { 0 }
   /// Makes SIGINT and SIGTERM set `signal` instead of ending the process.
   var endGracefully: @Sendable () -> Void = {}
+  /// Makes SIGHUP a termination signal that `signal` returns.
+  var endGracefullyOnHangup: @Sendable () -> Void = {}
 
   /// Whether secrets are removed from stderr messages; false once `--no-redact` has been parsed.
   var redacts = true
@@ -184,6 +186,7 @@ struct ProcessEnvironment: Sendable {
     processEnvironment.errIsTerminal = isatty(STDERR_FILENO) == 1
     processEnvironment.signal = { SignalHandling.signal }
     processEnvironment.endGracefully = { SignalHandling.endGracefully() }
+    processEnvironment.endGracefullyOnHangup = { SignalHandling.endGracefullyOnHangup() }
     hideAddresses()
     processEnvironment.offer = { bytes in StandardOutput.offer(bytes) }
     processEnvironment.isOutClosed = { StandardOutput.isClosed }

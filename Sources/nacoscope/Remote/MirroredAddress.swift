@@ -4,7 +4,7 @@ import Arguments
 /// The connections for one address: a host, a container, or the pods that match it now.
 final class MirroredAddress {
   let remote: RemoteSource
-  private let givenNode: String?
+  let givenNode: String?
   private let options: Options
   private let processEnvironment: ProcessEnvironment
   private(set) var connections: [MirrorConnection] = []

@@ -31,4 +31,6 @@ struct MirroredSource: Equatable, Sendable {
   let directory: String
   /// Why the copy lacks data although the node is connected, such as an unreadable file.
   var failure: String?
+  /// Whether the copy is empty because another address of the node includes this one.
+  var isRedundant = false
 }

@@ -46,7 +46,7 @@ final class RemoteMirrors {
     nodes.map {
       MirroredSource(
         node: $0.status.node, address: $0.remote.address, directory: $0.mirror.directory.text,
-        failure: failure(of: $0.mirror))
+        failure: failure(of: $0.mirror), isRedundant: $0.mirror.isRedundant)
     }
   }
 
@@ -147,6 +147,11 @@ final class RemoteMirrors {
     mirrorCount += 1
     do throws(SystemError) {
       let mirror = try LogMirror(root: root, maxBytes: maxBytes)
+      if let node = address.givenNode, addresses.count(where: { $0.givenNode == node }) > 1 {
+        let sibling = addresses.filter { $0.givenNode == node }.flatMap(\.connections)
+          .first { $0.remote.name == remote.name }
+        mirror.owners = sibling?.mirror.owners ?? LogOwners()
+      }
       address.add(MirrorConnection(remote, mirror, options, processEnvironment))
     } catch { throw UsageError(FetchWords.noPlace(reason: SystemCalls.message(error.number))) }
   }

@@ -112,6 +112,8 @@ struct WatchLoop {
 
   private var connections: [String: StatusScreen.Connection] {
     live.connections.reduce(into: [:]) { states, connection in
+      // A node with several addresses is connected only if all are.
+      guard states[connection.node] ?? .connected == .connected else { return }
       let gap = live.disconnected.first { $0.address == connection.address }
       states[connection.node] =
         switch connection.state {

@@ -12,7 +12,7 @@ private struct FakeContainers {
     [ "$1" = get ] && exec cat "$HOSTS/pods"
     while [ "$1" != sh ]; do [ "$1" = -- ] || name=$1; shift; done
     [ -e "$HOSTS/$name.down" ] && { echo 'no route to host' >&2; exit 1; }
-    exec "$1" "$2" "$3" "$4" "$HOSTS/$name" "$6"
+    exec "$1" "$2" "$3" "$4" "$HOSTS/$name${5#/home/nacos}" "$6"
     """#
 
   static func with(_ body: (FakeContainers) throws -> Void) throws {
@@ -81,6 +81,44 @@ struct RemoteFollowingTests {
     }
   }
 
+  @Test("overlapping addresses of a node are read once", arguments: ["logs", "logs/access"])
+  func overlap(directory: String) throws {
+    try FakeContainers.with { containers in
+      let file = containers.path("report.json")
+      let sources = ["a=docker://node1", "a=docker://node1/home/nacos/\(directory)"]
+      let result = try containers.run(["follow", "--until-idle", "1", "-o", file] + sources)
+      func counts(_ report: String) throws -> [JsonValue?] {
+        try (JsonValue(reading: report)["nodes"]?.elements ?? [])
+          .flatMap { $0["logs"]?.elements ?? [] }.map { $0["records"] }
+      }
+      let expected = try counts(containers.run([sources[0], "--format", "json"]).out)
+      #expect(!expected.isEmpty)
+      #expect(try counts(String(contentsOfFile: file, encoding: .utf8)) == expected)
+      #expect(result.err == "")
+    }
+  }
+
+  @Test("operations get their lines while a node is down from the start")
+  func downFromStart() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("touch node2.down")
+      let result = try containers.run(["follow", Self.pods, "--until-idle", "1"])
+      #expect(result.status == 2)
+      #expect(result.out.contains("node2 ?"))
+    }
+  }
+
+  @Test("an address without logs is reported at the start")
+  func emptyDirectory() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("rm -r node2/logs/*")
+      try RunningTool.with(["follow", Self.pods], environment: containers.environment) { tool in
+        try tool.wait { try !tool.errorLines().isEmpty }
+        #expect(try tool.errorLines().first?.contains("no logs of the node node2") == true)
+      }
+    }
+  }
+
   @Test("a pod that appears later joins the analysis")
   func newPod() throws {
     try FakeContainers.with { containers in
@@ -131,13 +169,15 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("a signal does not let a waiting check pass, and leaves no copies")
-  func interruption() throws {
+  @Test(
+    "a signal does not let a waiting check pass, and leaves no copies",
+    arguments: [SIGTERM, SIGHUP])
+  func interruption(signal: Int32) throws {
     try FakeContainers.with { containers in
       try containers.shell("touch node1.down")
       try RunningTool.with(Self.check + ["1h"], environment: containers.environment) { tool in
         try tool.wait { try !tool.errorLines().isEmpty }
-        tool.signal(SIGTERM)
+        tool.signal(signal)
         try tool.wait { tool.status != nil }
         #expect(tool.status == 130)
       }

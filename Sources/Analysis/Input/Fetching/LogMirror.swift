@@ -13,6 +13,8 @@ package final class LogMirror {
   typealias Match = (file: RemoteFile, copy: MirroredFile?)
 
   private let store: MirrorStore
+  /// Shared with the other mirrors of the node; nil if there are none.
+  package var owners: LogOwners?
   private var shell = RemoteShell()
   private var matches: [Path: Match] = [:]
   /// The matches before the current listing.
@@ -52,6 +54,8 @@ package final class LogMirror {
 
   package var directory: Path { store.directory }
   package var statistics: MirrorStatistics { store.statistics }
+  /// Whether other mirrors of the node copy all files of this one.
+  package var isRedundant: Bool { owners?.isRedundant(directory) == true }
   /// The output that is no complete reply, such as an error of `docker`.
   package var unparsedOutput: [UInt8] { shell.buffer }
 
@@ -129,7 +133,7 @@ package final class LogMirror {
     {
       throw .notListed(message)
     }
-    return files
+    return owners?.claim(files, for: directory) ?? files
   }
 
   // MARK: one file
