@@ -211,7 +211,12 @@ extension LiveRun {
   package var judgedCount: Int { analyzer.events }
 
   /// The time (UTC, ms) up to which all records have been analysed.
-  package var reached: Int64 { analyzer.timeline.reached }
+  package var reached: Int64 {
+    // A timeline without sources has reached the end of time, but the first log may still appear.
+    let time = analyzer.timeline.reached
+    return judgedCount == 0 && Instant(time) >= .distantFuture
+      ? Instant.distantPast.milliseconds : time
+  }
 
   /// The number of bytes to read again after a restart, which takes about a second.
   private static let bytesAtRestart = 800e6

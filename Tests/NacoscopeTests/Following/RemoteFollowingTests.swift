@@ -119,6 +119,21 @@ struct RemoteFollowingTests {
     }
   }
 
+  @Test("operations get their lines if no node had logs at the start")
+  func lateLogs() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("mv node1/logs saved")
+      try RunningTool.with(["follow", "docker://node1"], environment: containers.environment) {
+        tool in
+        func hasOperation() throws -> Bool { try tool.lines().contains { $0.contains("node1 ✓") } }
+        try tool.wait { try !tool.errorLines().isEmpty }
+        try containers.shell("mv saved node1/logs")
+        try tool.wait(until: hasOperation)
+        #expect(try hasOperation())
+      }
+    }
+  }
+
   @Test("a pod that appears later joins the analysis")
   func newPod() throws {
     try FakeContainers.with { containers in
