@@ -104,6 +104,12 @@ final class Analyzer {
     }
   }
 
+  /// The difference between the fastest and the slowest server clock in ms, as far as it is known.
+  var clockSkew: Int64 {
+    let offsets = clusterState.servers.compactMap { ahead($0)?.clock }
+    return (offsets.max() ?? 0) - (offsets.min() ?? 0)
+  }
+
   func append(_ events: borrowing EventBatch, source: SourceID, newest: Int64) {
     timeline.add(events, source: source, newest: newest, names: clusterState.names)
   }

@@ -18,6 +18,20 @@ struct AdaptiveWait {
   private var last = Int64.min / 2
   /// Late records that arrive within this many ms count as one occasion.
   private static let occasion: Int64 = 5_000
+  /// The part of `wait` that covers the difference between the nodes' clocks, in ms.
+  private var coveredSkew: Int64 = 0
+  /// The default wait has this much to spare, in ms.
+  private static let toleratedSkew: Int64 = 2_000
+
+  /// Returns true if it increased `wait`, given that records were late and the nodes' clocks are `skew` ms apart.
+  ///
+  /// The fastest clock sets the log time, so every further line of a slower node would be late too.
+  mutating func increaseIfNeeded(skew: Int64, wait present: Int64) -> Bool {
+    guard skew > coveredSkew + Self.toleratedSkew, skew <= Self.longest else { return false }
+    wait = present + skew - coveredSkew
+    (coveredSkew, count, times) = (skew, 0, 0)
+    return true
+  }
 
   /// Checks the late records and returns true if it increased `wait`.
   mutating func increaseIfNeeded(_ late: LateRecords, wait present: Int64, now: Int64) -> Bool {

@@ -49,6 +49,8 @@ package struct LiveRun: ~Copyable {
   package var checkpointReport: Report?
   private(set) var lastPoll = PollTime(now: 0)
   private var lateness = AdaptiveWait()
+  /// The time (UTC, ms) that the analysis had reached before it began to wait for a slow clock.
+  private var formerlyReached = Int64.min
   var mirrors = MirrorProgress()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
@@ -129,17 +131,26 @@ package struct LiveRun: ~Copyable {
     // While the analysis is behind, the writers wait, which keeps the spool within its limit.
     if unread.isEmpty || wasHeld { streams.poll(now: now, wall: wall) }
     if streams.holdsAnalysis { return true }
+    let formerLateCount = hasCaughtUp ? lateCount : .max
     let hasGrown = poll(
       PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
       isLast: false, isPressed: isPressed)
+    if lateCount > formerLateCount, lateness.increaseIfNeeded(skew: analyzer.clockSkew, wait: wait)
+    {
+      (plan.wait, formerlyReached) = (lateness.wait, reached)
+      restart()
+      _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
+    }
     if unread.isEmpty { streams.markRead() }
     return hasGrown
   }
 
   /// Whether the existing logs have been read and the last record of each is known to be complete.
   ///
-  /// An earlier report would soon be outdated.
-  package func hasSettled(now: Int64) -> Bool { now - (caughtUpAt ?? now) > LiveRun.quietMs }
+  /// An earlier report would soon be outdated, or would retract findings that were already reported.
+  package func hasSettled(now: Int64) -> Bool {
+    now - (caughtUpAt ?? now) > LiveRun.quietMs && reached >= formerlyReached
+  }
 
   /// Whether data remains for the next poll even if no log grows.
   package var hasMore: Bool { !unread.isEmpty || plan.streams.hasMore }
@@ -183,13 +194,16 @@ package struct LiveRun: ~Copyable {
 
   /// Restarts the analysis, because a timeline's servers, member lists and wait are fixed at its creation.
   package mutating func restart(with newPatterns: ExtractionPlan? = nil) {
-    let (marked, lateness, mirrors) = (checkpointReport, lateness, mirrors)
+    let (marked, lateness, mirrors, reached) = (
+      checkpointReport, lateness, mirrors, formerlyReached
+    )
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, begins: begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness
     self.mirrors = mirrors
+    formerlyReached = reached
     markDisconnectedNodes()
   }
 

@@ -21,7 +21,8 @@ final class FixtureReplayer {
   private var configFiles: [String] = []
   private var shift: Int64 = 0
 
-  init(_ name: String) throws {
+  /// `delays` holds the ms by which the records of a node are written after their timestamps.
+  init(_ name: String, delays: [String: Int64] = [:]) throws {
     scratch = FileManager.default.temporaryDirectory
       .appendingPathComponent("nacoscope-live-\(UUID().uuidString)")
     plain = scratch.appendingPathComponent("plain")
@@ -32,6 +33,7 @@ final class FixtureReplayer {
     for node in nodes {
       // A node logging in UTC has timestamps eight hours earlier than the nodes at +08:00.
       shift = FixtureReplayer.logsInUTC(source.appendingPathComponent(node)) ? 8 * 3_600_000 : 0
+      shift += delays[node] ?? 0
       try loadDirectory(source.appendingPathComponent(node), node)
     }
     records = records.enumerated().sorted {
