@@ -86,8 +86,10 @@ final class RemoteShell {
   }
 
   private func nextReply() -> Reply? {
-    while let start = ByteSearch.find(RemoteShell.trailer, in: buffer.span, from: searched),
-      let end = ByteSearch.find(0x0A, in: buffer.span, from: start + 1)
+    // Optimised builds cannot borrow a span from a mutable property.
+    let received = buffer
+    while let start = ByteSearch.find(RemoteShell.trailer, in: received.span, from: searched),
+      let end = ByteSearch.find(0x0A, in: received.span, from: start + 1)
     {
       searched = end
       let words = buffer[start..<end].split(separator: 0x20, omittingEmptySubsequences: false)
