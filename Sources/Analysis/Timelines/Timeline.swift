@@ -199,6 +199,11 @@ package struct Timeline: Sendable {
   /// `next` returns them once the clock offsets are known.
   package var reached: Int64 { learntUntil }
 
+  /// Whether a source was added after the timeline had run to its end for lack of sources.
+  package var hasEndedEarly: Bool {
+    learntUntil >= Timeline.never && queues.contains { !$0.hasEnded }
+  }
+
   package mutating func finish() {
     for line in queues where !line.hasEnded { end(line.id) }
     isStale = true

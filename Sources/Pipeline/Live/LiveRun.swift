@@ -171,7 +171,7 @@ package struct LiveRun: ~Copyable {
     let events = follow.poll(isLast: isLast)
     let grown = handle(events, now: now)
     let isOtherwise = decide(grown, isLast: isLast) || assignWriters(isLast: isLast)
-    let comesLate = hasNewLogWithOldLines(events)
+    let comesLate = analyzer.timeline.hasEndedEarly || hasNewLogWithOldLines(events)
     let isConfigured = follow.confFiles.contains { node, files in
       !files.isEmpty && !configured.contains(node)
     }

@@ -122,7 +122,7 @@ struct RemoteFollowingTests {
   @Test("operations get their lines if no node had logs at the start")
   func lateLogs() throws {
     try FakeContainers.with { containers in
-      try containers.shell("mv node1/logs saved")
+      try containers.shell("mv node1/logs saved; rm -r saved/conf")
       try RunningTool.with(["follow", "docker://node1"], environment: containers.environment) {
         tool in
         func hasOperation() throws -> Bool { try tool.lines().contains { $0.contains("node1 ✓") } }
