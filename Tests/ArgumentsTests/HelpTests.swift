@@ -178,7 +178,7 @@ struct HelpTests {
 
         Reads the existing logs, then waits for new lines. It prints each operation and each incident, and
         says when an incident gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C,
-        or at the end of stdin if that is the only source. Remote logs are copied to TMPDIR, up to
+        or when all sources are pipes and have ended. Remote logs are copied to TMPDIR, up to
         NACOSCOPE_MIRROR_MIB per node (default: 2048).
 
         SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive

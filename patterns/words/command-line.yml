@@ -1,12 +1,12 @@
-# What can be typed, in the order in which help lists it. Parser, help, manual page and completions are made of it.
+# The commands and options, in the order of the help. The parser, help, manual page and completions are generated from them.
 
-# Texts that stand for their names in the others.
+# Shared texts, which the others include as {name}.
 parts:
   source:
     en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
     zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
 
-# `says` is one line without a full stop; `details` stands below the usage line of the command's own help. `least` and `most` count
+# `says` is one line without a full stop; `details` appears below the usage line of the command's own help. `least` and `most` count
 # operands; without `most` there may be any number. `formats` is what `--format` takes; the program adds the formats of reports.
 commands:
   analyze:
@@ -31,7 +31,7 @@ commands:
     says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
     details:
       en: |-
-        Shows the state at the end of the logs, or at --until. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted answers of 'curl …/instance/list'.
+        Shows the state at the end of the logs, or at --until. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted responses of 'curl …/instance/list'.
 
         Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs cannot show it.
 
@@ -49,11 +49,11 @@ commands:
     says: {en: 'watch the logs and report new findings', zh: '持续跟踪日志，报告新的发现'}
     details:
       en: |-
-        Reads the existing logs, then waits for new lines. It prints each operation and each incident, and says when an incident gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C, or at the end of stdin if that is the only source. Remote logs are copied to TMPDIR, up to NACOSCOPE_MIRROR_MIB per node (default: 2048).
+        Reads the existing logs, then waits for new lines. It prints each operation and each incident, and says when an incident gets worse or heals. It keeps the files of -o up to date. It stops on Ctrl-C, or when all sources are pipes and have ended. Remote logs are copied to TMPDIR, up to NACOSCOPE_MIRROR_MIB per node (default: 2048).
 
         {source}
       zh: |-
-        读完已有日志后继续等待新的日志：输出每次操作和每起故障，故障加重或恢复时再次输出。-o 指定的文件保持更新。按 Ctrl-C 结束；若只读取标准输入，则随其结束。远程日志会复制到 TMPDIR，每个节点的上限为 NACOSCOPE_MIRROR_MIB（默认 2048）。
+        读完已有日志后继续等待新的日志：输出每次操作和每起故障，故障加重或恢复时再次输出。-o 指定的文件保持更新。按 Ctrl-C 结束；若所有来源都是管道，则随其结束。远程日志会复制到 TMPDIR，每个节点的上限为 NACOSCOPE_MIRROR_MIB（默认 2048）。
 
         {source}
   trace:
@@ -424,7 +424,7 @@ options:
       commands: [help]
       says: {en: 'list the completions of the last word after --; the completion scripts use this', zh: '列出 -- 之后最后一个词的补全候选；供补全脚本使用'}
 
-# What it is called here, and what people type because other programs have it.
+# Our commands and options, each with the names that other programs use for it.
 synonyms:
   follow: [tail, watch, monitor, '-f', '--follow', '--watch']
   analyze: [report, check, run, scan]

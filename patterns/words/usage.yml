@@ -1,6 +1,6 @@
 # Help, and messages about the command line.
 #
-# `{name}` is an argument; `{name.en}` and `{name.zh}` are the sides of one that is in both languages itself.
+# `{name}` is an argument; `{name.en}` and `{name.zh}` select one language of a bilingual argument.
 
 # The general help and the manual page.
 HelpWords:
@@ -83,7 +83,7 @@ HelpWords:
   manOptions: {en: 'OPTIONS', zh: '选项'}
   userCommands: {en: 'User Commands', zh: '用户命令'}
 
-# What is wrong with the words that were typed.
+# Errors in the command line.
 UsageWords:
   optionOrFile:
     en: 'unknown option ''{name}''; for a file or directory with that name, write ''./{name}'''
