@@ -127,10 +127,12 @@ struct FollowLoop: ~Copyable {
     if hasChanged { reported = nil }
   }
 
+  /// Whether a node has never been connected, so that the saved extent of the previous run must stay as it is.
+  private var lacksNode: Bool { live.run.gapStart == .min }
+
   /// Advances the saved position, but not into a time for which a node's lines are still to come.
   private mutating func advancePosition(to time: Int64?) {
-    let limit = live.run.gapStart ?? .max
-    if limit != .min { position = time.map { min($0, limit) } }
+    if !lacksNode { position = time.map { min($0, live.run.gapStart ?? .max) } }
   }
 
   private mutating func pollLogs(_ now: Int64) {
@@ -168,7 +170,7 @@ struct FollowLoop: ~Copyable {
     if live.run.isPastCheckpoint {
       hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
     }
-    begins = LogStartTimes(report)
+    if !lacksNode { begins = LogStartTimes(report) }
     save(now, isNews: reporter.isChanged)
     session.publish(whole)
     hasLeftovers = true
@@ -247,7 +249,9 @@ struct FollowLoop: ~Copyable {
     if !(isStopped && state != nil) {
       hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
-      begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
+      if !lacksNode {
+        begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)
+      }
     }
     reporter.printSummary(of: report, at: moment)
     write()

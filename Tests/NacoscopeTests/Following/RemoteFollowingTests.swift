@@ -170,6 +170,20 @@ struct RemoteFollowingTests {
     }
   }
 
+  @Test("with --state, a run without a connection does not make the next one repeat lines")
+  func stateAfterOutage() throws {
+    try FakeContainers.with { containers in
+      let words = [
+        "follow", "docker://node1", "--until-idle", "1", "--state", containers.path("state"),
+      ]
+      #expect(try containers.run(words).out.contains("deregistration"))
+      try containers.shell("touch node1.down")
+      #expect(try containers.run(words).status == 2)
+      try containers.shell("rm node1.down")
+      #expect(try containers.run(words).out == "")
+    }
+  }
+
   @Test("--expect passes only once every node is connected")
   func expectation() throws {
     try FakeContainers.with { containers in
