@@ -1,7 +1,7 @@
 // Writers whose logs have stopped arriving because the connection to them is lost. Their silence is no evidence.
 extension ClusterState {
   /// Returns `moment`, or the earlier time from which the node's logs are unavailable.
-  func observedTime(of node: NodeID, at moment: Instant) -> Instant {
+  package func observedTime(of node: NodeID, at moment: Instant) -> Instant {
     min(moment, disconnectedSince[node] ?? moment)
   }
 

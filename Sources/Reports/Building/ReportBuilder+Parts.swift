@@ -102,7 +102,8 @@ extension ReportBuilder {
       made.delayMs = (Int(low), Int(high))
     }
     if let lag = effect.lag, let span = operation.span {
-      let end = lag.until ?? min(clusterState.closing, span.to + OperationStore.window)
+      let observed = clusterState.observedTime(of: effect.node, at: clusterState.closing)
+      let end = lag.until ?? min(observed, span.to + OperationStore.window)
       let cause = NodeProblemFinder.cause(
         ofLagOn: effect.node, after: operation, until: end, among: problems)
       made.lag = Report.PropagationLag(

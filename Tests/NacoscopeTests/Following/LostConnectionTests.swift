@@ -108,5 +108,8 @@ struct LostConnectionTests {
     ).last
     #expect(report.nodeProblems.filter { !$0.isOver }.map(\.kind) == ["port-closed"])
     #expect(report.findings.filter { $0.rule == "sync-missing" }.map(\.healed) == [false])
+    // The offline came 62 s after the first record.
+    let lag = try #require(report.operations.flatMap(\.effects).compactMap(\.lag).first)
+    #expect(!lag.isOver && lag.milliseconds <= 33_000)
   }
 }

@@ -182,9 +182,10 @@ package struct StatusEvaluator {
     }
   }
 
-  /// The outage of a node that has no raft leader now.
+  /// The outage of a node that has no raft leader now, or had none when its connection was lost.
   func raftOutage(_ node: NodeID) -> Connectivity.Outage? {
-    cluster.connectivity.raftOutage(of: node, at: moment, asOf: moment)
+    let moment = cluster.observedTime(of: node, at: moment)
+    return cluster.connectivity.raftOutage(of: node, at: moment, asOf: moment)
   }
 
   /// Marks a listed instance as unhealthy.
