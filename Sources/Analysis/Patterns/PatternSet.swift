@@ -25,7 +25,8 @@ package final class PatternSet: Sendable {
   /// The search keywords of each pattern (see `PatternTables.words`).
   let words: [[UInt8]]
   private let byID: [String: Int]
-  private let reasonSlot = AtomicLazyReference<ReasonKeywordIndex>()
+  private let reasonSlot = AtomicLazyReference<KeywordIndex>()
+  private let applicationSlot = AtomicLazyReference<KeywordIndex>()
 
   /// Combines pattern files into one set and builds its matching tables.
   /// - Throws: An error for a duplicate id, an unknown id or a cycle in `before`.
@@ -77,11 +78,27 @@ package final class PatternSet: Sendable {
   }
 
   /// The keyword index of the reason patterns, built when the first error record needs it.
-  var reasonSearch: ReasonKeywordIndex {
+  var reasonSearch: KeywordIndex {
     if let ready = reasonSlot.load() { return ready }
-    let places = reasons.map { Int($0.rawValue) }
-    return reasonSlot.storeIfNil(
-      ReasonKeywordIndex(places.map { (expressions[$0].source, words[$0]) }))
+    let keywords = reasons.map {
+      words[Int($0.rawValue)].split(separator: 9, omittingEmptySubsequences: false)
+    }
+    return reasonSlot.storeIfNil(KeywordIndex(keywords))
+  }
+
+  /// The keyword index of the application log's candidates without a literal prefix, built on first use.
+  var applicationSearch: KeywordIndex {
+    if let ready = applicationSlot.load() { return ready }
+    let log = dispatch.logs[LogKind.client.index]
+    let keywords = dispatch.candidates[Int(log.first)...].prefix(Int(log.count)).map {
+      [dispatch.arena[Int($0.inner.start)...].prefix(Int($0.inner.count))]
+    }
+    return applicationSlot.storeIfNil(KeywordIndex(keywords))
+  }
+
+  /// Whether a reason is for stack frames, which are searched only if no other line gives a cause.
+  func matchesStackFrames(_ reason: PatternIndex) -> Bool {
+    expressions[Int(reason.rawValue)].source.hasPrefix(#"^.*\bat "#)
   }
 
   package var count: Int { definitions.count }

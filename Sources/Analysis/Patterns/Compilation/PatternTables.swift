@@ -5,7 +5,7 @@ struct PatternTables {
   var fields: [PatternSet.NamedGroup] = []
   var literals = PatternLiterals()
   var program = FieldProgram()
-  /// The tab-separated keywords of a reason pattern for `ReasonKeywordIndex`: the longest literal of each alternative.
+  /// The tab-separated keywords of a reason pattern for `KeywordIndex`: the longest literal of each alternative.
   var words: [UInt8] = []
 
   /// Creates empty tables, as used by request patterns.

@@ -35,10 +35,13 @@ public struct PatternMatcher: ~Copyable {
   var reasons = RecordCache<(reason: PatternIndex, line: Range<Int>)?>()
   /// Case-insensitive compilations of reason patterns, by pattern index.
   private var caseless: [Int: LazyCompiledRegex.Compiled] = [:]
+  /// The number of lines after which prefilters are built; a short log would not repay their cost.
+  let prefilterThreshold: Int
 
   /// Creates a matcher for `set`; if `programs` is false, all expressions run in PCRE2, the reference engine.
-  package init(_ set: PatternSet, programs: Bool = true) {
+  package init(_ set: PatternSet, programs: Bool = true, prefilterThreshold: Int = 128) {
     self.set = set
+    self.prefilterThreshold = prefilterThreshold
     dispatch = set.dispatch
     self.programs = programs ? set.programs : set.programs.disabled
     unsafe captured = .allocate(capacity: CapturedGroup.slotCount)
@@ -176,7 +179,27 @@ public struct PatternMatcher: ~Copyable {
       }
       length &-= 1
     }
+    if kind == .client, lookupCount > prefilterThreshold {
+      return unsafe matchByKeyword(raw, from: from, to: to)
+    }
     return unsafe first(of: Int(log.first), Int(log.count), raw, from: from, to: to)
+  }
+
+  /// Tries only those application patterns without a prefix whose literal occurs in the message.
+  ///
+  /// An application's own lines match nothing. Searching them for each literal in turn took 63 % of a run.
+  @inline(never)
+  private mutating func matchByKeyword(_ raw: UnsafeRawBufferPointer, from: Int, to: Int)
+    -> PatternIndex?
+  {
+    let start = Int(dispatch.logs[LogKind.client.index].first)
+    let bytes = unsafe raw.assumingMemoryBound(to: UInt8.self)
+    let offsets = unsafe set.applicationSearch.candidates(
+      in: ByteRange(from, to), of: Span(_unsafeElements: bytes))
+    for offset in offsets {
+      if let hit = unsafe first(of: start + offset, 1, raw, from: from, to: to) { return hit }
+    }
+    return nil
   }
 
   private mutating func first(
@@ -373,7 +396,7 @@ extension PatternMatcher {
       if line.isEmpty || PatternMatcher.isFrame(line, in: buffer) != byFrames { continue }
       examined += 1
       for place in search.candidates(in: line, of: buffer)
-      where search.matchesStackFrames(place) == byFrames
+      where set.matchesStackFrames(set.reasons[place]) == byFrames
         && matches(set.reasons[place], record: line, in: buffer, anyCase: anyCase)
       {
         let trouble = set[set.reasons[place]].declaredError

@@ -1,23 +1,23 @@
-/// A keyword index that finds, in one pass over a line, the reason patterns that could match it.
+/// A keyword index that finds, in one pass over a line, the patterns that could match it.
 ///
-/// Every match of a reason contains one of its keywords, so only reasons whose keyword occurs are tried. Trying over a
+/// Every match of a pattern contains one of its keywords, so only patterns whose keyword occurs are tried. Trying over a
 /// hundred expressions on each error line took five times as long as the rest of a run.
 ///
-/// All matchers of a `PatternSet` share one index: rebuilding it per log took a fifth of a run over a few small logs.
-final class ReasonKeywordIndex: Sendable {
-  /// A literal whose presence in a line makes a reason pattern a candidate.
+/// All matchers of a `PatternSet` share its indexes: rebuilding one per log took a fifth of a run over a few small logs.
+final class KeywordIndex: Sendable {
+  /// A literal whose presence in a line makes a pattern a candidate.
   private struct Keyword {
     /// The range of the keyword in `bytes`.
     var range: Range<Int32>
     /// The offset of the hashed bytes within the keyword.
     var key: Int32
-    /// The index of the keyword's pattern in the list of reasons.
-    var reason: Int32
+    /// The index of the keyword's pattern in the indexed list.
+    var pattern: Int32
     /// The index of the next keyword in the same bucket, or -1.
     var next: Int16
   }
 
-  /// The number of keyword bytes that are hashed; a reason with a shorter keyword is always tried.
+  /// The number of keyword bytes that are hashed; a pattern with a shorter keyword is always tried.
   private static let keyLength = 4
   private static let bucketBits = 16
 
@@ -26,26 +26,23 @@ final class ReasonKeywordIndex: Sendable {
   private let bytes: [UInt8]
   /// The index of each bucket's first keyword, or -1 if the bucket is empty.
   private let buckets: [Int16]
-  /// The reasons without a usable keyword, which are tried on every line.
+  /// The patterns without a usable keyword, which are tried on every line.
   private let wordless: [Int]
-  /// The reasons that match stack frames, which are searched only if no other line gives a cause.
-  private let stackFrameReasons: Set<Int>
 
-  /// Indexes the expressions by their `PatternTables.words`; pass them in the order in which they are tried.
-  init(_ expressions: [(source: String, words: [UInt8])]) {
+  /// Indexes the keywords of each pattern; pass the patterns in the order in which they are tried.
+  init(_ patterns: [[ArraySlice<UInt8>]]) {
     var words: [Keyword] = []
     var buckets = [Int16](repeating: -1, count: 1 << Self.bucketBits)
     var wordless: [Int] = []
     var all: [UInt8] = []
-    for (reason, expression) in expressions.enumerated() {
-      let longest = expression.words.split(separator: 9, omittingEmptySubsequences: false)
-      guard longest.allSatisfy({ $0.count >= Self.keyLength }),
-        words.count + longest.count < Int(Int16.max)
+    for (pattern, keywords) in patterns.enumerated() {
+      guard keywords.allSatisfy({ $0.count >= Self.keyLength }),
+        words.count + keywords.count < Int(Int16.max)
       else {
-        wordless.append(reason)
+        wordless.append(pattern)
         continue
       }
-      for bytes in longest {
+      for bytes in keywords {
         // Many keywords and lines start alike, so hash the last substring whose bucket is still empty.
         let keys = (0...bytes.count - Self.keyLength).reversed()
         let key = keys.first { buckets[Self.bucket(bytes.span, $0)] < 0 } ?? 0
@@ -53,24 +50,20 @@ final class ReasonKeywordIndex: Sendable {
         words.append(
           Keyword(
             range: Int32(all.count)..<Int32(all.count + bytes.count), key: Int32(key),
-            reason: Int32(reason), next: buckets[bucket]))
+            pattern: Int32(pattern), next: buckets[bucket]))
         all += bytes
         buckets[bucket] = Int16(words.count - 1)
       }
     }
     (self.words, bytes, self.buckets, self.wordless) = (words, all, buckets, wordless)
-    stackFrameReasons = Set(
-      expressions.indices.filter { expressions[$0].source.hasPrefix(#"^.*\bat "#) })
   }
-
-  func matchesStackFrames(_ reason: Int) -> Bool { stackFrameReasons.contains(reason) }
 
   private static func bucket(_ bytes: Span<UInt8>, _ at: Int) -> Int {
     let key = unsafe bytes.bytes.unsafeLoadUnaligned(fromByteOffset: at, as: UInt32.self)
     return Int(((key | 0x2020_2020) &* 0x9E37_79B1) >> UInt32(32 - bucketBits))
   }
 
-  /// Returns the sorted indices of the reasons that have a keyword in the line (ignoring case) or have no keyword.
+  /// Returns the sorted indices of the patterns that have a keyword in the line (ignoring case) or have no keyword.
   func candidates(in line: ByteRange, of buffer: Span<UInt8>) -> [Int] {
     var found = wordless
     let end = Int(line.end)
@@ -85,9 +78,9 @@ final class ReasonKeywordIndex: Sendable {
           word.range.allSatisfy({
             bytes[Int($0)] | 0x20 == buffer[start + Int($0 - word.range.lowerBound)] | 0x20
           }),
-          !found.contains(Int(word.reason))
+          !found.contains(Int(word.pattern))
         {
-          found.append(Int(word.reason))
+          found.append(Int(word.pattern))
         }
         next = word.next
       }
