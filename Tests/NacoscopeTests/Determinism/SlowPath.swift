@@ -73,6 +73,7 @@ extension BatchRun {
       source.run.extractor.cache = NameCache()
       source.run.extractor.errorNameCache = RecordCache()
       source.run.reader.scanner.matcher.reasons = RecordCache()
+      source.run.reader.scanner.matcher.lineReasons = RecordCache()
       source.run.reader.scanner.heads = RequestPrefixCache()
       source.run.reader.scanner.agents = RecentUserAgents()
       source.run.reader.scanner.tails = UserAgentCache()

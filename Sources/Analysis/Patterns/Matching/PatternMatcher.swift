@@ -31,8 +31,10 @@ public struct PatternMatcher: ~Copyable {
   private var compiled: [Unmanaged<LazyCompiledRegex.Compiled>?]
   /// For each pattern, whether PCRE2 failed to compile it; such patterns are not retried.
   private var broken: [Bool]
-  /// Caches the reason pattern and matching line of recent records, because errors often repeat byte for byte.
-  var reasons = RecordCache<(reason: PatternIndex, line: Range<Int>)?>()
+  /// Caches the reason of recent records, because errors often repeat byte for byte.
+  var reasons = RecordCache<ReasonMatch?>()
+  /// Caches the reason of recent lines, because records with different messages share their exceptions.
+  var lineReasons = RecordCache<ReasonMatch?>()
   /// Case-insensitive compilations of reason patterns, by pattern index.
   private var caseless: [Int: LazyCompiledRegex.Compiled] = [:]
   /// The number of lines after which prefilters are built; a short log would not repay their cost.
@@ -333,94 +335,6 @@ public struct PatternMatcher: ~Copyable {
   @inlinable @inline(__always)
   public func group(_ number: Int) -> ByteRange {
     unsafe number >= 0 && number <= capturedCount ? captured[number].range : .none
-  }
-}
-
-extension PatternMatcher {
-  /// The maximum number of lines of a record to search for a reason, not counting stack frames.
-  private static let maxLines = 64
-
-  /// Returns the reason pattern that best explains an error record, or nil; read its fields with `group`.
-  ///
-  /// Errors that need a restart rank first, then other errors, then notices, then generic wrappers, since a stack trace
-  /// starts with the wrapper and names the cause later. On a tie the earlier pattern wins. Stack frames are searched
-  /// only if the other lines yield at most a wrapper.
-  ///
-  /// Set `isTyped` if a user may have retyped the lines: a case-insensitive search then follows a failed exact one.
-  /// - Complexity: O(record length), plus one expression for each reason whose keyword occurs in a line
-  package mutating func reason(
-    in record: ByteRange, of buffer: Span<UInt8>, isTyped: Bool = false
-  ) -> PatternIndex? {
-    reason(record, buffer, anyCase: false)
-      ?? (isTyped ? reason(record, buffer, anyCase: true) : nil)
-  }
-
-  private mutating func reason(
-    _ record: ByteRange, _ buffer: Span<UInt8>, anyCase: Bool
-  ) -> PatternIndex? {
-    guard record.exists, Int(record.end) <= buffer.count else { return nil }
-    let counted = tries
-    defer { tries = counted }
-    let start = Int(record.start)
-    let key = Interner.hash(buffer.extracting(start..<Int(record.end))) ^ (anyCase ? 1 : 0)
-    if reasons[key] == nil {
-      var found = bestReason(in: record, of: buffer, byFrames: false, anyCase: anyCase)
-      if found.map({ set[$0.reason].declaredError?.isWrapper == true }) ?? true {
-        found = bestReason(in: record, of: buffer, byFrames: true, anyCase: anyCase) ?? found
-      }
-      reasons[key] = .some(found.map { ($0, Int($1.start) - start..<Int($1.end) - start) })
-    }
-    guard let found = reasons[key] ?? nil else { return nil }
-    // Later attempts overwrote the captures, so match again.
-    let line = ByteRange(start + found.line.lowerBound, start + found.line.upperBound)
-    return matches(found.reason, record: line, in: buffer, anyCase: anyCase) ? found.reason : nil
-  }
-
-  /// Returns the best-ranked reason in a record and the line it matched, searching either only stack frames or only
-  /// other lines.
-  private mutating func bestReason(
-    in record: ByteRange, of buffer: Span<UInt8>, byFrames: Bool, anyCase: Bool
-  ) -> (reason: PatternIndex, line: ByteRange)? {
-    let search = set.reasonSearch
-    let end = Int(record.end)
-    var start = Int(record.start)
-    var examined = 0
-    // A rank is tier × count + the reason's index; the lowest wins.
-    let count = set.reasons.count
-    var best = 4 * count
-    var bestLine = ByteRange.none
-    while start < end, examined < PatternMatcher.maxLines, best > 0 {
-      let stop = ByteSearch.find(10, in: buffer, range: ByteRange(start, end)) ?? end
-      let line = ByteRange(start, stop > start && buffer[stop - 1] == 13 ? stop - 1 : stop)
-      start = stop + 1
-      if line.isEmpty || PatternMatcher.isFrame(line, in: buffer) != byFrames { continue }
-      examined += 1
-      for place in search.candidates(in: line, of: buffer)
-      where set.matchesStackFrames(set.reasons[place]) == byFrames
-        && matches(set.reasons[place], record: line, in: buffer, anyCase: anyCase)
-      {
-        let trouble = set[set.reasons[place]].declaredError
-        let isSevere = trouble.map { $0.severity > .notice } ?? false
-        let tier =
-          trouble?.isWrapper == true ? 3 : !isSevere ? 2 : trouble?.needsRestart == true ? 0 : 1
-        let rank = place + tier * count
-        if rank < best { (best, bestLine) = (rank, line) }
-        // Within a line the first reason wins, even a notice: it is more specific than a later, general warning.
-        if trouble?.isWrapper == false, trouble?.severity != .info { break }
-      }
-    }
-    return bestLine.exists ? (set.reasons[best % count], bestLine) : nil
-  }
-
-  /// Whether a line is a stack frame, at any indentation, or a command echoed by a shell (`set -x`).
-  private static func isFrame(_ line: ByteRange, in buffer: Span<UInt8>) -> Bool {
-    var start = Int(line.start)
-    while start < Int(line.end), buffer[start] == 9 || buffer[start] == 32 { start += 1 }
-    let rest = ByteRange(start, Int(line.end))
-    // A web page may have joined a whole stack trace into one line.
-    return ByteSearch.hasPrefix("at ", in: buffer, range: rest)
-      && ByteSearch.find("Caused by: ", in: buffer, range: rest) == nil
-      || ByteSearch.hasPrefix("+ ", in: buffer, range: rest)
   }
 }
 
