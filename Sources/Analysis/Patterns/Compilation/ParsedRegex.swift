@@ -58,8 +58,11 @@ struct ParsedRegex {
   private let source: [UInt8]
   private var at = 0
   private var isOpaque = false
+  private let ignoresCase: Bool
 
-  init(_ source: String) {
+  /// Parses an expression; a caller that compares literals in any case sets `ignoresCase` to have `(?i:…)` analysed.
+  init(_ source: String, ignoresCase: Bool = false) {
+    self.ignoresCase = ignoresCase
     self.source = Array(source.utf8)
     root = choice(depth: 0)
     if at < self.source.count { refuse(PatternWords.unpaired(byte: at)) }
@@ -214,6 +217,8 @@ struct ParsedRegex {
       } else if follows(":") || follows(">") {
         if follows(":") { number = 0 }
         at += 1
+      } else if ignoresCase, follows("i:") {
+        at += 2
       } else {
         // Options, conditions, recursion and references are not analysed.
         isUnknown = true

@@ -93,10 +93,15 @@ extension PatternMatcher {
   ) -> ReasonMatch? {
     let key = PatternMatcher.cacheKey(line, buffer, anyCase: anyCase)
     if let cached = lineReasons[key] { return cached }
+    if !isFrame { searchedLineCount += 1 }
+    let trigrams =
+      !isFrame && searchedLineCount > prefilterThreshold
+      ? TrigramSet(buffer.extracting(Int(line.start)..<Int(line.end))) : nil
     var best: ReasonMatch?
     for place in set.reasonSearch.candidates(in: line, of: buffer) {
       let reason = set.reasons[place]
       guard set.matchesStackFrames(reason) == isFrame else { continue }
+      if let trigrams, !filter(of: reason).passes(trigrams) { continue }
       guard matches(reason, record: line, in: buffer, anyCase: anyCase) else { continue }
       let error = set[reason].declaredError
       let isWrapper = error?.isWrapper == true
@@ -115,6 +120,16 @@ extension PatternMatcher {
     }
     lineReasons[key] = .some(best)
     return best
+  }
+
+  private mutating func filter(of reason: PatternIndex) -> TrigramFilter {
+    let index = Int(reason.rawValue)
+    if let filter = reasonFilters[index] { return filter }
+    // A user's expression may have syntax that `ParsedRegex` reads as literals, such as `{,3}`.
+    let filter =
+      set[reason].isBuiltIn ? TrigramFilter(set.expressions[index].source) : TrigramFilter()
+    reasonFilters[index] = filter
+    return filter
   }
 
   /// Whether a line is a stack frame, at any indentation, or a command echoed by a shell (`set -x`).

@@ -35,6 +35,10 @@ public struct PatternMatcher: ~Copyable {
   var reasons = RecordCache<ReasonMatch?>()
   /// Caches the reason of recent lines, because records with different messages share their exceptions.
   var lineReasons = RecordCache<ReasonMatch?>()
+  /// The number of lines searched for a reason, without stack frames and cache hits.
+  var searchedLineCount = 0
+  /// The filters built so far, by pattern index.
+  var reasonFilters: [Int: TrigramFilter] = [:]
   /// Case-insensitive compilations of reason patterns, by pattern index.
   private var caseless: [Int: LazyCompiledRegex.Compiled] = [:]
   /// The number of lines after which prefilters are built; a short log would not repay their cost.
