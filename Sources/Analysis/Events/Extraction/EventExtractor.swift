@@ -30,6 +30,8 @@ package struct EventExtractor: ~Copyable {
   var firstTexts: [UInt64: NameID] = [:]
   /// Caches the interned subject and placeholder values of recent errors.
   var errorNameCache = RecordCache<(about: NameID?, told: NameID)>()
+  /// Caches the failed call of recent errors; parsing each took 7 % of a run over an application log.
+  var callCache = RecordCache<LoggedCall?>()
   /// The target of the failed call that the current error record reports, if any.
   var callTarget = NameID.none
   /// A reusable batch for the events of one record without a timestamp.

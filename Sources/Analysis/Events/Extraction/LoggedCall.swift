@@ -9,6 +9,8 @@ package struct LoggedCall: Sendable {
   package var service: String
   /// The called `ip:port`; empty if not named, or if several were tried.
   package var address: String
+  /// Whether the call went through Ribbon's load balancer.
+  var usesRibbon: Bool
 
   private static let maxLines = 32
   private static let maxLineBytes = 2_048
@@ -99,6 +101,7 @@ package struct LoggedCall: Sendable {
     let marked = Self.clients.first {
       $0.marks.contains { ByteSearch.find($0, in: text.span) != nil }
     }
+    usesRibbon = ByteSearch.find("com.netflix.loadbalancer.", in: record) != nil
     failure = found.0.failure
     client = feignHost != nil ? .feign : marked?.client ?? .unknown
     if client == .dubbo {
@@ -145,13 +148,16 @@ extension EventExtractor {
   mutating func failedCall(_ record: Record, in buffer: Span<UInt8>, names: SymbolTable) -> Event? {
     let text = buffer.extracting(Int(record.message.start)..<Int(record.bytes.end))
     // A line without a time cannot be compared with a list.
-    guard !SyntheticTime.isOrder(record.timestamp), let call = LoggedCall(text) else { return nil }
+    guard !SyntheticTime.isOrder(record.timestamp) else { return nil }
+    let key = Interner.hash(text)
+    if callCache[key] == nil { callCache[key] = .some(LoggedCall(text)) }
+    guard let call = callCache[key] ?? nil else { return nil }
     var made = event(.callFailed, record, in: buffer)
     if !call.service.isEmpty { made.name = names.name(call.service) }
     if !call.address.isEmpty { made.peer = names.name(call.address) }
     made.callClient = call.client
     made.callFailure = call.failure
-    made.isRibbonCall = ByteSearch.find("com.netflix.loadbalancer.", in: text) != nil
+    made.isRibbonCall = call.usesRibbon
     // Words with digits, such as request ids, differ between the records of one statement.
     let words = (0..<min(record.message.count, 8 * Self.statementBytes)).map { text[$0] }
       .split(separator: 0x20).filter { !$0.contains(where: \.isDigit) }
