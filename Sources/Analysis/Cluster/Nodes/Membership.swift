@@ -88,6 +88,11 @@ package struct Membership: Sendable {
     changes.filter { $0.at >= from && $0.at <= to }
   }
 
+  /// Whether any node's member list changed in `from...to`.
+  func hasChanged(from: Instant, to: Instant) -> Bool {
+    changes.indices.contains { changes[$0].at >= from && changes[$0].at <= to }
+  }
+
   /// Address of the member that `node` considers responsible for `tag`, a service name or `ip:port`; nil if unknown.
   package func owner(of tag: String, seenBy node: NodeID) -> String? {
     Membership.owner(of: tag, among: lists[Int(node.rawValue)])

@@ -211,8 +211,8 @@ package struct LoggedErrorRules: Detector {
 
   private mutating func recordError(_ event: Event, _ clusterState: ClusterState) {
     let reason = event.reasonPattern
-    let isFault = reason.flatMap { patterns?[PatternIndex($0)].declaredError }.map {
-      $0.severity > .info
+    let isFault = reason.flatMap { patterns?[PatternIndex($0)].declaredError?.severity }.map {
+      $0 > .info
     }
     var key = EpisodeKey(
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,

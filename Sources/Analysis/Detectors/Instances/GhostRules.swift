@@ -211,7 +211,7 @@ struct GhostRules: Detector {
   /// Any heartbeat or removal would then have been seen.
   private func isCovered(from: Instant, to: Instant, _ clusterState: ClusterState) -> Bool {
     guard !checksAreOff, clusterState.nodeCount >= max(1, clusterState.membership.maxMemberCount),
-      clusterState.membership.changed(from: from - 60_000, to: to).isEmpty
+      !clusterState.membership.hasChanged(from: from - 60_000, to: to)
     else { return false }
     return clusterState.servers.allSatisfy { node in
       let state = clusterState.state(of: node)

@@ -152,11 +152,13 @@ extension RecordScanner {
   private func applies(
     _ reason: PatternIndex, to record: Record, matching pattern: Int32 = -1, in buffer: Span<UInt8>
   ) -> Bool {
-    guard let fault = plan.patterns[reason].declaredError else { return true }
     let isExcerpt = isUserExcerpt || !kind.isServerLog && SyntheticTime.isOrder(record.timestamp)
+    let source = isExcerpt ? excerptSource : kind == .client ? .application : .server
+    // Servers need no evidence, and the definitions are costly to copy.
+    guard source != .server, let fault = plan.patterns[reason].declaredError else { return true }
     return NacosEvidence.supports(
       fault, for: record, matching: pattern < 0 ? nil : plan.patterns[PatternIndex(Int(pattern))],
-      from: isExcerpt ? excerptSource : kind == .client ? .application : .server, in: buffer)
+      from: source, in: buffer)
   }
 
   /// Queues the first line from `start` on that has a failure word, but only if the user explicitly asked about these
