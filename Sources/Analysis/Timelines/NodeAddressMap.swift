@@ -217,14 +217,17 @@ package struct NodeAddressMap: Sendable {
 
   /// Splits `host:port`, `[v6]:port`, a bare host or a bare IPv6 address; the port is 0 if it is missing.
   private static func cut(_ text: String) -> (host: String, port: Int32) {
-    guard let colon = text.lastIndex(of: ":"), colon != text.startIndex,
-      let port = Int32(text[text.index(after: colon)...]), port > 0, port < 65_536
+    // Searching by `Character` took 3 % of the time in an error storm.
+    let bytes = text.utf8
+    guard let colon = bytes.lastIndex(of: UInt8(ascii: ":")), colon != bytes.startIndex,
+      let port = Int32(Substring(bytes[bytes.index(after: colon)...])), port > 0, port < 65_536
     else { return (text, 0) }
-    let host = text[..<colon]
-    if host.hasPrefix("["), host.hasSuffix("]") {
-      return (String(host.dropFirst().dropLast()), port)
+    let host = bytes[..<colon]
+    if host.first == UInt8(ascii: "["), host.last == UInt8(ascii: "]") {
+      return (String(Substring(host.dropFirst().dropLast())), port)
     }
-    return host.contains(":") ? (text, 0) : (String(host), port)
+    return bytes.firstIndex(of: UInt8(ascii: ":")) == colon
+      ? (String(Substring(host)), port) : (text, 0)
   }
 
   private func text(_ address: Address) -> String {

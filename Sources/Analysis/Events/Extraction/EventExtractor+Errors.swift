@@ -169,9 +169,10 @@ extension EventExtractor {
 
   /// The exception at `start` without the package of its class.
   private static func exception(at start: Int, in all: Span<UInt8>) -> String {
-    let told = EventExtractor.line(at: start, in: all)
-    let name = told.prefix { $0 != ":" && $0 != " " }
-    return String(name.lastIndex(of: ".").map { told[told.index(after: $0)...] } ?? told[...])
+    let line = EventExtractor.line(at: start, in: all).utf8
+    let name = line.prefix { $0 != UInt8(ascii: ":") && $0 != UInt8(ascii: " ") }
+    let first = name.lastIndex(of: UInt8(ascii: ".")).map { line.index(after: $0) }
+    return String(Substring(line[(first ?? line.startIndex)...]))
   }
 
   /// Returns a record's innermost exception in `LoggedErrorFields` format, reusing the first similar one; "" if there is

@@ -206,17 +206,27 @@ package enum MemberList {
   package static func addresses(_ text: String) -> [String] {
     if text.utf8.contains(where: { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: "\"") }) {
       // The JSON format, and the format of 1.3.0.
-      for mark in ["\"key\":\"", "Member{address='"] {
-        let objects = text.split(separator: mark, omittingEmptySubsequences: false).dropFirst()
-        if !objects.isEmpty {
-          return objects.map { String($0.prefix { $0 != mark.last }) }.sorted()
-        }
-      }
-      let members = text.split(separator: "Member{ip='", omittingEmptySubsequences: false)
-        .dropFirst()
+      let keys = pieces(of: text, after: "\"key\":\"")
+      if !keys.isEmpty { return keys.map { String($0.prefix { $0 != "\"" }) }.sorted() }
+      let objects = pieces(of: text, after: "Member{address='")
+      if !objects.isEmpty { return objects.map { String($0.prefix { $0 != "'" }) }.sorted() }
+      let members = pieces(of: text, after: "Member{ip='")
       if !members.isEmpty { return members.map(address).sorted() }
     }
     return text.utf8.split { ", []".utf8.contains($0) }.map { String(Substring($0)) }.sorted()
+  }
+
+  /// Returns the text from each occurrence of `mark` to the next, without the marks.
+  private static func pieces(of text: String, after mark: StaticString) -> [Substring] {
+    let bytes = Array(text.utf8)
+    var pieces: [Substring] = []
+    var next = ByteSearch.find(mark, in: bytes.span)
+    while let found = next {
+      let start = found + mark.utf8CodeUnitCount
+      next = ByteSearch.find(mark, in: bytes.span, from: start)
+      pieces.append(Substring(decoding: bytes[start..<(next ?? bytes.count)], as: UTF8.self))
+    }
+    return pieces
   }
 
   /// Extracts `host:port` from a fragment such as `10.0.0.1', port=8848, state=UP, …`.
