@@ -156,7 +156,9 @@ package enum TextColumns {
       let wasAlone = isAlone
       isAlone = character == " " || width(String(character)) > 1
       // A line never starts with closing punctuation or ends with an opening bracket.
-      let isJoined = words.last.map { $0 == "（" || "。，、；：）！？".contains(character) } ?? false
+      let isJoined =
+        words.last.map { $0 == "（" || !character.isASCII && "。，、；：）！？".contains(character) }
+        ?? false
       if isAlone || wasAlone, !isJoined { words.append("") }
       words[words.count - 1].append(character)
     }

@@ -42,13 +42,28 @@ package enum AdviceFormatter {
   /// Whether a text consists of safe words, perhaps in brackets; client ids contain `#`.
   private static func isDescription(_ text: String, allowing signs: String = "#") -> Bool {
     text.split(separator: " ").allSatisfy { word in
-      var word = word.trimmingPrefix("(")
+      if isPlain(word) { return true }
+      var word = word.first == "(" ? word.dropFirst() : word
       while word.last == "," || word.last == ")" { word.removeLast() }
       return isWord(word, allowing: signs + "、，（）–−")
     }
   }
 
+  /// Whether a word is an ordinary ASCII name, number or address, which needs no Unicode lookups.
+  private static func isPlain(_ word: Substring) -> Bool {
+    var allowsHyphen = false
+    for byte in word.utf8 {
+      switch Unicode.Scalar(byte) {
+      case "a"..."z", "A"..."Z", "0"..."9", ".", ":", "_", ",": allowsHyphen = true
+      case "-" where allowsHyphen: allowsHyphen = false
+      default: return false
+      }
+    }
+    return true
+  }
+
   private static func isWord(_ word: Substring, allowing signs: String = "") -> Bool {
+    if isPlain(word) { return true }
     // An option, or a comment in SQL.
     if word.utf8.first == UInt8(ascii: "-") || word.contains("--") { return false }
     let host = word.drop { $0 != "[" }.dropFirst().prefix { $0 != "]" }
