@@ -8,6 +8,8 @@ struct StatusEvaluatorTests {
   private struct Shop {
     static let first = "10.4.0.1:9000"
     var scene = Scenario()
+    /// For how many ms node 3 has been disconnected.
+    var outageMs: Int64?
 
     init(subscribersOn subscribed: [Int] = [1], raftLogsOn logged: [Int] = [1, 2, 3]) {
       scene.hasAccessLogs = true
@@ -33,6 +35,7 @@ struct StatusEvaluatorTests {
     func status(of address: String = first, at end: Double) -> InstanceStatus? {
       let results = scene.judged(to: end)
       let (cluster, names) = (results.clusterState, scene.names)
+      cluster.disconnectedSince[NodeID(3)] = outageMs.map { cluster.now - $0 }
       let evaluator = StatusEvaluator(
         cluster, problems: NodeProblemFinder.of(results.standing, at: cluster.now, cluster))
       return evaluator.services.flatMap(evaluator.instances).first {
@@ -101,6 +104,20 @@ struct StatusEvaluatorTests {
     #expect(shop.cells(at: 75) == "offline online offline*")
     #expect(shop.status(at: 75)?.nodes[1].reason == .noLeader)
     #expect(shop.cells(at: 140) == "offline offline* offline*")
+  }
+
+  @Test(
+    "The list of a node that had no leader when its connection was lost says nothing about its peers"
+  )
+  func disconnected() {
+    var shop = Shop(subscribersOn: [1, 2, 3])
+    shop.offline(pushedBy: [1, 2])
+    for second in stride(from: 36.0, to: 70, by: 5) {
+      shop.scene.raft(3, .raftPreVote, "naming_instance_metadata", at: second)
+    }
+    shop.scene.push(3, "stock", 2, of: 2, at: 60)
+    shop.outageMs = 70_000
+    #expect(shop.cells(at: 140) == "offline offline ?notConnected")
   }
 
   @Test("The state of a stopped node, or of one whose logs end early, is unknown")

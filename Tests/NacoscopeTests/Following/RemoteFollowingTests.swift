@@ -174,12 +174,12 @@ struct RemoteFollowingTests {
   func stateAfterOutage() throws {
     try FakeContainers.with { containers in
       let words = [
-        "follow", "docker://node1", "--until-idle", "1", "--state", containers.path("state"),
+        "follow", Self.pods, "--until-idle", "1", "--state", containers.path("state"),
       ]
       #expect(try containers.run(words).out.contains("deregistration"))
-      try containers.shell("touch node1.down")
+      try containers.shell("touch node1.down node2.down node3.down")
       #expect(try containers.run(words).status == 2)
-      try containers.shell("rm node1.down")
+      try containers.shell("rm *.down")
       #expect(try containers.run(words).out == "")
     }
   }
