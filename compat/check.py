@@ -1,0 +1,217 @@
+#!/usr/bin/env python3
+"""Checks that a build keeps the options, exit statuses, output keys and stored files of earlier releases.
+
+    compat/check.py --tool PROGRAM                   check every recorded release
+    compat/check.py --tool PROGRAM --record COMMIT   record a release from its own build
+
+Exit status: 1 if something is incompatible, 2 if the check could not run. See compat/README.md.
+"""
+
+import argparse
+import json
+import os
+import re
+import shutil
+import sqlite3
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+HERE = Path(__file__).resolve().parent
+TIMEOUT_SECONDS = 120
+NEVER_FAIL = ["--fail-on", "never"]
+FOLLOW = ["follow", "{A}", "--until-idle", "1", *NEVER_FAIL]
+# The recordings store these names.
+TYPE_NAMES = {dict: "object", list: "list", str: "text", bool: "truth", int: "number", float: "number"}
+# The keys of these objects are data, not part of the format.
+MAPS = (".evidence", ".fields", ".measured")
+# Relative paths keep the directories of the recording machine out of stored files.
+PLACEHOLDERS = {
+    "{A}": "captures/2.3.2/sync-delay",
+    "{B}": "captures/1.4.1/console-offline-beats",
+    "{R}": "releases/current",
+    "{T}": "output",
+}
+
+
+@dataclass
+class Workspace:
+    """A temporary directory with the captures and a copy of one release's files."""
+
+    tool: Path
+    root: Path
+
+    @property
+    def release(self) -> Path:
+        return self.root / PLACEHOLDERS["{R}"]
+
+    @property
+    def output(self) -> Path:
+        return self.root / PLACEHOLDERS["{T}"]
+
+    def run(self, arguments: list[str], must_succeed: bool = False) -> tuple[int, str]:
+        """Returns the program's exit status and stdout."""
+        for placeholder, path in PLACEHOLDERS.items():
+            arguments = [argument.replace(placeholder, path) for argument in arguments]
+        result = subprocess.run(
+            [str(self.tool), *arguments], cwd=self.root, env={**os.environ, "LC_ALL": "C.UTF-8"},
+            stdin=subprocess.DEVNULL, capture_output=True, timeout=TIMEOUT_SECONDS, check=must_succeed,
+        )
+        return result.returncode, result.stdout.decode("utf-8", "replace")
+
+    def database_columns(self) -> list[str]:
+        """Exports events to SQLite and returns every TABLE.COLUMN."""
+        self.run(["events", "-q", "-o", "{T}/events.db", "--kind", "register", "{B}"])
+        query = "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'"
+        with closing(sqlite3.connect(self.output / "events.db")) as database:
+            return sorted(f"{table}.{column}" for table, column in database.execute(query))
+
+
+@contextmanager
+def open_workspace(tool: Path, release: Path) -> Iterator[Workspace]:
+    with tempfile.TemporaryDirectory(prefix="nacoscope-compat.") as directory:
+        workspace = Workspace(tool, Path(directory))
+        shutil.unpack_archive(HERE / "captures.tar.gz", workspace.root / "captures")
+        shutil.copytree(release, workspace.release)
+        workspace.output.mkdir()
+        yield workspace
+
+
+def collect_types(value: object, path: str, types: dict[str, set[str]]) -> None:
+    """Adds the type of every key path. All elements of a list share one path."""
+    types.setdefault(path, set()).add(TYPE_NAMES.get(type(value), "null"))
+    if isinstance(value, dict):
+        for key, child in value.items():
+            collect_types(child, f"{path}.{'*' if path.endswith(MAPS) else key}", types)
+    elif isinstance(value, list):
+        for child in value:
+            collect_types(child, f"{path}.[]", types)
+
+
+def output_shape(kind: str, output: str) -> Any:
+    """Returns the key types of JSON, the columns of CSV, and otherwise whether anything was printed."""
+    if kind in ("json", "jsonl"):
+        types: dict[str, set[str]] = {}
+        for document in [output] if kind == "json" else output.splitlines():
+            collect_types(json.loads(document), "", types)
+        return {path: sorted(names) for path, names in types.items()}
+    if kind == "csv":
+        return output.splitlines()[0].split(",") if output else []
+    return bool(output.strip())
+
+
+def shape_problems(kind: str, old: Any, new: Any) -> Iterator[str]:
+    if old and not new:
+        yield "prints nothing"
+    elif kind == "csv":
+        yield from (f"column {column} is missing" for column in old if column not in new)
+    elif kind in ("json", "jsonl"):
+        for path, types in old.items():
+            if path not in new:
+                # Report only the outermost missing key.
+                if path.rsplit(".", 1)[0] in new:
+                    yield f"key {path} is missing"
+            elif not set(new[path]) & {*types, "null"}:
+                yield f"key {path} is {'/'.join(new[path])}, was {'/'.join(types)}"
+
+
+def call_problems(workspace: Workspace, call: dict[str, Any]) -> Iterator[str]:
+    status, output = workspace.run(call["words"])
+    if status != call["exit"]:
+        yield f"exit status {status}, was {call['exit']}"
+    try:
+        yield from shape_problems(call["kind"], call["shape"], output_shape(call["kind"], output))
+    except ValueError as error:
+        yield f"invalid {call['kind']}: {error}"
+
+
+def state_problems(workspace: Workspace) -> Iterator[str]:
+    """After an upgrade, `follow` must accept the old state and not repeat the findings in it."""
+    state = workspace.release / "state"
+    reported = set(re.findall(r"f-[0-9a-f]{16}", (state / "nacoscope.state").read_text("latin-1")))
+    for kind, options in (("text", []), ("jsonl", ["--format", "jsonl"])):
+        copy = workspace.output / f"state-{kind}"
+        shutil.copytree(state, copy)
+        status, output = workspace.run([*FOLLOW, "--state", str(copy), *options])
+        if status:
+            yield f"exit status {status} with {kind} output"
+        elif (copy / "nacoscope.state.damaged").exists():
+            yield f"rejected as damaged with {kind} output"
+        elif kind == "jsonl":
+            for change in map(json.loads, output.splitlines()):
+                if change.get("change") == "new" and change.get("id") in reported:
+                    yield f"finding {change['id']} is reported again"
+
+
+def release_problems(tool: Path, release: Path) -> Iterator[str]:
+    recording = json.loads((release / "calls.json").read_bytes())
+    with open_workspace(tool, release) as workspace:
+        for call in recording["calls"]:
+            yield from (f"{call['name']}: {problem}" for problem in call_problems(workspace, call))
+        columns = workspace.database_columns()
+        yield from (f"SQLite: column {name} is missing" for name in recording["tables"] if name not in columns)
+        yield from (f"stored state: {problem}" for problem in state_problems(workspace))
+
+
+def record(tool: Path, release: Path) -> None:
+    """Runs the calls of the template, and writes `release` only when all have finished."""
+    with open_workspace(tool, HERE / "template") as workspace:
+        workspace.run(["-q", "-o", "{R}/report.json", *NEVER_FAIL, "{B}"], must_succeed=True)
+        workspace.run(["collect", "-q", "-o", "{R}/collection.tar.gz", "{B}"], must_succeed=True)
+        workspace.run([*FOLLOW, "--state", "{R}/state"], must_succeed=True)
+        (workspace.release / "reports").mkdir()
+        shutil.copy(workspace.release / "report.json", workspace.release / "reports/pay.json")
+        file = workspace.release / "calls.json"
+        calls = json.loads(file.read_bytes())
+        for call in calls:
+            call["exit"], output = workspace.run(call["words"])
+            call["shape"] = output_shape(call["kind"], output)
+            if call["exit"]:
+                print(f"{call['name']}: recorded exit status {call['exit']}")
+        recording = {"commit": release.name, "tables": workspace.database_columns(), "calls": calls}
+        file.write_text(json.dumps(recording, separators=(",", ":")) + "\n")
+        shutil.copytree(workspace.release, release)
+    print(f"recorded {len(calls)} calls in {release}")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--tool", required=True, type=Path, metavar="PROGRAM", help="the build of nacoscope")
+    parser.add_argument("--record", metavar="COMMIT", help="record the build under this name")
+    parser.add_argument("--releases", type=Path, default=HERE / "releases", metavar="DIR", help="default: compat/releases")
+    parser.add_argument("--skip-recorded-in", type=Path, metavar="DIR", help="skip the releases that DIR also has")
+    options = parser.parse_args()
+    tool = options.tool.resolve()
+    if options.record:
+        release = options.releases / options.record
+        if release.exists():
+            parser.error(f"{release} is already recorded")
+        record(tool, release)
+        return 0
+
+    releases = sorted(file.parent for file in options.releases.glob("*/calls.json"))
+    if not releases:
+        parser.error(f"no release is recorded in {options.releases}")
+    status = 0
+    for release in releases:
+        if options.skip_recorded_in and (options.skip_recorded_in / release.name / "calls.json").exists():
+            print(f"{release.name}: skipped, also recorded in {options.skip_recorded_in}")
+        elif problems := list(release_problems(tool, release)):
+            print(f"{release.name}: INCOMPATIBLE", *problems, sep="\n  ")
+            status = 1
+        else:
+            print(f"{release.name}: compatible")
+    return status
+
+
+if __name__ == "__main__":
+    try:
+        sys.exit(main())
+    except (OSError, ValueError, sqlite3.Error, subprocess.SubprocessError) as failure:
+        print(f"compat/check.py: {failure}", file=sys.stderr)
+        sys.exit(2)
