@@ -36,6 +36,10 @@ struct PackagingTests {
           "/share/nacoscope/nacoscope-spark.py",
           "/share/nacoscope/kubernetes-many-clusters.yaml",
         ])
+      let program = place.appendingPathComponent("bin/nacoscope").path
+      let sections = try ToolRunner.run("/usr/bin/readelf", ["--sections", program]).out
+      #expect(sections.contains(".text") && !sections.contains(".symtab"))
+      #expect(try ToolRunner.run(program, ["rules", "list"]).out.contains("sync-delay"))
       let unit = try String(
         contentsOf: place.appendingPathComponent("lib/systemd/system/nacoscope.service"),
         encoding: .utf8)
