@@ -1,16 +1,18 @@
-# make report    install what is missing, build plainly, and report on the example incident
-# make test      install what is missing, run every test
-# make test-fast the same without the end-to-end tests, which take most of the time
-# make install   build the tuned program and install it below PREFIX (/usr/local); make uninstall
-# make static    the tuned program as one file for any Linux: .build/static/release/nacoscope
-# make deb       the same as a Debian package, in dist
-# make release   test, and write all that people download into dist
-# make format lint build bench score clean   for those who work on it
+# make report    build without optimisation and analyse the example incident
+# make test      run all tests
+# make test-fast run all tests except the slow end-to-end ones
+# make install   build the optimised program and install it, stripped, under PREFIX (/usr/local); undo with make uninstall
+# make static    build a program that needs no libraries: .build/static/release/nacoscope
+# make deb       package the static program for Debian, in dist/
+# make release   run the tests and write all release files to dist/
+# make format lint build compat bench score clean   see CONTRIBUTING.md
+#
+# Targets that build first install the missing packages of dependencies.txt.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := report
-.PHONY: report build dependencies test test-fast install uninstall static deb release format lint bench score clean
+.PHONY: report build dependencies test test-fast install uninstall static deb release format lint compat bench score clean
 
 tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
@@ -21,8 +23,8 @@ sources := Sources Tests Package.swift
 captures ?= ../shared/captures
 scorer ?= ../shared/score/score.py
 
-# Without optimisation, which takes most of the time of other builds: `make build` puts the tuned program in the same place.
-# Swift's own progress goes to stderr, so that stdout is the report alone.
+# Skips optimisation, which is most of the build time. `make build` writes the optimised program to the same path.
+# Build progress goes to stderr, so that stdout has only the report.
 report: dependencies
 	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
 	  || swift build -c release -Xswiftc -Onone --product nacoscope >&2
@@ -66,11 +68,16 @@ lint:
 	@swift format lint --strict --recursive $(sources)
 	@tools/lint-python
 
-# SIZE=1G for the size the goals are stated for.
+compat: build
+	@compat/check.py --tool $(tool)
+
+# SIZE sets the size of the corpus, for example SIZE=1G.
 bench: build
 	@Benchmarks/run.sh
 
-score: build
+score:
+	@[ -f $(scorer) ] || { echo "$(scorer) is missing. The scorer and its captures are not in this repository: set scorer= and captures=." >&2; exit 1; }
+	@$(MAKE) --no-print-directory build
 	@python3 $(scorer) --tool $(tool) $(wildcard $(captures)/*/*)
 
 clean:
