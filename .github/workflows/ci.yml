@@ -1,0 +1,44 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  gates:
+    runs-on: ubuntu-24.04
+    # Longer than the deadline of .ci/run, so that its summary is printed.
+    timeout-minutes: 100
+    # The container runs as root, which lets .ci/run install the programs that its gates need.
+    container:
+      image: swift:6.3.1-bookworm
+      # Tests need orphaned processes reaped, LeakSanitizer needs ptrace, and Chromium needs shared memory.
+      options: --init --cap-add SYS_PTRACE --shm-size 1g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Let root use the runner's checkout
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+
+  # A second optimised build does not fit into the deadline of .ci/run.
+  static:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: swift:6.3.1-bookworm
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: tools/install-dependencies
+      - run: make static
+      - run: compat/check.py --tool .build/static/release/nacoscope
