@@ -1,3 +1,4 @@
+import ProcessSupport
 import Testing
 
 @testable import Analysis
@@ -189,8 +190,7 @@ struct LayoutConversionTests {
   func hard() throws {
     let format = try LayoutConversionTests.logback("%t %t %t %t %t %t %d %p %m")
     let line = String(repeating: "a ", count: 200_000)
-    let clock = ContinuousClock()
-    let took = clock.measure { #expect(LayoutConversionTests.rewritten(line, format) == nil) }
+    let took = threadCPUTime { #expect(LayoutConversionTests.rewritten(line, format) == nil) }
     #expect(took < .seconds(2))
   }
 

@@ -1,4 +1,5 @@
 import Analysis
+import ProcessSupport
 import Testing
 
 @Suite("Secrets are found in whatever form they are written")
@@ -199,8 +200,7 @@ struct RedactionTests {
       "token is ",
     ])
   func hostile(_ piece: String) {
-    let clock = ContinuousClock()
     let text = String(repeating: piece, count: 40_000 / piece.utf8.count)
-    #expect(clock.measure { _ = Redaction.apply(text) } < .seconds(10))
+    #expect(threadCPUTime { _ = Redaction.apply(text) } < .seconds(10))
   }
 }

@@ -83,7 +83,12 @@ struct KnownIssuesOptionTests {
   @Test("after SIGHUP, newly known issues are not retracted and removed ones are reported")
   func hangup() throws {
     try withFile("[]\n") { file in
-      try RunningTool.with(["follow", Self.fixture, "--format", "jsonl", "--known", file]) { tool in
+      let report = file + ".json"
+      let words = ["follow", Self.fixture, "--format", "jsonl", "--known", file, "-o", report]
+      try RunningTool.with(words) { tool in
+        func isKnown() -> Bool {
+          (try? String(contentsOfFile: report, encoding: .utf8))?.contains("its switch") == true
+        }
         func cuts() throws -> Int { try tool.lines().count { $0.contains("\"cut-off\"") } }
         try tool.wait { try cuts() == 1 }
         let entry = "- {rule: cut-off, because: its switch is replaced}\n"
@@ -93,8 +98,11 @@ struct KnownIssuesOptionTests {
           // Each reload prints one message for the patterns and one for this file.
           try tool.wait { try tool.errorLines().count == 2 * turn + 2 }
           if turn == 2 { try tool.wait { try cuts() == 2 } }
-          // Allow enough time for a wrong retraction to appear.
-          sleep(turn == 0 ? 3 : 0)
+          if turn == 0 {
+            // A wrong retraction would be printed before the report is written.
+            try tool.wait(until: isKnown)
+            #expect(isKnown())
+          }
           #expect(try cuts() == (turn == 2 ? 2 : 1))
         }
         let remarks = try tool.errorLines()

@@ -125,6 +125,10 @@ struct ManualTests {
         #expect(
           answer.status <= (command.contains("--layout") ? 2 : 1),
           "\(command): \(answer.status)\n\(answer.err)")
+        // The shell also exits with 1, for example after a failed redirection.
+        #expect(!answer.err.contains("bash: "), "\(command): \(answer.err)")
+        let mayBeSilent = command.contains(/\s(-o|-q|>|--layout|--state)\s/)
+        #expect(mayBeSilent || !answer.out.isEmpty, "\(command) printed nothing: \(answer.err)")
       }
     }
   }
