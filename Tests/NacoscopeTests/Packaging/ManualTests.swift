@@ -60,13 +60,19 @@ struct ManualTests {
       try ManualTests.blocks("yaml", of: "docs/layouts.md").first?.write(
         to: place.appendingPathComponent("layouts.yml"), atomically: true, encoding: .utf8)
       let archive = "exec tar cz -C '\(place.path)/incident/node1/' ."
+      let logs = "'\(place.path)/incident/node1'/*.log"
       let programs = [
         "nacoscope": """
         [ "$1" = follow ] && exec '\(ToolRunner.path)' "$@" --until-idle 1
         exec '\(ToolRunner.path)' "$@"
         """,
-        "kubectl": "[ \"$1\" = get ] && exec echo pod/nacos-0; " + archive, "ssh": archive,
-        "docker": archive, "jq": "cat >/dev/null", "page-somebody": ":",
+        "kubectl": """
+        [ "$1" = get ] && exec echo pod/nacos-0
+        [ "$1" = logs ] && exec sed 's|^|[pod/nacos-0/nacos] |' \(logs)
+        \(archive)
+        """,
+        "ssh": "case $2 in tail*) exec tail -n +1 \(logs) ;; esac; " + archive,
+        "docker": archive, "jq": "cat", "page-somebody": ":",
       ]
       for (name, script) in programs {
         let program = try folder("bin").appendingPathComponent(name)
@@ -115,19 +121,28 @@ struct ManualTests {
           command.replacing("/\(name)", with: "\(place.path)/\(name)")
             .replacing("\(place.path)/backup\(place.path)/", with: "\(place.path)/backup/")
         }
+        .replacing(/--timeout \S+/, with: "--timeout 2s")
+        .replacing(/--settle \S+/, with: "--settle 1s")
         let answer = try ToolRunner.run(
           "/usr/bin/env",
           [
             "PATH=\(place.path)/bin:/usr/bin:/bin", "/bin/bash", "-c",
             "set -o pipefail; cd '\(place.path)'; \(here)",
           ])
+        // The stand-ins hold no connection open, so these commands can only get as far as connecting.
+        if command.contains(/(ssh|k8s|docker):\/\//), command.contains(/follow|--timeout/) {
+          #expect(
+            answer.status == 2 && (answer.out + answer.err).contains("not connected"),
+            "\(command): \(answer)")
+          continue
+        }
         // 1: there are findings. 2: the logs have another layout than the one of the page.
         #expect(
           answer.status <= (command.contains("--layout") ? 2 : 1),
           "\(command): \(answer.status)\n\(answer.err)")
         // The shell also exits with 1, for example after a failed redirection.
         #expect(!answer.err.contains("bash: "), "\(command): \(answer.err)")
-        let mayBeSilent = command.contains(/\s(-o|-q|>|--layout|--state)\s/)
+        let mayBeSilent = command.contains(/\s(-o|-q|>|--layout|--state|mcp)\s/)
         #expect(mayBeSilent || !answer.out.isEmpty, "\(command) printed nothing: \(answer.err)")
       }
     }
