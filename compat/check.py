@@ -30,7 +30,7 @@ FOLLOW = ["follow", "{A}", "--until-idle", "1", *NEVER_FAIL]
 TYPE_NAMES = {dict: "object", list: "list", str: "text", bool: "truth", int: "number", float: "number"}
 # The keys of these objects are data, not part of the format.
 MAPS = (".evidence", ".fields", ".measured")
-# Relative paths keep the directories of the recording machine out of stored files.
+# The paths that the placeholders in recorded commands stand for, relative to the workspace.
 PLACEHOLDERS = {
     "{A}": "captures/2.3.2/sync-delay",
     "{B}": "captures/1.4.1/console-offline-beats",
