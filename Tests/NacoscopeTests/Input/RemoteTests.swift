@@ -197,6 +197,17 @@ struct RemoteTests {
     }
   }
 
+  @Test("collect keeps each application in its own directory")
+  func applications() throws {
+    try FakeHosts.with { hosts in
+      let logs = Fixture("failed-calls").directory.path
+      #expect(try hosts.run(["collect", logs, "-o", "x.tgz"]).status == 0)
+      let (report, status) = try hosts.report(["x.tgz"])
+      #expect(Set(report.all("failedCalls", "consumer")) == ["app-gateway", "app-web"])
+      #expect(status == (try hosts.report([logs])).1)
+    }
+  }
+
   @Test("access logs in bin/logs are fetched, also from a host with a RemoteCommand")
   func accessLogsInBin() throws {
     try FakeHosts.with { hosts in

@@ -34,7 +34,9 @@ package final class LogArchiveWriter {
     for (node, file) in logs + found.skipped.map({ ($0.node, $0.file) })
     where taken.insert(file.path).inserted {
       let parts = file.shown.split(separator: "/")
-      var name = ([node[...]] + parts.dropFirst(parts.count > 1 ? 1 : 0).drop { $0 == node })
+      // Outside the nodes, the first directory is the name of the application.
+      let isRenamed = parts.count > 1 && !node.isEmpty
+      var name = ([node[...]] + parts.dropFirst(isRenamed ? 1 : 0).drop { $0 == node })
         .joined(separator: "/")
       if name.hasSuffix(".gz") { name.removeLast(3) }
       if LogArchiveWriter.isLog(file, isRead: read.contains(file.path)) {
