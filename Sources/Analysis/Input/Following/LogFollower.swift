@@ -132,10 +132,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   }
 
   /// Returns the stream's latest modification time at the last poll, in epoch ms, or nil if it has no files.
-  package func lastWrite(_ source: SourceID) -> Int64? {
-    sets[Int(source.rawValue)].files.flatMap(\.backingFiles)
-      .map { $0.file.status.modified / 1_000_000 }.max()
-  }
+  package func lastWrite(_ source: SourceID) -> Int64? { sets[Int(source.rawValue)].lastWrite }
 
   package func stream(_ source: SourceID) -> DiscoveredStream { sets[Int(source.rawValue)].stream }
 

@@ -18,6 +18,10 @@ struct TailedLog {
   var files: [TailedFile] = []
   /// Maps each file on disk to the index of its content in `files`.
   var attached: [FileIdentity: Int] = [:]
+  /// The latest modification time in the last listing, in epoch ms.
+  ///
+  /// Computing it on each read took a third of the time of following logs with 500 rotated files.
+  var lastWrite: Int64?
   /// The date of lines that have only a time of day, as midnight in ms; nil if such lines are not read.
   var undatedDay: Int64?
   var nextNumber = 0
@@ -220,6 +224,7 @@ struct TailedLog {
   /// Records each file's content, closes readers of replaced files, and opens unread files before they can vanish.
   private mutating func attach(_ matches: [ContentMatch], present: Set<FileIdentity>) {
     attached = [:]
+    lastWrite = matches.map { $0.carrier.file.status.modified / 1_000_000 }.max()
     for i in files.indices { files[i].backingFiles = [] }
     for match in matches {
       attached[match.carrier.identity] = match.index
