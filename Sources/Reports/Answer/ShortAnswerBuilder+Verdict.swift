@@ -126,9 +126,11 @@ extension ShortAnswerBuilder {
   }
 
   /// True for a minor error of an application that is no sign of a node's failure, such as an empty list.
+  ///
+  /// Beside an incident it may be a symptom, so the answer then makes no claim about the nodes.
   private func isApplicationNotice(_ one: Report.Finding) -> Bool {
     !report.hasOnlyApplications && one.severity == .notice && one.lost == nil
-      && !one.isUnsettledError
+      && !one.isUnsettledError && sections.episodes.isEmpty
       && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(report.applications.contains)
   }
 

@@ -108,14 +108,16 @@ struct AnswerSummaryTests {
   }
 
   @Test(
-    "a minor error casts doubt on the nodes only if a node logged it", arguments: ["shop", "node1"])
-  func healthyNodes(writer: String) {
-    var report = Fixture("heartbeat-after-offline").report
+    "a minor error casts doubt on the nodes only if a node logged it, or beside an incident",
+    arguments: ["shop", "node1"], [false, true])
+  func healthyNodes(writer: String, hasIncident: Bool) {
+    var report = Fixture(hasIncident ? "heartbeat-after-offline" : "healthy-3.1.0").report
     report.applications = ["shop"]
     report.findings.append(
       Report.Finding(
         id: "f-minor", rule: Rule.loggedError.rawValue, disposition: .harmless, severity: .notice,
         nodes: Report.NodeRoles(affected: [writer])))
-    #expect(answer(report).contains("All nodes were healthy.") == (writer == "shop"))
+    #expect(
+      answer(report).contains("All nodes were healthy.") == (writer == "shop" && !hasIncident))
   }
 }

@@ -36,7 +36,7 @@ struct EpisodeSummaryTests {
         "clicked-node-behind",
         [
           "offline through node3", "because port 7848", "Heartbeats were not the cause",
-          "between all nodes", "Raft port",
+          "between all nodes", "that port (Raft)",
         ]
       ),
       (
