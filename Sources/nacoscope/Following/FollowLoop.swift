@@ -30,6 +30,8 @@ struct FollowLoop: ~Copyable {
   /// The number of events analysed at the last report.
   private var reportedEventCount = -1
   private var reported: Int?
+  /// The last report, kept while time alone may make one of its messages due.
+  private var awaitedReport: Report?
   /// Rejected inputs that the user was already warned of.
   private var rejectedInputs: Set<String> = []
   /// Whether new input may have changed the `-o` files or expired a known issue.
@@ -49,6 +51,7 @@ struct FollowLoop: ~Copyable {
   private static let resumed = "read-from/1"
   /// How often to check for findings when no new events arrive, in ms.
   private static let idleCheckMs: Int64 = 5_000
+  private static let maxIdleCheckMs: Int64 = 30_000
   /// How often the log time reached so far is saved to the state file when there is nothing to report, in ms.
   private static let saveIntervalMs: Int64 = 60_000
 
@@ -144,9 +147,15 @@ struct FollowLoop: ~Copyable {
     }
   }
 
+  /// The pause between checks without new events; it grows, because most timeouts expire soon after the last line.
+  private static func idlePauseMs(afterSilenceMs silenceMs: Int64) -> Int64 {
+    min(max(idleCheckMs, silenceMs / 4), maxIdleCheckMs)
+  }
+
   private mutating func reportChanges(_ now: Int64) {
     let isQuiet = live.run.judgedCount == analyzedEventCount && !(isDirty && showsAll)
-    let pause = isQuiet ? FollowLoop.idleCheckMs : 0
+    let pause =
+      isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
     guard outline.isDue(now, after: pause) || hasPendingChanges else { return }
     analyzedEventCount = live.run.judgedCount
     let present = outline.time { live.run.findingsHash }
@@ -158,7 +167,10 @@ struct FollowLoop: ~Copyable {
     guard reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
     defer { reports.end() }
-    let (whole, report) = known.partition(live.report())
+    let isUnchanged = !isNews && !isDirty && analyzedEventCount == reportedEventCount
+    if !isUnchanged { awaitedReport = nil }
+    let analyzed = awaitedReport ?? live.report()
+    let (whole, report) = known.partition(analyzed)
     isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = present
     reportedEventCount = analyzedEventCount
@@ -171,6 +183,7 @@ struct FollowLoop: ~Copyable {
       hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
     }
     if !lacksNode { begins = LogStartTimes(report) }
+    awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
     save(now, isNews: reporter.isChanged)
     session.publish(whole)
     hasLeftovers = true
