@@ -139,6 +139,7 @@ extension ReportBuilder {
     logged?.isInCluster = clusterState.showsCluster
     let words = logged?.words ?? card.words(finding.variant.rawValue)
     let places = placeholders(finding, subject, nodes)
+    let fields = logged?.placeholders ?? [:]
     let title = Wording.fill(Report.Text(words.title), places)
     return Report.Finding(
       id: id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
@@ -150,9 +151,7 @@ extension ReportBuilder {
       // Mark uncertainty in the title, since some outputs show nothing else.
       title: finding.verdict == .possible ? Wording.markedAsPossible(title) : title,
       text: Wording.fill(Report.Text(words.text), places),
-      advice: words.advice.map {
-        AdviceFormatter.fill(Report.Text($0), places, fields: logged?.placeholders ?? [:])
-      },
+      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places, fields: fields) },
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true, mayBeOver: finding.logged?.doubt != nil,

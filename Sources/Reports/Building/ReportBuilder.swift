@@ -68,6 +68,7 @@ package struct ReportBuilder {
       (report.harmless + faults.filter { triage.harmlessPatterns.contains($0.pattern) })
       .sorted { $0.pattern < $1.pattern }
     var findings: [Finding] = []
+    findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
     let requests = LastRequestAudit(operationResults, clusterState)
     let open = UnresolvedIssues.of(requests, standing, clusterState)

@@ -14,13 +14,12 @@ package enum AdviceFormatter {
   package static func fill(
     _ template: Report.Text, _ descriptions: [String: Report.Text], fields: [String: String] = [:]
   ) -> Report.Text {
-    var places: [String: Report.Text] = [:]
-    for (name, text) in descriptions {
+    Wording.fill(template) { name in
+      if let value = fields[name] { return Report.Text(field(name, value)) }
+      guard let text = descriptions[name] else { return nil }
       let isSafe = isDescription(text.en) && (text.zh == text.en || isDescription(text.zh))
-      places[name] = isSafe ? text : Report.Text(placeholder(name))
+      return isSafe ? text : Report.Text(placeholder(name))
     }
-    for (name, value) in fields { places[name] = Report.Text(field(name, value)) }
-    return Wording.fill(template, places)
   }
 
   /// The captured value if it is safe to show in advice, otherwise an upper-case placeholder.
@@ -41,7 +40,8 @@ package enum AdviceFormatter {
 
   /// Whether a text consists of safe words, perhaps in brackets; client ids contain `#`.
   private static func isDescription(_ text: String, allowing signs: String = "#") -> Bool {
-    text.split(separator: " ").allSatisfy { word in
+    if isPlain(text[...]) { return true }
+    return text.split(separator: " ").allSatisfy { word in
       if isPlain(word) { return true }
       var word = word.first == "(" ? word.dropFirst() : word
       while word.last == "," || word.last == ")" { word.removeLast() }

@@ -9,14 +9,15 @@ package enum IncidentGrouping {
   ///
   /// A finding below `notice` is included only if it is related to a more severe one.
   package static func incidents(of findings: [Report.Finding]) -> [Report.Incident] {
-    let order = findings.sorted {
-      ($0.interval.from ?? 0, $0.id) < ($1.interval.from ?? 0, $1.id)
-    }
+    // Findings are large, so groups hold their indices.
+    let order = Array(findings.indices).sorted(
+      on: { (findings[$0].interval.from ?? 0, findings[$0].id) }, by: <)
     var ties = FindingUnionFind(near: maxGapMs)
-    for finding in order { ties.add(finding) }
+    for index in order { ties.add(findings[index]) }
     let groups = zip(order, ties.groups()).grouped(by: \.1).map { $0.map(\.0) }
-    return mergeSimilar(groups.filter { $0.contains { $0.severity >= .notice } }).map { group in
-      let (main, made) = incident(group)
+      .filter { $0.contains { findings[$0].severity >= .notice } }
+    return mergeSimilar(groups, of: findings).map { group in
+      let (main, made) = incident(group.map { findings[$0] })
       let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
       return (key: key, made)
     }.sorted { $0.key < $1.key }.map(\.1)
@@ -36,18 +37,18 @@ package enum IncidentGrouping {
   ///
   /// Groups arrive by start time and have only short internal gaps, so only the latest group of a kind can be near the
   /// next.
-  private static func mergeSimilar(_ groups: [[Report.Finding]]) -> [[Report.Finding]] {
-    var made: [[Report.Finding]] = []
+  private static func mergeSimilar(_ groups: [[Int]], of findings: [Report.Finding]) -> [[Int]] {
+    var made: [[Int]] = []
     var last: [SimilarityKey: (place: Int, end: Int64)] = [:]
     for group in groups {
-      guard let kind = kind(group) else {
+      guard let kind = kind(group, of: findings) else {
         made.append(group)
         continue
       }
-      let began = group.map { $0.interval.from ?? 0 }.min() ?? 0
-      let end = group.map { $0.interval.to ?? 0 }.max() ?? 0
+      let began = group.map { findings[$0].interval.from ?? 0 }.min() ?? 0
+      let end = group.map { findings[$0].interval.to ?? 0 }.max() ?? 0
       // A permanent limitation of the Nacos version is one incident, whenever it shows.
-      if let held = last[kind], group[0].isStanding || began - held.end <= maxGapMs {
+      if let held = last[kind], began - held.end <= maxGapMs || findings[group[0]].isStanding {
         made[held.place] += group
         last[kind] = (held.place, max(held.end, end))
       } else {
@@ -66,9 +67,11 @@ package enum IncidentGrouping {
   }
 
   /// The kind shared by all findings of at least `notice` severity, or nil if they differ.
-  private static func kind(_ group: [Report.Finding]) -> SimilarityKey? {
-    let kinds = group.filter { $0.severity >= .notice }
-      .map { SimilarityKey(rule: $0.rule, variant: $0.variant, severity: $0.severity) }
+  private static func kind(_ group: [Int], of findings: [Report.Finding]) -> SimilarityKey? {
+    let kinds = group.map {
+      SimilarityKey(
+        rule: findings[$0].rule, variant: findings[$0].variant, severity: findings[$0].severity)
+    }.filter { $0.severity >= .notice }
     return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
   }
 
@@ -79,7 +82,7 @@ package enum IncidentGrouping {
     func key(_ one: Report.Finding) -> (Int, Int, Int64, String, String) {
       (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
     }
-    let sorted = findings.map { (key: key($0), $0) }.sorted { $0.key < $1.key }.map(\.1)
+    let sorted = findings.sorted(on: key, by: <)
     let ids = sorted.map(\.id)
     let text = Array(ids.sorted().joined(separator: ",").utf8)
     let made = Report.Incident(
@@ -219,6 +222,7 @@ struct FindingUnionFind {
 extension Array {
   /// Sorts by a key that is computed once per element; large elements are moved only once.
   func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
+    guard count > 1 else { return self }
     let keys = map(key)
     return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
   }

@@ -78,6 +78,14 @@ extension Report {
   /// Ids of the findings caused by a node problem.
   /// - Complexity: O(these findings)
   package var consequenceIDs: Set<String> { Set(nodeProblems.flatMap(\.findings)) }
+
+  /// The index in `findings` of each of `consequenceIDs`.
+  /// - Complexity: O(findings)
+  var consequenceIndices: [String: Int] {
+    let ids = consequenceIDs
+    let indices = findings.indices.filter { ids.contains(findings[$0].id) }
+    return Dictionary(firstOf: indices.map { (findings[$0].id, $0) })
+  }
 }
 
 // Conversions for consumers that handle only findings.

@@ -228,6 +228,17 @@ package struct Report: Sendable {
 
   package enum Severity: String, Sendable, CaseIterable, Comparable {
     case info, notice, warning, critical
+
+    /// The index in `allCases`, without the search of `CaseIterable.rank`: sorts compare severities often.
+    package var rank: Int {
+      switch self {
+      case .info: 0
+      case .notice: 1
+      case .warning: 2
+      case .critical: 3
+      }
+    }
+
     package static func < (a: Severity, b: Severity) -> Bool { a.rank < b.rank }
   }
 

@@ -15,9 +15,14 @@ package enum Wording {
   /// Fills the template's placeholders in both languages.
   package static func fill(_ template: Report.Text, _ places: [String: Report.Text]) -> Report.Text
   {
+    fill(template) { places[$0] }
+  }
+
+  /// Fills the template in both languages, asking only for the values that it uses.
+  static func fill(_ template: Report.Text, value: (String) -> Report.Text?) -> Report.Text {
     Report.Text(
-      en: MessageTemplate.text(template.en, places.mapValues(\.en)),
-      zh: MessageTemplate.text(template.zh, places.mapValues(\.zh)))
+      en: MessageTemplate.text(template.en) { value($0)?.en },
+      zh: MessageTemplate.text(template.zh) { value($0)?.zh })
   }
 
   /// The maximum number of names listed in a sentence; longer lists show only the first three.
@@ -236,68 +241,5 @@ extension Wording {
   /// The participle for a request that ended a listing, such as "taken offline".
   static func removal(_ kind: Operation.Kind?) -> Report.Text {
     (kind.flatMap { WordingRemoval(rawValue: $0.rawValue) } ?? .unknown).text
-  }
-}
-
-/// Fills the named placeholders of a message template.
-///
-///     {affected} refused {count} {count|request|requests}
-///
-/// `{name}` inserts a value. `{name|one|more}` gives the first word for a singular value (`node1`, `1`) and the second
-/// for a plural or negative one (`node1, node2`, `7`). Inserted values are not expanded again. An unfilled placeholder
-/// stays visible, so that tests notice it.
-package enum MessageTemplate {
-  /// A segment of a filled template.
-  package enum TemplateSegment<Value> {
-    /// Literal text of the template.
-    case words(String)
-    /// The value of a placeholder.
-    case value(Value)
-  }
-
-  /// Splits a template into literal text and placeholder values.
-  /// - Parameters:
-  ///   - template: the text with placeholders.
-  ///   - places: the values, by placeholder name.
-  ///   - spelled: gives a value's plain text, which `{name|one|more}` chooses by.
-  /// - Returns: The non-empty literals and the values, in order.
-  package static func fill<Value>(
-    _ template: String, _ places: [String: Value], spelled: (Value) -> String
-  ) -> [TemplateSegment<Value>] {
-    var pieces: [TemplateSegment<Value>] = []
-    // The delimiters are ASCII, so scan bytes: scanning characters takes ten times as long.
-    var rest = Substring(template)
-    while let open = rest.utf8.firstIndex(of: UInt8(ascii: "{")),
-      let close = rest.utf8[open...].firstIndex(of: UInt8(ascii: "}"))
-    {
-      if open > rest.startIndex { pieces.append(.words(String(rest[..<open]))) }
-      let place = String(rest[rest.utf8.index(after: open)..<close])
-      let parts = place.utf8.split(
-        separator: UInt8(ascii: "|"), omittingEmptySubsequences: false
-      ).map { String(Substring($0)) }
-      if let value = places[parts[0]], parts.count == 3 {
-        pieces.append(.words(isOne(spelled(value)) ? parts[1] : parts[2]))
-      } else if let value = places[place] {
-        pieces.append(.value(value))
-      } else {
-        pieces.append(.words(String(rest[open...close])))
-      }
-      rest = rest[rest.utf8.index(after: close)...]
-    }
-    return rest.isEmpty ? pieces : pieces + [.words(String(rest))]
-  }
-
-  /// Fills the template's placeholders with strings.
-  package static func text(_ template: String, _ places: [String: String]) -> String {
-    fill(template, places, spelled: \.self).reduce(into: "") { text, piece in
-      switch piece {
-      case .words(let part), .value(let part): text += part
-      }
-    }
-  }
-
-  private static func isOne(_ value: String) -> Bool {
-    if value.contains(", ") || value.contains(" and ") || value.hasPrefix("−") { return false }
-    return Int64(value).map { $0 == 1 } ?? true
   }
 }

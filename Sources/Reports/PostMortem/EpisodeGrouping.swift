@@ -51,8 +51,8 @@ struct EpisodeGrouping {
   init(_ report: Report, tasks: [Report.Task]) {
     self.init(indexing: report, tasks)
     var links = EpisodeLinks(report)
-    let sets = links.sets().map { (members: $0, episode: episode(of: $0, links)) }
-      .filter { isIncident($0.episode) }
+    let sets = links.sets().filter { $0.contains { makesIncident($0, links) } }
+      .map { (members: $0, episode: episode(of: $0, links)) }
     var assigned: Set<Int> = []
     episodes = sets.indices.grouped { similarityKey(sets[$0].episode) ?? "\($0)" }.map { alike in
       var made =
@@ -133,17 +133,25 @@ struct EpisodeGrouping {
     return isError ? .loggedError : .other
   }
 
-  private func isIncident(_ episode: Episode) -> Bool {
-    // The operator of a single server already knows about its orderly restarts.
-    let hasProblem = episode.nodeProblems.contains {
-      report.nodes.count > 1 || $0.kind != "down" || !$0.isOver || !$0.advice.isEmpty
+  /// Whether a set with this member is worth reporting as an incident.
+  private func makesIncident(_ member: EpisodeLinks.Member, _ links: EpisodeLinks) -> Bool {
+    switch member {
+    case .departure: true
+    case .problems(let index):
+      // The operator of a single server already knows about its orderly restarts.
+      links.problemGroups[index].contains {
+        report.nodes.count > 1 || $0.kind != "down" || !$0.isOver || !$0.advice.isEmpty
+          || taskOrder[.id($0.id)] != nil
+      }
+    case .operation(let index):
+      report.operations[index].effects.compactMap(\.lag).contains {
+        !$0.isOver || !knownIDs.contains($0.cause ?? "")
+      }
+    case .finding(let index):
+      report.findings[index].severity >= .warning || report.findings[index].isHostLoss
+        || taskOrder[.id(report.findings[index].id)] != nil
+    case .issue(let index): taskOrder[TaskKey(.open(report.unresolvedIssues[index]))] != nil
     }
-    let hasLag = episode.operations.lazy.flatMap(\.effects).compactMap(\.lag).contains {
-      !$0.isOver || !knownIDs.contains($0.cause ?? "")
-    }
-    return hasProblem || episode.departure != nil || hasLag
-      || episode.findings.contains { $0.severity >= .warning || $0.isHostLoss }
-      || !taskIndices(of: episode).isEmpty
   }
 
   /// A key shared by episodes in which the same thing happened to other instances or nodes, or at other times.

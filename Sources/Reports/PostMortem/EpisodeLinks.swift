@@ -26,6 +26,7 @@ struct EpisodeLinks {
   private let report: Report
   /// Indices of the findings that can be part of an episode, in order of start time.
   private let findings: [Int]
+  private let consequenceIndices: [String: Int]
   private var parents: [Member: Member] = [:]
   private var problemsByNode: [String: IntervalIndex<Period>] = [:]
   private let applications: Set<String>
@@ -43,6 +44,7 @@ struct EpisodeLinks {
   /// Links the report; without `foldsRepeats`, each recurrence of a node problem is a cause of its own.
   init(_ report: Report, foldsRepeats: Bool = true) {
     self.report = report
+    consequenceIndices = report.consequenceIndices
     applications = Set(report.applications)
     problemGroups = Self.groups(of: report.nodeProblems, foldsRepeats: foldsRepeats)
     findings = report.findings.indices.filter {
@@ -99,7 +101,7 @@ struct EpisodeLinks {
   }
 
   private mutating func linkNodeProblems() {
-    let indices = Dictionary(firstOf: report.findings.enumerated().map { ($1.id, $0) })
+    guard !problemGroups.isEmpty else { return }
     var causes: [String?: Member] = [:]
     var periods: [String: [Period]] = [:]
     let byNodes = Dictionary(grouping: findings) { report.findings[$0].nodes.affected }
@@ -111,7 +113,7 @@ struct EpisodeLinks {
         }
         let candidates = problem.isOver ? [] : byNodes[problem.nodes] ?? []
         let reasons = candidates.filter { problem.isExplained(by: report.findings[$0]) }
-        for index in problem.findings.compactMap({ indices[$0] }) + reasons {
+        for index in problem.findings.compactMap({ consequenceIndices[$0] }) + reasons {
           join(.finding(index), .problems(group))
         }
       }
@@ -149,6 +151,7 @@ struct EpisodeLinks {
     let all = HostDeparture.all(in: report.timelines).filter {
       problem(of: nodes, at: $0.at) == nil
     }
+    guard !all.isEmpty else { return }
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
     let issues = report.unresolvedIssues
     let issuesByService = Dictionary(grouping: issues.indices) { issues[$0].subject }
@@ -319,6 +322,7 @@ struct EpisodeLinks {
 
   /// Links the errors that begin together with a fault: those of its node, and any node's raft errors to a raft fault.
   private mutating func linkErrors(to faults: [Int]) {
+    guard !faults.isEmpty else { return }
     let gap = IncidentGrouping.maxGapMs
     let byNodes = Dictionary(grouping: faults) { report.findings[$0].nodes.affected }
       .mapValues(indexedByStart)
@@ -336,13 +340,13 @@ struct EpisodeLinks {
 
   /// Links faults of a node's links, and its stray errors, to a problem of the cluster whose consequences still last.
   private mutating func linkAftereffects() {
-    guard report.nodes.count > 1 else { return }
-    let caused = Dictionary(firstOf: report.findings.map { ($0.id, $0) })
+    guard report.nodes.count > 1, !problemGroups.isEmpty else { return }
     var periods: [String: [Period]] = [:]
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems where problem.isOver && problem.kind != "log-hole" {
-        let healed = problem.findings.compactMap { caused[$0] }.filter { $0.healed == true }
-        let interval = Report.Interval(around: [problem.interval] + healed.map(\.interval))
+        let healed = problem.findings.compactMap { consequenceIndices[$0] }
+          .filter { report.findings[$0].healed == true }.map { report.findings[$0].interval }
+        let interval = Report.Interval(around: [problem.interval] + healed)
         for node in problem.nodes { periods[node, default: []].append((interval, group)) }
       }
     }

@@ -14,8 +14,7 @@ struct ReportSections {
   let words: Localizer
   let clock: NodeTimeFormatter
   let options: RenderOptions
-  /// The findings by their ids.
-  private let findings: [String: Report.Finding]
+  private let consequenceIndices: [String: Int]
 
   /// The sections of a report that was redacted and masked.
   init(_ outgoing: Redacted<Report>) {
@@ -28,7 +27,7 @@ struct ReportSections {
     words = Localizer(language: outgoing.options.language)
     clock = NodeTimeFormatter(fullReport)
     options = outgoing.options
-    findings = Dictionary(firstOf: report.findings.map { ($0.id, $0) })
+    consequenceIndices = report.consequenceIndices
   }
 
   /// The cited records of these ids, redacted and masked as the report was.
@@ -66,7 +65,8 @@ struct ReportSections {
 
   /// The findings caused by a node problem, worst first.
   func consequences(of one: Report.NodeProblem) -> [Report.Finding] {
-    ReportIndex.worstFirst(one.findings.compactMap { findings[$0] })
+    ReportIndex.worstFirst(
+      one.findings.compactMap { consequenceIndices[$0] }.map { report.findings[$0] })
   }
 
   /// The first finding of each kind, with the number of findings of that kind.
@@ -77,9 +77,8 @@ struct ReportSections {
   /// A suffix for similar findings: " (also nacos-2:8848)" if their titles differ only in a name, else their count.
   func similarSuffix(_ first: Report.Finding, in findings: [Report.Finding]) -> RichText {
     let own = first.title.en.split(separator: " ")
-    let others = findings.filter {
-      $0.kind == first.kind && $0.id != first.id
-    }
+    let kind = first.kind
+    let others = findings.filter { $0.kind == kind && $0.id != first.id }
     let names = others.compactMap { other -> String? in
       if other.rule == Rule.serviceEmpty.rawValue { return other.subject.service }
       let new = other.title.en.split(separator: " ").filter { !own.contains($0) }
