@@ -145,13 +145,13 @@ extension NodeProblemFinder {
       finding.affected + [finding.from, finding.to, finding.operated, finding.executed])
     let isOfCluster = finding.rule.card.consequence == .ofCluster
     let possible = all.indices.filter { position in
+      guard all[position].mayBegin(finding) else { return false }
       let one = all[position]
       // A group that loses its majority with the nodes that are down has no leader for the others either.
       // Clients that know only that node are lost to all.
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
       let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
       return (!nodes.isDisjoint(with: one.nodes) || isOfCluster || isOfGroup)
-        && one.mayBegin(finding)
         && (one.kind != .portClosed || one.isDataPort || finding.goesThroughRaft)
     }
     guard finding.rule.card.topic != .nodes || all.contains(where: { $0.mayEnd(finding) }) else {

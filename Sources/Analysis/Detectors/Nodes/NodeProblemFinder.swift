@@ -38,11 +38,15 @@ package struct NodeProblemFinder {
   {
     var all = NodeProblemFinder(
       raft: findings.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
+    // Each restart and loss searches this list, so it must not hold the thousands of findings on instances.
+    let absences = findings.filter {
+      $0.rule == .nodeRestarted || $0.rule == .nodeSilent || $0.rule == .memberFlapping
+    }
     all.addMisconfigured(findings)
-    all.addRestarts(findings, clusterState)
+    all.addRestarts(absences, clusterState)
     all.addStops(at: now, clusterState)
-    all.addSilences(findings, clusterState)
-    all.addMemberLosses(findings, clusterState)
+    all.addSilences(absences, clusterState)
+    all.addMemberLosses(absences, clusterState)
     all.addLogHoles(findings)
     all.addSlowNodes(findings)
     all.addStuckGroups(findings, clusterState)

@@ -111,11 +111,11 @@ package enum UnresolvedIssues {
     let first =
       clusterState.servers.compactMap { clusterState.state(of: $0).firstSeen }.min() ?? end
     let isExcerpt = end - first < 3 * settling
+    let reported = Set(findings.filter { $0.rule == .serviceEmpty }.map(\.subject.service))
     let empty =
       findings.compactMap { emptied($0, at: end, clusterState) }
-      + clusterState.emptied(at: end).filter { one in
-        !findings.contains { $0.rule == .serviceEmpty && $0.subject.service == one.service }
-      }.compactMap { emptied($0, isExcerpt: isExcerpt, at: end, clusterState) }
+      + clusterState.emptied(at: end).filter { !reported.contains($0.service) }
+      .compactMap { emptied($0, isExcerpt: isExcerpt, at: end, clusterState) }
     func rank(_ one: UnresolvedIssue) -> (Int, Instant, Int) {
       (one.isCertain ? 0 : 1, one.since, one.operation)
     }
