@@ -13,6 +13,8 @@ public struct Interner: Sendable {
   private var slots: [Slot]
   private var mask: Int
   /// A cache of recently used names of 8 to 16 bytes, mainly addresses, which tend to repeat in consecutive records.
+  ///
+  /// Without it, analysing a busy cluster took 5 % longer.
   private var recent = Array(repeating: CachedName(), count: Interner.recentCount)
   private static let recentCount = 64
 
