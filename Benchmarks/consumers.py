@@ -159,7 +159,7 @@ def main() -> None:
 
     seconds = [min(cpu for _, cpu, _ in runs) for runs in zip(*rounds)]
     peaks = [max(mib for _, _, mib in runs) for runs in zip(*rounds)]
-    lines = [f"{machine()}. One core, the least CPU time of {args.rounds} rounds.", "",
+    lines = [f"{machine()}. One core, the minimum CPU time of {args.rounds} rounds.", "",
              "| consumers | MB | CPU s | ratio | peak MiB |", "|---:|---:|---:|---:|---:|"]
     lines += [f"| {size} | {mb:.0f} | {cpu:.2f} | {cpu / seconds[0]:.1f} | {peak:.0f} |"
               for size, mb, cpu, peak in zip(SIZES, megabytes, seconds, peaks)]

@@ -10,8 +10,7 @@ is divided by what it costs between one and four. A linear program has 1 there, 
 lies no further above a straight line than machines vary is on it. Peak memory is held to the same, or to stand still where
 nothing has to be kept.
 
-One core and one thread; the least CPU time of the rounds. Needs python3, taskset and /usr/bin/time; about six minutes, and
-350 MB below the folder for temporary files.
+One core and one thread; the least CPU time of the rounds. Needs python3, taskset and /usr/bin/time.
 """
 import argparse, re, subprocess, sys, tempfile, time
 from pathlib import Path
@@ -143,9 +142,9 @@ def judged(taken, keeps):
     """What is wrong with the figures of a row, and what each further one costs, in words."""
     _, effort, memory = zip(*taken)
     rate, faults = further(effort, NOISE_S), []
-    ratio = f"{rate:.1f} times as much" if rate else "the same"
+    ratio = f"{rate:.1f} times as high" if rate else "constant"
     if rate and rate > LIMIT:
-        faults.append(f"each further one costs {ratio} CPU time")
+        faults.append(f"the CPU time per added item is {ratio}")
     if (further(memory, NOISE_MIB) or 0) > LIMIT if keeps else memory[2] - memory[0] > NOISE_MIB + memory[0] / 4:
         faults.append(f"memory grows from {memory[0]:.0f} to {memory[2]:.0f} MiB")
     return faults, ratio
@@ -168,8 +167,8 @@ def main():
         lines.append(text)
         print(text, flush=True)
 
-    say(f"{machine()}. One core, one thread, the least of {args.rounds} rounds; 1, 4 and 10 times the usual.\n")
-    say("| what grows | 1, 4, 10 times | MB | s | CPU s | peak MiB | CPU, 10 times to 1 | each further one costs |")
+    say(f"{machine()}. One core, one thread, the minimum of {args.rounds} rounds.\n")
+    say("| dimension | sizes | MB | s | CPU s | peak MiB | CPU ratio, largest to smallest | cost per added item |")
     say("|---|---|---:|---:|---:|---:|---:|---:|")
     cut = Cut(HERE / "cut")
     for name in only:
@@ -197,7 +196,7 @@ def main():
         say(f"| {name} | {counts} | {' / '.join(f'{size:.0f}' for size in sizes)} | {show(0, '{:.2f}')} | {show(1, '{:.2f}')} | {show(2, '{:.0f}')} "
             f"| {whole} | {ratio} |")
     say("")
-    say("Faster than the job grow: " + "; ".join(faults) + "." if faults else "Nothing grows faster than the job.")
+    say("Over the limit: " + "; ".join(faults) + "." if faults else "Time and memory grow at most linearly in every dimension.")
     print(f"\n{time.perf_counter() - began:.0f} s", file=sys.stderr)
     if args.write:
         put(args.write, "growth", lines)

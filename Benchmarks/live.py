@@ -124,8 +124,8 @@ def main():
     parser.add_argument("--rounds", type=int, default=7)
     parser.add_argument("--write", type=Path)
     args = parser.parse_args()
-    lines = [f"Fifteen logs of five nodes; {args.rounds * len(NODES)} findings each, {WAIT:.0f} s of every time are the wait for late lines.\n",
-             "| lines a second | least s | median s | 90 % s | most s | behind the wait, median s | of one core |",
+    lines = [f"Fifteen logs of five nodes; {args.rounds * len(NODES)} findings per row. Each latency includes the wait of {WAIT:.0f} s.\n",
+             "| lines per second | min s | median s | p90 s | max s | median without the wait, s | CPU, share of one core |",
              "|---:|---:|---:|---:|---:|---:|---:|"]
     for rate in args.rates:
         taken, shares, rates = [], [], []

@@ -79,7 +79,7 @@ def main():
                 if turn:
                     taken[count].append((whole[0], start[0], whole[1] - start[1]))
     lines = [f"{total:.0f} MB, one core, medians of {args.rounds} interleaved rounds.\n",
-             "| patterns | s | of that the start | MB/s without the start | CPU s without the start |", "|---:|---:|---:|---:|---:|"]
+             "| patterns | total s | start-up s | MB/s without start-up | CPU s without start-up |", "|---:|---:|---:|---:|---:|"]
     for count, rows in taken.items():
         whole, start, cpu = (statistics.median(row[i] for row in rows) for i in range(3))
         name = f"{count} (all)" if count == len(ids) else str(count)

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Makes Benchmarks/hot.profdata anew: how often each path of `Analysis` is taken, for the optimiser (Package.swift).
+# Regenerates Benchmarks/hot.profdata, the optimiser's profile of `Analysis` (see Package.swift).
 #
-# A function that changed since is compiled as if nothing were known of it: it is right, and a little slower. So run this
-# before a release, not after each change. It builds a program that counts, below .build/profile, and lets it analyse the example
-# incident, 1 GB that Benchmarks/grow.py makes with a seed of its own, the many operations and errors of two repeated
-# fixtures, and the corpora of Benchmarks/storms.py. Seven minutes on two cores.
+# A function that changed since then is compiled without a profile: it is correct, but a little slower. So run this before a
+# release, not after each change. It builds an instrumented program in .build/profile, which then writes the JSON report and the
+# short answer for a small incident, a busy cluster (with another seed than the benchmarks), a repeated fixture with many
+# errors, and the corpora of Benchmarks/storms.py.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -15,15 +15,17 @@ trap 'rm -rf "$work"' EXIT
 
 {
   Benchmarks/grow.py --size 1G --seed 7 --out "$work/corpus" >/dev/null
-  Benchmarks/repeat.py fixtures/rolling-deploy "$work/deployments" --width 20 --rounds 60
   Benchmarks/repeat.py fixtures/expired-while-beating "$work/errors" --width 10 --rounds 40
   Benchmarks/storms.py --generate "$work" --megabytes 100
 } &
 NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build-release --scratch-path .build/profile >&2
 wait $!
-for logs in "$work"/{corpus,deployments,errors,error-storm,application-log} fixtures/offline-one-node-behind; do
-  LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$logs" --threads 1 --quiet --fail-on never \
-    --format json >/dev/null
+train() {
+  LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$@" --threads 1 --quiet --fail-on never >/dev/null
+}
+for logs in "$work"/{corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
+  train "$logs" --format json
+  train "$logs" --brief
 done
 # Without the functions that never ran, and the few whose names hold the path of this clone.
 "$toolchain/bin/llvm-profdata" merge --sparse --no-function=/ -o Benchmarks/hot.profdata "$work"/*.profraw

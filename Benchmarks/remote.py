@@ -111,7 +111,7 @@ def main() -> int:
     options = parser.parse_args()
     lines = [
         f"{options.rounds * len(NODES)} samples of each delay; {options.idle:.0f} s idle with {FILES_PER_NODE} files per host.\n",
-        "| remote tools | line, median s | line, max s | finding, median s | finding, max s | three idle hosts, of one core |",
+        "| remote tools | line, median s | line, max s | finding, median s | finding, max s | CPU for three idle hosts, share of one core |",
         "|---|---:|---:|---:|---:|---:|",
     ]
     is_missed = False

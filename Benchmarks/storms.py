@@ -1,14 +1,17 @@
 #!/usr/bin/env python3
-"""Measures the short answer on an error storm and on an application's log, beside ripgrep.
+"""Measures the short answer on an error storm, an application's log and many operations, beside ripgrep.
 
     storms.py [--tool .build/release/nacoscope] [--baseline OTHER_BUILD] [--megabytes 200] [--write docs/benchmarks.md]
+    storms.py --corpus DIR [--corpus DIR …] [--baseline OTHER_BUILD] [--write docs/benchmarks.md]
     storms.py --generate DIR [--megabytes 200]
 
 The storm repeats a cluster with a closed Raft port, with each warning and error logged many times. Durations and object ids
 differ between the copies. In the application's log, every twentieth record is a failed call with its stack trace, and the
-others are its own INFO lines. Both are made from fixtures, and the same arguments give the same bytes.
+others are its own INFO lines. The operations are rolling deployments of twenty services at a time. All are made from fixtures,
+and the same arguments give the same bytes. With --corpus, existing folders of uncompressed logs are measured instead.
 
-Exits with 1 if ten times the input takes more than eleven times the CPU time. Needs python3, taskset and /usr/bin/time.
+Exits with 1 if a program cannot read its input, or if ten times the generated input takes more than eleven times the CPU time.
+Needs python3, taskset and /usr/bin/time.
 """
 import argparse
 import random
@@ -20,6 +23,7 @@ import tempfile
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 import anchors
 import measure
@@ -29,6 +33,7 @@ FIXTURES = measure.HERE.parent / "fixtures"
 SCALE, MAX_GROWTH = 10, 11
 STORM_WIDTH, ERROR_COPIES = 4, 20
 RECORDS_PER_FAILURE, TRACE_FRAMES = 20, 60
+PARALLEL_DEPLOYMENTS = 20
 RECORD_START = re.compile(r"(?m)^(?=\d{4}-\d\d-\d\d[ T]\d)")
 ERROR = re.compile(r"\S+ \S+ (?:WARN|ERROR) ")
 VOLATILE = re.compile(r"\d+(?= nanoseconds)|(?<=\d\.)\d{9}(?=s)|(?<=\w@)[0-9a-f]{6,8}\b")
@@ -37,11 +42,18 @@ VOLATILE = re.compile(r"\d+(?= nanoseconds)|(?<=\d\.)\d{9}(?=s)|(?<=\w@)[0-9a-f]
 find_program: Callable[[str], str | None] = anchors.real
 run: Callable[[str, list[str]], tuple[float, float, float]] = measure.run
 put: Callable[[Path, str, list[str]], None] = measure.put
+log_files: Callable[[Path], list[str]] = measure.files_of
 machine: Callable[[], str] = measure.machine
 repeat_capture: Callable[[Path, Path, int, int], None] = repeat.repeat
 
 # Writes the given number of equally large units into a folder.
 Generator = Callable[[Path, int], None]
+
+
+class Sample(NamedTuple):
+    wall_seconds: float
+    cpu_seconds: float
+    peak_mib: float
 
 
 def write_storm(folder: Path, rounds: int) -> None:
@@ -77,11 +89,15 @@ def write_application(folder: Path, thousands: int) -> None:
             log.write(f"{now.isoformat(timespec='milliseconds')} {text}\n")
 
 
-CORPORA: dict[str, Generator] = {"error-storm": write_storm, "application-log": write_application}
+def write_operations(folder: Path, rounds: int) -> None:
+    repeat_capture(FIXTURES / "rolling-deploy", folder, PARALLEL_DEPLOYMENTS, rounds)
+
+
+CORPORA: dict[str, Generator] = {"error-storm": write_storm, "application-log": write_application, "many-operations": write_operations}
 
 
 def size_mb(folder: Path) -> float:
-    return sum(path.stat().st_size for path in folder.rglob("*.log")) / 1e6
+    return sum(Path(file).stat().st_size for file in log_files(folder)) / 1e6
 
 
 def units_for(generate: Generator, megabytes: float) -> int:
@@ -94,35 +110,68 @@ def short_answer(tool: str, folder: Path) -> list[str]:
     return [tool, "analyze", str(folder), "--brief", "--threads", "1", "--fail-on", "never", "-q"]
 
 
-def measure_corpus(generate: Generator, args: argparse.Namespace) -> tuple[dict[str, str], float]:
-    """Returns the table cells by column, and the factor by which CPU time grows with ten times the input."""
+def sample_in_turns(commands: dict[str, list[str]], rounds: int) -> dict[str, list[Sample]]:
+    """Alternates the commands on one core, so that a change in the machine's speed affects all of them."""
+    # `run` accepts status 2, but a program that rejects its options or its input would look fast.
+    strict = ["sh", "-c", '"$@" || [ $? = 1 ] || { echo "failed: $*" >&2; exit 3; }', "sh"]
+    samples: dict[str, list[Sample]] = {name: [] for name in commands}
+    for _ in range(rounds):
+        for name, command in commands.items():
+            samples[name].append(Sample(*run("0", strict + command)))
+    return samples
+
+
+def median_seconds(samples: list[Sample]) -> float:
+    return statistics.median(sample.cpu_seconds for sample in samples)
+
+
+def peak_mib(samples: list[Sample]) -> float:
+    return max(sample.peak_mib for sample in samples)
+
+
+def time_ratio(samples: list[Sample], others: list[Sample]) -> float:
+    return statistics.median(a.cpu_seconds / b.cpu_seconds for a, b in zip(samples, others))
+
+
+def compared_commands(folder: Path, args: argparse.Namespace) -> dict[str, list[str]]:
+    commands = {"tool": short_answer(args.tool, folder)}
+    if args.baseline:
+        commands["baseline"] = short_answer(args.baseline, folder)
+    if ripgrep := find_program("rg"):
+        commands["ripgrep"] = [ripgrep, "-j1", "--no-unicode", "-a", "-c", "-f", str(measure.HERE / "twenty.txt"), *log_files(folder)]
+    return commands
+
+
+def table_row(folder: Path, samples: dict[str, list[Sample]]) -> dict[str, str]:
+    megabytes, tool = size_mb(folder), samples["tool"]
+
+    def speed(name: str) -> str:
+        return f"{megabytes / median_seconds(samples[name]):.0f}" if name in samples else "not installed"
+
+    row = {"corpus": folder.absolute().name, "MB": f"{megabytes:.0f}", "MB/s": speed("tool"), "ripgrep MB/s": speed("ripgrep"),
+           "peak MiB": f"{peak_mib(tool):.0f}"}
+    if baseline := samples.get("baseline"):
+        row |= {"baseline MB/s": speed("baseline"), "baseline peak MiB": f"{peak_mib(baseline):.0f}",
+                "speed-up": f"{time_ratio(baseline, tool):.2f}", "memory ratio": f"{peak_mib(tool) / peak_mib(baseline):.2f}"}
+    return row
+
+
+def measure_existing(folder: Path, args: argparse.Namespace) -> dict[str, str]:
+    run("0", ["wc", "-l", *log_files(folder)])  # warms the page cache
+    return table_row(folder, sample_in_turns(compared_commands(folder, args), args.rounds))
+
+
+def measure_generated(name: str, args: argparse.Namespace) -> tuple[dict[str, str], float]:
+    """Returns the table row, and the factor by which CPU time grows with ten times the input."""
+    generate = CORPORA[name]
     with tempfile.TemporaryDirectory() as scratch:
-        small, large = Path(scratch, "small"), Path(scratch, "large")
+        small, large = Path(scratch, "small"), Path(scratch, name)
         units = units_for(generate, args.megabytes / SCALE)
         generate(small, units)
         generate(large, units * SCALE)
-        megabytes = size_mb(large)
-        commands = {"small": short_answer(args.tool, small), "large": short_answer(args.tool, large)}
-        if args.baseline:
-            commands["baseline"] = short_answer(args.baseline, large)
-        if ripgrep := find_program("rg"):
-            commands["ripgrep"] = [ripgrep, "-j1", "--no-ignore", "--no-unicode", "-a", "-c", "-f", str(measure.HERE / "twenty.txt"), str(large)]
-        # The commands take turns, so that a change in the machine's speed affects all of them.
-        rounds = [{name: run("0", command) for name, command in commands.items()} for _ in range(args.rounds)]
-    seconds = {name: [results[name][1] for results in rounds] for name in commands}
-
-    def speed(name: str) -> str:
-        return f"{megabytes / statistics.median(seconds[name]):.0f}" if name in seconds else "not installed"
-
-    def ratio(name: str, other: str) -> float:
-        return statistics.median(a / b for a, b in zip(seconds[name], seconds[other]))
-
-    growth = ratio("large", "small")
-    cells = {"MB": f"{megabytes:.0f}", "MB/s": speed("large"), "ripgrep MB/s": speed("ripgrep"),
-             "peak MiB": f"{max(results['large'][2] for results in rounds):.0f}", "time ratio to a tenth of the input": f"{growth:.1f}"}
-    if args.baseline:
-        cells |= {"baseline MB/s": speed("baseline"), "speed-up": f"{ratio('baseline', 'large'):.2f}"}
-    return cells, growth
+        samples = sample_in_turns({"small": short_answer(args.tool, small)} | compared_commands(large, args), args.rounds)
+        growth = time_ratio(samples["tool"], samples["small"])
+        return table_row(large, samples) | {"time ratio to a tenth of the input": f"{growth:.1f}"}, growth
 
 
 def main() -> None:
@@ -131,8 +180,10 @@ def main() -> None:
     parser.add_argument("--baseline", metavar="PROGRAM", help="another build, measured in pairs with --tool")
     parser.add_argument("--megabytes", type=int, default=200, help="the approximate size of each corpus")
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between the markers of this file")
-    parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the corpora, into subfolders of DIR")
+    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between this file's `storms` markers (--corpus: `folders`)")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--corpus", type=Path, action="append", default=[], metavar="DIR", help="measure this folder; may be repeated")
+    mode.add_argument("--generate", type=Path, metavar="DIR", help="only write the corpora, into subfolders of DIR")
     args = parser.parse_args()
     if args.megabytes < 1 or args.rounds < 1:
         parser.error("--megabytes and --rounds must be at least 1")
@@ -143,18 +194,23 @@ def main() -> None:
     for program in filter(None, [args.tool, args.baseline]):
         if not shutil.which(program):
             parser.error(f"{program} is not an executable file")
+    for folder in args.corpus:
+        if not size_mb(folder):
+            parser.error(f"{folder} is not a folder with logs")
 
-    lines, failures = [f"{machine()}. One core, the median CPU time of {args.rounds} rounds.", ""], []
-    for index, (name, generate) in enumerate(CORPORA.items()):
-        cells, growth = measure_corpus(generate, args)
-        if index == 0:
-            lines += [f"| corpus | {' | '.join(cells)} |", "|---|" + "---:|" * len(cells)]
-        lines.append(f"| {name} | {' | '.join(cells.values())} |")
-        if growth > MAX_GROWTH:
-            failures.append(f"{name}: {SCALE} times the input takes {growth:.1f} times as long, more than {MAX_GROWTH}")
+    rows, failures = [measure_existing(folder, args) for folder in args.corpus], []
+    if not args.corpus:
+        for name in CORPORA:
+            row, growth = measure_generated(name, args)
+            rows.append(row)
+            if growth > MAX_GROWTH:
+                failures.append(f"{name}: {SCALE} times the input takes {growth:.1f} times as long, more than {MAX_GROWTH}")
+    lines = [f"{machine()}. One core, the median CPU time of {args.rounds} rounds.", "",
+             f"| {' | '.join(rows[0])} |", "|---|" + "---:|" * (len(rows[0]) - 1)]
+    lines += [f"| {' | '.join(row.values())} |" for row in rows]
     print("\n".join(lines))
     if args.write:
-        put(args.write, "storms", lines)
+        put(args.write, "folders" if args.corpus else "storms", lines)
     sys.exit("\n".join(failures) or None)
 
 
