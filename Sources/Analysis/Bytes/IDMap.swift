@@ -274,13 +274,24 @@ public struct IDSet<ID: DenseID>: Sendable {
 
 /// Caches results for recent records by the hash of their bytes, and is cleared when full.
 struct RecordCache<Value> {
-  private var values: [UInt64: Value] = [:]
+  static var maxCount: Int { 1_024 }
+
+  /// The index in `values` plus 1, by hash.
+  private var positions = IDHashTable()
+  private var values: ContiguousArray<Value?> = []
 
   subscript(hash: UInt64) -> Value? {
-    get { values[hash] }
+    get {
+      let position = Int(positions.find(hash))
+      return position == 0 ? nil : values[position - 1]
+    }
     set {
-      if values.count >= 1_024 { values.removeAll(keepingCapacity: true) }
-      values[hash] = newValue
+      if values.count >= Self.maxCount {
+        positions.removeAll()
+        values.removeAll(keepingCapacity: true)
+      }
+      values.append(newValue)
+      positions.set(hash, UInt32(values.count))
     }
   }
 }

@@ -208,6 +208,12 @@ public struct IntegerHashTable<Value: FixedWidthInteger & Sendable>: Sendable {
     return before
   }
 
+  /// Removes all entries, keeping the capacity.
+  mutating func removeAll() {
+    for index in slots.indices { slots[index] = Slot() }
+    count = 0
+  }
+
   private mutating func rehash(dropping dead: Value) {
     let kept = slots.filter { $0.value > dead }
     var size = 64

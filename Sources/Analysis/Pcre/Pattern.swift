@@ -22,15 +22,17 @@ public struct Pattern: ~Copyable, @unchecked Sendable {
   public static let maxGroups = 63
 
   /// Compiles `source`, using the JIT compiler if it is available.
+  ///
+  /// A pattern that is not anchored may match anywhere, and the match limit applies to each position separately.
   /// - Throws: `PatternError` for a faulty pattern, one of more than `maxGroups` groups, and one that begins with a verb
   ///   such as `(*NO_JIT)` or holds `\C`: patterns come from files, and these switch protections off.
   /// - Complexity: 40–60 µs for a pattern of a hundred bytes
-  public init(_ source: String) throws(PatternError) {
+  public init(_ source: String, isAnchored: Bool = true) throws(PatternError) {
     if source.utf8.starts(with: "(*".utf8) {
       throw PatternError(message: "a pattern may not begin with a verb", byteOffset: 0)
     }
     let options =
-      PCRE2_ANCHORED | PCRE2_DOLLAR_ENDONLY | PCRE2_NEVER_UTF | PCRE2_NEVER_UCP
+      (isAnchored ? PCRE2_ANCHORED : 0) | PCRE2_DOLLAR_ENDONLY | PCRE2_NEVER_UTF | PCRE2_NEVER_UCP
       | PCRE2_NEVER_BACKSLASH_C
     var errorNumber: Int32 = 0
     var errorOffset = 0
@@ -122,9 +124,9 @@ package final class LineExpression: Hashable, Sendable {
   let pattern: Pattern
 
   /// Compiles `source`, throwing the same errors as `Pattern`.
-  package init(_ source: String) throws(PatternError) {
+  package init(_ source: String, isAnchored: Bool = true) throws(PatternError) {
     self.source = source
-    pattern = try Pattern(source)
+    pattern = try Pattern(source, isAnchored: isAnchored)
   }
 
   /// Compiles a built-in expression and traps if it is invalid.

@@ -73,6 +73,7 @@ extension BatchRun {
       source.run.extractor.cache = NameCache()
       source.run.extractor.errorNameCache = RecordCache()
       source.run.extractor.callCache = RecordCache()
+      source.run.reader.scanner.matcher.messages = RecordCache()
       source.run.reader.scanner.matcher.reasons = RecordCache()
       source.run.reader.scanner.matcher.lineReasons = RecordCache()
       source.run.reader.scanner.heads = RequestPrefixCache()

@@ -9,6 +9,8 @@ final class KeywordIndex: Sendable {
   private struct Keyword {
     /// The range of the keyword in `bytes`.
     var range: Range<Int32>
+    /// The keyword's first bytes, as returned by `folded`; they rule out most lines with one comparison.
+    var head: UInt32
     /// The offset of the hashed bytes within the keyword.
     var key: Int32
     /// The index of the keyword's pattern in the indexed list.
@@ -49,7 +51,8 @@ final class KeywordIndex: Sendable {
         let bucket = Self.bucket(bytes.span, key)
         words.append(
           Keyword(
-            range: Int32(all.count)..<Int32(all.count + bytes.count), key: Int32(key),
+            range: Int32(all.count)..<Int32(all.count + bytes.count),
+            head: Self.folded(bytes.span, 0), key: Int32(key),
             pattern: Int32(pattern), next: buckets[bucket]))
         all += bytes
         buckets[bucket] = Int16(words.count - 1)
@@ -58,33 +61,52 @@ final class KeywordIndex: Sendable {
     (self.words, bytes, self.buckets, self.wordless) = (words, all, buckets, wordless)
   }
 
+  /// Returns the `keyLength` bytes at an offset, with their case folded.
+  @inline(__always)
+  private static func folded(_ bytes: Span<UInt8>, _ at: Int) -> UInt32 {
+    unsafe bytes.bytes.unsafeLoadUnaligned(fromByteOffset: at, as: UInt32.self) | 0x2020_2020
+  }
+
+  @inline(__always)
   private static func bucket(_ bytes: Span<UInt8>, _ at: Int) -> Int {
-    let key = unsafe bytes.bytes.unsafeLoadUnaligned(fromByteOffset: at, as: UInt32.self)
-    return Int(((key | 0x2020_2020) &* 0x9E37_79B1) >> UInt32(32 - bucketBits))
+    Int((folded(bytes, at) &* 0x9E37_79B1) >> UInt32(32 - bucketBits))
   }
 
   /// Returns the sorted indices of the patterns that have a keyword in the line (ignoring case) or have no keyword.
   func candidates(in line: ByteRange, of buffer: Span<UInt8>) -> [Int] {
     var found = wordless
     let end = Int(line.end)
-    var at = Int(line.start)
+    let keysEnd = end - Self.keyLength + 1
     let (buckets, words, bytes) = (buckets, words, bytes)
-    while at + Self.keyLength <= end {
-      var next = buckets[Self.bucket(buffer, at)]
-      while next >= 0 {
-        let word = words[Int(next)]
-        let start = at - Int(word.key)
-        if start >= line.start, start + word.range.count <= end,
-          word.range.allSatisfy({
-            bytes[Int($0)] | 0x20 == buffer[start + Int($0 - word.range.lowerBound)] | 0x20
-          }),
-          !found.contains(Int(word.pattern))
-        {
-          found.append(Int(word.pattern))
-        }
-        next = word.next
+    for block in stride(from: Int(line.start), to: keysEnd, by: UInt64.bitWidth) {
+      // Mark the positions with a used bucket first, because a branch on each would often be mispredicted.
+      var hits: UInt64 = 0
+      let count = min(UInt64.bitWidth, keysEnd - block)
+      var offset = 0
+      while offset < count {
+        let bit: UInt64 = buckets[Self.bucket(buffer, block &+ offset)] >= 0 ? 1 : 0
+        hits |= bit &<< UInt64(truncatingIfNeeded: offset)
+        offset &+= 1
       }
-      at += 1
+      while hits != 0 {
+        let at = block + hits.trailingZeroBitCount
+        hits &= hits - 1
+        var next = buckets[Self.bucket(buffer, at)]
+        while next >= 0 {
+          let word = words[Int(next)]
+          let start = at - Int(word.key)
+          if start >= line.start, Self.folded(buffer, start) == word.head,
+            start + word.range.count <= end,
+            word.range.allSatisfy({
+              bytes[Int($0)] | 0x20 == buffer[start + Int($0 - word.range.lowerBound)] | 0x20
+            }),
+            !found.contains(Int(word.pattern))
+          {
+            found.append(Int(word.pattern))
+          }
+          next = word.next
+        }
+      }
     }
     return found.count > 1 ? found.sorted() : found
   }

@@ -102,7 +102,7 @@ extension PatternMatcher {
       let reason = set.reasons[place]
       guard set.matchesStackFrames(reason) == isFrame else { continue }
       if let trigrams, !filter(of: reason).passes(trigrams) { continue }
-      guard matches(reason, record: line, in: buffer, anyCase: anyCase) else { continue }
+      guard matches(reason: reason, line: line, in: buffer, anyCase: anyCase) else { continue }
       let error = set[reason].declaredError
       let isWrapper = error?.isWrapper == true
       let isSevere = error.map { $0.severity > .notice } ?? false

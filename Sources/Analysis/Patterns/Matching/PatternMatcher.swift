@@ -1,5 +1,3 @@
-internal import Synchronization
-
 /// Matches records against a `PatternSet` and holds the captures of the last match.
 ///
 /// Each worker has its own matcher. Allocates nothing per record.
@@ -33,6 +31,8 @@ public struct PatternMatcher: ~Copyable {
   private var compiled: [Unmanaged<LazyCompiledRegex.Compiled>?]
   /// For each pattern, whether PCRE2 failed to compile it; such patterns are not retried.
   private var broken: [Bool]
+  /// Caches the recent matches of the slow path.
+  var messages = RecordCache<CachedMatch>()
   /// Caches the reason of recent records, because errors often repeat byte for byte.
   var reasons = RecordCache<ReasonMatch?>()
   /// Caches the reason of recent lines, because records with different messages share their exceptions.
@@ -85,7 +85,7 @@ public struct PatternMatcher: ~Copyable {
     {
       return pattern
     }
-    return unsafe matchSlowPath(raw, from: from, to: to, kind: kind)
+    return unsafe matchWithCache(raw, from: from, to: to, kind: kind)
   }
 
   private static let candidateCacheSize = 128
@@ -170,7 +170,7 @@ public struct PatternMatcher: ~Copyable {
   ///
   /// Not inlined: it needs a large stack frame and few records reach it.
   @inline(never)
-  private mutating func matchSlowPath(
+  mutating func matchSlowPath(
     _ raw: UnsafeRawBufferPointer, from: Int, to: Int, kind: LogKind
   ) -> PatternIndex? {
     let log = dispatch.logs[kind.index]
@@ -327,6 +327,26 @@ public struct PatternMatcher: ~Copyable {
     }
   }
 
+  /// The longest line for an unanchored search, whose total work PCRE2's match limit does not bound.
+  private static let maxSearchBytes = 1_024
+
+  /// Whether a reason matches a line without line feeds; only its named groups can be read afterwards.
+  ///
+  /// PCRE2 searches for `X` about ten times as fast as it backtracks through `^.*X`, which took 4 % of an error storm.
+  mutating func matches(
+    reason: PatternIndex, line: ByteRange, in buffer: Span<UInt8>, anyCase: Bool
+  ) -> Bool {
+    let index = Int(reason.rawValue)
+    guard !anyCase, line.count <= PatternMatcher.maxSearchBytes, set.fields[index].isEmpty,
+      set.definitions[index].isBuiltIn, let search = set.expressions[index].unanchored()
+    else { return matches(reason, record: line, in: buffer, anyCase: anyCase) }
+    capturedCount = -1
+    let outcome = scratch.match(
+      search.pattern, in: buffer, from: Int(line.start), to: Int(line.end))
+    if outcome == .limit { limited &+= 1 }
+    return outcome == .matched
+  }
+
   package static let maxGroups = Pattern.maxGroups
 
   /// The groups of the last match, indexed by group number up to `maxGroups` and valid until the next match.
@@ -341,26 +361,5 @@ public struct PatternMatcher: ~Copyable {
   @inlinable @inline(__always)
   public func group(_ number: Int) -> ByteRange {
     unsafe number >= 0 && number <= capturedCount ? captured[number].range : .none
-  }
-}
-
-/// A regular expression that is compiled on first use and shared by all workers.
-///
-/// Compiling 600 patterns up front takes 24–37 ms.
-final class LazyCompiledRegex: Sendable {
-  typealias Compiled = LineExpression
-
-  let source: String
-  private let slot = AtomicLazyReference<Compiled>()
-
-  init(_ source: String) { self.source = source }
-
-  /// Returns the compiled expression, compiling it on first use.
-  ///
-  /// Concurrent callers may both compile it; one result is kept.
-  /// - Throws: `PatternError` if PCRE2 rejects the expression.
-  func compiled() throws(PatternError) -> Compiled {
-    if let ready = slot.load() { return ready }
-    return slot.storeIfNil(try Compiled(source))
   }
 }

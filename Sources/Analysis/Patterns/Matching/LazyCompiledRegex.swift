@@ -1,0 +1,34 @@
+internal import Synchronization
+
+/// A regular expression that is compiled on first use and shared by all workers.
+///
+/// Compiling 600 patterns up front takes 24–37 ms.
+final class LazyCompiledRegex: Sendable {
+  typealias Compiled = LineExpression
+
+  let source: String
+  private let slot = AtomicLazyReference<Compiled>()
+  private let unanchoredSlot = AtomicLazyReference<Compiled>()
+
+  init(_ source: String) { self.source = source }
+
+  /// Returns the compiled expression, compiling it on first use.
+  ///
+  /// Concurrent callers may both compile it; one result is kept.
+  /// - Throws: `PatternError` if PCRE2 rejects the expression.
+  func compiled() throws(PatternError) -> Compiled {
+    if let ready = slot.load() { return ready }
+    return slot.storeIfNil(try Compiled(source))
+  }
+
+  /// Returns an expression of the form `^.*X` as a search for `X`, or nil if it has another form.
+  ///
+  /// Both match the same single lines, but the search finds the first occurrence instead of the last.
+  func unanchored() -> Compiled? {
+    if let ready = unanchoredSlot.load() { return ready }
+    guard source.hasPrefix("^.*"), !source.hasPrefix("^.*?"), !source.hasPrefix("^.*+"),
+      let search = try? Compiled(String(source.dropFirst(3)), isAnchored: false)
+    else { return nil }
+    return unanchoredSlot.storeIfNil(search)
+  }
+}
