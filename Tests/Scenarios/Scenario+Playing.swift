@@ -98,7 +98,6 @@ extension Scenario {
   private func nodeNames() -> NodeAddressMap {
     var timeline = Timeline(
       nodes: (1...nodeCount).map { NodeConfiguration(id: NodeID(UInt16($0)), name: "node\($0)") })
-    let names = SymbolTable()
     for node in 1...nodeCount {
       let source = SourceID(UInt16(node))
       timeline.addSource(source, node: NodeID(UInt16(node)), log: .namingServer)

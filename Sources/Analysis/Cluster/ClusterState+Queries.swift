@@ -25,6 +25,11 @@ extension ClusterState {
   /// The node that an address text (`ip`, `ip:8848`, `ip:7848`) belongs to, as learned so far.
   package func node(of address: String) -> NodeID? { nodeNames.node(ofText: address) }
 
+  /// The node that an interned address belongs to; the timeline has already parsed those of peers.
+  func node(of address: NameID) -> NodeID? {
+    nodeNames.node(of: address) ?? node(of: names.text(address))
+  }
+
   /// Replays `service` on every node that logged it, in node order.
   ///
   /// `moment` must be recent enough that its observations are still retained.

@@ -14,7 +14,7 @@ package final class ClusterState {
   package private(set) var nodes: [NodeState]
   package internal(set) var clocks: [ClockOffsetBounds?]
   var zoneMilliseconds: [Int64]
-  /// Which node an address belongs to, as learned so far.
+  /// Which node an address belongs to, as learned so far; its name ids must be those of `names`.
   package var nodeNames: NodeAddressMap
   /// The time that the logs of `primaryNodes` have reached.
   package private(set) var now = Instant.distantPast
@@ -226,7 +226,7 @@ package final class ClusterState {
     case .raftLeader, .raftBecameLeader:
       if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordLeader(event) }
     case .memberReportFailed:
-      guard let peer = self.node(of: names.text(event.peer)) else { break }
+      guard let peer = self.node(of: event.peer) else { break }
       let lastSeen = nodes[Int(peer.rawValue)].lastSeen
       connectivity.recordFailedReport(event, to: peer, peerLastSeen: lastSeen)
     // 3.x writes it to nacos.log.
@@ -427,7 +427,7 @@ package final class ClusterState {
 
   private func recordVersion(_ event: Event) {
     guard let version = ServerVersion(names.text(event.name)) else { return }
-    let node = event.peer.isNone ? event.node : self.node(of: names.text(event.peer)) ?? .none
+    let node = event.peer.isNone ? event.node : self.node(of: event.peer) ?? .none
     if !node.isNone { versions[Int(node.rawValue)] = version }
   }
 

@@ -63,17 +63,23 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
 
   /// Adds a record to the open episode; false if there is none.
   ///
-  /// If the gap since its last record exceeds the maximum, the episode is closed instead.
+  /// If the gap since its last record exceeds the maximum, the episode is closed instead. Otherwise `update` receives
+  /// the note and that gap in ms, which saves the caller a lookup and a copy of the entry.
   mutating func append(
-    _ record: Citation, to key: Key, maxGapMs apart: Int64 = .max, minCount least: Int64 = 1
+    _ record: Citation, to key: Key, maxGapMs apart: Int64 = .max, minCount least: Int64 = 1,
+    update: (inout Note, _ gapMs: Int64) -> Void = { _, _ in }
   ) -> Bool {
-    guard let last = open[key]?.episode.last else { return false }
-    guard record.at - last <= apart else {
-      close(key, minCount: least)
-      return false
+    func append(to entry: inout Entry) -> Bool {
+      let gapMs = record.at - entry.episode.last
+      guard gapMs <= apart else { return false }
+      entry.episode.append(record)
+      update(&entry.note, gapMs)
+      return true
     }
-    open[key]?.episode.append(record)
-    return true
+    guard let index = open.index(forKey: key) else { return false }
+    if append(to: &open.values[index]) { return true }
+    close(key, minCount: least)
+    return false
   }
 
   /// Adds a record to the open episode as `append` does, or opens one.

@@ -154,7 +154,7 @@ struct ClockOffsetVotes: Sendable {
       ends.append(low * 2)
       ends.append((high + 1) * 2 + 1)
     }
-    ends.sort()
+    ends.radixSort()
     // Compute the vote count between each pair of consecutive endpoints.
     var starts = ContiguousArray<Int64>()
     var counts = ContiguousArray<Int>()

@@ -77,9 +77,21 @@ package struct LoggedError: Sendable {
   package internal(set) var isOld = false
   /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
-  private let definition: ErrorDefinition
-  private let reason: ErrorDefinition?
+  private let definitions: Definitions
+  private var definition: ErrorDefinition { definitions.error }
+  private var reason: ErrorDefinition? { definitions.reason }
   private let namesInstance: Bool
+
+  /// Stored inline, these would add a kilobyte to every `Finding`, whatever its rule.
+  private final class Definitions: Sendable {
+    let error: ErrorDefinition
+    let reason: ErrorDefinition?
+
+    init(error: ErrorDefinition, reason: ErrorDefinition?) {
+      self.error = error
+      self.reason = reason
+    }
+  }
 
   /// Creates the details from a line's pattern and the pattern of its reason, `why`.
   ///
@@ -103,8 +115,9 @@ package struct LoggedError: Sendable {
         $0.isHarmless && $0.declaredError?.suppressionConditions.contains(.starting) == true
       } ?? false
     isLasting = trouble.needsRestart || reason?.needsRestart == true
-    self.definition = trouble.inGroup(orElse: self.pattern)
-    self.reason = why.flatMap { $0.declaredError?.inGroup(orElse: $0.id) }
+    definitions = Definitions(
+      error: trouble.inGroup(orElse: self.pattern),
+      reason: why.flatMap { $0.declaredError?.inGroup(orElse: $0.id) })
     self.namesInstance = namesInstance
   }
 

@@ -17,6 +17,16 @@ package struct LoggedErrorRules: Detector {
     var node: NodeID
     var name: NameID
     var instance: InstanceID
+
+    /// Packs the fields, because each `combine` is a call and every error line is looked up.
+    func hash(into hasher: inout Hasher) {
+      hasher.combine(pattern << 40 ^ (reason ?? 0) << 16 ^ Int(node.rawValue))
+      hasher.combine(UInt64(name.rawValue) << 32 | UInt64(instance.rawValue))
+    }
+  }
+  private struct GroupOnNode: Hashable {
+    var group: NameID
+    var node: NodeID
   }
   private struct ErrorEpisode: Sendable {
     /// The episode's first line or, for an application, its first line at error level.
@@ -57,7 +67,7 @@ package struct LoggedErrorRules: Detector {
   /// The last pause between two episodes, in ms.
   private var pauses: [EpisodeKey: Int64] = [:]
   /// The time at which each node last logged a leader for each raft group.
-  private var elected: [[Int]: Instant] = [:]
+  private var elected: [GroupOnNode: Instant] = [:]
   /// The application logs that record starts.
   private var withStarts: Set<SourceID> = []
   /// The time at which each log of an application was last written.
@@ -98,7 +108,7 @@ package struct LoggedErrorRules: Detector {
       }
     case .version:
       let versionNode =
-        event.peer.isNone ? event.node : clusterState.node(of: clusterState.names.text(event.peer))
+        event.peer.isNone ? event.node : clusterState.node(of: event.peer)
       guard let versionNode, !event.name.isNone else { return }
       let text = clusterState.names.text(event.name)
       if versions[versionNode]?.last?.text != text {
@@ -107,7 +117,7 @@ package struct LoggedErrorRules: Detector {
     case .raftLeader:
       // Errors about a missing or lost leader end when the group has one.
       guard !event.peer.isNone else { return }
-      elected[[Int(event.node.rawValue), Int(event.name.rawValue)]] = event.at
+      elected[GroupOnNode(group: event.name, node: event.node)] = event.at
       for key in open(on: event.node) where key.name == event.name && lacksLeader(key) {
         episodes.heal(key, by: Citation(event))
       }
@@ -218,13 +228,13 @@ package struct LoggedErrorRules: Detector {
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,
       name: event.name, instance: event.name.isNone ? .none : event.instance)
     // The request was under way when the leader was elected.
-    if let at = elected[[Int(key.node.rawValue), Int(key.name.rawValue)]],
+    if let at = elected[GroupOnNode(group: key.name, node: key.node)],
       event.at - at <= LoggedErrorRules.moment,
       definition(key)?.event == EventKind.raftNoLeader.rawValue
     {
       return
     }
-    if episodes.open[key] == nil, episodes.open.count >= LoggedErrorRules.maxCount {
+    if episodes.open.count >= LoggedErrorRules.maxCount, episodes.open[key] == nil {
       key.name = .none
       key.instance = .none
     }
@@ -235,24 +245,22 @@ package struct LoggedErrorRules: Detector {
       }
       last = (key, event.at, event.evidence.source)
     }
-    defer {
-      if event.log == .client { episodes.open[key]?.note.callTargets.insert(event.callTarget) }
-    }
-    let pause = episodes.open[key].map { event.at - $0.episode.last } ?? 0
-    if episodes.append(Citation(event), to: key, maxGapMs: maxGapMs) {
-      if event.log == .client, !isUnwitnessed(event) {
-        episodes.open[key]?.note.isUnwitnessed = false
-      }
+    let isUnwitnessed = event.log == .client && isUnwitnessed(event)
+    let closedCount = episodes.closed.count
+    let isRepeat = episodes.append(Citation(event), to: key, maxGapMs: maxGapMs) { details, pause in
+      details.longestPause = max(details.longestPause, pause)
+      guard event.log == .client else { return }
+      details.callTargets.insert(event.callTarget)
+      if !isUnwitnessed { details.isUnwitnessed = false }
       // Spring warns that it gives up a start before it logs the trace that says why.
-      if event.log == .client, event.isError, episodes.open[key]?.note.event.isError == false {
-        episodes.open[key]?.note.event = event
-        episodes.open[key]?.note.fields = Self.fields(of: event, clusterState)
+      if event.isError, !details.event.isError {
+        details.event = event
+        details.fields = Self.fields(of: event, clusterState)
       }
-      if pause > episodes.open[key]?.note.longestPause ?? 0 {
-        episodes.open[key]?.note.longestPause = pause
-      }
-      return
     }
+    if isRepeat { return }
+    // After too long a pause, `append` has just closed the previous episode.
+    let pause = episodes.closed[closedCount...].first.map { event.at - $0.episode.last } ?? 0
     let peer = event.peer.isNone ? "" : clusterState.names.text(event.peer)
     let fields = Self.fields(of: event, clusterState)
     let unreached =
@@ -265,10 +273,11 @@ package struct LoggedErrorRules: Detector {
       peerNode: clusterState.node(of: peer) ?? .none,
       isOfItself: unreached.flatMap(clusterState.node(of:)) == event.node,
       isAlone: clusterState.standalone(event.node) != nil, unreached: unreached ?? "",
-      isUnwitnessed: event.log == .client && isUnwitnessed(event),
+      isUnwitnessed: isUnwitnessed,
       isFromOutsider: definition(key)?.event == EventKind.identityRefused.rawValue
         && clusterState.node(of: peer) == nil
-        && (clusterState.standalone(event.node) != nil || clusterState.membership.excludes(peer)))
+        && (clusterState.standalone(event.node) != nil || clusterState.membership.excludes(peer)),
+      callTargets: event.log == .client ? [event.callTarget] : [])
     episodes.begin(key, Citation(event), details)
     keysByNode[key.node, default: []].insert(key)
   }
@@ -278,7 +287,7 @@ package struct LoggedErrorRules: Detector {
   }
 
   private func isUnwitnessed(_ event: Event) -> Bool {
-    let others = written[event.node]?.filter { $0.key != event.evidence.source }.values
+    let others = written[event.node]?.lazy.filter { $0.key != event.evidence.source }.map(\.value)
     return others?.max().map { event.at - $0 > maxGapMs } ?? false
   }
 

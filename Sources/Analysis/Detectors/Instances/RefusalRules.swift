@@ -145,7 +145,7 @@ struct PeerRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
     if event.kind == .identityRefused {
-      let from = clusterState.node(of: clusterState.names.text(event.peer))
+      let from = clusterState.node(of: event.peer)
       refuse(event, from: from, status: 403, isData: true)
       return
     }
@@ -153,8 +153,8 @@ struct PeerRules: Detector {
     guard event.kind == .peerRequest, isRefused || !refusals.open.isEmpty else { return }
     let sender = event.peer.isNone ? event.name : event.peer
     let from =
-      clusterState.node(of: clusterState.names.text(sender))
-      ?? clusterState.node(of: clusterState.names.text(event.name))
+      clusterState.node(of: sender)
+      ?? clusterState.node(of: event.name)
     if isRefused {
       refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
     } else if event.status == 200, !event.flags.contains(.late), let from {
@@ -229,7 +229,7 @@ struct RegistrationRules: Detector {
   /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.
   private mutating func recordForwardedCopy(_ event: Event, _ clusterState: ClusterState) {
     let sender = event.peer.isNone ? event.name : event.peer
-    guard let node = clusterState.node(of: clusterState.names.text(sender)), node != event.node,
+    guard let node = clusterState.node(of: sender), node != event.node,
       forwarding.insert(node).inserted
     else { return }
     done = done.filter { $0.key.node != node }

@@ -37,19 +37,20 @@ struct MemberRules: Detector {
       let peer = clusterState.names.text(event.peer)
       failed(
         NodeAndPeer(node: event.node, peer: peer), event,
-        isNoise: isNoise(event, clusterState, peer))
+        isNoise: isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer)))
     default: break
     }
   }
 
-  private mutating func isNoise(_ event: Event, _ clusterState: ClusterState, _ peer: String)
-    -> Bool
-  {
-    if let node = clusterState.node(of: peer) { peers[peer] = node }
+  /// True if either side is starting or stopping; `owner` is the node that has the peer's address now.
+  private mutating func isNoise(
+    _ event: Event, _ clusterState: ClusterState, _ peer: String, owner: NodeID?
+  ) -> Bool {
+    if let owner { peers[peer] = owner }
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
-    guard let node = peers[peer] else { return false }
-    let state = clusterState.state(of: node)
-    return state.isStartingOrStopping(event.at) && state.restarts.count < 2
+    guard let node = owner ?? peers[peer] else { return false }
+    return clusterState.restarts(of: node).count < 2
+      && clusterState.state(of: node).isStartingOrStopping(event.at)
   }
 
   private mutating func listChanged(_ event: Event, _ clusterState: ClusterState) {
@@ -60,7 +61,7 @@ struct MemberRules: Detector {
     // The only member of a list is the node itself, which 1.x drops when its machine wakes.
     for peer in before.subtracting(now).sorted() where before.count > 1 {
       let pair = NodeAndPeer(node: event.node, peer: peer)
-      let isNoise = isNoise(event, clusterState, peer)
+      let isNoise = isNoise(event, clusterState, peer, owner: clusterState.node(of: peer))
       failed(pair, event, isNoise: isNoise)
       losses.open[pair]?.note.byList = true
       losses.open[pair]?.note.listChanges += 1
@@ -91,8 +92,9 @@ struct MemberRules: Detector {
 
   /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
   private mutating func failed(_ pair: NodeAndPeer, _ event: Event, isNoise: Bool) {
-    losses.extend(pair, Citation(event), or: MemberLoss())
-    if !isNoise { losses.open[pair]?.note.failureCount += 1 }
+    let count: Int64 = isNoise ? 0 : 1
+    let isOpen = losses.append(Citation(event), to: pair) { loss, _ in loss.failureCount += count }
+    if !isOpen { losses.begin(pair, Citation(event), MemberLoss(failureCount: count)) }
   }
 
   private mutating func close(_ pair: NodeAndPeer, _ lost: MemberLoss) {

@@ -171,7 +171,7 @@ package struct NodeRules: Detector {
       .distroVerifyCancelled, .forwardFailed, .raftRpcFailed, .distroEnd:
       if event.kind == .distroEnd, event.flags.contains(.ok) { return }
       guard !event.peer.isNone,
-        let node = clusterState.node(of: clusterState.names.text(event.peer))
+        let node = clusterState.node(of: event.peer)
       else {
         return
       }

@@ -60,7 +60,7 @@ struct SyncRules: Detector {
 
   private mutating func peerNode(_ name: NameID, _ clusterState: ClusterState) -> NodeID? {
     if let known = nodeOf[name] { return known }
-    guard let node = clusterState.node(of: clusterState.names.text(name)) else { return nil }
+    guard let node = clusterState.node(of: name) else { return nil }
     nodeOf[name] = node
     return node
   }

@@ -294,7 +294,7 @@ struct HeartbeatCollector: Sendable {
 
   /// Collects the heartbeats from the previous call up to `limit`.
   mutating func collect(_ instance: InstanceID, to limit: Instant, _ clusterState: ClusterState) {
-    guard limit > until else { return }
+    guard limit > until, beats.count < HeartbeatCollector.maxCount else { return }
     var found: [ObservedHeartbeat] = []
     clusterState.eachBeat(of: instance, from: until, to: limit - 1) { node, beat, at in
       guard beat.status == 200 else { return }

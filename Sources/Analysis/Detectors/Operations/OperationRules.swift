@@ -115,10 +115,12 @@ package struct OperationRules: Detector {
     var operationResult = operationResult
     // Only the evaluation needed these, and they take half of a result's memory.
     for index in operationResult.effects.indices { operationResult.effects[index].transition = nil }
-    operationResult.differential = lists.insert(operationResult.differential).memberAfterInsert
+    let causes = lists.insert(operationResult.differential).memberAfterInsert
+    operationResult.differential = causes
     for index in operationResult.findings.indices {
+      let own = operationResult.findings[index].alternatives
       operationResult.findings[index].alternatives =
-        lists.insert(operationResult.findings[index].alternatives).memberAfterInsert
+        own == causes ? causes : lists.insert(own).memberAfterInsert
     }
     return operationResult
   }
@@ -303,10 +305,17 @@ package struct OperationRules: Detector {
     let nodes = facts.effects.filter {
       $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
     }.map(\.node)
-    return clusterState.recent.preVotes.filter {
-      nodes.contains($0.node) && $0.at >= facts.span.from - 15_000 && $0.at <= facts.end
-        && clusterState.names.text($0.group) == Connectivity.metadataGroup
-    }.suffix(3).map(\.citation)
+    guard !nodes.isEmpty else { return [] }
+    let (from, to) = (facts.span.from - 15_000, facts.end)
+    var latest: [Citation] = []
+    for vote in clusterState.recent.preVotes.reversed()
+    where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
+      && clusterState.names.text(vote.group) == Connectivity.metadataGroup
+    {
+      latest.insert(vote.citation, at: 0)
+      if latest.count == 3 { break }
+    }
+    return latest
   }
 
   /// Reads of the service's console page that a node answered after the operation but before it showed the change.

@@ -195,7 +195,9 @@ extension EventExtractor {
     {
       return ""
     }
-    let key = Interner.hash(Array(text.utf8.filter { !$0.isDigit }).span)
+    var shape = Array(text.utf8)
+    shape.removeAll { $0.isDigit }
+    let key = Interner.hash(shape.span)
     if firstTexts[key] == nil, firstTexts.count < maxErrorTexts / 2 {
       firstTexts[key] = names.name("\(LoggedErrorFields.innermost)=\(text)\n")
     }
@@ -205,11 +207,17 @@ extension EventExtractor {
   /// Returns up to `longestQuote` bytes of the line at `start`, without trailing whitespace or punctuation.
   private static func line(at start: Int, in all: Span<UInt8>) -> String {
     let end = ByteSearch.find(10, in: all, from: start) ?? all.count
-    var text = (start..<max(start, min(end, start + longestQuote))).map { all[$0] }
     let isCut = end > start + longestQuote
-    if isCut, let blank = text.suffix(40).lastIndex(of: 0x20) { text.removeSubrange(blank...) }
-    while let last = text.last, last <= 0x20 || ":;.,?".utf8.contains(last) { text.removeLast() }
-    return String(decoding: text, as: UTF8.self) + (isCut ? " …" : "")
+    var stop = min(end, start + longestQuote)
+    if isCut, let blank = (stop - 40..<stop).last(where: { all[$0] == 0x20 }) { stop = blank }
+    while stop > start, all[stop - 1] <= 0x20 || ":;.,?".utf8.contains(all[stop - 1]) { stop -= 1 }
+    return (stop > start ? string(start..<stop, in: all) : "") + (isCut ? " …" : "")
+  }
+
+  private static func string(_ range: Range<Int>, in buffer: Span<UInt8>) -> String {
+    unsafe buffer.extracting(range).withUnsafeBufferPointer {
+      unsafe String(decoding: $0, as: UTF8.self)
+    }
   }
 
   /// Emits a `loggedError` event for a match, if its pattern can report an error.
@@ -298,10 +306,9 @@ extension EventExtractor {
       let range = found.ranges[Int(match.first) + place]
       guard range.exists else { continue }
       let end = min(Int(range.end), Int(range.start) + EventExtractor.longestValue)
-      let bytes = (Int(range.start)..<end).map { buffer[$0] }
+      let value = EventExtractor.string(Int(range.start)..<end, in: buffer)
       // A message copied from source code still contains its `{}` placeholders.
-      made.append(
-        (field.name, bytes == [0x7B, 0x7D] ? "…" : String(decoding: bytes, as: UTF8.self)))
+      made.append((field.name, value == "{}" ? "…" : value))
     }
     return made
   }
@@ -310,7 +317,8 @@ extension EventExtractor {
   private func text(
     ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> String {
-    guard let reason, let why = plan.patterns[PatternIndex(Int(reason.pattern))].declaredError
+    guard let reason, plan.entries[Int(reason.pattern)].count > 0,
+      let why = plan.patterns[PatternIndex(Int(reason.pattern))].declaredError
     else {
       return ""
     }

@@ -167,7 +167,9 @@ package struct ErrorDefinition: Equatable, Sendable {
       }
       return false
     }
-    return (words.texts + (mistaken?.words.texts ?? [])).contains { isIn($0.en) || isIn($0.zh) }
+    // Most placeholders are in the title, which can be searched without copying the other texts.
+    return isIn(words.title.en)
+      || (words.texts + (mistaken?.words.texts ?? [])).contains { isIn($0.en) || isIn($0.zh) }
   }
 }
 
