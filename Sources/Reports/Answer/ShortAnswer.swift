@@ -80,7 +80,7 @@ struct ShortAnswer {
   let parts: [AnswerSection]
   /// The closing sentence, which says whether the problems have ended.
   let closing: RichText
-  /// What an all-clear could not check, shown as the last lines.
+  /// Notes on input that the verdict does not cover, shown as the last lines.
   let caveats: [RichText]
 
   /// Builds the short answer for a report.

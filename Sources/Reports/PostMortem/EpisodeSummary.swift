@@ -2,7 +2,7 @@ internal import Analysis
 
 /// The title of an episode, and one paragraph with its cause, its victims and the next step.
 struct EpisodeSummary {
-  /// What happened, without a full stop.
+  /// The headline of the episode, without a full stop.
   let title: RichText
   /// The whole paragraph, which is complete without the title: `account`, then `nextStep`.
   let text: RichText

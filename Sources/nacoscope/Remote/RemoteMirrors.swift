@@ -1,6 +1,5 @@
 import Analysis
 import Arguments
-import Glibc
 import Reports
 
 /// Keeps local copies of the logs of all remote sources up to date.
@@ -127,9 +126,7 @@ final class RemoteMirrors {
         processEnvironment.progress(text)
         shown = text
       }
-      var entries = descriptors.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
-      let timeoutMs = max(0, min(nextPoll, deadline, now + 100) - now)
-      _ = unsafe Glibc.poll(&entries, nfds_t(entries.count), Int32(timeoutMs))
+      Sleep.milliseconds(min(nextPoll, deadline, now + 100) - now, orUntilReadable: descriptors)
     }
   }
 
