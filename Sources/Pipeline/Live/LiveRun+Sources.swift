@@ -156,14 +156,21 @@ extension LiveRun {
     return report
   }
 
-  /// A hash that changes with the state of a finding or the progress of an operation; much cheaper than a report.
+  /// The findings at one moment, valid until the next poll.
+  package struct FindingsSnapshot {
+    /// Changes with the state of a finding or the progress of an operation.
+    package let hash: Int
+    let standing: [Finding]
+  }
+
+  /// Evaluates the rules, which is much cheaper than building a report.
   /// - Complexity: O(recent operations + findings unrelated to an operation)
-  package var findingsHash: Int {
-    let detectors = analyzer.detectors
+  package func snapshot() -> FindingsSnapshot {
+    let standing = analyzer.standing
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
-    return rejected &+ mirrors.gaps.hashValue
-      &+ analyzer.standing
-      .reduce(detectors.operations.fingerprint(analyzer.clusterState)) { $0 &+ $1.fingerprint }
+    let operations = analyzer.detectors.operations.fingerprint(analyzer.clusterState)
+    let hash = standing.reduce(operations) { $0 &+ $1.fingerprint }
+    return FindingsSnapshot(hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing)
   }
 
   /// Whether the checkpoint has been reached, or none was set.
@@ -174,7 +181,7 @@ extension LiveRun {
 
   /// Builds a report of the current state.
   /// - Complexity: O(operations and findings so far)
-  package func report(isLast: Bool = false) -> Report {
+  package func report(isLast: Bool = false, reusing snapshot: FindingsSnapshot? = nil) -> Report {
     let readBack = follow.readBack
     var leftOut: [SkippedFile] = []
     for source in sources where source.isLeftOut {
@@ -195,7 +202,8 @@ extension LiveRun {
       skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
-    var report = facts.report(CachingEvidenceLoader(readBack: readBack, kept: textCache))
+    var report = facts.report(
+      CachingEvidenceLoader(readBack: readBack, kept: textCache), detected: snapshot?.standing)
     hideMirrorPaths(in: &report)
     return report
   }

@@ -34,7 +34,8 @@ struct ReportFacts {
     }
   }
 
-  func report(_ texts: some EvidenceLoader) -> Report {
+  /// Builds the report; `detected` is `analyzer.standing`, if the caller has it already.
+  func report(_ texts: some EvidenceLoader, detected: [Finding]? = nil) -> Report {
     var base = Report()
     base.tool.version = plan.version
     base.tool.pcre2 = Pattern.version
@@ -88,7 +89,7 @@ struct ReportFacts {
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     var operationResults = analyzer.detectors.operations.results
     if !pending.isEmpty { operationResults += pending }
-    let detected = analyzer.standing
+    let detected = detected ?? analyzer.standing
     if rejected.allowsComparingNodes {
       reportBuilder.statusQuery = plan.status
       (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(

@@ -126,7 +126,7 @@ struct FollowLoop: ~Copyable {
   private mutating func reportConnections() {
     let hasChanged = connectionReporter.update(
       disconnected: live.disconnected, among: live.connections, wall: WallClock.milliseconds,
-      report: live.report)
+      report: { [live] in live.report() })
     if hasChanged { reported = nil }
   }
 
@@ -158,8 +158,8 @@ struct FollowLoop: ~Copyable {
       isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
     guard outline.isDue(now, after: pause) || hasPendingChanges else { return }
     analyzedEventCount = live.run.judgedCount
-    let present = outline.time { live.run.findingsHash }
-    let isNews = present != reported || hasPendingChanges
+    let present = outline.time { live.run.snapshot() }
+    let isNews = present.hash != reported || hasPendingChanges
     let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
     guard isNews || isDirty && showsAll || isAwaited else {
       return save(now, isNews: false)
@@ -169,10 +169,10 @@ struct FollowLoop: ~Copyable {
     defer { reports.end() }
     let isUnchanged = !isNews && !isDirty && analyzedEventCount == reportedEventCount
     if !isUnchanged { awaitedReport = nil }
-    let analyzed = awaitedReport ?? live.report()
+    let analyzed = awaitedReport ?? live.report(reusing: present)
     let (whole, report) = known.partition(analyzed)
     isDirty = now - live.lastGrowth < LiveSession.idleMs
-    reported = present
+    reported = present.hash
     reportedEventCount = analyzedEventCount
     warnOfRejectedInput(in: whole)
     adoptPast(beside: report)

@@ -129,7 +129,9 @@ final class LiveSession {
   }
 
   /// Builds a report of the current state.
-  func report() -> Report { withConnectionProblems(run.report()) }
+  func report(reusing snapshot: LiveRun.FindingsSnapshot? = nil) -> Report {
+    withConnectionProblems(run.report(reusing: snapshot))
+  }
 
   /// Reads the remaining input and completes the analysis as `analyze` would.
   func finish() -> Report {

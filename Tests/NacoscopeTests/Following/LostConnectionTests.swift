@@ -41,8 +41,8 @@ private struct InterruptedReplay {
       _ = run.poll(now: now)
       _ = run.poll(now: now + LiveRun.quietMs, written: [])
       lateCount += run.lateCount
-      guard run.gapStart != nil, run.findingsHash != hash else { return }
-      hash = run.findingsHash
+      guard run.gapStart != nil, run.snapshot().hash != hash else { return }
+      hash = run.snapshot().hash
       duringGap.append(run.report())
     }
     raisedWait = run.raisedWait
