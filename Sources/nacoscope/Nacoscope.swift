@@ -72,6 +72,8 @@ enum Nacoscope {
     try options.status?.check(options.sources, until: options.until)
     try options.status?.checkTerminal(options, processEnvironment)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
+    // The key is random until the logs are available.
+    processEnvironment.mask = options.mask
     let follows = parsed.command.name == "follow" || options.status?.follows == true
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
       if follows {
@@ -86,6 +88,8 @@ enum Nacoscope {
     defer { options.mirrors?.close() }
     if options.mask != nil, !options.sources.isEmpty {
       try options.readMask(processEnvironment, engine, isGrowing: follows)
+      processEnvironment.mask = options.mask
+      options.mirrors?.setMask(options.mask)
     }
     if let status = options.status {
       return try StatusCommand.run(status, options, processEnvironment, engine)

@@ -22,7 +22,7 @@ struct ConnectionReporterTests {
     let session = FollowSession(
       reportChange: { _, _, _ in true }, publish: { _ in }, shouldStop: { false },
       alertConnection: { alerts.append($0) }, processEnvironment: process.processEnvironment([]))
-    var reporter = ConnectionReporter(session, mask: nil)
+    var reporter = ConnectionReporter(session)
     let lost = NodeConnection(
       node: "b", address: "ssh://b", state: .lost, since: 1_800_000_000_000, reason: "timed out")
     for second in 0...seconds + 5 {

@@ -49,9 +49,7 @@ enum EventsCommand {
     if options.since != nil { filters.append("--since") }
     if options.until != nil { filters.append("--until") }
     guard !filters.isEmpty else { return }
-    let typed = filters.joined(separator: " ")
-    let words = options.mask?.apply(typed) ?? typed
-    processEnvironment.printMessage(RunWords.noEvent(words: words))
+    processEnvironment.printMessage(RunWords.noEvent(words: filters.joined(separator: " ")))
   }
 
   private static func printRoutineCounts(

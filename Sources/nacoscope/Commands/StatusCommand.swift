@@ -22,8 +22,7 @@ enum StatusCommand {
         guard options.verbosity != .quiet else { return }
         let reason = processEnvironment.language.pick(status.verdict(on: $0).headline)
         processEnvironment.printMessage(
-          StatusWords.waiting(
-            reason: options.mask?.apply(reason) ?? reason, seconds: (timeoutMs + 999) / 1_000))
+          StatusWords.waiting(reason: reason, seconds: (timeoutMs + 999) / 1_000))
       }
       if processEnvironment.signal() != 0 { return .interrupted }
     } else {

@@ -5,15 +5,11 @@ import Reports
 /// Reports lost connections of `follow` on stderr at once, and to the `--alert` receivers if they last.
 struct ConnectionReporter {
   private let session: FollowSession
-  private let mask: AddressMask?
   private var messages = ConnectionNotices(delayMs: 0)
   /// Replacing a pod usually needs less time than this.
   private var alerts = ConnectionNotices(delayMs: 60_000)
 
-  init(_ session: FollowSession, mask: AddressMask?) {
-    self.session = session
-    self.mask = mask
-  }
+  init(_ session: FollowSession) { self.session = session }
 
   /// Reports the changes since the last call, and returns whether a connection was lost or restored.
   ///
@@ -27,8 +23,7 @@ struct ConnectionReporter {
     let report = report()
     for change in printed {
       let title = finding(for: change, among: all, wall: wall, report).title
-      let text = session.processEnvironment.language.pick(title)
-      session.processEnvironment.printMessage(mask?.apply(text) ?? text)
+      session.processEnvironment.printMessage(session.processEnvironment.language.pick(title))
     }
     session.setReport(report)
     for change in alerted {
@@ -46,7 +41,7 @@ struct ConnectionReporter {
       to: connection.node, during: Report.Interval(from: connection.since, to: wall),
       isOver: change.isOver)
     // Outputs do not mask ids, and the node may be named after its address.
-    if let mask {
+    if let mask = session.processEnvironment.mask {
       finding.id = finding.id.replacing(connection.node, with: mask.apply(connection.node))
     }
     let state: Bilingual

@@ -60,7 +60,7 @@ struct FollowLoop: ~Copyable {
   ) throws(UsageError) {
     self.options = options
     self.session = session
-    connectionReporter = ConnectionReporter(session, mask: options.mask)
+    connectionReporter = ConnectionReporter(session)
     var plan = plan
     notice = SystemdNotifier(session.processEnvironment.environment)
     state = try options.stateDirectory.map { directory throws(UsageError) in

@@ -189,7 +189,7 @@ struct KnownIssueWarnings {
       let says = entry.isExpired ? WordingScope.knownOver : .knownUnused
       let line = MessageTemplate.text(
         processEnvironment.language.pick(says.text),
-        ["entry": "'\(options.mask?.apply(what) ?? what)'", "until": entry.until ?? ""])
+        ["entry": "'\(what)'", "until": entry.until ?? ""])
       let remark = "\(options.knownFile ?? ""):\(entry.line): \(line)"
       if printed.insert(remark).inserted { processEnvironment.printMessage(remark) }
     }

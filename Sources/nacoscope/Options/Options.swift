@@ -262,8 +262,7 @@ enum IneffectiveOptionWarnings {
       + options.clocks.map { ("--clock", $0.node) }
       + (options.events?.filter.nodes.sorted() ?? []).map { ("--node", $0) }
     for (option, name) in named where !nodes.contains(name) {
-      let clean = { (text: String) in options.mask?.apply(text) ?? text }
-      let shown = nodes.prefix(maxListedNodes).map { "'\(clean($0))'" }.joined(separator: ", ")
+      let shown = nodes.prefix(maxListedNodes).map { "'\($0)'" }.joined(separator: ", ")
       let list = (shown, shown.replacing(", ", with: "、"))
       let (others, count) = (nodes.count - maxListedNodes, nodes.count)
       let there =
@@ -276,9 +275,8 @@ enum IneffectiveOptionWarnings {
         option == "--node" ? IneffectiveWords.findsNothing : IneffectiveWords.hasNoEffect
       processEnvironment.printMessage(
         SpellingSuggestion.text(
-          IneffectiveWords.noSuchNode(
-            option: option, effect: effect, name: clean(name), there: there),
-          SpellingSuggestion.name(to: name, in: nodes).map(clean)))
+          IneffectiveWords.noSuchNode(option: option, effect: effect, name: name, there: there),
+          SpellingSuggestion.name(to: name, in: nodes)))
     }
   }
 

@@ -1,6 +1,7 @@
 import Analysis
 import Arguments
 import Glibc
+import Reports
 
 /// The arguments, environment variables, standard streams and signals of the process.
 ///
@@ -37,6 +38,8 @@ struct ProcessEnvironment: Sendable {
 
   /// Whether secrets are removed from stderr messages; false once `--no-redact` has been parsed.
   var redacts = true
+  /// Replaces the addresses in stderr messages; nil without `--mask`.
+  var mask: AddressMask?
 
   /// Checks, without writing, whether the reader of stdout has gone.
   var isOutClosed: @Sendable () -> Bool = { false }
@@ -112,10 +115,11 @@ struct ProcessEnvironment: Sendable {
   /// Writes a message to stderr in the user's language.
   func printMessage(_ message: Bilingual) { printMessage(language.pick(message)) }
 
-  /// Writes a message to stderr, with secrets redacted and control characters escaped.
+  /// Writes a message to stderr, with secrets redacted, addresses masked and control characters escaped.
   func printMessage(_ message: String) {
     let redacted = redacts ? Redaction.apply(message) : message
-    err(Array("\(ProcessEnvironment.escapeForTerminal(redacted))\n".utf8))
+    let masked = mask?.apply(redacted) ?? redacted
+    err(Array("\(ProcessEnvironment.escapeForTerminal(masked))\n".utf8))
   }
 
   /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.

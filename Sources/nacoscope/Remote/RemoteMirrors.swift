@@ -7,7 +7,7 @@ import Reports
 /// The caller waits on `descriptors` until `nextPoll`, and then calls `poll`. Times are in ms on the monotonic clock.
 final class RemoteMirrors {
   private let options: Options
-  private let processEnvironment: ProcessEnvironment
+  private var processEnvironment: ProcessEnvironment
   private var addresses: [MirroredAddress] = []
   /// The connections that have a source, in the order of their discovery.
   private var nodes: [MirrorConnection] = []
@@ -102,6 +102,9 @@ final class RemoteMirrors {
     }
     return connections.allSatisfy { $0.state == .connected }
   }
+
+  /// Makes later messages use the same pseudonyms for nodes as the reports.
+  func setMask(_ mask: AddressMask?) { processEnvironment.mask = mask }
 
   /// Records that everything on disk was read, so that dropping it at the size limit loses nothing.
   func markRead() {

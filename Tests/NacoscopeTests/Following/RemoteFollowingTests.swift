@@ -108,6 +108,19 @@ struct RemoteFollowingTests {
     }
   }
 
+  @Test("--mask gives a node the same pseudonym in the first and the closing message")
+  func maskedMessages() throws {
+    try FakeContainers.with { containers in
+      try containers.shell("touch 192.0.2.7.down")
+      let result = try containers.run([
+        "follow", "docker://192.0.2.7", "--until-idle", "1", "--mask", "addresses",
+      ])
+      let nodes = result.err.split(separator: "\n").map { $0.prefix { $0 != ":" } }
+      #expect(nodes.count == 2 && Set(nodes).count == 1, "\(result.err)")
+      #expect(result.err.hasPrefix("ip-") && !result.err.contains("192.0.2.7"))
+    }
+  }
+
   @Test("an address without logs is reported at the start")
   func emptyDirectory() throws {
     try FakeContainers.with { containers in
