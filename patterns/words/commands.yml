@@ -90,6 +90,10 @@ FetchWords:
     zh: '''{address}'' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER'
   notConnected: {en: 'not connected since {time}', zh: '自 {time} 起未连接'}
   notConnectedBecause: {en: 'not connected since {time} ({reason})', zh: '自 {time} 起未连接（{reason}）'}
+  wrongPath:
+    en: 'reachable, but the log path was not found ({reason}); check the path in {address}'
+    zh: '可以连接，但找不到日志路径（{reason}）；请检查 {address} 中的路径'
+  awaitsPath: {en: '{problem.en} (waiting for it to appear)', zh: '{problem.zh}（正在等待该路径出现）'}
   catchingUp: {en: 'its logs are still being copied', zh: '其日志仍在复制中'}
   reconnected: {en: 'connected again after {seconds} s', zh: '已在 {seconds} 秒后重新连接'}
   podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}

@@ -34,6 +34,7 @@ extension NodeConnection {
   /// Says since when and why the node's logs do not arrive, in the time zone of the nodes of `report`.
   func problem(in report: Report) -> Bilingual {
     guard state != .catchingUp else { return FetchWords.catchingUp }
+    if lacksPath, let reason { return FetchWords.wrongPath(reason: reason, address: address) }
     let time = TimeFormatter.second(since, of: report)
     return reason.map { FetchWords.notConnectedBecause(time: time, reason: $0) }
       ?? FetchWords.notConnected(time: time)

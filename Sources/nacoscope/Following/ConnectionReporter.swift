@@ -46,7 +46,8 @@ struct ConnectionReporter {
     }
     let state: Bilingual
     if !change.isOver {
-      state = connection.problem(in: report)
+      let problem = connection.problem(in: report)
+      state = connection.lacksPath ? FetchWords.awaitsPath(problem: problem) : problem
       finding.advice = [Report.Text(FetchWords.lostAdvice(address: connection.address))]
     } else if all.contains(where: { $0.address == connection.address })
       || RemoteSource(connection.address)?.podListCommand != nil

@@ -55,7 +55,8 @@ final class MirrorConnection {
   var status: NodeConnection {
     NodeConnection(
       node: node ?? remote.name, address: remote.address, state: state, since: since,
-      reason: failure?.message, completeUntil: completeUntil)
+      reason: failure?.message, completeUntil: completeUntil,
+      lacksPath: completeUntil == nil && failure?.lacksPath == true)
   }
 
   var descriptor: Int32? { child?.replyDescriptor }

@@ -21,6 +21,8 @@ struct NodeConnection: Equatable, Sendable {
   var reason: String?
   /// The copy has everything that the node wrote before this time; nil until the first copy is complete.
   var completeUntil: Int64?
+  /// Whether the node answers but the path has never been found there, which suggests a typing error.
+  var lacksPath = false
 }
 
 /// The local copy of one remote node's logs.

@@ -9,6 +9,9 @@ struct RemoteFailure: Error {
   var needsLogin: Bool { failed(with: "Permission denied (", "Host key") }
   var hasRemoteCommand: Bool { failed(with: "command-line and remote command") }
 
+  /// Whether the remote shell ran but could not find the path; the rest of the message depends on the remote locale.
+  var lacksPath: Bool { message.hasPrefix("ls: ") }
+
   /// Whether the container exists, but `exec` cannot enter it.
   var isStopped: Bool {
     failed(

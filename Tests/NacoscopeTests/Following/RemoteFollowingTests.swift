@@ -121,6 +121,18 @@ struct RemoteFollowingTests {
     }
   }
 
+  @Test("a mistyped path is reported as such, not as a lost connection")
+  func mistypedPath() throws {
+    try FakeContainers.with { containers in
+      let address = "docker://node1/home/nacos/lgos"
+      let result = try containers.run(["follow", address, "--until-idle", "1"])
+      #expect(result.status == 2)
+      #expect(result.err.hasPrefix("node1: reachable, but the log path was not found (ls: "))
+      #expect(result.err.contains("check the path in \(address) (waiting for it to appear)"))
+      #expect(!result.err.contains("not connected"))
+    }
+  }
+
   @Test("an address without logs is reported at the start")
   func emptyDirectory() throws {
     try FakeContainers.with { containers in
