@@ -664,6 +664,9 @@ WordingScope:
   knownUnused: {en: '{entry} matches nothing', zh: '{entry} 没有匹配任何发现'}
   rejectedInput: {en: 'No result: some logs cannot be analysed in this form.', zh: '无法得出结论：部分日志无法以当前形式分析。'}
   nothingInRest: {en: 'Nothing went wrong in the logs that could be read.', zh: '就已读取的日志而言，未发现异常。'}
+  skippedErrors:
+    en: 'Skipped {count} ERROR {count|line|lines} in {files}; pass {count|it|them} to `nacoscope explain`.'
+    zh: '已跳过 {files} 中的 {count} 行 ERROR 日志，可交给 `nacoscope explain` 解读。'
   noAccessLog:
     en: 'No access log was read, so a lost offline request may not show. Look in logs and bin/logs.'
     zh: '未读取到访问日志，可能看不出未生效的下线请求。请在 logs 和 bin/logs 下查找。'

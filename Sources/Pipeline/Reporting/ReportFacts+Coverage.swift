@@ -63,6 +63,7 @@ extension ReportFacts {
     let count = SkippedFileStatistics(file.file, redacts: plan.redacts)
     one.bytes = count.bytes
     one.lines = count.lines
+    if one.reason != .duplicate { one.errorLines = count.errorLines.count }
     one.shape = one.reason == .unrecognised ? count.shape : nil
     return (one, count.troubles)
   }
@@ -79,7 +80,8 @@ extension ReportFacts {
     one.bytes = counts?.bytes ?? 0
     one.lines = counts?.lines ?? 0
     if one.reason == .unrecognised, !file.isStandardInput, countsSkipped {
-      one.shape = SkippedFileStatistics(file, onlyHead: true, redacts: plan.redacts).shape
+      let statistics = SkippedFileStatistics(file, redacts: plan.redacts)
+      (one.shape, one.errorLines) = (statistics.shape, statistics.errorLines.count)
     }
     return (one, [])
   }
@@ -180,6 +182,7 @@ extension ReportFacts {
 struct SkippedFileStatistics: Sendable {
   private(set) var bytes: Int64 = 0
   private(set) var lines: Int64 = 0
+  private(set) var errorLines = ErrorLineCounter()
   /// The first non-blank line, redacted and with variable parts replaced; nil if there is none.
   private(set) var shape: String?
   /// The errors that occurred while reading the file.
@@ -188,9 +191,9 @@ struct SkippedFileStatistics: Sendable {
   /// The size of one read in bytes.
   private static let readSize = 256 * 1024
 
-  /// Reads and counts the whole file, or with `onlyHead` just enough to find the shape of its first line.
-  /// - Complexity: O(bytes), O(1) `onlyHead`
-  init(_ file: DiscoveredFile, onlyHead: Bool = false, redacts: Bool) {
+  /// Reads and counts the whole file.
+  /// - Complexity: O(bytes)
+  init(_ file: DiscoveredFile, redacts: Bool) {
     var reader = StreamReader(DiscoveredStream(file), source: SourceID(0))
     var buffer = [UInt8](repeating: 0, count: SkippedFileStatistics.readSize)
     var last = UInt8(ascii: "\n")
@@ -204,7 +207,7 @@ struct SkippedFileStatistics: Sendable {
       case .chunk(let chunk):
         guard chunk.count > 0 else { continue }
         if shape == nil { shape = SkippedFileStatistics.shape(buffer[..<chunk.count], redacts) }
-        if onlyHead { return }
+        errorLines.append(buffer[..<chunk.count])
         bytes += Int64(chunk.count - chunk.fillers)
         lines += SkippedFileStatistics.lineEnds(buffer.span.extracting(0..<chunk.count))
         lines -= Int64(chunk.fillers)

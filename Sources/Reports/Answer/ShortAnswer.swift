@@ -100,7 +100,7 @@ struct ShortAnswer {
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
-    caveats = contents.missingAccessLogs(verdict)
+    caveats = contents.missingAccessLogs(verdict) + sections.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),

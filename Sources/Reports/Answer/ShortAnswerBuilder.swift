@@ -91,7 +91,9 @@ struct ShortAnswerBuilder {
 
   /// A caveat to add if no task was found but no access log was read: only that log shows a request that had no effect.
   func missingAccessLogs(_ verdict: ShortAnswer.Verdict) -> [RichText] {
-    guard [.well, .over].contains(verdict.state), !report.hasOnlyApplications else { return [] }
+    let isLimited = verdict.state == .unknown && !sections.skippedErrors().isEmpty
+    let isClear = [.well, .over].contains(verdict.state) || isLimited && !report.hasNoRecords
+    guard isClear, !report.hasOnlyApplications else { return [] }
     let logs = report.nodes.flatMap(\.logs)
     let hasRequests = logs.contains { $0.log == LogKind.access.name && $0.records > 0 }
     return hasRequests ? [] : [words(WordingScope.noAccessLog)]

@@ -30,6 +30,7 @@ package struct FollowMessage {
     var citedIDs: [String] = []
     private(set) lazy var cited = Dictionary(
       firstOf: report.evidence.read(citedIDs).map { ($0.id, $0) })
+    private lazy var skippedWithErrors = report.skipped.filter { $0.errorLines > 0 }
     private lazy var timelines = Dictionary(grouping: report.timelines, by: \.subject.service)
 
     init(_ report: Report) { self.report = report }
@@ -38,6 +39,7 @@ package struct FollowMessage {
     func sections(_ options: RenderOptions, of episode: Episode? = nil) -> ReportSections {
       var part = Report()
       (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
+      part.skipped = skippedWithErrors
       if let episode {
         (part.applications, part.filters) = (report.applications, report.filters)
         (part.nodeProblems, part.findings) = (episode.nodeProblems, episode.findings)

@@ -153,6 +153,7 @@ struct FollowMessageText {
         ])
     ]
     if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
+    sentences += sections.skippedErrors()
     if totals.endsInSilence {
       sentences.append(words(WordingFollow.silent, ["time": sections.clock.second(message.at)]))
     }

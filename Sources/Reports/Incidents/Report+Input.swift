@@ -50,6 +50,8 @@ extension Report {
     package var bytes: Int64 = 0
     /// The number of lines, or nil if they were not counted.
     package var lines: Int64?
+    /// The number of lines with an error level; 0 if they were not counted.
+    package var errorLines: Int64 = 0
     /// The first non-blank line with its variable parts replaced by placeholders, or nil if not informative.
     package var shape: String?
     /// For a duplicate: the file that is read in its place.

@@ -274,6 +274,7 @@ extension JsonWriter {
     member("lines", item.lines)
     member("shape", item.shape)
     member("original", item.original)
+    if item.errorLines > 0 { member("errorLines", item.errorLines) }
   }
 
   mutating func late(_ item: Report.LateRecordSummary) {

@@ -626,7 +626,7 @@ package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScope: String, CaseIterable, LocalizedMessage {
-  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
+  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
 
   package var text: Report.Text {
     switch self {
@@ -644,6 +644,7 @@ package enum WordingScope: String, CaseIterable, LocalizedMessage {
     case .`knownUnused`: return Report.Text(("{entry} matches nothing", "{entry} 没有匹配任何发现"))
     case .`rejectedInput`: return Report.Text(("No result: some logs cannot be analysed in this form.", "无法得出结论：部分日志无法以当前形式分析。"))
     case .`nothingInRest`: return Report.Text(("Nothing went wrong in the logs that could be read.", "就已读取的日志而言，未发现异常。"))
+    case .`skippedErrors`: return Report.Text(("Skipped {count} ERROR {count|line|lines} in {files}; pass {count|it|them} to `nacoscope explain`.", "已跳过 {files} 中的 {count} 行 ERROR 日志，可交给 `nacoscope explain` 解读。"))
     case .`noAccessLog`: return Report.Text(("No access log was read, so a lost offline request may not show. Look in logs and bin/logs.", "未读取到访问日志，可能看不出未生效的下线请求。请在 logs 和 bin/logs 下查找。"))
     case .`onlyRequests`: return Report.Text(("No problem was found, but only access logs were read. They do not say what failed inside a node: add nacos.log and the naming and config logs.", "未发现问题，但只读取了访问日志，看不出节点内部的故障：请一并提供 nacos.log 以及 naming、config 日志。"))
     case .`nothingLeft`: return Report.Text(("No problems are left to report, but the logs may still contain some.", "没有可报告的异常；这不表示日志中没有异常。"))

@@ -48,6 +48,18 @@ extension ReportSections {
     return named + (more > 0 ? [words(WordingScope.moreUnread, ["count": "\(more)"])] : [])
   }
 
+  /// A note that names the skipped logs with the most error lines; empty if none has any.
+  func skippedErrors() -> [RichText] {
+    let alreadyNamed = Set(report.inputProblems.map(\.source))
+    let logs = report.skipped.filter { $0.errorLines > 0 && !alreadyNamed.contains($0.file) }
+    guard !logs.isEmpty else { return [] }
+    let names = logs.sorted { $0.errorLines > $1.errorLines }.map(\.file).distinct
+    let files = abbreviatedList(
+      names.map { RichText.code($0) }, ShortAnswerBuilder.maxNames, separator: words.listComma)
+    let count = logs.reduce(0) { $0 + $1.errorLines }
+    return [words(WordingScope.skippedErrors, ["count": "\(count)", "files": files])]
+  }
+
   /// The verdict without findings: it says that nothing went wrong only if the logs can show that.
   func quiet() -> ShortAnswer.Verdict {
     func unknown(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .unknown, headline: says) }
@@ -79,6 +91,9 @@ extension ReportSections {
         $0.isEmptyService && $0.severity > .info && !asked.contains($0.subject.serviceOnly)
       }
       let isAll = narrowedTo == nil && !isMissed
+      guard skippedErrors().isEmpty else {
+        return unknown(isAll ? words(WordingScope.nothingInRest) : words(WordingVerdict.incomplete))
+      }
       return .init(state: .well, headline: isAll ? words(well) : words(WordingVerdict.noTask))
     }
     let harmless = Set(report.harmless.map(\.pattern))

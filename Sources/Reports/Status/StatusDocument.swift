@@ -88,7 +88,7 @@ package struct StatusDocument {
     if verdict.heldSince != nil, !hasConsumers {
       caveats.append(words(WordingStatusTable.noConsumers))
     }
-    return caveats
+    return caveats + (verdict.outcome == .yes ? sections.skippedErrors() : [])
   }
 
   // MARK: the table
