@@ -63,7 +63,7 @@ for each in $instances; do population+=("$(made "${INSTANCES_SIZE:-256M}" "$each
 
 Benchmarks/measure.py --rounds "$rounds" --cut "${CUT:-16}" --note "${NOTE:-}" "$corpus" \
   ${memory[@]+--memory "${memory[@]}"} ${population[@]+--instances "${population[@]}"} "${write[@]}"
-Benchmarks/patterns.py --rounds "$rounds" "$small" "${write[@]}"
+Benchmarks/patterns.py --rounds "$rounds" "$corpus" "${write[@]}"
 Benchmarks/commands.py --rounds "$rounds" "$small" "${write[@]}"
 [ "${LIVE:-2}" = 0 ] || Benchmarks/live.py --rounds "${LIVE:-2}" "${write[@]}"
 status=0
