@@ -23,11 +23,11 @@ sources := Sources Tests Package.swift
 captures ?= ../shared/captures
 scorer ?= ../shared/score/score.py
 
-# Skips optimisation, which is most of the build time. `make build` writes the optimised program to the same path.
+# Builds with the options of tools/run-tests, so that `make test` reuses the build. `make build` replaces the copy with the optimised program.
 # Build progress goes to stderr, so that stdout has only the report.
 report: dependencies
 	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
-	  || swift build -c release -Xswiftc -Onone --product nacoscope >&2
+	  || { swift build -debug-info-format none --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
 	@$(tool) $(example) --fail-on never
 
 build: dependencies
