@@ -50,10 +50,9 @@ struct TableTests {
   func distinct() {
     var random = SplitMix64Generator(seed: 11)
     var known: [UInt64: [UInt8]] = [:]
-    for _ in 0..<100_000 {
-      let name = (0..<Int.random(in: 0...70, using: &random)).map { _ in
-        UInt8.random(in: 48...50, using: &random)
-      }
+    let digits = (0..<100_070).map { _ in UInt8.random(in: 48...50, using: &random) }
+    for start in 0..<100_000 {
+      let name = Array(digits[start..<start + Int.random(in: 0...70, using: &random)])
       let hash = PackedBytes.secretHash(name.span)
       #expect(known[hash] ?? name == name)
       known[hash] = name

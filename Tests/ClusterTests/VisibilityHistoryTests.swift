@@ -90,8 +90,10 @@ struct VisibilityHistoryTests {
     var scene = Scenario()
     for index in 0..<VisibilityHistory.maxCount + 5 {
       let address = "10.0.\(index / 200).\(index % 200 + 1):8080"
-      scene.change(1, "orders", address + "#true", at: 1)
-      scene.delete(1, "orders", address, by: .curl("10.0.9.9"), at: 20 + Double(index) / 100)
+      // Each operation replays its whole service, so one large service would take quadratic time.
+      let service = "orders-\(index / 5)"
+      scene.change(1, service, address + "#true", at: 1)
+      scene.delete(1, service, address, by: .curl("10.0.9.9"), at: 20 + Double(index) / 100)
     }
     let clusterState = scene.play(to: 40)
     let all = clusterState.operations.all.map { ($0, clusterState.effects(of: $0)) }

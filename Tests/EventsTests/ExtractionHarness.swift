@@ -8,6 +8,11 @@ struct ExtractionHarness {
     do { return try ExtractionPlan.shipped() } catch { fatalError("\(error)") }
   }()
 
+  /// The built-in pattern files, parsed once because that takes seconds in a debug build.
+  static let files = Result { try ShippedPatterns.load(vocabulary: .events) }
+  /// The patterns of `files`, which have the samples that `plan` lacks.
+  static let parsedSet = Result { try PatternSet(files.get()) }
+
   let names = SymbolTable()
   var routine = HeartbeatTable(source: SourceID(3), node: NodeID(2))
   var events: [Event] = []

@@ -1,13 +1,9 @@
-import EmbeddedPatterns
 import Testing
 
 @testable import Analysis
 
 @Suite("Field programs match and capture exactly like PCRE2")
 struct FieldProgramTests {
-  private static let set: PatternSet? = try? PatternSet(
-    ShippedPatterns.load(vocabulary: .events))
-
   /// Checks that the field program and PCRE2 agree on a line, and returns whether both matched.
   private static func agree(
     _ fast: inout PatternMatcher, _ slow: inout PatternMatcher, _ pattern: Int, _ line: [UInt8]
@@ -19,17 +15,19 @@ struct FieldProgramTests {
     let range = ByteRange(4, 4 + line.count)
     let quick = fast.matches(index, record: range, in: buffer.span)
     let sure = slow.matches(index, record: range, in: buffer.span)
-    let what = "\(fast.set.definitions[pattern].id): \(String(decoding: line, as: UTF8.self))"
+    let set = fast.set
+    var what: String { "\(set.definitions[pattern].id): \(String(decoding: line, as: UTF8.self))" }
     guard quick == sure else {
       Issue.record("\(quick) by the program, \(sure) by PCRE2: \(what)")
       return false
     }
     guard quick else { return false }
-    for group in 0...15 {
+    for group in 0...max(fast.capturedCount, slow.capturedCount) {
       let a = fast.group(group)
       let b = slow.group(group)
       guard a.exists || b.exists else { continue }
-      #expect(a.start == b.start && a.end == b.end, "group \(group) of \(what)")
+      // `#expect` would cost more than the match.
+      if a != b { Issue.record("\(a) by the program, \(b) by PCRE2: group \(group) of \(what)") }
       expectValue(fast, group, in: buffer)
     }
     return true
@@ -43,12 +41,14 @@ struct FieldProgramTests {
     guard captured.range.exists, captured.value != CapturedGroup.unparsed else { return }
     let text = Array(buffer[Int(captured.range.start)..<Int(captured.range.end)])
     let number = Digits.decimal(text.span, from: 0, to: text.count)
-    #expect(captured.value == number, "\(String(decoding: text, as: UTF8.self))")
+    if captured.value != number {
+      Issue.record("\(String(decoding: text, as: UTF8.self)) was parsed as \(captured.value)")
+    }
   }
 
   @Test("A program parses numbers of up to seven digits while matching")
   func values() throws {
-    let set = try #require(Self.set)
+    let set = try ExtractionHarness.parsedSet.get()
     let pattern = try #require(set.definitions.firstIndex { $0.id == "naming-push.push" })
     var matcher = PatternMatcher(set)
     let line = Array(
@@ -71,7 +71,7 @@ struct FieldProgramTests {
 
   @Test("Both engines agree on samples with any byte changed, inserted, removed or cut off")
   func samples() throws {
-    let set = try #require(Self.set)
+    let set = try ExtractionHarness.parsedSet.get()
     var fast = PatternMatcher(set)
     var slow = PatternMatcher(set, programs: false)
     var matches = 0
@@ -81,6 +81,8 @@ struct FieldProgramTests {
       for sample in definition.samples {
         let line = Array(sample.line.utf8)
         #expect(Self.agree(&fast, &slow, pattern, line), "\(definition.id)")
+        // Without a program, both matchers use PCRE2.
+        guard set.programs.has(pattern) else { continue }
         for i in line.indices {
           var changed = line
           changed[i] = others[(i &* 7 &+ pattern) % others.count]
@@ -100,7 +102,7 @@ struct FieldProgramTests {
 
   @Test("Both engines agree on the messages of real logs")
   func messages() throws {
-    let set = try #require(Self.set)
+    let set = try ExtractionHarness.parsedSet.get()
     var fast = PatternMatcher(set)
     var slow = PatternMatcher(set, programs: false)
     var seen = 0
@@ -125,7 +127,7 @@ struct FieldProgramTests {
 
   @Test("The most frequent messages have a field program")
   func hot() throws {
-    let set = try #require(Self.set)
+    let set = try ExtractionHarness.parsedSet.get()
     let hot = [
       "protocol-distro.start", "protocol-distro.end", "protocol-distro.receive", "naming-push.push",
       "naming-server.client-change", "naming-server.client-remove", "naming-distro.client-add",

@@ -52,7 +52,7 @@ struct GeneratedPatternsTests {
 
   @Test("A pattern set survives a round trip through its serialized tables")
   func roundTrip() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ExtractionHarness.parsedSet.get()
     let read = try ShippedPatterns.set(vocabulary: .events, withDetails: true)
     // Only the YAML files have `refuses`, so this shows that the embedded tables were used.
     #expect(read.definitions.flatMap(\.refuses).isEmpty)

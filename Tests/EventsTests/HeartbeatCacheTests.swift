@@ -39,8 +39,9 @@ struct HeartbeatCacheTests {
       found = 0
       for (i, hash) in hashes.enumerated() {
         if let known = cache.find(hash) {
-          #expect(known.instance == InstanceID(UInt32(i + 1)))
-          #expect(known.shape == Self.shape)
+          if known.instance != InstanceID(UInt32(i + 1)) || known.shape != Self.shape {
+            Issue.record("entry \(i) is \(known) in round \(round)")
+          }
           found += 1
         } else {
           cache.store(hash, InstanceID(UInt32(i + 1)), Self.shape)

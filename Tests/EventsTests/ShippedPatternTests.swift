@@ -1,5 +1,4 @@
 import Analysis
-import EmbeddedPatterns
 import Foundation
 import Testing
 
@@ -7,7 +6,7 @@ import Testing
 struct ShippedPatternTests {
   @Test("Samples match their own patterns and cover every branch, and stress lines stay cheap")
   func samples() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ExtractionHarness.parsedSet.get()
     let check = PatternSampleChecker(set, thorough: true)
     let messages = check.errors.map(\.message.en)
     #expect(messages == [])
@@ -19,7 +18,7 @@ struct ShippedPatternTests {
     let list = ExtractionHarness.root.appending(path: "fixtures/released-pattern-ids.txt")
     let ids = try String(contentsOf: list, encoding: .utf8).split(separator: "\n").map(String.init)
     try #require(ids.count > 2_000)
-    let files = try ShippedPatterns.load(vocabulary: .events)
+    let files = try ExtractionHarness.files.get()
     let known = Set(files.flatMap(\.patterns).flatMap { [$0.id] + $0.aliases })
     #expect(Set(ids).subtracting(known) == [])
     var text = "log: nacos\npatterns:\n"
@@ -32,8 +31,8 @@ struct ShippedPatternTests {
   }
 
   @Test("Every 'until' entry is a pattern with the event 'reached'")
-  func until() throws {
-    let all = try ExtractionPlan.shipped().patterns.definitions
+  func until() {
+    let all = ExtractionHarness.plan.patterns.definitions
     let named = Set(all.flatMap { $0.declaredError?.until ?? [] })
     // `LoggedErrorRules` reads this one itself.
     let used = named.union(["client-spring.dubbo-overrides"])
@@ -41,8 +40,8 @@ struct ShippedPatternTests {
   }
 
   @Test("Every event of a log line has a pattern")
-  func everyEvent() throws {
-    let plan = try ExtractionPlan.shipped()
+  func everyEvent() {
+    let plan = ExtractionHarness.plan
     let named = Set(plan.patterns.definitions.compactMap(\.event))
     let madeByTheExtractor: Set<EventKind> = [
       .none, .zoneSeen, .alive, .loggedError, .datumAdded, .datumRemoved, .datumEnabled,
@@ -56,8 +55,8 @@ struct ShippedPatternTests {
   }
 
   @Test("Every pattern has a description in both languages")
-  func descriptions() throws {
-    for pattern in try ExtractionPlan.shipped().patterns.definitions {
+  func descriptions() {
+    for pattern in ExtractionHarness.plan.patterns.definitions {
       #expect(!pattern.english.isEmpty && !pattern.chinese.isEmpty, "\(pattern.id)")
     }
   }

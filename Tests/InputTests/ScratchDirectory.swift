@@ -86,6 +86,11 @@ func clientLine(_ message: String) -> String {
   "2026-11-22 22:17:35.359 INFO [main :c.a.n.c.naming] \(message)\n"
 }
 
+/// The CRC-32 remainder of each byte (RFC 1952, 8).
+private let crcTable = (UInt32(0)..<256).map { byte in
+  (0..<8).reduce(byte) { (crc: UInt32, _) in crc & 1 == 1 ? crc >> 1 ^ 0xEDB8_8320 : crc >> 1 }
+}
+
 /// A gzip member of stored blocks (RFC 1951, 3.2.4), so that tests need no compressor.
 func gzipStored(_ bytes: [UInt8]) -> [UInt8] {
   var out: [UInt8] = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 3]
@@ -99,10 +104,7 @@ func gzipStored(_ bytes: [UInt8]) -> [UInt8] {
     out += block
   } while !rest.isEmpty
   var crc: UInt32 = .max
-  for byte in bytes {
-    crc ^= UInt32(byte)
-    for _ in 0..<8 { crc = crc >> 1 ^ (crc & 1 == 1 ? 0xEDB8_8320 : 0) }
-  }
+  for byte in bytes { crc = crc >> 8 ^ crcTable[Int(crc & 255) ^ Int(byte)] }
   crc = ~crc
   for word in [crc, UInt32(truncatingIfNeeded: bytes.count)] {
     for shift in [0, 8, 16, 24] { out.append(UInt8(truncatingIfNeeded: word >> UInt32(shift))) }

@@ -21,9 +21,10 @@ struct StreamReaderTests {
       switch unsafe buffer.withUnsafeMutableBytes({ unsafe reader.read(into: $0) }) {
       case .chunk(let chunk):
         let file = Int(chunk.file)
-        #expect(chunk.source == SourceID(3))
-        #expect(chunk.offset == Int64(bytes[file].count))
-        #expect(chunk.count > 0 || chunk.endsFile)
+        let isNext = chunk.source == SourceID(3) && chunk.offset == Int64(bytes[file].count)
+        if !isNext || (chunk.count <= 0 && !chunk.endsFile) {
+          Issue.record("unexpected \(chunk) after \(bytes[file].count) bytes")
+        }
         bytes[file] += buffer[..<chunk.count]
         if chunk.endsFile { ended.append(file) }
       case .failed(let trouble): troubles.append(trouble)

@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import Reports
+import Synchronization
 
 @testable import Pipeline
 
@@ -20,21 +21,20 @@ struct Fixture: Sendable, CustomStringConvertible {
     FileManager.default.fileExists(atPath: root.appendingPathComponent("\($0)/truth.jsonl").path)
   }.map(Fixture.init)
 
-  /// The report of each fixture by name, computed once for all tests.
-  private static let reports: [String: Report] = Dictionary(
-    uniqueKeysWithValues: all.map { fixture in
-      var report = Analysis().report([fixture.directory])
-      // Unread lines hold their files open, and other tests need the descriptors.
-      report.evidence = Report.Citations(report.evidence.all)
-      return (fixture.name, report)
-    })
+  /// The report of each fixture by name, computed when the first test needs it.
+  private static let reports = Mutex<[String: Report]>([:])
 
   var directory: URL { Self.root.appendingPathComponent(name) }
   /// The nodes' directories.
   var nodes: [String] { Self.names(in: directory).filter { $0.hasPrefix("node") } }
   /// The report on the whole fixture.
   var report: Report {
-    guard let report = Self.reports[name] else { fatalError("no fixture \(name)") }
+    if let report = Self.reports.withLock({ $0[name] }) { return report }
+    precondition(Self.all.contains { $0.name == name }, "no fixture \(name)")
+    var report = Analysis().report([directory])
+    // Unread lines hold their files open, and other tests need the descriptors.
+    report.evidence = Report.Citations(report.evidence.all)
+    Self.reports.withLock { [report] in $0[name] = report }
     return report
   }
 

@@ -1,5 +1,4 @@
 import Analysis
-import EmbeddedPatterns
 import Testing
 
 @Suite("Error definitions in pattern files are parsed, validated and matched")
@@ -95,7 +94,7 @@ struct ErrorDefinitionTests {
 
   @Test("Among several reasons the earliest pattern wins, with its fields")
   func surestReason() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ParsedPatterns.set.get()
     var matcher = PatternMatcher(set)
     let text = Array(
       """
@@ -113,7 +112,7 @@ struct ErrorDefinitionTests {
 
   @Test("A warning outranks a notice, and echoed shell commands are ignored")
   func reasonOfSeveral() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ParsedPatterns.set.get()
     var matcher = PatternMatcher(set)
     func reason(_ text: String) -> String? {
       let bytes = Array(text.utf8)
@@ -128,7 +127,7 @@ struct ErrorDefinitionTests {
 
   @Test("Redaction does not alter any error text")
   func noSecrets() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ParsedPatterns.set.get()
     for definition in set.definitions {
       guard let trouble = definition.declaredError else { continue }
       for text in [trouble.title, trouble.cause, trouble.remedy].flatMap({ [$0.en, $0.zh] }) {
@@ -139,7 +138,7 @@ struct ErrorDefinitionTests {
 
   @Test("The keyword search finds the same reason as trying every expression")
   func reasonSearch() throws {
-    let set = try PatternSet(try ShippedPatterns.load(vocabulary: .events))
+    let set = try ParsedPatterns.set.get()
     var matcher = PatternMatcher(set)
     let byFrames = Dictionary(grouping: set.reasons) { reason in
       guard case .expression(let source) = set[reason].shape else { return false }

@@ -1,12 +1,9 @@
-import EmbeddedPatterns
 import Testing
 
 @testable import Analysis
 
 @Suite("Prefilters and caches do not change what matches")
 struct PrefilterTests {
-  private static let builtIn = try? PatternSet(ShippedPatterns.load(vocabulary: .events))
-
   /// Sixty evenly spaced sample lines of the patterns, each followed by a copy with a changed byte and a truncated copy.
   private func variants(of definitions: [PatternDefinition]) -> [[UInt8]] {
     let samples = definitions.flatMap(\.samples)
@@ -51,7 +48,7 @@ struct PrefilterTests {
 
   @Test("Application messages match the same pattern with and without the keyword index")
   func applicationMessages() throws {
-    let set = try #require(Self.builtIn)
+    let set = try ParsedPatterns.set.get()
     var fast = PatternMatcher(set, prefilterThreshold: 0)
     var slow = PatternMatcher(set, prefilterThreshold: .max)
     let lines = variants(of: set.definitions.filter { $0.logs.contains(.client) })
@@ -63,7 +60,7 @@ struct PrefilterTests {
 
   @Test("An application's own line is compared with few patterns")
   func ownLine() throws {
-    let set = try #require(Self.builtIn)
+    let set = try ParsedPatterns.set.get()
     let line = Array("invoice 4711 sent to the printer".utf8)
     let candidates = set.applicationSearch.candidates(in: ByteRange(0, line.count), of: line.span)
     #expect(candidates.count * 20 < set.dispatch.logs[LogKind.client.index].count)
@@ -83,7 +80,7 @@ struct PrefilterTests {
 
   @Test("A reason and its captures are the same when filtered, cached or moved")
   func reasons() throws {
-    let set = try #require(Self.builtIn)
+    let set = try ParsedPatterns.set.get()
     var fast = PatternMatcher(set, prefilterThreshold: 0)
     var slow = PatternMatcher(set, prefilterThreshold: .max)
     let lines = variants(of: set.definitions.filter(\.isReason))
@@ -101,7 +98,7 @@ struct PrefilterTests {
 
   @Test("The filter of every built-in reason passes its samples")
   func builtInFilters() throws {
-    for definition in try #require(Self.builtIn).definitions where definition.isReason {
+    for definition in try ParsedPatterns.set.get().definitions where definition.isReason {
       guard case .expression(let source) = definition.shape else { continue }
       let filter = TrigramFilter(source)
       for sample in definition.samples {
@@ -114,7 +111,7 @@ struct PrefilterTests {
 
   @Test("An exception is searched once, although its messages differ")
   func repeatedException() throws {
-    var matcher = PatternMatcher(try #require(Self.builtIn))
+    var matcher = PatternMatcher(try ParsedPatterns.set.get())
     for job in 0..<20 {
       let found = reason(
         Array("job \(job)\njava.lang.OutOfMemoryError: Java heap space".utf8), &matcher)

@@ -38,7 +38,7 @@ struct FramerHarness: ~Copyable {
       lend()
       let count = unsafe framer.fill { free in
         let count = min(free.count, rest.count)
-        unsafe free.copyBytes(from: rest.prefix(count))
+        unsafe rest.prefix(count).withUnsafeBytes { unsafe free.copyMemory(from: $0) }
         return count
       }
       rest = rest.dropFirst(count)
@@ -55,7 +55,7 @@ struct FramerHarness: ~Copyable {
   private mutating func lend() {
     guard var batch = lent else { return }
     // The framer must ignore leftover bytes in a borrowed buffer.
-    for i in batch.buffer.indices { batch.buffer[i] = UInt8(ascii: "\n") }
+    _ = unsafe memset(&batch.buffer, 0x0A, batch.buffer.count)
     framer.borrow(&batch)
     lent = batch
   }

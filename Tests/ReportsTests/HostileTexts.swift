@@ -1,13 +1,19 @@
+import Analysis
+
 @testable import Reports
 
 /// Injection strings, and reports that contain them in every text field.
 enum HostileTexts {
   /// Every byte, alone and between two letters, followed by strings that have broken other tools.
   ///
-  /// Bytes are decoded like log text and deduplicated, since all from 0x80 on become U+FFFD.
+  /// Bytes are decoded like log text and deduplicated, since all from 0x80 on become U+FFFD. Most letters and
+  /// digits share one text, since no format treats them differently.
   static let all: [String] = {
     var seen: Set<[UInt8]> = []
-    let bytes: [[UInt8]] = (0...255).flatMap { [[0x61, UInt8($0), 0x62], [UInt8($0)]] }
+    let alphanumerics = (UInt8.min ... .max).filter { $0.isLetter || $0.isDigit }
+    let others = (UInt8.min ... .max).filter { !alphanumerics.contains($0) }
+    let bytes: [[UInt8]] =
+      (others + Array("01azAZ".utf8)).flatMap { [[0x61, $0, 0x62], [$0]] } + [alphanumerics]
     return (bytes.map { String(decoding: $0, as: UTF8.self) } + attacks)
       .filter { seen.insert(Array($0.utf8)).inserted }
   }()

@@ -61,16 +61,28 @@ struct CollectorReportTests {
     try Data(wrapped + (hasEnd ? [0x0A] : [])).write(to: log)
   }
 
+  private static let fixtures = ["offline-forgotten-3.1.0", "undone-by-peer"]
+
+  /// The JSON report of an unchanged copy of each fixture.
+  private static let originals = Result {
+    Dictionary(
+      uniqueKeysWithValues: try fixtures.map { ($0, try Fixture($0).withCopy(reportBytes)) })
+  }
+
+  private static func reportBytes(of copy: URL) -> [UInt8] {
+    JSONReport.bytes(Analysis(typed: ["copy"]).report([copy]))
+  }
+
   @Test(
     "every wrapper: the same bytes of report",
-    arguments: wrappings.indices, ["offline-forgotten-3.1.0", "undone-by-peer"])
+    arguments: wrappings.indices, fixtures)
   func same(_ index: Int, _ name: String) throws {
     try Fixture(name).withCopy { copy in
-      let whole = JSONReport.bytes(Analysis().report([copy]))
+      let whole = try #require(Self.originals.get()[name])
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CollectorReportTests.wrap(log, CollectorReportTests.wrappings[index].wrap)
       }
-      let got = JSONReport.bytes(Analysis().report([copy]))
+      let got = Self.reportBytes(of: copy)
       let isSame = got == whole
       #expect(
         isSame,
@@ -106,10 +118,10 @@ struct CollectorReportTests {
 
   @Test(
     "layouts as people configure them: the same findings",
-    arguments: layouts.indices, ["offline-forgotten-3.1.0", "undone-by-peer"])
+    arguments: layouts.indices, fixtures)
   func configured(_ index: Int, _ name: String) throws {
     try Fixture(name).withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = Fixture(name).report
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CollectorReportTests.wrap(log) { line in
           let words = String(decoding: line, as: UTF8.self)

@@ -118,7 +118,7 @@ struct CustomLayoutReportTests {
   func inferred(_ index: Int, _ name: String) throws {
     let layout = CustomLayoutReportTests.odd[index]
     try Fixture(name).withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = Fixture(name).report
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CustomLayoutReportTests.write(log, layout.make)
       }
@@ -129,7 +129,7 @@ struct CustomLayoutReportTests {
   @Test("milliseconds since the epoch", arguments: ["undone-by-peer", "offline-forgotten-3.1.0"])
   func epoch(_ name: String) throws {
     try Fixture(name).withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = Fixture(name).report
       let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CustomLayoutReportTests.write(log) { line in
@@ -169,7 +169,7 @@ struct CustomLayoutReportTests {
   func layoutFile(_ name: String) throws {
     let layouts = try LayoutFile(name: "l.yml", text: CustomLayoutReportTests.file) { _ in nil }
     try Fixture(name).withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = Fixture(name).report
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         if log.lastPathComponent.hasPrefix("access_log") {
           try CustomLayoutReportTests.writeAccess(log)

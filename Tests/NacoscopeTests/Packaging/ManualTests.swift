@@ -50,12 +50,14 @@ struct ManualTests {
         at: place.appendingPathComponent("fixtures"),
         withDestinationURL: fixture.directory.deletingLastPathComponent())
       for name in ["var/lib/nacoscope", "var/lib/node_exporter", "reports"] { _ = try folder(name) }
-      for name in ["before.json", "after.json", "report.json", "reports/shop.json"] {
-        let made = try ToolRunner.run([
-          "-q", "--fail-on", "never", "-o", place.appendingPathComponent(name).path,
-          place.appendingPathComponent("incident").path,
-        ])
-        #expect(made.status == 0, "\(made.err)")
+      let report = place.appendingPathComponent("report.json")
+      let made = try ToolRunner.run([
+        "-q", "--fail-on", "never", "-o", report.path,
+        place.appendingPathComponent("incident").path,
+      ])
+      #expect(made.status == 0, "\(made.err)")
+      for name in ["before.json", "after.json", "reports/shop.json"] {
+        try files.copyItem(at: report, to: place.appendingPathComponent(name))
       }
       try ManualTests.blocks("yaml", of: "docs/layouts.md").first?.write(
         to: place.appendingPathComponent("layouts.yml"), atomically: true, encoding: .utf8)

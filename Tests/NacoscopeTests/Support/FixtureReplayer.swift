@@ -137,18 +137,16 @@ final class FixtureReplayer {
     _ rest: Int64
   ) -> Int64 {
     let days = Int64(
-      timegm(year: Int(year), month: Int(month), day: Int(day)))
+      daysSince1970(year: Int(year), month: Int(month), day: Int(day)))
     return ((days * 24 + hour) * 60 + minute) * 60_000 + second * 1_000 + rest
   }
 
-  private static func timegm(year: Int, month: Int, day: Int) -> Int {
-    var parts = DateComponents()
-    parts.year = year
-    parts.month = month
-    parts.day = day
-    var calendar = Calendar(identifier: .gregorian)
-    calendar.timeZone = TimeZone(secondsFromGMT: 0) ?? .current
-    return Int((calendar.date(from: parts)?.timeIntervalSince1970 ?? 0) / 86_400)
+  private static func daysSince1970(year: Int, month: Int, day: Int) -> Int {
+    var date = unsafe tm()
+    unsafe date.tm_year = Int32(year - 1_900)
+    unsafe date.tm_mon = Int32(month - 1)
+    unsafe date.tm_mday = Int32(day)
+    return unsafe timegm(&date) / 86_400
   }
 
   /// Creates a directory to replay into, containing only the configuration files.
