@@ -1,12 +1,9 @@
-import EmbeddedPatterns
 import Testing
 
 @testable import Analysis
 
 @Suite("Shortcuts for error storms do not change what matches")
 struct MatchShortcutTests {
-  private static let builtIn = try? PatternSet(ShippedPatterns.load(vocabulary: .events))
-
   private func match(
     _ line: String, in kind: LogKind, at offset: Int, _ matcher: inout PatternMatcher
   ) -> (pattern: PatternIndex?, groups: [ByteRange]) {
@@ -17,7 +14,7 @@ struct MatchShortcutTests {
 
   @Test("A repeated message has the same groups at another position, and depends on its log")
   func cachedMessages() throws {
-    let set = try #require(Self.builtIn)
+    let set = try ParsedPatterns.set.get()
     var cached = PatternMatcher(set, prefilterThreshold: 0)
     var plain = PatternMatcher(set, prefilterThreshold: .max)
     let logs = [LogKind.alipayJraft, .namingDistro]
@@ -48,7 +45,7 @@ struct MatchShortcutTests {
 
   @Test("The search for a reason agrees with its anchored expression")
   func unanchoredReasons() throws {
-    let set = try #require(Self.builtIn)
+    let set = try ParsedPatterns.set.get()
     var matcher = PatternMatcher(set)
     for reason in set.reasons {
       for text in set[reason].samples.map(\.line) + set[reason].refuses.map(\.line) {
