@@ -154,6 +154,7 @@ struct ClockOffsetVotes: Sendable {
       ends.append(low * 2)
       ends.append((high + 1) * 2 + 1)
     }
+    // `sort()` took over 3 % of a run with many operations.
     ends.radixSort()
     // Compute the vote count between each pair of consecutive endpoints.
     var starts = ContiguousArray<Int64>()

@@ -57,9 +57,12 @@ extension ReportFacts {
     // The size of a shared file includes the lines of all its writers.
     let isShared = file.reason == .noLog && file.file.readOptions.label != nil
     if isShared { one.bytes = 0 }
-    guard countsSkipped,
-      isShared || [.besideNodes, .clientLog, .duplicate, .unrecognised].contains(one.reason)
+    guard isShared || [.besideNodes, .clientLog, .duplicate, .unrecognised].contains(one.reason)
     else { return (one, []) }
+    guard countsSkipped else {
+      if !isShared, one.reason != .duplicate { one.errorLines = recentErrorLines(in: file.file) }
+      return (one, [])
+    }
     let count = SkippedFileStatistics(file.file, redacts: plan.redacts)
     one.bytes = count.bytes
     one.lines = count.lines
@@ -79,11 +82,21 @@ extension ReportFacts {
     let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
     one.bytes = counts?.bytes ?? 0
     one.lines = counts?.lines ?? 0
-    if one.reason == .unrecognised, !file.isStandardInput, countsSkipped {
+    guard one.reason == .unrecognised, !file.isStandardInput else { return (one, []) }
+    if countsSkipped {
       let statistics = SkippedFileStatistics(file, redacts: plan.redacts)
       (one.shape, one.errorLines) = (statistics.shape, statistics.errorLines.count)
+    } else {
+      one.errorLines = recentErrorLines(in: file)
     }
     return (one, [])
+  }
+
+  /// Counts the error lines at the end of a file, which is cheap enough for every live report.
+  private func recentErrorLines(in file: DiscoveredFile) -> Int64 {
+    var counter = ErrorLineCounter()
+    counter.append((file.lastBytes() ?? [])[...])
+    return counter.count
   }
 
   /// Returns the display path of a file, abbreviated like that of a source file in the same directory if there is one.

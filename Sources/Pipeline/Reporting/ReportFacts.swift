@@ -15,7 +15,7 @@ struct ReportFacts {
   let analyzer: Analyzer
   /// Whether skipped files are read to count their lines.
   ///
-  /// Live reports are built every few seconds and show only file sizes.
+  /// Live reports are built every few seconds and show only file sizes and recent error lines.
   let countsSkipped: Bool
 
   /// A source and the files it was read from.

@@ -45,6 +45,13 @@ package enum ReportDecoder {
     report.inputProblems = document["troubles"].list.map {
       Report.InputProblem($0.string(at: "source"), $0["says"].text)
     }
+    // Only the skipped files with errors affect a verdict.
+    report.skipped = document["skipped"].list.compactMap { item in
+      guard let errorLines = item["errorLines"]?.integer, errorLines > 0 else { return nil }
+      var skipped = Report.SkippedInput()
+      (skipped.file, skipped.errorLines) = (item.string(at: "file"), errorLines)
+      return skipped
+    }
     report.unreadNodes = document["unreadNodes"].list.map {
       Report.UnreadNode(node: $0.string(at: "node"), reason: $0["reason"].text)
     }
@@ -155,7 +162,7 @@ extension ReportDecoder {
   package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
     let keys: [StaticString] = [
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
-      "unreadNodes", "sources", "findings", "shutdown", "failedCalls",
+      "unreadNodes", "sources", "findings", "shutdown", "failedCalls", "skipped",
     ]
     let pieces = try parsed { () throws(JsonError) in try LazyJsonValue(bytes).members(keys) }
     let schema = pieces[0]?.string
@@ -181,6 +188,7 @@ extension ReportDecoder {
       keys = [
         "kind", "reason", "certain", "subject", "since", "cause", "text", "advice", "command",
       ]
+    case "skipped": keys = ["file", "errorLines"]
     case "findings": keys = ["id", "rule", "severity"]
     default: return try piece.value()
     }

@@ -162,6 +162,11 @@ extension Report {
       }
     if let first = troubles.first { return (first, troubles.count) }
     if hasOnlyRequests { return (WordingScope.onlyRequests.text, 1) }
+    let withErrors = skipped.filter { $0.errorLines > 0 }
+    if let worst = withErrors.max(by: { $0.errorLines < $1.errorLines }) {
+      let values = ["count": Text(String(worst.errorLines)), "files": Text(worst.file)]
+      return (Wording.fill(WordingScope.skippedErrors.text, values), withErrors.count)
+    }
     guard nodes.isEmpty else { return nil }
     return (Text(en: "no Nacos log was recognised", zh: "没有识别到 Nacos 日志"), 1)
   }

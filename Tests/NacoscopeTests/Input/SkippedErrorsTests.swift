@@ -60,6 +60,30 @@ struct SkippedErrorsTests {
     }
   }
 
+  @Test("fleet does not call the cluster well")
+  func fleet() throws {
+    try withHealthyCluster(adding: ["billing/run.log": Self.log]) { folder in
+      let json = try ToolRunner.run(["--format", "json", folder.path]).out
+      var fleet = FleetSummary()
+      fleet.add(try ReportDecoder.outline(Array(json.utf8)), name: "shop", source: "shop.json")
+      let cluster = try #require(fleet.clusters.first)
+      #expect(cluster.state == .inputMissing)
+      #expect(cluster.missing?.first.en.contains("2 ERROR lines in billing/run.log") == true)
+    }
+  }
+
+  @Test("a live report names the log before the run ends")
+  func liveReport() throws {
+    try withHealthyCluster(adding: ["billing/run.log": Self.log]) { folder in
+      var plan = RunOptions()
+      plan.sources = [SourceArgument(node: nil, path: folder.path)]
+      var run = LiveRun(plan, Analysis.patterns)
+      for now in [0, LiveRun.quietMs] { _ = run.poll(now: now) }
+      let text = MarkdownReport.render(run.report())
+      #expect(text.contains("Skipped 2 ERROR lines in "), "\(text)")
+    }
+  }
+
   @Test("files that only mention the level keep the all-clear")
   func unrelatedFiles() throws {
     let files = [
