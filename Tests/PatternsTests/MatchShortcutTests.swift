@@ -49,9 +49,10 @@ struct MatchShortcutTests {
     var matcher = PatternMatcher(set)
     for reason in set.reasons {
       for text in set[reason].samples.map(\.line) + set[reason].refuses.map(\.line) {
-        let bytes = Array(text.utf8)
+        // The prefix exposes `^.*A|B`, in which the search would no longer anchor `B`.
+        let bytes = Array("x \(text)".utf8)
         let end = ByteSearch.find(10, in: bytes.span) ?? bytes.count
-        for line in [ByteRange(0, end), ByteRange(end / 3, end), ByteRange(0, end / 2)] {
+        for line in [ByteRange(0, end), ByteRange(end / 3, end), ByteRange(2, max(2, end / 2))] {
           let expected = matcher.matches(reason, record: line, in: bytes.span)
           let actual = matcher.matches(reason: reason, line: line, in: bytes.span, anyCase: false)
           #expect(actual == expected, "\(text)")
