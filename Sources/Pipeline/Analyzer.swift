@@ -125,7 +125,8 @@ final class Analyzer {
     while budget > 0, let step = timeline.next(&event) {
       switch step {
       case .event:
-        clusterState.prefetch(timeline.upcomingClient, onNode: timeline.upcomingNode)
+        clusterState.prefetch(
+          timeline.upcoming.client, timeline.upcoming.service, onNode: timeline.upcomingNode)
         observe(&event)
         budget &-= 1
       case .second(let second): advance(to: second)

@@ -61,7 +61,7 @@ struct EventBufferTests {
     }
     for number in held.first..<held.end {
       expectSame(event(held, number), events[number], "event \(number)")
-      #expect(EventBuffer.client(&held, number) == events[number].client)
+      #expect(EventBuffer.subject(&held, number) == (events[number].client, events[number].service))
       let clue = EventBuffer.clue(&held, number, held.sortKey(number))
       #expect(clue.number == number && clue.utc == events[number].written.milliseconds)
       #expect(clue.client == events[number].client && clue.service == events[number].service)

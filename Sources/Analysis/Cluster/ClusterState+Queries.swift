@@ -12,7 +12,7 @@ extension ClusterState {
   }
 
   func knownView(_ service: ServiceID, _ node: NodeID) -> Int? {
-    let key = Int(service.rawValue) * (nodeCount + 1) + Int(node.rawValue)
+    let key = viewKey(service, onNode: Int(node.rawValue))
     guard role(of: node) == .server, key < viewIndex.count, viewIndex[key] >= 0 else { return nil }
     return Int(viewIndex[key])
   }

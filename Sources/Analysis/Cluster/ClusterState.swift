@@ -258,10 +258,12 @@ package final class ClusterState {
     if event.kind.isOfConsumerList { name(event.instance) }
   }
 
-  /// Prefetches the client data that `observe` will read into the CPU cache.
-  package func prefetch(_ client: ClientID, onNode node: Int) {
+  /// Prefetches the client and service data that `observe` will read into the CPU cache.
+  package func prefetch(_ client: ClientID, _ service: ServiceID, onNode node: Int) {
     servicesByClient[node].prefetch(client)
     names.prefetch(client)
+    let key = viewKey(service, onNode: node)
+    if key < viewIndex.count { views.prefetch(Int(viewIndex[key])) }
   }
 
   /// True for a sync, connect or disconnect event whose client is a gRPC connection.
@@ -463,8 +465,13 @@ package final class ClusterState {
     return same.count == 1 ? same.first : nil
   }
 
+  /// The position in `viewIndex` of a node's view of a service.
+  func viewKey(_ service: ServiceID, onNode node: Int) -> Int {
+    Int(service.rawValue) * (nodeCount + 1) + node
+  }
+
   private func viewSlot(_ service: ServiceID, _ node: NodeID) -> Int {
-    let key = Int(service.rawValue) * (nodeCount + 1) + Int(node.rawValue)
+    let key = viewKey(service, onNode: Int(node.rawValue))
     if key >= viewIndex.count {
       viewIndex.append(contentsOf: repeatElement(-1, count: key + 1 - viewIndex.count + 64))
     }

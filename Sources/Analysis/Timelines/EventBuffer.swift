@@ -70,13 +70,14 @@ struct EventBuffer: Sendable {
     return event
   }
 
-  /// Returns the client of the event with the given sequence number.
+  /// Returns the client and service of the event with the given sequence number.
   ///
   /// Static with `inout`, like others here, because a borrowing method would copy the value being mutated (Swift 6.3).
   @inline(__always)
-  static func client(_ held: inout EventBuffer, _ number: Int) -> ClientID {
-    // The packed event has the client even if the event is oversized.
-    held.packed[number].client
+  static func subject(_ held: inout EventBuffer, _ number: Int) -> (ClientID, ServiceID) {
+    // The packed event has both even if the event is oversized.
+    let event = held.packed[number]
+    return (event.client, event.service)
   }
 
   /// Returns an event's whole sort key, since locating it costs more than reading it.

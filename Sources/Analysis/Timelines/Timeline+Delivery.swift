@@ -9,7 +9,7 @@ extension Timeline {
     guard nextPiece != nil else { return nil }
     if !lateOnes.isEmpty {
       event = popLateEvent()
-      upcomingClient = .none
+      upcoming = (.none, .none)
       return .event
     }
     guard let root = heap.root else { return nil }
@@ -26,14 +26,15 @@ extension Timeline {
     lastEvent = root.key
     let following = Timeline.popEvent(
       &queues[index], root.line, &event, mayPass: min(corrections.closedUntil, learntUntil),
-      &lastSkipped, &upcomingClient)
+      &lastSkipped, &upcoming)
     event.at = Instant(root.key)
     if upcomingNode < serverSlots {
       deliveredPiece = piece
       names.horizon = max(firstDecision, event.written.milliseconds)
     } else {
       // Only servers have client state to prefetch.
-      (upcomingNode, upcomingClient) = (0, .none)
+      upcomingNode = 0
+      upcoming = (.none, .none)
     }
     heap.replaceRoot(following ?? entry(index))
     return .event
@@ -49,7 +50,7 @@ extension Timeline {
   @inline(__always)
   private static func popEvent(
     _ line: inout SourceEventQueue, _ index: Int32, _ event: inout Event, mayPass: Int64,
-    _ lastSkipped: inout Instant, _ coming: inout ClientID
+    _ lastSkipped: inout Instant, _ upcoming: inout (client: ClientID, service: ServiceID)
   ) -> LoserTree.Entry? {
     line.events.read(line.head, into: &event)
     EventBuffer.fetch(&line.events, line.head &+ Timeline.ahead)
@@ -60,10 +61,10 @@ extension Timeline {
       lastSkipped = max(lastSkipped, Instant(line.cursor.referenceTime(skipped)))
     }
     guard let following else {
-      coming = .none
+      upcoming = (.none, .none)
       return nil
     }
-    coming = EventBuffer.client(&line.events, line.head)
+    upcoming = EventBuffer.subject(&line.events, line.head)
     return LoserTree.Entry(
       key: line.cursor.referenceTime(following.utc), tie: line.events.tie(following), line: index,
       blocked: false)

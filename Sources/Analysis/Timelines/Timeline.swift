@@ -52,10 +52,10 @@ package struct Timeline: Sendable {
   /// The end of the second whose clock tick `next` returned last.
   var secondEnd = Int64.min
   var lastEvent = SourceEventQueue.nothing
-  /// The client of the event that follows the last returned event in its source, or none if unknown.
+  /// The client and service of the event that follows the last returned event in its source, or none if unknown.
   ///
-  /// The caller uses it to prefetch that client's state.
-  package internal(set) var upcomingClient = ClientID.none
+  /// The caller uses them to prefetch their state.
+  package internal(set) var upcoming = (client: ClientID.none, service: ServiceID.none)
   /// The id of the node that logged the upcoming event.
   ///
   /// It is stored separately because reading it from the event just written would stall the CPU.

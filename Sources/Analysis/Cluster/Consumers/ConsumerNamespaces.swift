@@ -12,6 +12,8 @@ struct ConsumerNamespaces {
   private var served = IDSet<ServiceID>()
   /// The pairs of service and provider IP address that servers logged.
   private var hosts = IDHashTable()
+  /// The newest pair, which is inserted with the next one so that its slot can be prefetched.
+  private var pendingHost: UInt64?
   private var servicesByName = ServicesByName()
   /// The namespace in which each application last registered.
   private var own: [NodeID: String] = [:]
@@ -22,12 +24,18 @@ struct ConsumerNamespaces {
   mutating func recordServed(_ service: ServiceID, at host: NameID) {
     guard !service.isNone else { return }
     served.insert(service)
-    if !host.isNone, hosts.count < Self.maxCount { hosts.set(Self.key(service, host), 1) }
+    guard !host.isNone else { return }
+    if let key = pendingHost.take() { hosts.set(key, 1) }
+    guard hosts.count < Self.maxCount else { return }
+    let key = Self.key(service, host)
+    hosts.prefetch(key)
+    pendingHost = key
   }
 
   /// True if a server logged a provider of the service at `host`.
   func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
-    hosts.find(Self.key(service, host)) != 0
+    let key = Self.key(service, host)
+    return key == pendingHost || hosts.find(key) != 0
   }
 
   mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {

@@ -39,6 +39,12 @@ package struct ServiceViews: Sendable {
     return views.count - 1
   }
 
+  /// Prefetches the summary that `append` reads; does nothing if there is no such view.
+  @inline(__always)
+  mutating func prefetch(_ view: Int) {
+    unsafe newest.withUnsafeBufferPointer { unsafe Prefetch.read(view, of: $0) }
+  }
+
   /// Number of retained observations.
   package var observationCount: Int {
     var count = held.reduce(0) { $0 + $1.count }
