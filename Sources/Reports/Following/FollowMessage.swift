@@ -30,7 +30,7 @@ package struct FollowMessage {
     var citedIDs: [String] = []
     private(set) lazy var cited = Dictionary(
       firstOf: report.evidence.read(citedIDs).map { ($0.id, $0) })
-    private lazy var skippedWithErrors = report.skipped.filter { $0.errorLines > 0 }
+    private lazy var skippedWithErrors = report.skippedWithErrors
     private lazy var timelines = Dictionary(grouping: report.timelines, by: \.subject.service)
 
     init(_ report: Report) { self.report = report }

@@ -59,6 +59,9 @@ extension Report {
     package init() {}
   }
 
+  /// The skipped files that have error lines, which rule out an all-clear.
+  var skippedWithErrors: [SkippedInput] { skipped.filter { $0.errorLines > 0 } }
+
   /// Why a file was not read as a log.
   package enum SkipReason: String, Sendable, CaseIterable {
     /// No line of the file looks like a Nacos log line.

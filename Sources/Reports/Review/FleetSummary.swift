@@ -162,7 +162,7 @@ extension Report {
       }
     if let first = troubles.first { return (first, troubles.count) }
     if hasOnlyRequests { return (WordingScope.onlyRequests.text, 1) }
-    let withErrors = skipped.filter { $0.errorLines > 0 }
+    let withErrors = skippedWithErrors
     if let worst = withErrors.max(by: { $0.errorLines < $1.errorLines }) {
       let values = ["count": Text(String(worst.errorLines)), "files": Text(worst.file)]
       return (Wording.fill(WordingScope.skippedErrors.text, values), withErrors.count)

@@ -51,7 +51,7 @@ extension ReportSections {
   /// A note that names the skipped logs with the most error lines; empty if none has any.
   func skippedErrors() -> [RichText] {
     let alreadyNamed = Set(report.inputProblems.map(\.source))
-    let logs = report.skipped.filter { $0.errorLines > 0 && !alreadyNamed.contains($0.file) }
+    let logs = report.skippedWithErrors.filter { !alreadyNamed.contains($0.file) }
     guard !logs.isEmpty else { return [] }
     let names = logs.sorted { $0.errorLines > $1.errorLines }.map(\.file).distinct
     let files = abbreviatedList(

@@ -117,9 +117,9 @@ struct ProcessEnvironment: Sendable {
 
   /// Writes a message to stderr, with secrets redacted, addresses masked and control characters escaped.
   func printMessage(_ message: String) {
-    let redacted = redacts ? Redaction.apply(message) : message
-    let masked = mask?.apply(redacted) ?? redacted
-    err(Array("\(ProcessEnvironment.escapeForTerminal(masked))\n".utf8))
+    var options = RenderOptions()
+    (options.redacts, options.mask) = (redacts, mask)
+    err(Array("\(ProcessEnvironment.escapeForTerminal(options.clean(message)))\n".utf8))
   }
 
   /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.

@@ -25,7 +25,7 @@ extension ClusterState {
     let silence = isCopy ? nodes[Int(event.node.rawValue)].silence(before: event.at) : nil
     let asker = event.peer.isNone ? event.name : event.peer
     operations.add(
-      operation, isCopy: isCopy, waking: silence.map { (node(of: names.text(asker)), $0) })
+      operation, isCopy: isCopy, waking: silence.map { (node(of: asker), $0) })
   }
 
   private func operationKind(_ event: Event, agent: String) -> Operation.Kind {
