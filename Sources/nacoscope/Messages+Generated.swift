@@ -60,8 +60,8 @@ enum FetchWords {
   static func `noAddress`(address: some CustomStringConvertible) -> Bilingual { ("'\(address)' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER", "'\(address)' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER") }
   static func `notConnected`(time: some CustomStringConvertible) -> Bilingual { ("not connected since \(time)", "自 \(time) 起未连接") }
   static func `notConnectedBecause`(time: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("not connected since \(time) (\(reason))", "自 \(time) 起未连接（\(reason)）") }
-  static func `wrongPath`(reason: some CustomStringConvertible, address: some CustomStringConvertible) -> Bilingual { ("reachable, but the log path was not found (\(reason)); check the path in \(address)", "可以连接，但找不到日志路径（\(reason)）；请检查 \(address) 中的路径") }
-  static func `awaitsPath`(problem: Bilingual) -> Bilingual { ("\(problem.en) (waiting for it to appear)", "\(problem.zh)（正在等待该路径出现）") }
+  static func `wrongPath`(reason: some CustomStringConvertible, address: some CustomStringConvertible) -> Bilingual { ("reachable, but the log path cannot be read (\(reason)); check the path in \(address) and its permissions", "可以连接，但无法读取日志路径（\(reason)）；请检查 \(address) 中的路径及其权限") }
+  static func `awaitsPath`(problem: Bilingual) -> Bilingual { ("\(problem.en) (retrying)", "\(problem.zh)（正在重试）") }
   static var `catchingUp`: Bilingual { ("its logs are still being copied", "其日志仍在复制中") }
   static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { ("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
   static var `podGone`: Bilingual { ("the pod no longer exists", "该 Pod 已不存在") }

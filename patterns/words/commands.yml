@@ -91,9 +91,9 @@ FetchWords:
   notConnected: {en: 'not connected since {time}', zh: '自 {time} 起未连接'}
   notConnectedBecause: {en: 'not connected since {time} ({reason})', zh: '自 {time} 起未连接（{reason}）'}
   wrongPath:
-    en: 'reachable, but the log path was not found ({reason}); check the path in {address}'
-    zh: '可以连接，但找不到日志路径（{reason}）；请检查 {address} 中的路径'
-  awaitsPath: {en: '{problem.en} (waiting for it to appear)', zh: '{problem.zh}（正在等待该路径出现）'}
+    en: 'reachable, but the log path cannot be read ({reason}); check the path in {address} and its permissions'
+    zh: '可以连接，但无法读取日志路径（{reason}）；请检查 {address} 中的路径及其权限'
+  awaitsPath: {en: '{problem.en} (retrying)', zh: '{problem.zh}（正在重试）'}
   catchingUp: {en: 'its logs are still being copied', zh: '其日志仍在复制中'}
   reconnected: {en: 'connected again after {seconds} s', zh: '已在 {seconds} 秒后重新连接'}
   podGone: {en: 'the pod no longer exists', zh: '该 Pod 已不存在'}

@@ -9,7 +9,7 @@ struct RemoteFailure: Error {
   var needsLogin: Bool { failed(with: "Permission denied (", "Host key") }
   var hasRemoteCommand: Bool { failed(with: "command-line and remote command") }
 
-  /// Whether the remote shell ran but could not find the path; the rest of the message depends on the remote locale.
+  /// Whether the remote shell ran but could not access the path; the reason is in the remote locale.
   var lacksPath: Bool { message.hasPrefix("ls: ") }
 
   /// Whether the container exists, but `exec` cannot enter it.

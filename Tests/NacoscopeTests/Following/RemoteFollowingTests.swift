@@ -127,8 +127,8 @@ struct RemoteFollowingTests {
       let address = "docker://node1/home/nacos/lgos"
       let result = try containers.run(["follow", address, "--until-idle", "1"])
       #expect(result.status == 2)
-      #expect(result.err.hasPrefix("node1: reachable, but the log path was not found (ls: "))
-      #expect(result.err.contains("check the path in \(address) (waiting for it to appear)"))
+      #expect(result.err.hasPrefix("node1: reachable, but the log path cannot be read (ls: "))
+      #expect(result.err.contains("check the path in \(address) and its permissions (retrying)"))
       #expect(!result.err.contains("not connected"))
     }
   }
