@@ -17,6 +17,7 @@ and go, each change with its DISTRO triples and pushes. All of it is healthy but
     reconnect    the connection of a gRPC client breaks; it makes another one to the next node
 
 The rates of the last three are those of a busy cluster (operations.py); `--busy 0` leaves them out, 4 plants four times as many.
+Each gRPC client leaves about once a minute, so it flaps in a corpus of five minutes or more; `flapping` lists the services affected.
 
 The same seed gives the same bytes. Times taken, answer sizes and delays are drawn from the cut's own. Needs python3 only.
 """
@@ -204,7 +205,7 @@ class Writer:
 
 
 def play(world, node, folder, seconds, changes, planted, kind=Operations):
-    """Writes one node's logs; answers (access bytes, other bytes)."""
+    """Writes one node's logs; answers (access bytes, other bytes, planted rows, flapping services)."""
     writer = Writer(world, node, folder)
     cluster = kind(world, writer, seconds, planted)
     beats, lists, rest = blocks(world, node, set(cluster.apart))
@@ -220,7 +221,7 @@ def play(world, node, folder, seconds, changes, planted, kind=Operations):
     writer.close()
     replay(world, node, folder, seconds, writer.aside)
     used = lambda p: p.stat().st_size if p.exists() else 0
-    return used(folder / "access" / "access_log.2026-11-23.log"), sum(used(folder / f"{log}.log") for log in LOGS), cluster.planted
+    return used(folder / "access" / "access_log.2026-11-23.log"), sum(used(folder / f"{log}.log") for log in LOGS), cluster.planted, cluster.flapping
 
 
 def replay(world, node, folder, seconds, aside):
@@ -250,7 +251,7 @@ def scale(world, folder, size):
     """How many seconds and how many changes a second make `size` bytes with the wanted share of access lines."""
     trial = folder / ".trial"
     seconds, changes = 34, 30
-    access, other, _ = play(world, 0, trial, seconds, changes, plan(world, seconds))
+    access, other, *_ = play(world, 0, trial, seconds, changes, plan(world, seconds))
     shutil.rmtree(trial)
     changes = max(1, round(changes * access / max(1, other) * (1 - ACCESS_SHARE) / ACCESS_SHARE))
     per_second = access / seconds * len(world.nodes)
@@ -266,8 +267,9 @@ def grow(world, out, seconds, changes, planted=None, kind=Operations):
     total = sum(p.stat().st_size for n in nodes for p in (out / f"node{n + 1}").rglob("*") if p.is_file())
     (out / "planted.json").write_text(json.dumps(dict(
         seed=world.args.seed, instances=world.args.instances, seconds=seconds, changesPerSecond=changes, bytes=total,
-        accessBytes=sum(access for access, _, _ in done), planted=[told(world, row) for row in done[0][2]]), indent=1) + "\n")
-    return (f"{total / 1e6:.0f} MB, {seconds} s of cluster time, access {100 * sum(access for access, _, _ in done) / total:.0f} %, "
+        accessBytes=sum(access for access, *_ in done), flapping=sorted(done[0][3]),
+        planted=[told(world, row) for row in done[0][2]]), indent=1) + "\n")
+    return (f"{total / 1e6:.0f} MB, {seconds} s of cluster time, access {100 * sum(access for access, *_ in done) / total:.0f} %, "
             f"{len(planted)} planted")
 
 

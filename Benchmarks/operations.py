@@ -14,6 +14,7 @@ REGISTER_S = 6                                   # when the first of them regist
 LANES, POD_S = 8, 16                             # services deployed at a time, and seconds from one pod to the next
 BREAK_EVERY_S, SILENCE_EVERY_S = 1, 20
 FIRST_S = 8                                      # before that, the logs begin
+FLAP_COUNT, FLAP_GAP_MS = 5, 360_000             # the default limits of the rule service-flapping
 
 
 def plan(world, seconds):
@@ -78,6 +79,8 @@ class Operations(Cluster):
         self.phases = [[i for i in self.apart if i // 3 % BEAT_S == phase] for phase in range(BEAT_S)]
         self.beats, self.unknown = {}, {}        # the lines of a heartbeat; rows whose next heartbeat is answered 20404
         self.away, self.back, self.turns = set(), {}, []
+        self.departures: dict[int, tuple[int, int]] = {}    # client → (departures in a row, ms of the last)
+        self.flapping: set[str] = set()          # services with a client that left FLAP_COUNT times in a row
         for row in self.planted:
             getattr(self, "play_" + row["kind"])(row, row["second"])
 
@@ -111,7 +114,7 @@ class Operations(Cluster):
             self.away.discard(i)
             self.at(second * 1000 + pick.randrange(1000), self.publish, owner, client, s)
         for _ in range(changes):
-            if not self.turns:                   # nobody leaves again before all others did: that would be a fault
+            if not self.turns:                   # nobody leaves again before all others did
                 self.turns = pick.sample(range(len(world.grpc)), len(world.grpc))
             i = self.turns.pop()
             if i in self.away or i in self.busy or second + 4 > self.seconds:     # what begins ends
@@ -119,7 +122,16 @@ class Operations(Cluster):
             client, s, owner = world.grpc[i]
             self.away.add(i)
             self.back.setdefault(second + pick.randrange(8, 21), []).append(i)
-            self.at(second * 1000 + pick.randrange(1000), self.publish, owner, client, s, True)
+            ms = second * 1000 + pick.randrange(1000)
+            self.at(ms, self.publish, owner, client, s, True)
+            self.count_departure(i, s, ms)
+
+    def count_departure(self, client: int, service: int, ms: int) -> None:
+        count, last_ms = self.departures.get(client, (0, ms))
+        count = count + 1 if ms - last_ms <= FLAP_GAP_MS else 1
+        self.departures[client] = (count, ms)
+        if count >= FLAP_COUNT:
+            self.flapping.add(self.world.services[service])
 
     # Heartbeats of the instances that are in no block
 

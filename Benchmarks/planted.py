@@ -5,8 +5,9 @@
 
 Every planted offline, online, delete and deregistration must be listed with its subject, node and time. Of a click that no log
 tells, because the node that was asked executed it itself, the request must be listed, and named rightly if it is named. The
-delete must have its heartbeat-after-offline, the silence its instance-expired; and nothing else may be a warning: pods that are
-deployed and connections that break are none. Exit 1 where that fails. Needs python3 only.
+delete must have its heartbeat-after-offline, the silence its instance-expired, each flapping service its service-flapping; and
+nothing else may be a warning: pods that are deployed and connections that break are none. Exit 1 where that fails.
+Needs python3 only.
 """
 import json, sys
 from datetime import datetime
@@ -33,7 +34,10 @@ def near(operation, at):
 
 def main():
     corpus, report = Path(sys.argv[1]), json.loads(Path(sys.argv[2]).read_text())
-    planted = json.loads((corpus / "planted.json").read_text())["planted"]
+    truth = json.loads((corpus / "planted.json").read_text())
+    if "flapping" not in truth:
+        sys.exit(f"{corpus} was made by an older grow.py: delete it and generate it again")
+    planted, flapping = truth["planted"], set(truth["flapping"])
     wrong, listed, unnamed = [], {}, {}
     for o in report["operations"]:
         listed.setdefault(address(o["subject"]), []).append(o)
@@ -77,10 +81,14 @@ def main():
             if row["protocol"] == "http":
                 operation({"deregister"}, dict(row, asked=row["through"]), row["stopped"])
     troubled = {row["instance"] for row in planted if row["kind"] not in ("deploy", "reconnect")}
+    reported = {f["subject"]["service"] for f in report["findings"] if f["rule"] == "service-flapping"}
+    wrong += [f"no service-flapping of {service}" for service in sorted(flapping - reported)]
     for f in report["findings"]:
+        if f["rule"] == "service-flapping" and f["subject"]["service"] in flapping:
+            continue
         if f["severity"] in WARNS and address(f["subject"]) not in troubled:
             wrong.append(f"false alarm: {f['severity']} {f['rule']} {json.dumps(f['subject'])[:120]}")
-    print(f"{len(planted)} planted, {len(report['findings'])} findings, {len(wrong)} wrong")
+    print(f"{len(planted)} planted, {len(flapping)} flapping services, {len(report['findings'])} findings, {len(wrong)} wrong")
     for line in wrong[:20]:
         print("  " + line)
     sys.exit(1 if wrong else 0)
