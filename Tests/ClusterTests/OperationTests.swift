@@ -176,6 +176,19 @@ struct OperationTests {
       })
   }
 
+  @Test(
+    "A copy is joined with the request of the node that forwarded it, whichever line comes first",
+    arguments: [(10.9, 11.1, 11.1), (10.9, 10.9, 11.1), (11.1, 10.9, 11.1)], [1, 3])
+  func forwarder(_ end: (other: Double, copy: Double, own: Double), forwarder: Int) {
+    var scene = Scenario()
+    scene.hiddenPut(4 - forwarder, at: end.other, took: 40)
+    scene.put(2, "orders", Self.a, enabled: false, by: .node(forwarder), at: end.copy, took: 30)
+    scene.hiddenPut(forwarder, at: end.own, took: 300)
+    let all = Self.all(scene)
+    #expect(all.count == 2)
+    #expect(all.first { $0.executed != nil }?.requested?.node == NodeID(UInt16(forwarder)))
+  }
+
   @Test("Console forms in the same second are each joined with at most one copy")
   func hiddenBurst() {
     var scene = Scenario()

@@ -10,7 +10,8 @@ extension ClusterState {
     let slack = uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
       node: event.node, from: event.at - Int64(event.took) - slack.before,
-      to: event.at + 1_000 + slack.after, evidence: Citation(event), status: event.status)
+      to: event.at + 1_000 + slack.after, evidence: Citation(event), status: event.status,
+      forwarder: isCopy ? forwarder(of: event) : nil)
     var operation = Operation(
       id: operations.nextID, kind: kind, via: via(event, agent: agent), service: event.service,
       instance: event.instance, client: .none, persistent: event.flags.contains(.persistent),
@@ -23,9 +24,14 @@ extension ClusterState {
     if kind == .offline { switched.insert(event.service) }
     operation.missesKind = kind.isRemoval && isOfOtherKind(event)
     let silence = isCopy ? nodes[Int(event.node.rawValue)].silence(before: event.at) : nil
-    let asker = event.peer.isNone ? event.name : event.peer
-    operations.add(
-      operation, isCopy: isCopy, waking: silence.map { (node(of: asker), $0) })
+    operations.add(operation, isCopy: isCopy, afterPause: silence)
+  }
+
+  /// The node that sent a forwarded copy, by `Request-Source` or else by the remote address.
+  private func forwarder(of copy: Event) -> NodeID? {
+    let sender = node(of: copy.peer.isNone ? copy.name : copy.peer)
+    // An address that resolves to the receiver belongs to a host with several nodes.
+    return sender == copy.node ? nil : sender
   }
 
   private func operationKind(_ event: Event, agent: String) -> Operation.Kind {

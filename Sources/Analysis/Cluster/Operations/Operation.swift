@@ -18,6 +18,8 @@ package struct Operation: Sendable {
     package var to: Instant
     package var evidence: Citation
     package var status: UInt16
+    /// The node that sent a forwarded copy; nil for an original request or an unknown address.
+    var forwarder: NodeID?
   }
 
   package var id: Int

@@ -47,6 +47,8 @@ package final class OperationStore {
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }
 
   /// True if a successful offline or removal request explains why the instance left.
+  ///
+  /// Any request on the service explains a gRPC departure, because with NAT the connection has another IP address than the instance.
   func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
     ids(of: leaving.service).contains { id in
       guard all[id].kind.hides, all[id].status < 400, let span = all[id].span,
@@ -104,11 +106,10 @@ package final class OperationStore {
 
   // MARK: add
 
-  /// The node that forwarded a request, if known, and the pause from which the executing node has just resumed.
-  typealias ExecutorPause = (asker: NodeID?, silence: ClosedRange<Instant>)
-
   /// Adds an HTTP operation, joining it with the matching request or forwarded copy if there is one.
-  func add(_ operation: Operation, isCopy: Bool, waking: ExecutorPause? = nil) {
+  ///
+  /// `pause` is the pause from which the executing node has just resumed, if any.
+  func add(_ operation: Operation, isCopy: Bool, afterPause pause: ClosedRange<Instant>? = nil) {
     let span = isCopy ? operation.executed : operation.requested
     guard let span else { return }
     var best = -1
@@ -119,12 +120,10 @@ package final class OperationStore {
       guard let theirs, theirs.node != span.node else { continue }
       // The copy must have begun within the request, which may have given up before the copy ended.
       let (outer, inner) = isCopy ? (theirs, span) : (span, theirs)
+      guard inner.forwarder == nil || inner.forwarder == outer.node else { continue }
       // A frozen node executes the requests queued on its connections when it resumes, however late.
-      let waited = waking.map {
-        outer.status >= 500 && $0.asker ?? outer.node == outer.node
-          && $0.silence.overlaps(outer.from...outer.to)
-      }
-      guard inner.from <= outer.to || waited == true, inner.to >= outer.from else { continue }
+      let waited = outer.status >= 500 && pause?.overlaps(outer.from...outer.to) == true
+      guard inner.from <= outer.to || waited, inner.to >= outer.from else { continue }
       let gap = abs(outer.from - inner.from) + (outer.status == inner.status ? 0 : 2_000)
       if gap < bestGap {
         bestGap = gap
