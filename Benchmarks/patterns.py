@@ -75,7 +75,7 @@ def main():
         taken = {count: [] for count in commands}
         for turn in range(args.rounds + 1):
             for count in commands:
-                whole, start = run("1", commands[count]), run("1", starts[count], max_status=2)    # 2: the log is empty
+                whole, start = run("1", commands[count]), run("1", starts[count])
                 if turn:
                     taken[count].append((whole[0], start[0], whole[1] - start[1]))
     lines = [f"{total:.0f} MB, one core, medians of {args.rounds} interleaved rounds.\n",

@@ -22,6 +22,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -40,11 +41,12 @@ VOLATILE = re.compile(r"\d+(?= nanoseconds)|(?<=\d\.)\d{9}(?=s)|(?<=\w@)[0-9a-f]
 
 # These modules have no type annotations.
 find_program: Callable[[str], str | None] = anchors.real
-run: Callable[[str, list[str]], tuple[float, float, float]] = measure.run
 put: Callable[[Path, str, list[str]], None] = measure.put
 log_files: Callable[[Path], list[str]] = measure.files_of
 machine: Callable[[], str] = measure.machine
 repeat_capture: Callable[[Path, Path, int, int], None] = repeat.repeat
+# Status 2 is an error here, because a program that rejects its input would look fast.
+run: Callable[[str, list[str]], tuple[float, float, float]] = partial(measure.run, max_status=1)
 
 # Writes the given number of equally large units into a folder.
 Generator = Callable[[Path, int], None]
