@@ -35,7 +35,7 @@ extension ClusterState {
   @inline(never)
   func observeConsumer(_ event: Event) {
     consumers.observe(event) { connection in
-      if let node = node(of: connection.server) { return node }
+      if let node = node(of: names.text(connection.server)) { return node }
       // The address may be that of a load balancer.
       return connection.client.isNone ? nil : servers.first { isNative(connection.client, on: $0) }
     }
